@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { LESSONS } from './index.ts';
 import { pollChoicesFor, pollQuestionText } from './poll-choices.ts';
 import type { WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
@@ -90,4 +91,19 @@ test('an entry question has choices only if it lists wrong options', () => {
     pollChoicesFor({ kind: 'entry', correctAnswer: [{ server: 1, index: 3 }], wrongOptions, defaultFeedback }, 5),
   ).toMatchObject([{ text: 'Entry 2' }, { text: 'Entry 3', right: true }]);
   expect(pollChoicesFor({ kind: 'entry', correctAnswer: [{ server: 1, index: 1 }], defaultFeedback }, 5)).toEqual([]);
+});
+
+test('the options of every lesson question have one correct answer, and fit the wording of the question', () => {
+  for (const { text, prompt } of LESSONS.flatMap(({ steps }) => steps.flatMap(({ question }) => question ?? []))) {
+    const choices = pollChoicesFor(prompt, 5);
+    expect(
+      choices.filter(({ right }) => right),
+      text,
+    ).toHaveLength(1);
+    if (prompt.kind !== 'server') continue;
+    const options = choices.map((choice) => choice.text).join(' | ');
+    if (/which (?:other )?server /i.test(text)) expect(options, text).not.toMatch(/Only|None|,/);
+    const [, candidate] = /other servers? .*vote for (S\d)/.exec(text) ?? [];
+    if (candidate !== undefined) expect(options, text).not.toContain(candidate);
+  }
 });

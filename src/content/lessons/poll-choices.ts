@@ -29,18 +29,19 @@ export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): reado
   switch (prompt.kind) {
     case 'choice':
       return prompt.answers;
-    case 'server':
-      return serverChoices(prompt, clusterSize).map((servers) =>
-        option(allowsSeveralServers(prompt) ? serverSetText(servers) : `S${servers[0]}`, { kind: 'server', servers }),
+    case 'server': {
+      const sets = prompt.pollOptions?.map((answer) => [answer].flat()) ?? serverChoices(prompt, clusterSize);
+      const hasOnlySingleServers = sets.every(({ length }) => length === 1);
+      return sets.map((servers) =>
+        option(hasOnlySingleServers ? `S${servers[0]}` : serverSetText(servers), { kind: 'server', servers }),
       );
+    }
     case 'number':
-      return fillUp(listedAnswers(prompt), countUpTo(USUAL_OPTIONS), USUAL_OPTIONS).map((number) =>
-        option(String(number), { kind: 'number', number }),
+      return (prompt.pollOptions ?? fillUp(listedAnswers(prompt), countUpTo(USUAL_OPTIONS), USUAL_OPTIONS)).map(
+        (number) => option(String(number), { kind: 'number', number }),
       );
     case 'log':
-      return listedAnswers(prompt)
-        .toSorted()
-        .map((log) => option(log, { kind: 'log', log }));
+      return (prompt.pollOptions ?? listedAnswers(prompt).toSorted()).map((log) => option(log, { kind: 'log', log }));
     case 'message':
       return messageChoices(prompt, clusterSize).map((message) =>
         option(`S${message.from}`, { kind: 'message', message }),

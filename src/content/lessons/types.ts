@@ -191,6 +191,8 @@ export type AnswerPrompt =
 
 /** The feedback for specific wrong answers. Any other wrong answer gets `defaultFeedback`. */
 interface WrongAnswers<Answer> {
+  /** The options for a class, in order and including the correct one, if the generated ones don't suit the question. */
+  readonly pollOptions?: readonly Answer[];
   readonly wrongAnswerFeedback?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
   readonly defaultFeedback: WrongAnswerFeedback;
 }

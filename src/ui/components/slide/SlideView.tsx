@@ -55,7 +55,8 @@ export function SlideView({
   const content = footerContentOf(slide, choices, { handCounts: poll?.handCounts ?? [], instruction });
   const footer = layOutFooter(content, size);
   const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
-  const footerHeight = Math.max(footer.height, lessonFooterHeight);
+  // A split view shares no positions with the other slides, and it needs all the height that it can get.
+  const footerHeight = content.isSplit ? footer.height : Math.max(footer.height, lessonFooterHeight);
   const hidesVerdicts = slide.kind === 'question';
   const violatedProperty = scene === null || hidesVerdicts ? '' : violatedPropertyIn(scene);
   const isComplete = scene !== null && !isBusy && !isApproaching;
@@ -70,7 +71,7 @@ export function SlideView({
         headline={isApproaching ? lesson.title : slide.headline}
         warning={
           violatedProperty === ''
-            ? disabledRulesSummary(scene?.disabledRules ?? [])
+            ? disabledRulesSummary(scene === null ? [] : rulesDisabledThroughout(scene))
             : slideText.violated(violatedProperty)
         }
         details={positionTexts(lesson, slide, !isApproaching && slide.headline !== lesson.title)}
@@ -90,6 +91,10 @@ export function SlideView({
     </SlideSurface>
   );
 }
+
+/** A rule that is off in only one half of a split view is named by that half's title. */
+const rulesDisabledThroughout = ({ disabledRules, comparison }: Scene): Scene['disabledRules'] =>
+  disabledRules.filter((rule) => comparison?.scene.disabledRules.includes(rule) ?? true);
 
 /** Says where in the lesson the slide is, longest variant first. */
 function positionTexts({ title, sections, steps }: Lesson, slide: Slide, includesTitle: boolean): readonly string[] {

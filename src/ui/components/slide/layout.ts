@@ -77,7 +77,8 @@ export interface FooterLayout {
 /** These lengths match SlideFooter.module.css. */
 const LINE_HEIGHT = 1.3;
 const OPTION_LINE_HEIGHT = 1.14;
-const FOOTER_PADDING = 20;
+const FOOTER_PADDING = 26;
+const GAP_ABOVE_OPTIONS = 10;
 const GAP = 8;
 /** The width of an option's letter, check mark, padding and border. */
 const OPTION_FRAME_WIDTH = 98;
@@ -103,7 +104,7 @@ export function layOutFooter({ paragraphs, options, isSplit = false }: FooterCon
   const layOut = (fontSize: number): FooterLayout => {
     const optionsLayout = layOutOptions(options, width, Math.min(fontSize, 24), form);
     const textHeight = countAllLines(fontSize) * fontSize * LINE_HEIGHT;
-    const height = FOOTER_PADDING + textHeight + (options.length > 0 ? GAP + optionsLayout.height : 0);
+    const height = FOOTER_PADDING + textHeight + (options.length > 0 ? GAP_ABOVE_OPTIONS + optionsLayout.height : 0);
     return { hasColumns, fontSize, options: optionsLayout, height: Math.ceil(height) };
   };
   const usualHeight = options.length > 0 ? size.height - HEADER_HEIGHT[form] - MIN_VIEW_HEIGHT : MIN_FOOTER_HEIGHT;

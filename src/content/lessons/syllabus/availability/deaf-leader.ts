@@ -44,6 +44,7 @@ export const oneWayPartitions: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 0,
+          pollOptions: [0, 1],
           unit: '',
           wrongAnswerFeedback: [
             {
@@ -102,6 +103,7 @@ export const oneWayPartitions: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [1],
+          pollOptions: [1, 2, 4, 5],
           wrongAnswerFeedback: [
             {
               answer: 3,

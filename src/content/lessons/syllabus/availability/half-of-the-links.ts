@@ -48,6 +48,7 @@ export const partialConnectivity: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [2],
+          pollOptions: [1, 2, 4, 5],
           wrongAnswerFeedback: [
             {
               answer: 4,
@@ -101,6 +102,7 @@ export const partialConnectivity: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [5],
+          pollOptions: [1, 3, 4, 5],
           wrongAnswerFeedback: [
             {
               answer: 4,

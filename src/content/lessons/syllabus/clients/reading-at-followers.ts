@@ -42,6 +42,7 @@ export const followerReads: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [2, 3],
+          pollOptions: [[], 2, 3, [2, 3], [1, 2, 3]],
           wrongAnswerFeedback: [
             {
               answer: 3,

@@ -66,6 +66,7 @@ export const retriesAndSessions: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 2,
+          pollOptions: [0, 1, 2, 3],
           unit: '',
           wrongAnswerFeedback: [
             {

@@ -134,6 +134,7 @@ export const staleRead: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 1,
+          pollOptions: [1, 2, 5],
           unit: '',
           wrongAnswerFeedback: [
             {

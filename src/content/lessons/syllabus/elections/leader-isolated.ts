@@ -45,6 +45,7 @@ export const leaderIsolated: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 2,
+          pollOptions: [0, 2, 3, 5],
           unit: '',
           wrongAnswerFeedback: [
             {

@@ -58,6 +58,7 @@ export const randomTimeouts: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [1, 2, 4, 5],
+          pollOptions: [1, [1, 2], [1, 2, 4, 5], [1, 2, 3, 4, 5]],
           wrongAnswerFeedback: [
             {
               answer: 1,

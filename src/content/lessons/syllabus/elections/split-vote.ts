@@ -129,6 +129,7 @@ export const splitVote: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [1],
+          pollOptions: [1, 2, 3, 4],
           wrongAnswerFeedback: [
             {
               answer: 3,

@@ -47,6 +47,7 @@ export const majorities: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [1, 2, 3],
+          pollOptions: [1, [1, 2], [1, 2, 3], [2, 3]],
           wrongAnswerFeedback: [
             {
               answer: 1,

@@ -56,6 +56,7 @@ export const catchingUpLesson: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [1],
+          pollOptions: [1, 4, [2, 3, 4], [1, 2, 3, 4]],
           wrongAnswerFeedback: [
             {
               answer: [1, 2, 3, 4],

@@ -121,6 +121,7 @@ export const failureRecovery: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [4],
+          pollOptions: [1, 2, 3, 4, 5],
           wrongAnswerFeedback: [
             {
               answer: 1,

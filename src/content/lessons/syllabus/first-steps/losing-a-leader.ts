@@ -50,6 +50,7 @@ export const unreachableLeader: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [3, 4, 5],
+          pollOptions: [[], 2, [3, 4, 5], [2, 3, 4, 5]],
           wrongAnswerFeedback: [
             {
               answer: [2, 3, 4, 5],

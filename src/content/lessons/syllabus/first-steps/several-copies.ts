@@ -134,6 +134,7 @@ export const whyReplicate: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [1, 2, 3],
+          pollOptions: [1, [1, 2], [1, 2, 3], [2, 3]],
           wrongAnswerFeedback: [
             {
               answer: [1],

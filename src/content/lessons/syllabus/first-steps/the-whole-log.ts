@@ -58,6 +58,7 @@ export const electionRestriction: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [4],
+          pollOptions: [[], 4, [2, 3], [2, 3, 4]],
           wrongAnswerFeedback: [
             {
               answer: [2, 3, 4],
@@ -140,6 +141,7 @@ export const electionRestriction: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [3, 4, 5],
+          pollOptions: [3, [3, 4], [3, 4, 5], [4, 5]],
           wrongAnswerFeedback: [
             {
               answer: [4, 5],

@@ -36,7 +36,7 @@ export const addingAServer: Lesson = {
         focus: { views: ['logs'], fields: ['configuration'] },
       },
       question: {
-        text: 'Besides S1, which server must store y=1 before it is committed? Click that server.',
+        text: 'Besides S1, which servers must store y=1 before it is committed? Click that server.',
         prompt: {
           kind: 'server',
           correctAnswer: [2],
@@ -101,6 +101,7 @@ export const addingAServer: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 11,
+          pollOptions: [0, 1, 10, 11],
           unit: '',
           wrongAnswerFeedback: [
             {
@@ -144,25 +145,25 @@ export const addingAServer: Lesson = {
       slide: {
         headline: 'S4 is a learner: a member that does not vote',
         caption: 'S1, S2 and S3 are the voters. So far, S1 and S4 have stored x=1.',
-        focus: { views: ['replicas'] },
+        focus: { views: ['logs'], entries: [{ index: 3 }], fields: ['configuration'] },
       },
       question: {
-        text: 'How many servers will have x=1 when it becomes committed?',
+        text: 'How many more servers must store x=1 before it is committed?',
         prompt: {
           kind: 'number',
-          correctAnswer: 3,
+          correctAnswer: 1,
+          pollOptions: [0, 1, 2],
           unit: '',
           wrongAnswerFeedback: [
             {
-              answer: 2,
+              answer: 0,
               misconception: 'Every replica counts toward the majority.',
               because: 'A learner does not count toward the majority, so S2 or S3 must also store x=1.',
             },
           ],
           defaultFeedback: {
-            misconception: 'Committing an entry takes either all of the voters or just the leader.',
-            because:
-              'Two of the three voters must store x=1. The learner has it too, which makes three servers in total.',
+            misconception: 'Every voter has to store the entry.',
+            because: 'Two of the three voters are a majority, so S1 and either S2 or S3 are enough.',
           },
         },
         hint: 'Which of the servers that have x=1 are voters?',
@@ -175,7 +176,8 @@ export const addingAServer: Lesson = {
           'The write x=1 was committed when S2 stored it, because S1 and S2 are two of the three voters. The replica on S4 did not count, because learners are not part of any majority (dissertation §4.2.1, LN-1).',
         answerSlide: {
           headline: 'A learner’s replica does not count',
-          caption: 'Two of the three voters must store x=1. With the learner, that makes three servers.',
+          caption: 'One more voter had to store x=1. S1 and S2 are two of the three voters.',
+          focus: { views: ['replicas'] },
         },
       },
     },
@@ -197,14 +199,14 @@ export const addingAServer: Lesson = {
       run: 'studentTask',
       startMarker: 'four',
       jumpsToMarker: true,
-      text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
+      text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes. The Membership tool is in the Tools menu.',
       slide: {
         headline: 'Add a fifth server to tolerate two crashes',
         caption: 'Four servers need a majority of three, so they tolerate one crash, the same as three servers.',
-        focus: { views: ['replicas'] },
+        focus: { views: ['cluster'], fields: ['configuration'] },
       },
       task: {
-        instruction: 'Open Tools and choose “Membership”, or press Shift+I. Then choose “Add a server”.',
+        instruction: 'Open the Membership tool (Shift+I), and choose “Add a server”.',
         completedWhen: { condition: 'commits', args: { server: 2, index: 4 } },
         hint: 'If the simulation is paused, press Play so that the new server can catch up.',
         because:

@@ -42,14 +42,15 @@ export const jointConsensus: Lesson = {
       text: 'S1 has replicated C_old,new to S2 and S3 with AppendEntries. Three of the five servers now have entry 2.',
       slide: {
         headline: 'Three of the five servers have C_old,new',
-        caption: 'S1 has replicated entry 2 to S2 and S3.',
-        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+        caption: 'C_old is {S1, S2, S3}, and C_new is {S3, S4, S5}.',
+        focus: { views: ['logs'], entries: [{ index: 2 }], fields: ['configuration'] },
       },
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
           kind: 'number',
           correctAnswer: 1,
+          pollOptions: [0, 1, 2],
           unit: '',
           wrongAnswerFeedback: [
             {
@@ -75,6 +76,7 @@ export const jointConsensus: Lesson = {
         answerSlide: {
           headline: 'One more replica completes the majority of C_new',
           caption: 'With S4, both configurations have a majority. S1 then appends C_new and starts to use it.',
+          focus: { views: ['replicas'], entries: [{ index: 2 }] },
         },
       },
       claims: [],
@@ -85,27 +87,27 @@ export const jointConsensus: Lesson = {
       text: 'Entry 3 is C_new, the configuration {S3, S4, S5}. A server uses a configuration as soon as the entry is in its log, even before the entry is committed. S1 is still the leader, and so far S1 and S4 have entry 3.',
       slide: {
         headline: 'S1 has appended C_new and is still the leader',
-        caption: 'Entry 3 is C_new. So far, S1 and S4 have stored it.',
-        focus: { views: ['replicas'], entries: [{ index: 3 }] },
+        caption: 'Entry 3 is C_new = {S3, S4, S5}. So far, S1 and S4 have stored it.',
+        focus: { views: ['logs'], entries: [{ index: 3 }], fields: ['configuration'] },
       },
       question: {
-        text: 'How many of the servers that have entry 3 count toward committing it?',
+        text: 'How many more servers must store entry 3 before it is committed?',
         prompt: {
           kind: 'number',
           correctAnswer: 1,
+          pollOptions: [0, 1, 2],
           unit: '',
           wrongAnswerFeedback: [
             {
-              answer: 2,
+              answer: 0,
               misconception: 'The leader always counts its own replica.',
               because:
                 'S1 is still the leader, but it is not in C_new, so it does not count itself toward the majority.',
             },
           ],
           defaultFeedback: {
-            misconception: 'A server counts toward the majority as soon as the leader sends it the entry.',
-            because:
-              'S1 and S4 have stored entry 3. S4 counts toward the majority because it is in C_new, but S1 does not count.',
+            misconception: 'Every server in C_new has to store the entry.',
+            because: 'A majority of C_new is enough. S4 and either S3 or S5 form a majority of {S3, S4, S5}.',
           },
         },
         hint: 'Is S1 in C_new?',
@@ -118,7 +120,8 @@ export const jointConsensus: Lesson = {
           'At first, only S4’s replica counted toward the majority. When S5 also stored entry 3, two of the three servers in C_new had it, so C_new was committed. A leader that is not in C_new steps down once C_new is committed (§6, MC-9).',
         answerSlide: {
           headline: 'S1 is not in C_new, so its replica does not count',
-          caption: 'Only S4 counted. With S5, C_new is committed, and S1 steps down.',
+          caption: 'One more replica, on S5, completes the majority of C_new. S1 then steps down.',
+          focus: { views: ['replicas'], entries: [{ index: 3 }] },
         },
       },
       claims: [],
@@ -131,8 +134,8 @@ export const jointConsensus: Lesson = {
       text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
       slide: {
         headline: 'The leader crashes during joint consensus',
-        caption: 'S2 uses C_old,new and is about to start an election.',
-        focus: { views: ['votes'], elections: [{ candidate: 2, term: 2 }] },
+        caption: 'C_old is {S1, S2, S3}, C_new has all five servers, and S2 is about to start an election.',
+        focus: { views: ['logs'], fields: ['configuration'] },
       },
       question: {
         text: 'If S4 and S5 vote for S2, will its three of five votes make S2 the leader?',
@@ -160,6 +163,7 @@ export const jointConsensus: Lesson = {
         answerSlide: {
           headline: 'S2 is not elected: it has no majority of C_old',
           caption: 'Under C_old,new, an election also needs a majority of each configuration.',
+          focus: { views: ['votes'], elections: [{ candidate: 2, term: 2 }] },
         },
       },
       claims: [],

@@ -56,6 +56,7 @@ export const bugOf2015: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [3],
+          pollOptions: [2, 3, 4],
           wrongAnswerFeedback: [
             {
               answer: 4,

@@ -141,6 +141,7 @@ export const membershipOverview: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 2,
+          pollOptions: [1, 2],
           unit: '',
           wrongAnswerFeedback: [
             {

@@ -32,13 +32,14 @@ export const removingTheLeader: Lesson = {
       slide: {
         headline: 'The leader, S1, is removing itself',
         caption: 'Entry 2 is C_new = {S2, S3}. So far, S1 and S2 have stored it.',
-        focus: { views: ['replicas'], entries: [{ index: 2 }] },
+        focus: { views: ['logs'], entries: [{ index: 2 }], fields: ['configuration'] },
       },
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
         prompt: {
           kind: 'number',
           correctAnswer: 1,
+          pollOptions: [0, 1],
           unit: '',
           wrongAnswerFeedback: [
             {
@@ -64,6 +65,7 @@ export const removingTheLeader: Lesson = {
         answerSlide: {
           headline: 'S1 steps down once C_new is committed',
           caption: 'S1 does not count itself, so both S2 and S3 had to store entry 2.',
+          focus: { views: ['replicas'], entries: [{ index: 2 }] },
         },
       },
     },

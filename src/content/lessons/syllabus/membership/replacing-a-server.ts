@@ -163,6 +163,7 @@ export const replacingAServer: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [3],
+          pollOptions: [1, 3],
           wrongAnswerFeedback: [
             {
               answer: 1,

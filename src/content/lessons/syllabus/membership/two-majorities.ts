@@ -40,6 +40,7 @@ export const disjointMajorities: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 2,
+          pollOptions: [2, 3, 4, 5],
           unit: '',
           wrongAnswerFeedback: [
             {

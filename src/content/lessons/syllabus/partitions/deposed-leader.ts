@@ -127,6 +127,7 @@ export const deposedLeader: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [3],
+          pollOptions: [[], 2, 3, [2, 3]],
           wrongAnswerFeedback: [
             {
               answer: 2,

@@ -56,6 +56,7 @@ export const minorityPartition: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [3, 4, 5],
+          pollOptions: [[], 3, [3, 4, 5], [2, 3, 4, 5]],
           wrongAnswerFeedback: [
             {
               answer: [2, 3, 4, 5],

@@ -132,6 +132,7 @@ export const commitIndexAndRestarts: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 0,
+          pollOptions: [0, 1, 2],
           unit: '',
           wrongAnswerFeedback: [
             {

@@ -129,6 +129,7 @@ export const clusterSizes: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [2, 3],
+          pollOptions: [2, 3, [2, 3], [1, 2, 3]],
           wrongAnswerFeedback: [
             {
               answer: 2,

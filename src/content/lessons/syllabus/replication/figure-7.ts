@@ -64,6 +64,12 @@ export const figure7: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [2, 3, 6, 7],
+          pollOptions: [
+            [2, 3],
+            [2, 3, 6],
+            [2, 3, 6, 7],
+            [2, 3, 4, 6, 7],
+          ],
           wrongAnswerFeedback: [
             {
               answer: [2, 3, 6],

@@ -143,6 +143,7 @@ export const logRepair: Lesson = {
           kind: 'log',
           server: 7,
           correctAnswer: '1 1 1 4 4 5 5 6 6 6',
+          pollOptions: ['1 1 1 2 2 2 3 3 3 3 3', '1 1 1 4 4 5 5 6 6 6', '1 1 1 4 4 5 5 6 6 6 3'],
           wrongAnswerFeedback: [
             {
               answer: '1 1 1 2 2 2 3 3 3 3 3',

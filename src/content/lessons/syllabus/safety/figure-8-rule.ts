@@ -52,7 +52,7 @@ export const figure8Rule: Lesson = {
         'counts replicas only for entries from its current term (§5.4.2, CM-1).',
       slide: {
         headline: 'S1 is about to learn of three replicas of x=A',
-        caption: 'A leader counts replicas only for entries from its current term.',
+        caption: 'This time, S1 follows the commit rule. S2 is about to acknowledge entry 2.',
         focus: {
           views: ['logs'],
           entries: [

@@ -162,6 +162,7 @@ export const figure8: Lesson = {
         prompt: {
           kind: 'server',
           correctAnswer: [5],
+          pollOptions: [2, 3, 4, 5],
           wrongAnswerFeedback: [
             {
               answer: 4,

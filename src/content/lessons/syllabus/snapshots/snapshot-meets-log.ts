@@ -200,6 +200,7 @@ export const snapshotAndFollowerLog: Lesson = {
         prompt: {
           kind: 'number',
           correctAnswer: 2,
+          pollOptions: [1, 2],
           unit: '',
           wrongAnswerFeedback: [
             {

@@ -8,6 +8,7 @@ import type { Tone } from '../parts/tones.ts';
 export interface Half {
   readonly scene: Scene;
   readonly title: string;
+  /** The text is '' if the outcome doesn't tell the runs apart. */
   readonly outcome: { readonly text: string; readonly tone: Tone };
 }
 
@@ -37,10 +38,15 @@ function titleOf(scene: Scene, other: Scene): string | null {
   return missing.length > 0 ? `Without ${formatList(missing, 'and')}` : null;
 }
 
+const keptLeader = ({ leader, electionCount }: RunOutcome): boolean =>
+  leader?.canCommit === true && electionCount === 0;
+
 function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other: RunOutcome): Half['outcome'] {
   const violation = violationText(scene);
   if (violation !== '') return { text: violation, tone: 'danger' };
   if (violationText(otherScene) !== '') return { text: 'No violation', tone: 'safe' };
+  // If both runs have simply kept their leader, the comparison is about something else.
+  if ([outcome, other].every(keptLeader)) return { text: '', tone: 'ink' };
   const { leader, electionCount, hasChangedLeader } = outcome;
   if (electionCount > 1) return { text: `${electionCount} leaders elected`, tone: 'danger' };
   if (leader === null) return { text: 'No leader', tone: 'danger' };

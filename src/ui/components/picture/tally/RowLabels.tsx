@@ -74,7 +74,7 @@ function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
 
 function LabelsAbove({ row, layout: { margin }, top, width, hidesVerdicts }: Props) {
   const { title, groupName, detail } = row;
-  const y = top - ROW_HEADING_HEIGHT / 2 - 2;
+  const y = top - ROW_HEADING_HEIGHT / 2 - 4;
   const count = hidesVerdicts ? countText(row, true) : `${countText(row, false)}: ${verdictText(row)}`;
   const maxWidth = width - 2 * margin - lineWidth(count, MIN_TEXT_SIZE, true) - 8;
   const titleInGroup = groupName === '' ? title : `${title} in ${groupName}`;

@@ -21,7 +21,7 @@ const NOTES: Readonly<Record<TallyNote, (value: number) => NoteText>> = {
   writing: () => [['writing', 'to disk'], 'writing', 'pending'],
   newerTerm: () => [['in a later', 'term'], 'rejected', 'denied'],
   votedFor: (server) => [['voted', `for S${server}`], `for S${server}`, 'denied'],
-  logNotUpToDate: () => [['has a', 'newer log'], 'denied', 'denied'],
+  logNotUpToDate: () => [['log more', 'up-to-date'], 'denied', 'denied'],
   hearsLeader: () => [['hears a', 'leader'], 'denied', 'denied'],
   voteInFlight: () => [['granted,', 'in flight'], 'in flight', 'pending'],
   voteLost: () => [['granted,', 'but lost'], 'lost', 'blocked'],

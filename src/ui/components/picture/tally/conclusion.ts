@@ -1,7 +1,13 @@
 /** States what follows from the rows of a tally. */
 import { formatList, isJoint, plural, serverNames, votersAmong } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
-import type { ElectionTally, ReplicaTally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
+import type {
+  AcknowledgmentTally,
+  ElectionTally,
+  ReplicaTally,
+  TallyDecision,
+  TallyNote,
+} from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import type { Tone } from '../parts/tones.ts';
 import { type CellText, cellText } from './cell-text.ts';
@@ -37,7 +43,28 @@ export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusio
     entries.length > 1
       ? entries.find((other) => other.status === 'uncommitted' && decided.includes(other))
       : entries[0];
-  return entry ? commitResult(entry, rowsOf(entry)) : null;
+  if (entry) return commitResult(entry, rowsOf(entry));
+  if (entries.length > 1) return rivalEntriesResult(entries);
+  const unconfirmed = decisions
+    .filter((decision) => 'hasWaitingRead' in decision)
+    .find((other) => !decided.includes(other));
+  return unconfirmed ? unconfirmedLeaderOf(unconfirmed, scene) : null;
+}
+
+/** Names the one committed entry among different entries at the same index. */
+function rivalEntriesResult(entries: readonly ReplicaTally[]): Conclusion | null {
+  const [winner, ...others] = entries.filter(({ status }) => status !== 'uncommitted');
+  if (!winner || others.length > 0 || winner.status === 'unknown') return null;
+  const isRival = (entry: ReplicaTally): boolean => entry.index === winner.index && entry.term !== winner.term;
+  if (!entries.every((entry) => entry === winner || isRival(entry))) return null;
+  return { text: `Only the entry from term ${winner.term} is committed`, tone: 'safe' };
+}
+
+/** States the consequence for a leader that has no replies from a majority. */
+function unconfirmedLeaderOf({ leader, hasWaitingRead }: AcknowledgmentTally, { servers }: Scene): Conclusion | null {
+  if (servers[leader - 1]!.role !== 'leader')
+    return { text: `S${leader} had no majority and stepped down`, tone: 'ink' };
+  return hasWaitingRead ? { text: `S${leader} has no majority, so the read waits`, tone: 'ink' } : null;
 }
 
 /** Safety depends on the overlap of two elections, of an election and a commit, or of two commits at one index. */
@@ -51,6 +78,8 @@ function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): C
   const sharedServers = quorumOf(a).filter((id) => quorumOf(b).includes(id));
   const { length } = sharedServers;
   const names = length > MAX_NAMED_SERVERS ? `${length} servers` : serverNames(sharedServers);
+  if (length > 0 && a.kind === 'votes' && b.kind === 'votes' && a.term === b.term)
+    return { text: `${names} voted twice: for S${a.candidate} and for S${b.candidate}`, tone: 'danger', sharedServers };
   const subject = length === 0 ? 'No server is' : `${names} ${plural(length, 'is', 'are')}`;
   return { text: `${subject} in both majorities`, tone: hasViolation ? 'danger' : 'ink', sharedServers };
 }
@@ -65,6 +94,11 @@ const undecidedVoters = (row: TallyRow) => missingVoters(row, (outlook) => outlo
 
 const canGetMajority = (row: TallyRow): boolean =>
   row.agreeingServers.length + pendingVoters(row).length >= row.quorumSize;
+
+const OBSTACLES: ReadonlySet<TallyNote | undefined> = new Set(['down', 'paused', 'unreachable']);
+
+const reachesTooFewVoters = ({ members, decision, quorumSize }: TallyRow): boolean =>
+  members.filter((id) => !OBSTACLES.has(decision.cells[id - 1]!.note)).length < quorumSize;
 
 /** Reports a server that won all of the elections, and has since stepped down or crashed. */
 function formerLeaderOf(elections: readonly ElectionTally[], { servers }: Scene): Conclusion | null {
@@ -89,6 +123,8 @@ function contestOf(
   if (winners.length > 1) return { text: `${winners.length} leaders were elected in term ${term}`, tone: 'danger' };
   if (winners.length === 1) return { text: `Only S${winners[0]} is elected in term ${term}`, tone: 'ink' };
   if (elections.some(({ status }) => status === 'notStarted')) return null;
+  if (elections.every((election) => rowsOf(election).some(reachesTooFewVoters)))
+    return { text: 'No candidate can reach enough voters', tone: 'ink' };
   const isOpen = elections.some((election) => election.status === 'open' && rowsOf(election).every(canGetMajority));
   return { text: isOpen ? 'No candidate has a majority yet' : 'Split vote: no candidate has a majority', tone: 'ink' };
 }

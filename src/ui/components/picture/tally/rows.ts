@@ -92,6 +92,6 @@ function detailOf(decision: TallyDecision, { servers, tally }: Scene): string {
     case 'heartbeatRound':
       return 'heartbeat round';
     case 'quorumCheck':
-      return 'since its last check';
+      return 'since last check';
   }
 }

@@ -43,7 +43,7 @@ describe('a tally of votes', () => {
 
   test('gives the reason why a vote or a pre-vote was denied', async () => {
     expect(await tallyAt('bug-of-2015-cured', 'refused', VOTES)).toMatch(
-      /S3: has a newer log.*S1 can’t get a majority/,
+      /S3: log more up-to-date.*S1 can’t get a majority/,
     );
     expect(await tallyAt('prevote-alone', 's2-says-no', VOTES)).toMatch(/Pre-votes for S1.*S2: hears a leader/);
   });
@@ -83,5 +83,5 @@ describe('a tally of replicas', () => {
 
 test('a tally of acknowledgments keeps the quorum check that made a leader step down', async () => {
   const text = await tallyAt('isolated-leader-steps-down', 'steps-down', { views: ['acknowledgments'] });
-  expect(text).toMatch(/since its last check\): S\d\. .*1 of 5, no majority/);
+  expect(text).toMatch(/since last check\): S\d\. .*1 of 5, no majority/);
 });

@@ -35,12 +35,16 @@ const TITLE_WIDTH = 300;
 const COUNT_WIDTH = 250;
 const MAX_COLUMN_WIDTH = 200;
 const MIN_COLUMN_WIDTH_FOR_SYMBOL = 76;
+/** With more servers, a narrow box needs its margins for the columns. */
+const MAX_SERVERS_WITH_MARGIN = 5;
 /** The height of the line above a frame in a narrow box. */
 export const ROW_HEADING_HEIGHT = 30;
+/** Frames that are high enough give up this much, to separate each heading from the row above it. */
+const HEADING_CLEARANCE = 12;
 
 export function layOutTally({ width, height, serverCount, rowCount, showsConfigurations }: TallyShape): TallyLayout {
   const isWide = width >= MIN_WIDE_WIDTH && height >= 300;
-  const margin = isWide ? 36 : 16;
+  const margin = isWide ? 36 : serverCount <= MAX_SERVERS_WITH_MARGIN ? 30 : 16;
   const [areaLeft, areaRight] = isWide ? [TITLE_WIDTH, width - COUNT_WIDTH] : [margin, width - margin];
   const columnWidth = Math.min(MAX_COLUMN_WIDTH, (areaRight - areaLeft) / serverCount);
   const left = (areaLeft + areaRight - serverCount * columnWidth) / 2;
@@ -64,9 +68,11 @@ export function layOutTally({ width, height, serverCount, rowCount, showsConfigu
   const conclusionHeight = isLow || fitsOnlyWithoutConclusion ? 0 : fullConclusionHeight;
   const space = height - headerBottom - Math.max(bottomMargin, conclusionHeight);
   const visibleRowCount = Math.max(1, Math.min(rowCount, rowsThatFit(conclusionHeight)));
-  const frameHeight = Math.max(minFrameHeight, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));
-  const firstTop = headerBottom + gap + Math.max(0, space - visibleRowCount * (frameHeight + gap)) / 3;
-  const frameTops = Array.from({ length: visibleRowCount }, (_, i) => firstTop + i * (frameHeight + gap));
+  const fullHeight = Math.max(minFrameHeight, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));
+  const clearance = !isWide && fullHeight >= 66 + HEADING_CLEARANCE ? HEADING_CLEARANCE : 0;
+  const frameHeight = fullHeight - clearance;
+  const firstTop = headerBottom + gap + clearance + Math.max(0, space - visibleRowCount * (fullHeight + gap)) / 3;
+  const frameTops = Array.from({ length: visibleRowCount }, (_, i) => firstTop + i * (fullHeight + gap));
   const rowsBottom = frameTops.at(-1)! + frameHeight;
   return {
     isWide,

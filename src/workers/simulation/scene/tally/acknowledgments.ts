@@ -39,5 +39,6 @@ function tallyOf({ world }: History, leader: Server): readonly AcknowledgmentTal
   });
   const kind = isQuorumCheck ? 'quorumCheck' : 'heartbeatRound';
   const configuration = configurationOf(leader, world.options);
-  return [{ kind, leader: id, term: persistent.currentTerm, configuration, cells }];
+  const hasWaitingRead = awaitedRound !== undefined;
+  return [{ kind, leader: id, term: persistent.currentTerm, configuration, cells, hasWaitingRead }];
 }

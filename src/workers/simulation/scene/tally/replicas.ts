@@ -87,8 +87,10 @@ function decidingConfiguration(world: World, entry: Entry, node: SimNode, cells:
 function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | undefined): TallyCell {
   const matchIndex = leader && leaderStateOf(leader)!.matchIndex[node.id];
   if (hasStored(world, node, entry)) {
-    // Acknowledgments stop mattering once the leader knows that the entry is committed.
-    const isAwaited = matchIndex !== undefined && leader!.server.volatile.commitIndex < entry.index;
+    // Acknowledgments stop mattering once the leader knows that the entry is committed, or if it inherited a committed entry.
+    const isInherited =
+      leader !== undefined && leader.server.persistent.currentTerm > entry.term && isCommitted(world, entry);
+    const isAwaited = !isInherited && matchIndex !== undefined && leader!.server.volatile.commitIndex < entry.index;
     return { hasAgreed: true, ...(isAwaited && matchIndex < entry.index && { note: 'unacknowledged' }) };
   }
   const log = logOf(node);

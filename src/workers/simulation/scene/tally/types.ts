@@ -40,6 +40,8 @@ export interface ReplicaTally extends DecisionBase {
 export interface AcknowledgmentTally extends DecisionBase {
   readonly kind: 'heartbeatRound' | 'quorumCheck';
   readonly leader: ServerId;
+  /** Whether a read is waiting for these replies. */
+  readonly hasWaitingRead: boolean;
 }
 
 export interface TallyCell {
