@@ -77,7 +77,8 @@ function Client({ id, x, y }: Point & { readonly id: number }) {
   return (
     <g data-draws={`client:${id}`}>
       <rect className={styles.client} x={x - width / 2} y={y - height / 2} width={width} height={height} rx={8} />
-      <PictureText x={x} y={y} text={`C${id}`} size={28} anchor="middle" isBold />
+      <PictureText x={x} y={y - 15} text="Client" size={22} anchor="middle" tone="muted" />
+      <PictureText x={x} y={y + 15} text={`C${id}`} size={26} anchor="middle" isBold />
     </g>
   );
 }

@@ -10,13 +10,17 @@ import type { DrawnLinkFault } from './routing.ts';
 
 /** The links between the servers, and their faults. Lines are interrupted where they would run through a label. */
 export function Network({ scene, drawing }: { readonly scene: Scene; readonly drawing: ClusterDrawing }) {
-  const { links, stressesLinks, bands, linkFaults, labels } = drawing;
+  const { links, bands, linkFaults, labels } = drawing;
   const labelBoxes = labels.map(({ box }) => box);
-  const linkPath = segmentsPath(links.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)));
+  const linkPath = (isStressed: boolean): string =>
+    segmentsPath(
+      links.filter((link) => link.isStressed === isStressed).flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)),
+    );
   const bandPath = segmentsPath(bands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
   return (
     <g data-draws={scene.network.cuts.length > 0 ? 'partition' : undefined}>
-      <path className={stressesLinks ? styles.workingLink : styles.link} d={linkPath} />
+      <path className={styles.link} d={linkPath(false)} />
+      <path className={styles.workingLink} d={linkPath(true)} />
       <path className={styles.bandOutline} d={bandPath} />
       <path className={styles.band} d={bandPath} />
       {linkFaults.map((fault) => (

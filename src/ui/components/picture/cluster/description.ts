@@ -28,7 +28,7 @@ export function describeCluster(
         isServerInFocus(scene.focus, server.id) ? serverDetailLines(scene, server) : [],
       ),
     ),
-    ...[...clients.keys()].map((id) => withLines(`C${id}`, clientLines(scene, id, hidesVerdicts))),
+    ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLines(scene, id, hidesVerdicts))),
     ...(bands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
     ...notes.map((lines) => lines.join(' ')),

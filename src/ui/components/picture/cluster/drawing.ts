@@ -11,7 +11,7 @@ import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
 import type { PictureViewProps } from '../types.ts';
-import { networkFaults, plainLinks } from './faults.ts';
+import { networkFaults, type PlainLink, plainLinks } from './faults.ts';
 import { clientLines, type ClusterLabelLine, roleLine, serverDetailLines } from './label-lines.ts';
 import { type DrawnLinkFault, type DrawnMessage, endpointsOf, routeLines } from './routing.ts';
 
@@ -20,9 +20,7 @@ export interface ClusterDrawing {
   readonly clients: ReadonlyMap<number, Point>;
   readonly messages: readonly DrawnMessage[];
   /** The working links that have no arrow on them. */
-  readonly links: readonly { readonly a: Point; readonly b: Point }[];
-  /** Set if single links are cut, in which case the ones that still work are the point. */
-  readonly stressesLinks: boolean;
+  readonly links: readonly PlainLink[];
   readonly bands: readonly PartitionBand[];
   readonly linkFaults: readonly DrawnLinkFault[];
   /** `term` is the term whose color the label's lines may use. */
@@ -32,8 +30,9 @@ export interface ClusterDrawing {
 type Request = LabelRequest<ClusterLabelLine> & { readonly term?: number };
 
 const CORNER_COUNT = 4;
-/** A lower picture leaves out the labels that say little. */
+/** A smaller picture leaves out the labels that say little. */
 const MIN_HEIGHT_FOR_ALL_LABELS = 340;
+const MIN_WIDTH_FOR_ALL_LABELS = 1000;
 
 export function drawCluster({ scene, width, height, hidesVerdicts }: PictureViewProps): ClusterDrawing {
   const clientIds = [
@@ -49,12 +48,13 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     subject: { kind: 'symbol', box: endpoints.get(name)!.box, preferredDirection: direction },
     lines,
   });
+  const isLow = height < MIN_HEIGHT_FOR_ALL_LABELS;
   const serverRequests = scene.servers.flatMap((server) => {
     if (!isServerInFocus(scene.focus, server.id)) return [];
-    const details = serverDetailLines(scene, server, height < MIN_HEIGHT_FOR_ALL_LABELS);
+    const details = serverDetailLines(scene, server, isLow);
     const role = roleLine(server);
     const isCrowded =
-      layout.shape === 'grid' || (height < MIN_HEIGHT_FOR_ALL_LABELS && scene.focus.servers === undefined);
+      layout.shape === 'grid' || ((isLow || width < MIN_WIDTH_FOR_ALL_LABELS) && scene.focus.servers === undefined);
     const lines = role.isOptional && isCrowded ? details : [role, ...details];
     return symbolRequest(`S${server.id}`, lines, outwardDirection(layout, server.id));
   });
@@ -74,9 +74,8 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     ...linkFaults.map(({ mark }) => boxAround(mark, { width: 28, height: 28 })),
   ];
   const routes = messages.map((drawn) => drawn.route);
-  const stressesLinks = scene.network.cuts.length > 0 && bands.length === 0;
-  const links = plainLinks(scene.network, layout, [...scene.messages, ...linkFaults]);
-  const barriers = [...bands, ...(stressesLinks ? links : [])].map(({ a, b }) => pointsAlong(a, b));
+  const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], bands.length > 0);
+  const barriers = [...bands, ...links.filter(({ isStressed }) => isStressed)].map(({ a, b }) => pointsAlong(a, b));
   const labels = placeLabels(requests, {
     frame: layout.frame,
     symbols,
@@ -84,7 +83,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     barriers,
     textSize: layout.textSize,
   }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
-  return { layout, clients, messages, links, stressesLinks, bands, linkFaults, labels };
+  return { layout, clients, messages, links, bands, linkFaults, labels };
 }
 
 /** Each client keeps its corner if it can. */

@@ -3,6 +3,7 @@ import { cross, groups } from 'd3';
 import { formatDuration, formatPerMille, serversText } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { NetworkState } from '../../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { partitionBands } from '../../../geometry/picture/cluster/bands.ts';
 import type { ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
 import { distance, type Point, pointBetween } from '../../../geometry/plane.ts';
@@ -14,6 +15,13 @@ export interface LinkFault {
   readonly to: ServerId;
   /** Faults with the same label share it. */
   readonly label: string;
+}
+
+export interface PlainLink {
+  readonly a: Point;
+  readonly b: Point;
+  /** If single links are cut, the ones that still connect running servers are the point. */
+  readonly isStressed: boolean;
 }
 
 export interface NetworkFaults {
@@ -85,10 +93,11 @@ function degradedFaults({ degradedLinks }: NetworkState): readonly LinkFault[] {
 
 /** Returns the links that work in at least one direction, except those on which one of `otherLines` is drawn. */
 export function plainLinks(
-  { cuts }: NetworkState,
+  { network: { cuts }, servers }: Scene,
   { positions, radius, shape }: ClusterLayout,
   otherLines: readonly Pick<LinkFault, 'from' | 'to'>[],
-): readonly { readonly a: Point; readonly b: Point }[] {
+  hasBands: boolean,
+): readonly PlainLink[] {
   const ids = shape === 'ring' || positions.length === 2 ? positions.map((_, i) => i + 1) : [];
   const isCut = (from: ServerId, to: ServerId): boolean => cuts.some((cut) => cut[0] === from && cut[1] === to);
   return cross(ids, ids)
@@ -98,6 +107,7 @@ export function plainLinks(
       const [a, b] = [positions[from - 1]!, positions[to - 1]!];
       // A dimmed server is translucent, so a link stops at its edge.
       const inset = (1.15 * radius) / distance(a, b);
-      return { a: pointBetween(a, b, inset), b: pointBetween(b, a, inset) };
+      const isStressed = cuts.length > 0 && !hasBands && [from, to].every((id) => servers[id - 1]!.status !== 'down');
+      return { a: pointBetween(a, b, inset), b: pointBetween(b, a, inset), isStressed };
     });
 }

@@ -1,7 +1,7 @@
 /** Chooses the text next to the servers and clients of the cluster picture. */
 import type { EventOutcome } from '../../../../history/index.ts';
 import { formatDue } from '../../../../narration/core/numbers.ts';
-import { configurationKnownTo, quorumRows, serverNames } from '../../../../narration/index.ts';
+import { configurationKnownTo, pluralize, quorumRows, serverNames } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import type { LabelLine } from '../../../geometry/picture/cluster/labels.ts';
@@ -88,7 +88,8 @@ function actionLines(
     if (outcome.what === 'followsLeader') return outcome.previousRole !== 'follower';
     if (outcome.what === 'receivesHeartbeat' && !focus.fields?.includes('electionTimer')) return false;
     if (outcome.what === 'alreadyHasEntries') return focus.servers !== undefined;
-    if (outcome.what === 'learnsCommit') return focus.fields?.includes('commitIndex') === true;
+    if (outcome.what === 'learnsCommit' || outcome.what === 'commits')
+      return focus.fields?.includes('commitIndex') === true;
     return outcomeLabel(outcome) !== '';
   };
   const allEvents = activity[id - 1]!.recentOutcomes;
@@ -97,13 +98,18 @@ function actionLines(
   const events = allEvents
     .slice(0, winPosition < 0 ? undefined : winPosition)
     .map((outcomes) => outcomes.filter(isWorthSaying));
+  const ignoredSenders = new Set(events.flat().flatMap((outcome) => (outcome.what === 'ignores' ? outcome.from : [])));
+  const labelOf = (outcome: EventOutcome): string =>
+    outcome.what === 'ignores' && ignoredSenders.size > 1
+      ? `Ignored messages from ${serverNames([...ignoredSenders].sort((a, b) => a - b))}`
+      : outcomeLabel(outcome);
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
   return outcomes
     .filter(({ what }) => !isLow || !DISPENSABLE_OUTCOMES.has(what))
     .slice(0, 2)
     .sort((a, b) => (TIME_ORDER[a.what] ?? 0) - (TIME_ORDER[b.what] ?? 0))
-    .map((outcome) => ({ text: outcomeLabel(outcome), isBold: true }));
+    .map((outcome) => ({ text: labelOf(outcome), isBold: true }));
 }
 
 /** Counts the votes that a candidate has received, if the picture is about votes. */
@@ -115,21 +121,19 @@ function voteLines(
   if (votes.length === 0 || !isAboutVotes) return [];
   const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, id);
   const voters = servers.filter((server) => votes[server.id] === 1).map((server) => server.id);
-  const noun = role === 'candidate' ? 'votes' : 'pre-votes';
-  return quorumRows(configuration, voters).map(({ group, members, agreeingServers }) => ({
-    text: `Has ${agreeingServers.length} of ${members.length} ${noun}${group === 'all' ? '' : ` in C_${group}`}`,
+  const noun = role === 'candidate' ? 'vote' : 'pre-vote';
+  return quorumRows(configuration, voters).map(({ group, agreeingServers }) => ({
+    text: `Has received ${pluralize(agreeingServers.length, noun, `${noun}s`)}${group === 'all' ? '' : ` in C_${group}`}`,
   }));
 }
 
 export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean): readonly ClusterLabelLine[] {
-  const { status: fullStatus, verdict } = clientLabel(scene, client, hidesVerdicts);
-  // The arrow of a response already names the result.
-  const latestMessage = scene.messages.findLast((message) => message.client === client);
-  const status = latestMessage?.type === 'ClientResponse' && latestMessage.status === 'delivered' ? '' : fullStatus;
+  const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
+  // Next to a client's arrows, its status would repeat them or be mistaken for their label.
+  const hasArrows = scene.messages.some((message) => message.client === client);
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
   const lines: readonly ClusterLabelLine[] = [
-    { text: 'Client', tone: 'muted', isOptional: true },
-    { text: status, isBold: true },
+    { text: hasArrows ? '' : status, isBold: true },
     { text: verdict, isBold: true, tone: 'danger' },
     { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },
   ];

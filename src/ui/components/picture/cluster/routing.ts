@@ -62,7 +62,7 @@ export function endpointsOf(
     endpoints.set(`C${id}`, {
       center,
       box: boxAround(center, CLIENT_SIZE),
-      discs: [{ ...center, radius: 0.68 * CLIENT_SIZE.width }],
+      discs: [{ ...center, radius: 0.7 * CLIENT_SIZE.width }],
     });
   return endpoints;
 }

@@ -23,7 +23,8 @@ export function clientLabel(scene: Scene, client: number, hidesVerdicts: boolean
 function statusText(operation: ClientOperationState): string {
   const { state, command, readMode, remark } = operation;
   const isPlainWrite = readMode === undefined && remark === undefined;
-  return isPlainWrite && state === 'unknown'
-    ? `Outcome of ${command} unknown`
-    : capitalize(clientStatusLine(operation)[0]!);
+  if (isPlainWrite && state === 'unknown') return `Outcome of ${command} unknown`;
+  // An increment has no equals sign, and its status gives the value that it returned.
+  if (isPlainWrite && state === 'done' && command.includes('=')) return `${command} succeeded`;
+  return capitalize(clientStatusLine(operation)[0]!);
 }

@@ -9,6 +9,7 @@ import {
   distanceToBox,
   insetBox,
   type Point,
+  segmentsCross,
 } from '../../plane.ts';
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../text.ts';
 import { pointOnRoute, type Route } from './routes.ts';
@@ -127,7 +128,7 @@ function placeLabel<Line extends LabelLine>(
 ): PlacedLabel<Line> | null {
   const { subject } = request;
   const { frame, symbols, routes, barriers, textSize } = surroundings;
-  const obstacles = [...symbols, ...takenBoxes];
+  const obstacles = [...symbols.map((box) => (subject.kind === 'symbol' ? box : insetBox(box, -5))), ...takenBoxes];
   const linePoints = (subject.kind === 'points' ? routes : [...routes, ...barriers]).flat();
   const isFree = (box: Box): boolean => {
     const clearedBox = insetBox(box, -ROUTE_CLEARANCE / Math.SQRT2);
@@ -156,7 +157,7 @@ function placeLabel<Line extends LabelLine>(
     attempt(text, USUAL_PLACE_COUNT) ??
     attempt(text, Infinity) ??
     (subject.kind === 'routes' ? attempt(text, Infinity, isFree) : null);
-  if (required.length === 0) return attemptAnywhere(request.lines);
+  if (required.length === 0) return attempt(request.lines, USUAL_PLACE_COUNT);
   let label = required.length < request.lines.length ? attempt(request.lines, USUAL_PLACE_COUNT) : null;
   for (let count = required.length; label === null && count > 0; count--)
     label = attemptAnywhere(required.slice(0, count));
@@ -202,7 +203,7 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
   if (subject.kind === 'symbol') {
     const { box, preferredDirection } = subject;
     const center = boxCenter(box);
-    const [reachX, reachY] = [(box.right - box.left + width) / 2 + 8, (box.bottom - box.top + height) / 2 + 1];
+    const [reachX, reachY] = [(box.right - box.left + width) / 2 + 13, (box.bottom - box.top + height) / 2 + 1];
     const agreement = ({ x, y }: Point): number => x * preferredDirection.x + y * preferredDirection.y;
     return DIRECTIONS.toSorted((a, b) => agreement(b) - agreement(a)).flatMap(({ x, y }) => {
       const stretch = 1 / Math.max(Math.abs(x), Math.abs(y));
@@ -239,10 +240,13 @@ function boxInFrame({ x, y }: Point, extent: Size, frame: Box): Box {
   return boxAround(center, extent);
 }
 
-function isUnambiguous(box: Box, subject: LabelSubject, { symbols, routes }: LabelSurroundings): boolean {
+function isUnambiguous(box: Box, subject: LabelSubject, { symbols, routes, barriers }: LabelSurroundings): boolean {
   if (subject.kind === 'points') return true;
   if (subject.kind === 'symbol') {
-    const ownDistance = distanceToBox(boxCenter(subject.box), box);
+    const center = boxCenter(subject.box);
+    if ([...barriers, ...routes].some((line) => segmentsCross(center, boxCenter(box), line[0]!, line.at(-1)!)))
+      return false;
+    const ownDistance = distanceToBox(center, box);
     return symbols.every((other) => other === subject.box || distanceToBox(boxCenter(other), box) > ownDistance + 8);
   }
   const distanceTo = (route: Route): number => Math.min(...route.map((point) => distanceToBox(point, box)));

@@ -21,7 +21,7 @@ export interface ClusterLayout {
   readonly hasRoomForTerms: boolean;
 }
 
-export const CLIENT_SIZE = { width: 68, height: 52 } as const;
+export const CLIENT_SIZE = { width: 82, height: 68 } as const;
 
 const MAX_RING_SERVERS = 9;
 const MIN_RING_HEIGHT = 200;
@@ -31,7 +31,7 @@ const MIN_CELL_WITH_TERM = 78;
 
 export function layOutCluster(serverCount: number, width: number, height: number, hasClients: boolean): ClusterLayout {
   const isLarge = width >= 1000 && height >= 340;
-  const margin = isLarge ? 28 : 10;
+  const margin = isLarge ? 32 : 24;
   const frame = { left: margin, top: 4, right: width - margin, bottom: height - 4 };
   const shared = { frame, center: { x: width / 2, y: height / 2 }, textSize: isLarge ? 26 : MIN_TEXT_SIZE };
   if (serverCount > MAX_RING_SERVERS) return { ...shared, ...grid(serverCount, frame) };
@@ -56,7 +56,7 @@ function ring(serverCount: number, width: number, height: number): Arrangement {
   const top = 1.5 * radius + 8;
   const bottom = height - Math.max(1.5 * radius, serverBox({ x: 0, y: 0 }, radius).bottom) - 6 - labelSpace;
   const radiusY = (bottom - top) / (1 + Math.max(...angles.map((angle) => -Math.cos(angle))));
-  const halfWidth = Math.min((width < 1000 ? 0.29 : 0.225) * width, 2.6 * radiusY);
+  const halfWidth = Math.min((width < 1000 ? 0.28 : 0.225) * width, 2.6 * radiusY);
   const radiusX = halfWidth / Math.max(...angles.map(Math.sin));
   const positions = angles.map((angle) => ({
     x: width / 2 + radiusX * Math.sin(angle),
@@ -91,7 +91,7 @@ function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangeme
 
 /** Clients sit in the corners: C1 at the top left, C2 at the top right, and the next two at the bottom. */
 export function clientPosition({ frame }: ClusterLayout, corner: number): Point {
-  const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 0.05 * frame.bottom];
+  const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 0.03 * frame.bottom];
   return {
     x: corner % 2 === 0 ? frame.left + insetX : frame.right - insetX,
     y: corner < 2 ? frame.top + insetY : frame.bottom - insetY,
