@@ -46,7 +46,7 @@ export const minorityPartition: Lesson = {
       id: 'who-can-win',
       text: 'S1’s heartbeats cannot cross the partition. Suppose that any of the followers could time out next.',
       slide: {
-        headline: 'S1’s heartbeats cannot cross the partition',
+        headline: 'No message can cross the partition',
         caption: 'Suppose that any follower could time out next.',
         focus: { views: ['cluster'] },
         since: 's1-takes',
