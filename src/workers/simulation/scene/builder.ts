@@ -13,7 +13,7 @@ import { networkState } from '../frame/network-state.ts';
 import { readsAndSessionsState, sessionsAt } from '../frame/reads-and-sessions.ts';
 import { inspectedSnapshot, persistentStateOf, serverState } from '../frame/server-state.ts';
 import type { LogWindow, ServerState } from '../frame/types.ts';
-import { logDetails } from './log-details.ts';
+import { logDetails, withConflictingCommits } from './log-details.ts';
 import { sceneMessages } from './messages.ts';
 import { recentEvents } from './recent-events.ts';
 import { serverActivity } from './server-activity.ts';
@@ -74,5 +74,5 @@ function serverStates(world: World): readonly ServerState[] {
 function logsOf(world: World, { entries = [] }: Focus): LogWindow {
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   const logEnd = Math.min(...entries.map(({ index }) => index)) + MAX_LOG_COLUMNS - 1;
-  return logWindow(logs, world, { logEnd, logColumns: MAX_LOG_COLUMNS }, REVISION);
+  return withConflictingCommits(logWindow(logs, world, { logEnd, logColumns: MAX_LOG_COLUMNS }, REVISION), world);
 }

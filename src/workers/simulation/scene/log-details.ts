@@ -1,7 +1,8 @@
 /** What the logs view needs besides the servers' current state: recent changes, and the data in snapshots. */
-import { entryAt, lastIndex, type Log, sameEntry, snapshotOf } from '../../../raft/core/log.ts';
-import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import { type Entry, entryAt, lastIndex, type Log, sameEntry, snapshotOf } from '../../../raft/core/log.ts';
+import type { Index, Term } from '../../../raft/core/types.ts';
 import { isLogMatch, isLogMismatch } from '../../../raft/replication/follower.ts';
+import { allLeaders } from '../../../sim/state/ghost.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
 import { itemAt, toArray } from '../../../sim/util/append-only-list.ts';
@@ -17,11 +18,14 @@ import { persistentStateOf } from '../frame/server-state.ts';
 import type { KeyValues, LogWindow } from '../frame/types.ts';
 
 export interface LogDetails {
-  /** The entries that the log had at the scene's `since` and no longer has. Compacted entries don't count. */
+  /**
+   * The entries that the log had at the scene's `since` and no longer has. Compacted entries don't count, unless
+   * a snapshot has replaced a log that conflicted with it.
+   */
   readonly deletedEntries: readonly LogCell[];
   /** The consistency checks (AE-2) of AppendEntries RPCs since then, oldest first. */
   readonly consistencyChecks: readonly ConsistencyCheck[];
-  /** The entry that this server applied in the first violation of State Machine Safety, if it took part in that. */
+  /** The entry that this server applied in conflict with another server (State Machine Safety), if any. */
   readonly conflictingApplication: Application | null;
   /** The first keys in the server's snapshot. */
   readonly snapshotStore: KeyValues;
@@ -37,6 +41,7 @@ export interface Application {
   readonly term: Term;
   /** '' for a no-op, and if the server no longer has the entry. */
   readonly command: string;
+  readonly isConfiguration: boolean;
 }
 
 const MAX_SNAPSHOT_KEYS = 8;
@@ -48,16 +53,16 @@ export function logDetails(
   events: readonly SimEvent[],
   window: LogWindow,
 ): readonly LogDetails[] {
+  const conflict = conflictingApplications(world);
   return world.nodes.map((node, i) => {
     const { log } = persistentStateOf(node);
     const snapshot = snapshotOf(log);
+    const ownEvents = events.filter(({ server }) => server === node.id);
+    const hasDiscardedLog = ownEvents.some(({ firedRules }) => firedRules.some(({ rule }) => rule === 'SN-8'));
     return {
-      deletedEntries: deletedEntries(world, log, earlierWorld.nodes[i], window),
-      consistencyChecks: events
-        .filter(({ server }) => server === node.id)
-        .flatMap(consistencyCheckIn)
-        .reverse(),
-      conflictingApplication: conflictingApplication(world, node.id, log),
+      deletedEntries: deletedEntries(world, log, earlierWorld.nodes[i], window, hasDiscardedLog),
+      consistencyChecks: ownEvents.flatMap(consistencyCheckIn).reverse(),
+      conflictingApplication: conflict[node.id] ?? null,
       snapshotStore: snapshot === null ? [] : firstKeys(restoreStateMachine(snapshot), MAX_SNAPSHOT_KEYS),
     };
   });
@@ -70,38 +75,77 @@ function consistencyCheckIn({ envelope, firedRules }: SimEvent): ConsistencyChec
   return firedRules.some(isLogMatch) ? [{ prevLogIndex, hasPassed: true }] : [];
 }
 
-function conflictingApplication({ violations, ghostState }: World, id: ServerId, log: Log): Application | null {
-  const violation = toArray(violations).find(({ check }) => check === 'stateMachineSafety');
-  if (violation === undefined || ghostState === null) return null;
-  const {
-    index,
-    term,
-    servers: [laterServer, firstServer],
-  } = violation;
-  // One server can take both parts if it restarted in between. A view can't show that in two rows.
-  if (laterServer === firstServer) return null;
-  if (id === firstServer) {
-    const { entry } = itemAt(ghostState.firstApplications, index - 1)!;
-    return { index, term: entry.term, command: entryText(entry) };
-  }
-  const entry = entryAt(log, index);
-  return id === laterServer ? { index, term, command: entry?.term === term ? entryText(entry) : '' } : null;
+/**
+ * The simulator records only the first entry that is committed at an index. After a safety violation, a leader can
+ * commit a different one, which is just as committed by the definition in §5.3.
+ */
+export function withConflictingCommits(window: LogWindow, { ghostState, violations }: World): LogWindow {
+  if (ghostState === null || violations.length === 0) return window;
+  const leaders = [...allLeaders(ghostState)];
+  const isCommitted = ({ index, term, command }: LogCell): boolean =>
+    leaders.some(({ log, lastCommittedIndex }) => {
+      const entry = index <= lastCommittedIndex ? entryAt(log, index) : undefined;
+      return entry?.term === term && entryText(entry) === command;
+    });
+  return {
+    ...window,
+    entries: window.entries.map((cell) => (isCommitted(cell) ? { ...cell, committed: true } : cell)),
+  };
 }
 
-/** Limits the work if a long log was deleted. */
+/** Limits the work in long logs. */
 const MAX_INDEXES = 32;
 
-function deletedEntries(world: World, log: Log, earlierNode: SimNode | undefined, { first }: LogWindow): LogCell[] {
+const applicationOf = (entry: Entry): Application => ({
+  index: entry.index,
+  term: entry.term,
+  command: entryText(entry),
+  isConfiguration: entry.payload.kind === 'configuration',
+});
+
+/** Returns what the two servers of the first violation of State Machine Safety applied, by server id. */
+function conflictingApplications({ violations, ghostState, nodes }: World): Partial<Record<number, Application>> {
+  const violation = toArray(violations).find(({ check }) => check === 'stateMachineSafety');
+  if (violation === undefined || ghostState === null) return {};
+  const { index, term } = violation;
+  const [laterServer, firstServer] = [violation.servers[0]!, violation.servers[1]!];
+  // One server can take both parts if it restarted in between. A view can't show that in two rows.
+  if (laterServer === firstServer) return {};
+  const { persistent, volatile } = nodes[laterServer - 1]!.server;
+  // Two different commands show the harm better than the no-ops or configurations before them.
+  for (let i = index; i <= Math.min(volatile.lastApplied, index + MAX_INDEXES); i++) {
+    const [first, later] = [itemAt(ghostState.firstApplications, i - 1), entryAt(persistent.log, i)];
+    if (first?.server !== firstServer || later === undefined || sameEntry(first.entry, later)) break;
+    if (first.entry.payload.kind === 'command' && later.payload.kind === 'command')
+      return { [firstServer]: applicationOf(first.entry), [laterServer]: applicationOf(later) };
+  }
+  const entry = entryAt(persistentStateOf(nodes[laterServer - 1]!).log, index);
+  return {
+    [firstServer]: applicationOf(itemAt(ghostState.firstApplications, index - 1)!.entry),
+    [laterServer]: entry?.term === term ? applicationOf(entry) : { index, term, command: '', isConfiguration: false },
+  };
+}
+
+function deletedEntries(
+  world: World,
+  log: Log,
+  earlierNode: SimNode | undefined,
+  { first }: LogWindow,
+  hasDiscardedLog: boolean,
+): LogCell[] {
   if (earlierNode === undefined) return [];
   const earlierLog = persistentStateOf(earlierNode).log;
-  const cells: LogCell[] = [];
+  const earlierEntries: Entry[] = [];
   for (let index = first; index <= Math.min(lastIndex(earlierLog), first + MAX_INDEXES); index++) {
     const earlierEntry = entryAt(earlierLog, index);
-    if (earlierEntry === undefined) continue;
-    const entry = entryAtEvenIfCompacted(world, log, index);
-    // After a safety violation, it is unknown which entries a snapshot covers.
-    const isDeleted = entry === undefined ? index > log.base.index : !sameEntry(entry, earlierEntry);
-    if (isDeleted) cells.push(logCell(earlierEntry, earlierLog, world));
+    if (earlierEntry !== undefined) earlierEntries.push(earlierEntry);
   }
-  return cells;
+  const deleted = earlierEntries.filter((earlierEntry) => {
+    const entry = entryAtEvenIfCompacted(world, log, earlierEntry.index);
+    // After a safety violation, it is unknown which entries a snapshot covers.
+    return entry === undefined ? earlierEntry.index > log.base.index : !sameEntry(entry, earlierEntry);
+  });
+  return (hasDiscardedLog && deleted.length > 0 ? earlierEntries : deleted).map((entry) =>
+    logCell(entry, earlierLog, world),
+  );
 }

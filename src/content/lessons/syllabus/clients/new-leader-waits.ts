@@ -30,7 +30,7 @@ export const readIndexOnNewLeader: Lesson = {
         headline: 'S2 does not know that x=2 is committed',
         caption:
           'S1 and S2 store x=2, and S1 has reported success to C2. S1 crashed before its next heartbeat could tell S2.',
-        focus: { views: ['logs'], entries: [{ index: 3 }], fields: ['commitIndex'] },
+        focus: { views: ['logs'], clients: [2], entries: [{ index: 3 }], fields: ['commitIndex'] },
       },
     },
     {

@@ -115,8 +115,8 @@ export const retriesAndSessions: Lesson = {
         'command, it saves the sequence number and the response in the session. S2’s log now has x+1 in entries ' +
         '4 and 6, both with the same sequence number. S2 is about to respond to C1.',
       slide: {
-        headline: 'The retry has the same sequence number',
-        caption: 'Both entries hold the same command from C1, and S2 is about to respond.',
+        headline: 'With a session, the retry still enters the log',
+        caption: 'C1 sent x+1 twice with the same sequence number, and S2 is about to respond.',
         focus: { views: ['logs'], servers: [2, 3], clients: [1], entries: [{ index: 4 }, { index: 6 }] },
         since: 'again',
       },

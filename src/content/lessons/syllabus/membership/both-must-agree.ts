@@ -173,10 +173,10 @@ export const jointConsensus: Lesson = {
       startMarker: 'finishes',
       text: 'S2 tries again in term 3 and wins with votes from S3 and S4. The latest configuration in S2’s log is C_old,new, so S2 completes the membership change by appending C_new as entry 4.',
       slide: {
-        headline: 'S2 wins both majorities and completes the change',
+        headline: 'S2 wins term 3 and completes the change',
         caption:
           'In term 3, S3’s vote gives S2 a majority of C_old. S2 finds C_old,new in its log, so it appends C_new as entry 4.',
-        focus: { views: ['votes', 'logs'], servers: [2, 3, 4], entries: [{ server: 2, index: 4 }] },
+        focus: { views: ['logs'], servers: [2, 3, 4], entries: [{ server: 2, index: 4 }], fields: ['configuration'] },
       },
     },
     {
@@ -225,7 +225,7 @@ export const jointConsensus: Lesson = {
           'S1 deletes the C_old,new entry because it conflicts with S2’s entry 2. A server uses the latest configuration in its log (§6, MC-2), so S1 falls back to C_old.',
         answerSlide: {
           headline: 'C_old,new is overwritten, so S1 returns to C_old',
-          caption: 'S1’s entry 2 conflicted with the leader’s, so S1 deleted it.',
+          caption: 'S1 deleted its conflicting entry 2, so it uses C_old, which is S1–3, again.',
         },
       },
       claims: [],

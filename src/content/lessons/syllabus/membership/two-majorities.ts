@@ -143,12 +143,12 @@ export const disjointMajorities: Lesson = {
       slide: {
         headline: 'Two leaders make the state machines diverge',
         caption:
-          'S2 applied x=2 after S3 stored it, and S4 applied x=4 after S1 and S5 stored it. Both clients received a success response.',
+          'S2 committed x=2 with S3, while S4 committed entries 2 and 3 with S1 and S5. The clients of x=2 and x=4 both received a success response.',
         focus: {
           views: ['logs'],
           entries: [
             { server: 2, index: 2 },
-            { server: 4, index: 3 },
+            { server: 4, index: 2 },
           ],
           fields: ['stateMachine'],
         },

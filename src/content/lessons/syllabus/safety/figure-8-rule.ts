@@ -97,7 +97,7 @@ export const figure8Rule: Lesson = {
         answerSlide: {
           headline: 'S1 does not count replicas of an older entry',
           caption: 'Entry 2 is from term 2, and S1’s current term is 4, so commitIndex stays at 0.',
-          focus: { views: ['logs', 'replicas'], entries: [{ server: 1, index: 2 }], fields: ['commitIndex'] },
+          focus: { views: ['replicas'], entries: [{ server: 1, index: 2 }] },
         },
       },
       claims: ['commits-need-current-term-entry', 'leaders-only-append'],
@@ -127,8 +127,8 @@ export const figure8Rule: Lesson = {
       slide: {
         headline: 'The commit rule keeps the state machines consistent',
         caption: 'S1 applied x=A at index 2, and S5 applied x=B there.',
-        focus: { views: ['logs'] },
-        since: 's5-leads-again',
+        focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
+        since: 'applied-twice',
         comparison: { caption: 'S1 did not apply x=A, so overwriting it is harmless.', enabled: 'rule' },
       },
     },
@@ -151,7 +151,7 @@ export const figure8Rule: Lesson = {
       id: 'how-far',
       text: 'S1 now replicates entry 3 to S2 and S3, which already have entry 2.',
       slide: {
-        headline: 'S1 replicates entry 3 to S2 and S3',
+        headline: 'S1 is about to replicate entry 3 to S2 and S3',
         caption: 'S2 and S3 already have entry 2.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
         since: 'c-appended',

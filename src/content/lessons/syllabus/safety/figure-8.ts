@@ -263,7 +263,7 @@ export const figure8: Lesson = {
           'the same index, which violates State Machine Safety (§5.4.3).',
         answerSlide: {
           headline: 'x=B replaces x=A, which S1 had already applied',
-          caption: 'S1 applied x=A at index 2, and S5 applied x=B at the same index.',
+          caption: 'S3 replaces x=A with S5’s entry from term 3, so its terms are 1 and 3.',
           focus: {
             views: ['logs'],
             entries: [

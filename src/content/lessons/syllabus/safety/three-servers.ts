@@ -155,7 +155,7 @@ export const figure8WithThreeServers: Lesson = {
           'index, so three servers are enough to violate State Machine Safety.',
         answerSlide: {
           headline: 'Three servers are enough to lose an applied entry',
-          caption: 'S1 applied x=A at index 2, and S2 applied x=B at the same index.',
+          caption: 'S3 replaces x=A with S2’s entry from term 3, so its terms are 1 and 3.',
           focus: {
             views: ['logs'],
             entries: [

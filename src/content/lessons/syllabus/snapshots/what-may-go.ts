@@ -111,6 +111,7 @@ export const takingASnapshot: Lesson = {
           views: ['logs'],
           servers: [1, 3],
           fields: ['nextIndex'],
+          messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'delivered' }],
           entries: [
             { server: 1, index: 3 },
             { server: 1, index: 4 },

@@ -19,7 +19,7 @@ interface CommitBracketsProps {
 }
 
 /** Says below the logs which indexes are committed, like Figure 6 of the paper. */
-export function CommitBrackets({ scene: { logs, violations }, servers, columns, y, width }: CommitBracketsProps) {
+export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: CommitBracketsProps) {
   const lastIndex = Math.min(columns.last, Math.max(...servers.map((server) => server.lastIndex)));
   const lastCommitted = Math.max(
     columns.first - 1,
@@ -30,23 +30,24 @@ export function CommitBrackets({ scene: { logs, violations }, servers, columns, 
     lastCommitted,
     ...logs.entries.filter(({ isCommitStatusUnknown }) => isCommitStatusUnknown).map(({ index }) => index),
   );
-  // Where a log has a different entry than the committed one, a bracket would seem to include that entry.
-  const firstConflict = range(columns.first, lastCommitted + 1).find((index) =>
-    servers.some(({ id }) => entryAt(logs, id, index)?.committed === false),
-  );
-  const bracket = (first: Index, last: Index, text: string, overflowSide: 'left' | 'right') =>
+  const committedIndexes = range(columns.first, Math.min(lastIndex, lastCommitted) + 1);
+  // The label must not seem to describe a conflicting entry in the same column, or the empty row right above it.
+  const isAmbiguous =
+    servers.at(-1)!.lastIndex < columns.first ||
+    committedIndexes.some((index) => servers.some(({ id }) => entryAt(logs, id, index)?.committed === false));
+  const committedTexts = isAmbiguous ? ['committed (solid entries)', 'solid: committed'] : ['committed'];
+  const bracket = (first: Index, last: Index, texts: readonly string[], overflowSide: 'left' | 'right') =>
     first <= last && (
       <Bracket
         left={columnLeft(columns, first)}
         right={columnRight(columns, last)}
-        {...{ y, width, text, overflowSide }}
+        {...{ y, width, texts, overflowSide }}
       />
     );
   return (
     <>
-      {bracket(columns.first, Math.min(lastIndex, (firstConflict ?? lastCommitted + 1) - 1), 'committed', 'left')}
-      {/* After a safety violation, a leader may have committed a second entry at the same index. */}
-      {violations.length === 0 && bracket(lastUnknown + 1, lastIndex, 'not committed', 'right')}
+      {bracket(columns.first, Math.min(lastIndex, lastCommitted), committedTexts, 'left')}
+      {bracket(lastUnknown + 1, lastIndex, ['not committed'], 'right')}
     </>
   );
 }
@@ -54,12 +55,14 @@ export function CommitBrackets({ scene: { logs, violations }, servers, columns, 
 interface BracketProps extends Pick<CommitBracketsProps, 'y' | 'width'> {
   readonly left: number;
   readonly right: number;
-  readonly text: string;
+  /** The label, followed by its shorter forms. */
+  readonly texts: readonly string[];
   /** Where the label goes if it is wider than the bracket. */
   readonly overflowSide: 'left' | 'right';
 }
 
-function Bracket({ left, right, y, width, text, overflowSide }: BracketProps) {
+function Bracket({ left, right, y, width, texts, overflowSide }: BracketProps) {
+  const text = texts.find((candidate) => lineWidth(candidate, 22, true) + 8 <= right - left) ?? texts.at(-1)!;
   const textWidth = lineWidth(text, 22, true);
   const arm = (right - left - textWidth) / 2 - 4;
   const fits = arm >= 0;

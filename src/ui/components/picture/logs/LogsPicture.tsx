@@ -1,13 +1,15 @@
 import { range } from 'd3';
+import { useContext } from 'react';
 import { columnCenter, INDEX_ROW_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
+import { OtherHalfContext } from '../split/other-half.ts';
 import { FIELD_TITLES } from '../state/field-values.ts';
 import type { PictureViewProps } from '../types.ts';
 import { CommitBrackets } from './CommitBrackets.tsx';
 import { describeLogs } from './description.ts';
-import { FOOTER_LINE_HEIGHT, layOutLogs, type LogsLayout } from './layout.ts';
+import { layOutLogs, type LogsLayout } from './layout.ts';
 import styles from './logs.module.css';
 import { MessageArrows } from './MessageArrows.tsx';
 import { PartitionLines } from './PartitionLines.tsx';
@@ -15,8 +17,8 @@ import { PictureLogRow } from './PictureLogRow.tsx';
 
 /** The servers' logs, one above the other as in the figures of the paper. */
 export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
-  const layout = layOutLogs(scene, width, height, hidesVerdicts);
-  const { servers, rows, columns, bracketY, footer, margin } = layout;
+  const layout = layOutLogs(scene, { width, height, hidesVerdicts, otherScene: useContext(OtherHalfContext) });
+  const { servers, rows, columns, bracketY, footerLines, margin } = layout;
   const rowYs = new Map(servers.map(({ id }, row) => [id, rowY(rows, row)]));
   return (
     <>
@@ -28,8 +30,8 @@ export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureView
       ))}
       {layout.hasArrows && <MessageArrows messages={scene.messages} left={layout.logsRight + 4} rowYs={rowYs} />}
       {bracketY !== null && !hidesVerdicts && <CommitBrackets {...{ scene, servers, columns, width }} y={bracketY} />}
-      {footer.lines.map((line, i) => (
-        <PictureText key={i} x={margin} y={footer.top + (i + 0.5) * FOOTER_LINE_HEIGHT} size={22} isBold {...line} />
+      {footerLines.map((line, i) => (
+        <PictureText key={i} x={margin} isBold {...line} />
       ))}
     </>
   );
@@ -42,7 +44,7 @@ interface TitlesProps {
 
 /** The indexes above the logs, and the titles of the columns beside them. Long indexes are shown only at intervals. */
 function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexes }: TitlesProps) {
-  const y = Math.max(INDEX_ROW_HEIGHT / 2 + 3, rows.firstY - rows.cellHeight / 2 - 26);
+  const y = Math.max(INDEX_ROW_HEIGHT / 2 + 5, rows.firstY - rows.cellHeight / 2 - 26);
   const size = columns.pitch < 44 ? 22 : 24;
   const labelWidth = Math.max(30, lineWidth(String(columns.last), size, true) + 6);
   const interval = Math.ceil(labelWidth / columns.pitch);

@@ -13,7 +13,7 @@ import { FieldCell } from '../state/FieldCell.tsx';
 import { ConflictTag } from './ConflictTag.tsx';
 import { DeletedEntries } from './DeletedEntries.tsx';
 import { deletionLabel, deletionText } from './description.ts';
-import type { LogsLayout } from './layout.ts';
+import { DELETED_CLEARANCE, type LogsLayout } from './layout.ts';
 import { type NoteLine, rowNote } from './message-notes.ts';
 import { MessageLane, MIN_LANE_HEIGHT } from './MessageLane.tsx';
 import { RowCells } from './RowCells.tsx';
@@ -28,10 +28,8 @@ interface PictureLogRowProps {
   readonly hidesVerdicts: boolean;
 }
 
-const MIN_DELETED_HEIGHT = 26;
-const MAX_DELETED_HEIGHT = 44;
 /** A lower row has no room for a server's full symbol. */
-const MIN_PITCH_FOR_SYMBOL = 50;
+const MIN_PITCH_FOR_SYMBOL = 55;
 
 /** One server in the logs view: its symbol, its log, and everything that is said about them. */
 export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogRowProps) {
@@ -99,14 +97,13 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
 }
 
 /** Deleted entries are drawn below a high row. Otherwise, they are drawn in its cells, and a note names them. */
-function planSpaceBelow(scene: Scene, { servers, rows, columns, pointers }: LogsLayout, row: number) {
+function planSpaceBelow(scene: Scene, { servers, columns, pointers, deletedHeights }: LogsLayout, row: number) {
   const deleted = scene.logDetails[servers[row]!.id - 1]!.deletedEntries.filter(({ index }) =>
     hasColumn(columns, index),
   );
   const pointersHeight = pointers[row]!.length > 0 ? LABEL_HEIGHT : 0;
-  const freeHeight = Math.min(MAX_DELETED_HEIGHT, rows.gap - pointersHeight - 10);
-  const deletedHeight = deleted.length > 0 && freeHeight >= MIN_DELETED_HEIGHT ? freeHeight : 0;
-  return { deleted, deletedHeight, height: pointersHeight + (deletedHeight && deletedHeight + 3) };
+  const deletedHeight = deletedHeights[row]!;
+  return { deleted, deletedHeight, height: pointersHeight + (deletedHeight && deletedHeight + DELETED_CLEARANCE) };
 }
 
 /** The lane is on the side of the row that faces the sender, if there is room for it. */

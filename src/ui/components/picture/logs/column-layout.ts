@@ -1,9 +1,11 @@
 /** Divides the width of the logs view among the logs, the arrows, the notes and the columns of fields. */
+import type { Index } from '../../../../raft/core/types.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { columnRight, extendColumns, type LogColumns, placeLogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { FIELD_TITLES, fieldValue, type PrintedField } from '../state/field-values.ts';
+import { conflictText } from './description.ts';
 import { ARROWS_WIDTH } from './MessageArrows.tsx';
 
 interface Extent {
@@ -30,6 +32,8 @@ interface ColumnContent {
   readonly fields: readonly PrintedField[];
   readonly hasArrows: boolean;
   readonly hasNotes: boolean;
+  /** The scenes that must get the same columns, including this one. */
+  readonly scenes: readonly Scene[];
 }
 
 const MIN_NOTES_WIDTH = 270;
@@ -38,12 +42,13 @@ const PREFERRED_NOTES_WIDTH = 370;
 const MIN_LOGS_SHARE = 0.255;
 const MAX_FIELD_WIDTH = 250;
 const FIELD_GAP = 12;
+const MAX_EMPTY_COLUMNS = 2;
 
 export const hasDeletedEntries = ({ logDetails }: Scene, servers: readonly ServerState[]): boolean =>
   servers.some(({ id }) => logDetails[id - 1]!.deletedEntries.length > 0);
 
 export function layOutColumns(scene: Scene, { left, right }: Extent, content: ColumnContent): ColumnLayout {
-  const { servers, fields, hasArrows, hasNotes } = content;
+  const { servers, fields, hasArrows, hasNotes, scenes } = content;
   const arrowsWidth = hasArrows ? ARROWS_WIDTH : hasNotes ? FIELD_GAP : 0;
   const minNotesWidth = hasNotes ? MIN_NOTES_WIDTH : 0;
   const fieldColumns = placeFieldColumns(scene, servers, fields, {
@@ -52,13 +57,20 @@ export function layOutColumns(scene: Scene, { left, right }: Extent, content: Co
   });
   const notesRight = fieldColumns[0] ? fieldColumns[0].left - FIELD_GAP : right;
   const notesWidth = hasNotes && hasArrows && fieldColumns.length === 0 ? PREFERRED_NOTES_WIDTH : minNotesWidth;
-  const entryColumns = chooseColumns(scene, left, notesRight - notesWidth - arrowsWidth);
+  const entryColumns = chooseColumns(scenes, left, notesRight - notesWidth - arrowsWidth);
   // Until there is something to note, empty slots fill that space.
-  const canExtend =
-    scene.messages.length === 0 &&
-    !hasDeletedEntries(scene, servers) &&
-    entryColumns.last >= scene.logs.longestLogLength;
-  const columns = canExtend ? extendColumns(entryColumns, notesRight) : entryColumns;
+  const canExtend = scenes.every(
+    (each) =>
+      each.messages.length === 0 &&
+      !(hasNotes && hasDeletedEntries(each, each.servers)) &&
+      entryColumns.last >= each.logs.longestLogLength,
+  );
+  const allColumns = canExtend ? extendColumns(entryColumns, notesRight) : entryColumns;
+  // Empty slots lead the eye to whatever is beside the logs. If nothing is, a few are enough.
+  const lastWithSpare = Math.max(...scenes.map(lastWantedIndex)) + MAX_EMPTY_COLUMNS;
+  const lastUseful =
+    fieldColumns.length > 0 ? Infinity : Math.max(lastWithSpare, hasArrows || hasNotes ? entryColumns.last : 0);
+  const columns = { ...allColumns, last: Math.min(allColumns.last, lastUseful) };
   const logsRight = columnRight(columns, columns.last);
   const notes = hasNotes ? { left: logsRight + arrowsWidth, right: notesRight } : null;
   return { columns, logsRight, hasArrows, notes, fieldColumns };
@@ -75,7 +87,7 @@ function placeFieldColumns(
   let used = 0;
   for (const field of fields) {
     const titleWidth = lineWidth(FIELD_TITLES[field], MIN_TEXT_SIZE, true) + 8;
-    const valueWidths = servers.map((server) => lineWidth(fieldValue(scene, server, field).texts[0]!, 24, true) + 16);
+    const valueWidths = servers.map((server) => lineWidth(fieldValue(scene, server, field).texts[0]!, 24, true) + 18);
     const freeWidth = space.right - space.left - used;
     if (titleWidth > freeWidth) break;
     const width = Math.max(titleWidth, Math.min(freeWidth, MAX_FIELD_WIDTH, Math.max(...valueWidths)));
@@ -86,10 +98,19 @@ function placeFieldColumns(
   return columns.map(({ field, left, right }) => ({ field, left: left + offset, right: right + offset }));
 }
 
-function chooseColumns({ logs, logDetails, focus }: Scene, left: number, right: number): LogColumns {
-  const deletedIndexes = logDetails.flatMap(({ deletedEntries }) => deletedEntries.map(({ index }) => index));
-  const pointedIndexes = (focus.entries ?? []).map(({ index }) => index);
+function lastWantedIndex({ logs, logDetails }: Scene): Index {
   // If the logs continue after the scene's window, further columns would look empty.
-  const last = logs.last < logs.longestLogLength ? logs.last : Math.max(logs.last, ...deletedIndexes);
+  if (logs.last < logs.longestLogLength) return logs.last;
+  return Math.max(logs.last, ...logDetails.flatMap(({ deletedEntries }) => deletedEntries.map(({ index }) => index)));
+}
+
+function chooseColumns(scenes: readonly Scene[], left: number, right: number): LogColumns {
+  const { logs, focus } = scenes[0]!;
+  const pointedIndexes = (focus.entries ?? []).map(({ index }) => index);
+  // Two runs can share their columns only if the scenes have all entries for both.
+  const alike = scenes.filter((scene) => scene.logs.first === logs.first);
+  // A half of a split view has no conclusion below its logs, so it needs a column for the `ConflictTag`.
+  const hasTagColumn = scenes.length > 1 && scenes.some((scene) => conflictText(scene) !== '');
+  const last = Math.max(...alike.map(lastWantedIndex)) + (hasTagColumn && logs.last === logs.longestLogLength ? 1 : 0);
   return placeLogColumns({ left, right }, { first: logs.first, last }, Math.min(...pointedIndexes));
 }

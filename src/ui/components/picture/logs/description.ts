@@ -6,6 +6,7 @@ import type { Application, LogDetails } from '../../../../workers/simulation/sce
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
+import { selectLatestOperation } from '../../clients/client-status.ts';
 import { clientLabel } from '../parts/client-text.ts';
 import { describeServer } from '../parts/server-text.ts';
 import type { Tone } from '../parts/tones.ts';
@@ -17,14 +18,26 @@ import { messageSummaries } from './message-notes.ts';
 export interface FooterLine {
   readonly text: string;
   readonly tone?: Tone;
+  /** The size in a wide view, if the line is more than a side note. */
+  readonly size?: number;
   readonly draws?: string;
 }
+
+const CLIENT_TEXT_SIZE = 28;
 
 export function clientLines(scene: Scene, hidesVerdicts: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
     const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
-    const text = `Client C${client} · ${status || 'No request yet'}${verdict && ` · ${verdict}`}`;
-    return { text, draws: `client:${client}` };
+    const line = { size: CLIENT_TEXT_SIZE, draws: `client:${client}` };
+    if (verdict === '') return { ...line, text: `Client C${client}: ${status || 'No request yet'}` };
+    const { command, result } = selectLatestOperation(scene, client)!;
+    const text =
+      result && verdict.startsWith('Stale')
+        ? `C${client}’s read of ${command.replace('get ', '')} returned the stale value ${result}`
+        : result && verdict === 'Executed twice'
+          ? `C${client}’s ${command} was executed twice and returned ${result}`
+          : `Client C${client}: ${status}. ${verdict}`;
+    return { ...line, text, tone: 'danger' };
   });
 }
 
@@ -34,8 +47,8 @@ export const partitionText = ({ network }: Scene): string =>
     'and',
   )}`;
 
-export const applicationText = ({ term, command }: Application): string =>
-  `applied ${command || `an entry of term ${term}`}`;
+export const applicationText = ({ term, command, isConfiguration }: Application): string =>
+  isConfiguration ? `applied configuration {${command}}` : `applied ${command || `an entry of term ${term}`}`;
 
 /** Describes a violation of State Machine Safety, or returns '' if there is none. */
 export function conflictText({ logDetails }: Scene): string {

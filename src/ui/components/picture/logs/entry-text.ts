@@ -6,10 +6,13 @@ const MAX_SHORT_VALUE_LENGTH = 3;
 
 /** Returns an entry's command, followed by its shorter forms. */
 export function commandTexts(entry: Pick<LogEntryData, 'command' | 'kind' | 'jointPhase'>): readonly string[] {
-  const { command, kind } = entry;
-  if (kind === 'configuration') return [fullEntryText(entry), 'config'];
-  if (command === '') return ['no-op'];
-  if (command === 'register') return ['new session', command, 'session'];
+  const { command, kind, jointPhase } = entry;
+  if (kind === 'configuration') {
+    const name = fullEntryText(entry);
+    if (jointPhase === undefined) return [`config ${name}`, name, 'config'];
+    return [name, jointPhase === 'joint' ? 'joint' : 'config'];
+  }
+  if (command === '') return ['no-op', 'noop'];
   const [key, value = ''] = command.split('=');
   return value.length > MAX_SHORT_VALUE_LENGTH ? [command, `set ${key}`] : [command];
 }

@@ -1,9 +1,11 @@
 /** Decides what the logs view has room for, and where it goes. */
+import { sum } from 'd3';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { fitsCommand } from '../../../geometry/picture/logs/entry-texts.ts';
 import {
   cellBox,
+  hasColumn,
   INDEX_ROW_HEIGHT,
   LABEL_HEIGHT,
   type LogColumns,
@@ -11,10 +13,11 @@ import {
   MIN_PITCH_FOR_LABELS,
   MIN_ROW_PITCH,
   MIN_WIDTH_FOR_TWO_ENTRIES,
+  PARTITION_HEIGHT,
   placeLogRows,
   rowY,
 } from '../../../geometry/picture/logs/grid.ts';
-import { lineHeightOf, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { fittingTextSize, lineHeightOf, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { printedFields } from '../state/field-values.ts';
 import { chooseServers, omittedServersText } from '../state/shown-servers.ts';
 import { type ColumnLayout, hasDeletedEntries, layOutColumns } from './column-layout.ts';
@@ -31,12 +34,15 @@ export interface LogsLayout extends ColumnLayout {
   readonly showsCommands: boolean;
   /** The labeled pointers of each row. */
   readonly pointers: readonly (readonly RowPointer[])[];
-  /** The rows that have a partition above them. */
-  readonly partitionRows: readonly number[];
+  /** For each row, the height of the deleted entries below it; 0 if it has none, or no room for them. */
+  readonly deletedHeights: readonly number[];
   /** Null if there is no room for the brackets that say which entries are committed. */
   readonly bracketY: number | null;
-  readonly footer: { readonly top: number; readonly lines: readonly FooterLine[] };
+  readonly footerLines: readonly PlacedFooterLine[];
 }
+
+type SizedFooterLine = FooterLine & { readonly size: number };
+type PlacedFooterLine = SizedFooterLine & { readonly y: number };
 
 /** Larger clusters show only the servers in the focus. */
 const COMFORTABLE_SERVER_COUNT = 5;
@@ -44,38 +50,58 @@ const MIN_PITCH_WITH_BRACKETS = 56;
 const MIN_WIDTH_FOR_COMMANDS = 100;
 /** In a narrower view, the footer takes the place of the notes beside the logs. */
 const MIN_WIDTH_FOR_NOTES = 900;
-/** With more rows, there is no room to draw deleted entries below them. */
-const MAX_HIGH_ROW_COUNT = 3;
-/** The last row's labels and deleted entries take at most this height. */
+/** The last row's labels take at most this height. */
 const MAX_HEIGHT_BELOW_ROWS = 80;
+const MIN_DELETED_HEIGHT = 28;
+const MAX_DELETED_HEIGHT = 44;
+/** The free height above and below deleted entries. */
+export const DELETED_CLEARANCE = 7;
 const MAX_FOOTER_LINES = 5;
-export const FOOTER_LINE_HEIGHT = lineHeightOf(MIN_TEXT_SIZE) + 3;
+const CONCLUSION_SIZE = 30;
+const HALF_SLIDE_WIDTH = 640;
 
-export function layOutLogs(scene: Scene, width: number, height: number, hidesVerdicts: boolean): LogsLayout {
+const footerLineHeight = (size: number): number => lineHeightOf(size) + 3;
+const footerHeightOf = (lines: readonly SizedFooterLine[]): number => sum(lines, ({ size }) => footerLineHeight(size));
+
+interface LayoutOptions {
+  readonly width: number;
+  readonly height: number;
+  readonly hidesVerdicts: boolean;
+  /** The other half of a split view, which gets the same rows and columns. */
+  readonly otherScene?: Scene | null;
+}
+
+export function layOutLogs(scene: Scene, options: LayoutOptions): LogsLayout {
+  const layout = layOut(scene, options, false);
+  const { otherScene } = options;
+  const hidesDeletions =
+    !drawsDeletions(scene, layout) ||
+    (otherScene && !drawsDeletions(otherScene, layOut(otherScene, { ...options, otherScene: scene }, false)));
+  return hidesDeletions ? layOut(scene, options, true) : layout;
+}
+
+const drawsDeletions = (scene: Scene, { servers, columns, deletedHeights }: LogsLayout): boolean =>
+  columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES ||
+  servers.every((server, row) => deletedHeights[row]! > 0 || !hasDeletedEntries(scene, [server]));
+
+/** With `namesDeletions`, there is space for text about the deleted entries: beside the logs, or else below them. */
+function layOut(scene: Scene, options: LayoutOptions, namesDeletions: boolean): LogsLayout {
+  const { width, height, hidesVerdicts, otherScene } = options;
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
-  const [margin, left] = isNarrow ? [8, 104] : [32, 140];
-  const maxRowCount = Math.max(1, Math.floor((height - INDEX_ROW_HEIGHT - FOOTER_LINE_HEIGHT) / MIN_ROW_PITCH));
-  const { servers, omittedCount } = chooseServers(scene, COMFORTABLE_SERVER_COUNT, maxRowCount);
-
-  const partitionRows = findPartitionRows(scene, servers);
-  const conflict = hidesVerdicts ? '' : conflictText(scene);
-  const footerTexts: readonly FooterLine[] = [
-    ...(conflict ? [{ text: conflict, tone: 'danger' } as const] : []),
-    ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
-    ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
-    ...clientLines(scene, hidesVerdicts),
-    ...(isNarrow
-      ? [...(servers.length > MAX_HIGH_ROW_COUNT ? deletionLines(scene, servers) : []), ...messageSummaries(scene)]
-      : []),
-  ];
-  const freeHeight = height - INDEX_ROW_HEIGHT - servers.length * MIN_ROW_PITCH;
-  const footerLines = wrapFooter(footerTexts, width - 2 * margin, Math.floor(freeHeight / FOOTER_LINE_HEIGHT));
-  const footerTop = height - footerLines.length * FOOTER_LINE_HEIGHT - (footerLines.length > 0 ? 4 : 10);
+  const [margin, left] = width < HALF_SLIDE_WIDTH ? [8, 104] : isNarrow ? [30, 126] : [32, 140];
+  const scenes = otherScene ? [scene, otherScene] : [scene];
+  const { servers, partitionRows, lines } = planRowsAndFooter(scene, options, margin, namesDeletions);
+  const otherLines = otherScene ? planRowsAndFooter(otherScene, options, margin, namesDeletions).lines : [];
+  const footerHeight = Math.max(footerHeightOf(lines), footerHeightOf(otherLines));
+  const footerTop = height - footerHeight - (footerHeight > 0 ? 4 : 8);
+  const hasConflict = !hidesVerdicts && scenes.some((each) => conflictText(each) !== '');
+  const freeHeight = footerTop - INDEX_ROW_HEIGHT;
   const hasBrackets =
-    !conflict && footerTop - INDEX_ROW_HEIGHT - LABEL_HEIGHT >= servers.length * MIN_PITCH_WITH_BRACKETS;
-  const rowsHeight = footerTop - INDEX_ROW_HEIGHT - (hasBrackets ? LABEL_HEIGHT : 0);
+    !hasConflict &&
+    freeHeight - LABEL_HEIGHT - partitionRows.length * PARTITION_HEIGHT >= servers.length * MIN_PITCH_WITH_BRACKETS;
+  const rowsHeight = freeHeight - (hasBrackets ? LABEL_HEIGHT : 0);
 
-  const rows = placeLogRows(rowsHeight, servers.length);
+  const rows = placeLogRows(rowsHeight, servers.length, partitionRows);
   const hasLabels = rows.pitch >= MIN_PITCH_FOR_LABELS;
   const fields = printedFields(scene);
   const pointerFields = hasLabels
@@ -88,29 +114,65 @@ export function layOutLogs(scene: Scene, width: number, height: number, hidesVer
   // The focus decides whether there is space for messages, so that no entry moves when the first one is sent.
   const hasMessages = (scene.focus.messages ?? []).length > 0;
   const hasArrows = hasMessages && !(isNarrow && columnFields.length > 1);
-  const layOutWith = (hasNotes: boolean): ColumnLayout =>
-    layOutColumns(
-      scene,
-      { left, right: width - margin },
-      { servers, fields: columnFields, hasArrows, hasNotes: hasNotes && !isNarrow },
-    );
-  const usualLayout = layOutWith(hasMessages);
-  const canDrawDeletions = hasLabels || usualLayout.columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES;
-  const columnLayout = !canDrawDeletions && hasDeletedEntries(scene, servers) ? layOutWith(true) : usualLayout;
+  const hasNotes = !isNarrow && (hasMessages || namesDeletions);
+  const columnLayout = layOutColumns(
+    scene,
+    { left, right: width - margin },
+    { servers, fields: columnFields, hasArrows, hasNotes, scenes },
+  );
 
   const lastRowBottom = rowY(rows, servers.length - 1) + rows.cellHeight / 2;
+  const deletedHeights = servers.map(({ id }, row) => {
+    const hasDeleted = scene.logDetails[id - 1]!.deletedEntries.some(({ index }) =>
+      hasColumn(columnLayout.columns, index),
+    );
+    const space = row === servers.length - 1 && hasLabels ? footerTop - lastRowBottom : rows.gap;
+    const free = space - (pointers[row]!.length > 0 ? LABEL_HEIGHT : 0) - 2 * DELETED_CLEARANCE;
+    return hasDeleted && free >= MIN_DELETED_HEIGHT ? Math.min(MAX_DELETED_HEIGHT, free) : 0;
+  });
   const rowsBottom = Math.min(INDEX_ROW_HEIGHT + rowsHeight, lastRowBottom + MAX_HEIGHT_BELOW_ROWS);
   return {
     margin,
     servers,
     rows,
     ...columnLayout,
-    showsCommands: hasRoomForCommands(scene, columnLayout.columns, rows),
+    showsCommands: scenes.every((each) => hasRoomForCommands(each, columnLayout.columns, rows)),
     pointers,
-    partitionRows: partitionRows ?? [],
-    bracketY: hasBrackets ? rowsBottom + LABEL_HEIGHT / 2 : null,
-    footer: { top: footerTop, lines: footerLines },
+    deletedHeights,
+    // The last row's deleted entries take the place of the brackets.
+    bracketY: hasBrackets && deletedHeights.at(-1) === 0 ? rowsBottom + LABEL_HEIGHT / 2 : null,
+    footerLines: lines.map((line, i) => ({
+      ...line,
+      y: footerTop + footerHeightOf(lines.slice(0, i)) + footerLineHeight(line.size) / 2,
+    })),
   };
+}
+
+function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number, namesDeletions: boolean) {
+  const { width, height, hidesVerdicts, otherScene } = options;
+  const isNarrow = width < MIN_WIDTH_FOR_NOTES;
+  const maxRowsHeight = height - INDEX_ROW_HEIGHT - footerLineHeight(MIN_TEXT_SIZE);
+  const maxRowCount = Math.max(1, Math.floor(maxRowsHeight / MIN_ROW_PITCH));
+  const { servers, omittedCount } = chooseServers(scene, COMFORTABLE_SERVER_COUNT, maxRowCount);
+  const heightOfRows = (starts: readonly number[]) => servers.length * MIN_ROW_PITCH + starts.length * PARTITION_HEIGHT;
+  const starts = findPartitionRows(scene, servers);
+  const partitionRows = starts?.length && heightOfRows(starts) > maxRowsHeight ? null : starts;
+  // The heading of a split view already states the violation.
+  const conflict = hidesVerdicts || otherScene ? '' : conflictText(scene);
+  const texts: readonly FooterLine[] = [
+    ...(conflict ? [{ text: conflict, tone: 'danger', size: CONCLUSION_SIZE } as const] : []),
+    ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
+    ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
+    ...clientLines(scene, hidesVerdicts),
+    ...(isNarrow ? [...(namesDeletions ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
+  ];
+  const maxWidth = width - 2 * margin;
+  const sized = texts.map((line) => ({
+    ...line,
+    size: isNarrow ? MIN_TEXT_SIZE : fittingTextSize(line.text, maxWidth, line.size ?? MIN_TEXT_SIZE, true),
+  }));
+  const lines = wrapFooter(sized, maxWidth, height - INDEX_ROW_HEIGHT - heightOfRows(partitionRows ?? []));
+  return { servers, partitionRows: partitionRows ?? [], lines };
 }
 
 /** Returns null if the rows of some side of the partition are not next to each other. */
@@ -128,12 +190,12 @@ function hasRoomForCommands({ logs, servers }: Scene, columns: LogColumns, { cel
 }
 
 /** Keeps as many of the texts as fit completely. */
-function wrapFooter(texts: readonly FooterLine[], width: number, maxLineCount: number): readonly FooterLine[] {
-  const lines: FooterLine[] = [];
+function wrapFooter(texts: readonly SizedFooterLine[], width: number, maxHeight: number): readonly SizedFooterLine[] {
+  let lines: readonly SizedFooterLine[] = [];
   for (const line of texts) {
-    const wrapped = wrapText(line.text, width, MIN_TEXT_SIZE, true);
-    if (lines.length + wrapped.length > Math.min(MAX_FOOTER_LINES, maxLineCount)) break;
-    lines.push(...wrapped.map((text) => ({ ...line, text })));
+    const longer = [...lines, ...wrapText(line.text, width, line.size, true).map((text) => ({ ...line, text }))];
+    if (longer.length > MAX_FOOTER_LINES || footerHeightOf(longer) > maxHeight) break;
+    lines = longer;
   }
   return lines;
 }

@@ -3,12 +3,15 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { columnRight } from '../../../geometry/picture/logs/grid.ts';
 import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 import { layOutLogs } from './layout.ts';
 import { LogsPicture } from './LogsPicture.tsx';
 
+const SLIDE = { width: 1280, height: 460, hidesVerdicts: false };
+
 function visibleTexts(scene: Scene, hidesVerdicts = false): readonly string[] {
-  const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, width: 1280, height: 460, hidesVerdicts }));
+  const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, ...SLIDE, hidesVerdicts }));
   return [...markup.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text!);
 }
 
@@ -29,12 +32,11 @@ test('shows the failed consistency checks and the deleted entries of a repair', 
 });
 
 test('has room for all of Figure 7 on a phone', async () => {
-  const { servers, columns } = layOutLogs(
-    await sceneOfScenario('figure-7', 'elected', { focus: REPAIR }),
-    600,
-    440,
-    false,
-  );
+  const { servers, columns } = layOutLogs(await sceneOfScenario('figure-7', 'elected', { focus: REPAIR }), {
+    width: 600,
+    height: 440,
+    hidesVerdicts: false,
+  });
   expect([servers.length, columns.first, columns.last]).toEqual([7, 1, 12]);
 });
 
@@ -46,15 +48,35 @@ test('says whether an entry is committed, except while a question is open', asyn
   expect(visibleTexts(scene, true).join() + describePicture(scene, true)).not.toContain('committed');
 });
 
+test('the committed bracket includes an index at which another log has a conflicting entry', async () => {
+  const scene = await sceneOfScenario('figure-8-own-term', 'both-committed', { focus: { views: ['logs'] } });
+  const { columns } = layOutLogs(scene, SLIDE);
+  const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, ...SLIDE }));
+  expect(markup).toMatch(new RegExp(`M${columnRight(columns, 3)},[\\d.]+v12`));
+  expect(visibleTexts(scene)).toContain('committed (solid entries)');
+});
+
+test('after a violation, the entries that either leader committed count as committed', async () => {
+  const scene = await sceneOfScenario('bug-of-2015', 'lost', { focus: { views: ['logs'] } });
+  expect(describePicture(scene)).not.toContain('not committed');
+  expect(visibleTexts(scene)).toContain('At index 2, S1 applied x=3, but S2 applied x=1');
+});
+
+test('an entry that a server applied only because the commit rule is off is still not committed', async () => {
+  const scene = await sceneOfScenario('figure-8', 'applied-twice', { focus: { views: ['logs'] } });
+  expect(describePicture(scene)).toContain('entry 2, term 2, x=A, not committed');
+});
+
+test('states a stale read in plain words, except while a question is open', async () => {
+  const scene = await sceneOfScenario('new-leader-reads-early', 'stale', { focus: { views: ['logs'], clients: [1] } });
+  expect(visibleTexts(scene)).toContain('C1’s read of x returned the stale value 1');
+  expect(visibleTexts(scene, true).join()).not.toContain('stale');
+});
+
 test('keeps entries in their places when fields and messages are added', async () => {
   const layouts = await Promise.all(
     [{ views: ['logs'] } as const, { ...REPAIR, fields: ['commitIndex'] } as const].map(async (focus) => {
-      const { rows, columns } = layOutLogs(
-        await sceneOfScenario('log-replication', 'committed', { focus }),
-        1280,
-        460,
-        false,
-      );
+      const { rows, columns } = layOutLogs(await sceneOfScenario('log-replication', 'committed', { focus }), SLIDE);
       return { rows, left: columns.left, pitch: columns.pitch };
     }),
   );

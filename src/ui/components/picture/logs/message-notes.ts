@@ -44,6 +44,8 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
     name === undefined ? [] : [titleLine(name + suffix), ...detailLines(fields)];
 
   const sent = labelLines(sharedLines(id));
+  const repair = repairLines(scene, id);
+  if (repair !== null) return [...sent, ...repair];
   const others = scene.messages.flatMap((message): readonly NoteLine[] => {
     const { from, to } = message;
     const lines = messageLines(message);
@@ -61,6 +63,25 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
   });
   return [...sent, ...others];
 }
+
+/** Tells in order how a server rejected AppendEntries and then accepted one, if the scene has both messages. */
+function repairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null {
+  const [reply, request, ...others] = scene.messages.filter(({ from, to }) => from === id || to === id);
+  if (reply?.type !== 'AppendEntriesResponse' || reply.from !== id || reply.kind === 'stored') return null;
+  if (request?.to !== id || !showsConsistencyChecks(request) || others.length > 0) return null;
+  const appended = request.outcomes.find(({ what }) => what === 'storesEntries');
+  const count = failedCheckCount(scene, id);
+  if (appended === undefined || count === 0) return null;
+  const [first, ...fields] = messageLines(reply).slice(1);
+  return [
+    { text: `Rejected ${pluralize(count, 'request', 'requests')}`, tone: 'danger', isBold: true },
+    ...detailLines(first === undefined ? [] : [`${count === 1 ? 'reply' : 'last reply'}: ${first}`, ...fields]),
+    { text: outcomeLabel(appended).replace('Appended', 'Then appended'), tone: 'safe', isBold: true },
+  ];
+}
+
+const failedCheckCount = ({ logDetails }: Scene, id: ServerId): number =>
+  logDetails[id - 1]?.consistencyChecks.filter(({ hasPassed }) => !hasPassed).length ?? 0;
 
 /**
  * Describes the messages in sentences, for a picture that is too narrow for notes beside the logs. Messages with the same
@@ -106,10 +127,9 @@ function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
   return [...(lines.length > 0 ? lines : [fallback]), ...earlierRejectionLines(scene, message)];
 }
 
-function earlierRejectionLines({ logDetails }: Scene, message: SceneMessage): readonly NoteLine[] {
+function earlierRejectionLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
   const { to, outcomes } = message;
-  const failedChecks = logDetails[to - 1]?.consistencyChecks.filter(({ hasPassed }) => !hasPassed) ?? [];
-  const count = failedChecks.length - (outcomes.some(({ what }) => what === 'rejectsEntries') ? 1 : 0);
+  const count = failedCheckCount(scene, to) - (outcomes.some(({ what }) => what === 'rejectsEntries') ? 1 : 0);
   if (!showsConsistencyChecks(message) || count <= 0) return [];
   return [{ text: `after ${pluralize(count, 'rejection', 'rejections')}`, tone: 'danger', isBold: true }];
 }

@@ -27,7 +27,7 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'deniesVote':
     case 'deniesPreVote':
       // Next to the voter's log, "Rejected S1: outdated log" would seem to describe that log.
-      if ('lastLogTerm' in outcome.facts) return `Rejected S${outcome.candidate}’s outdated log`;
+      if ('lastLogTerm' in outcome.facts) return `Denied: S${outcome.candidate}’s log is out of date`;
       return `Rejected S${outcome.candidate}: ${denialReason(outcome.facts)}`;
     case 'ignoresCandidate':
       return `Ignored S${outcome.candidate}`;
@@ -49,7 +49,7 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'receivesChunk':
       return `Received chunk ${outcome.chunkNumber}`;
     case 'needsNoSnapshot':
-      return 'Did not need the snapshot';
+      return outcome.rule === 'SN-7' ? 'Kept its log' : 'Ignored the old snapshot';
     case 'installsSnapshot':
       return 'Installed the snapshot';
     case 'ignores':

@@ -13,6 +13,7 @@ interface FieldCellProps {
 
 const MAX_TEXT_SIZE = 36;
 const MEDIUM_TEXT_SIZE = 26;
+const MIN_ONE_LINE_SIZE = 24;
 const MIN_HEIGHT_FOR_NOTE = 68;
 const PADDING = 8;
 
@@ -59,7 +60,7 @@ export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }
 function fitText(texts: readonly string[], width: number, height: number, maxSize: number) {
   // One line of medium size reads better than two large ones.
   const oneLineSize = fittingTextSize(texts[0]!, width, Math.min(maxSize, Math.floor(height / 1.25)), true);
-  if (oneLineSize >= MEDIUM_TEXT_SIZE) return { text: [texts[0]!], size: oneLineSize };
+  if (oneLineSize >= MIN_ONE_LINE_SIZE) return { text: [texts[0]!], size: oneLineSize };
   for (const text of texts) {
     for (let size = Math.min(MEDIUM_TEXT_SIZE, maxSize); size >= MIN_TEXT_SIZE; size -= 2) {
       const lines = wrapText(text, width, size, true);

@@ -1,10 +1,11 @@
 /** The values of a server's variables as text, for the state table and for the columns beside the logs. */
 import type { FocusField } from '../../../../formats/focus.ts';
-import { pluralize } from '../../../../narration/index.ts';
+import { pluralize, serversText } from '../../../../narration/index.ts';
 import type { KeyValues, ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { pendingReadsTexts } from '../../pending-reads.ts';
 import { configurationName } from '../../quorum/configuration-names.ts';
+import { votersName } from '../tally/rows.ts';
 
 /** The election timer has no value to print. The cluster view draws it. */
 export type PrintedField = Exclude<FocusField, 'electionTimer'>;
@@ -76,7 +77,7 @@ function fieldTexts(scene: Scene, servers: readonly ServerState[], server: Serve
     case 'stateMachine':
       return storeTexts(server.store, server.storeSize);
     case 'configuration':
-      return [configurationName(scene.membership, server.id)];
+      return configurationTexts(scene, server);
     case 'disk':
       return [logLengthText(server.durable.lastIndex)];
     case 'snapshot':
@@ -86,6 +87,17 @@ function fieldTexts(scene: Scene, servers: readonly ServerState[], server: Serve
     case 'pendingReads':
       return pendingReadTexts(server);
   }
+}
+
+/** During a membership change, the list of voters gets the name that the tally uses for it. */
+function configurationTexts({ membership, tally: { change } }: Scene, { id }: ServerState): string[] {
+  const name = configurationName(membership, id);
+  const { voters = [], outgoing = [] } =
+    membership.configurationsInUse[membership.configurationByServer[id] ?? -1]?.configuration ?? {};
+  if (voters.length === 0 || outgoing.length > 0) return [name];
+  const list = serversText(voters);
+  const label = name === list ? votersName(voters, change) : name;
+  return label.startsWith('C_') ? [`${label}: ${list}`, name] : [name];
 }
 
 export const logLengthText = (lastIndex: number): string =>

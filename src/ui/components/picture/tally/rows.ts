@@ -44,7 +44,7 @@ export function collectorOf(decision: TallyDecision): ServerId {
   return decision.kind === 'replicas' ? (decision.leader?.server ?? 0) : decision.leader;
 }
 
-function votersName(voters: readonly ServerId[], change: Tally['change']): string {
+export function votersName(voters: readonly ServerId[], change: Tally['change']): string {
   if (String(voters) === String(change?.oldVoters)) return 'C_old';
   return String(voters) === String(change?.newVoters) ? 'C_new' : `{${serversText(voters)}}`;
 }

@@ -10,6 +10,8 @@ export interface LogRows {
   readonly gap: number;
   /** The vertical middle of the first row's cells. */
   readonly firstY: number;
+  /** The rows that have a partition above them, and `PARTITION_HEIGHT` more space for it. */
+  readonly partitionRows: readonly number[];
 }
 
 export interface LogColumns {
@@ -20,33 +22,38 @@ export interface LogColumns {
   readonly cellWidth: number;
 }
 
-export const INDEX_ROW_HEIGHT = 44;
+export const INDEX_ROW_HEIGHT = 46;
+export const PARTITION_HEIGHT = 24;
 /** The height of the labels below a row. */
 export const LABEL_HEIGHT = 30;
 export const MIN_ROW_PITCH = 32;
 /** Between lower rows, a label would seem to belong to the wrong row. */
 export const MIN_PITCH_FOR_LABELS = 92;
 /** A cell of this width has room for a deleted entry next to the one that replaced it. */
-export const MIN_WIDTH_FOR_TWO_ENTRIES = 150;
+export const MIN_WIDTH_FOR_TWO_ENTRIES = 144;
 
 const MIN_COLUMN_PITCH = 33;
 const MAX_ROW_PITCH = 210;
 const MAX_CELL_HEIGHT = 90;
 const MAX_COLUMN_PITCH = 206;
+/** Cells of this pitch still look like the widest ones. Narrower cells get a spare column, so they shrink less often. */
+const MIN_WIDE_PITCH = 175;
 const MIN_COLUMN_COUNT = 2;
 
 /** Divides the height below the index row. */
-export function placeLogRows(height: number, rowCount: number): LogRows {
+export function placeLogRows(fullHeight: number, rowCount: number, partitionRows: readonly number[]): LogRows {
+  const height = fullHeight - partitionRows.length * PARTITION_HEIGHT;
   const pitch = Math.min(MAX_ROW_PITCH, height / rowCount);
   const minGap = pitch < MIN_PITCH_FOR_LABELS ? 8 : LABEL_HEIGHT + 6;
   const cellHeight = Math.min(MAX_CELL_HEIGHT, pitch - minGap, 34 + 0.36 * pitch);
   // Spare height goes partly above the first row, and partly below the last one, where its labels are.
   const spareHeight = height - (rowCount - 1) * pitch - cellHeight - LABEL_HEIGHT;
   const firstY = INDEX_ROW_HEIGHT + cellHeight / 2 + 4 + Math.max(0, 0.35 * spareHeight);
-  return { pitch, cellHeight, gap: pitch - cellHeight, firstY };
+  return { pitch, cellHeight, gap: pitch - cellHeight, firstY, partitionRows };
 }
 
-export const rowY = ({ firstY, pitch }: LogRows, row: number): number => firstY + row * pitch;
+export const rowY = ({ firstY, pitch, partitionRows }: LogRows, row: number): number =>
+  firstY + row * pitch + PARTITION_HEIGHT * partitionRows.filter((start) => start <= row).length;
 
 /**
  * Chooses the columns for the indexes in `wanted`. Short logs get empty columns that fill the width, so cells keep their
@@ -64,7 +71,10 @@ export function placeLogColumns(
   const count =
     wantedCount <= wideCount
       ? wideCount
-      : Math.min(maxCount, wantedCount <= 4 ? wantedCount : 2 * Math.ceil(wantedCount / 2));
+      : Math.min(
+          maxCount,
+          wantedCount <= 4 || width / wantedCount >= MIN_WIDE_PITCH ? wantedCount : 2 * Math.ceil(wantedCount / 2),
+        );
   const pitch = Math.min(MAX_COLUMN_PITCH, width / count);
   const first = Math.max(wanted.first, Math.min(keeps, wanted.last - count + 1));
   return { first, last: first + count - 1, left, pitch, cellWidth: pitch - Math.min(10, Math.round(pitch / 10)) };
