@@ -8,5 +8,5 @@ export const fileExportText = {
   failed: (error: unknown) =>
     `The file could not be created. Check your connection, reload the page and try again. (${String(error)})`,
   simulationFailed: 'The simulation did not respond. Reload the page and try again.',
-  noSlides: 'This run has no notes or questions to make slides from. Add some in the Details tab first.',
+  noSlides: 'This run has no notes or questions to make slides from. Choose Teach > Add notes and questions first.',
 } as const;

@@ -14,10 +14,12 @@ import { rangeExportText } from './text.ts';
 import { fetchEventSequence, useExportRange } from './use-export-range.ts';
 
 const text = rangeExportText.mermaid;
+const fitsDiagram = (sequence: EventSequence) =>
+  mermaidDiagram(sequence, runTitle(useStore.getState()), false).length <= MAX_DIAGRAM_LENGTH;
 
 /** Shows a time range as Mermaid code, to copy or download. */
 export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
-  const { range, fields } = useExportRange();
+  const { range, fields } = useExportRange(fitsDiagram);
   const [includesHeartbeats, setIncludesHeartbeats] = useState(false);
   const { code, problem } = useDiagram(range, includesHeartbeats);
   const box = useRef<HTMLTextAreaElement>(null);

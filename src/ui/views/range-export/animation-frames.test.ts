@@ -13,6 +13,11 @@ test('covers the range in order, and pauses at each key event', () => {
   expect(pauses.length).toBeLessThan(frames.length);
 });
 
+test('does not attribute the actions to the reader', () => {
+  const headlines = planAnimation(sequenceOfSteps([{ do: 'crash S3' }, ...ELECTION]))!.map(({ headline }) => headline);
+  expect(headlines).toContain('Action: crash S3');
+});
+
 test('limits the number of frames, and rejects a range with too many key events', () => {
   const writes = (count: number) =>
     Array.from({ length: count }, () => [{ do: 'write', key: 'x', value: '1' }, { after: 300 }]).flat();

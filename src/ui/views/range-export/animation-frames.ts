@@ -1,6 +1,5 @@
 /** Chooses the frames of an animation. It stops at each key event, and hurries through the time between them. */
-import { plainText } from '../../../narration/core/parts.ts';
-import { notableSentenceOf } from '../../../narration/events/notable-sentence.ts';
+import { notableHeadlineOf } from '../../../narration/events/notable-headline.ts';
 import type { EventSequence } from '../../../workers/simulation/protocol.ts';
 import type { Moment } from '../../store/index.ts';
 
@@ -21,10 +20,10 @@ const DURATIONS = { first: 1000, moving: 80, keyEvent: 1200, last: 2500 };
 /** Returns null if the range has too many key events. */
 export function planAnimation({ start, end, events }: EventSequence): readonly AnimationFrame[] | null {
   const keyFrames = events.flatMap(({ id, at, row }): AnimationFrame[] => {
-    const sentence = row && notableSentenceOf(row);
-    if (sentence === null) return [];
-    const [since, moment] = [id, id + 1].map((count) => ({ events: count, now: at }));
-    return [{ moment: moment!, since: since!, headline: plainText(sentence.headline), duration: DURATIONS.keyEvent }];
+    const headline = row && notableHeadlineOf(row);
+    if (headline === null) return [];
+    const since: Moment = { events: id, now: at };
+    return [{ moment: { ...since, events: id + 1 }, since, headline, duration: DURATIONS.keyEvent }];
   });
   if (keyFrames.length > MAX_KEY_EVENTS) return null;
   const first: AnimationFrame = { moment: start, since: start, headline: '', duration: DURATIONS.first };

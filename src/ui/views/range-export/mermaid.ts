@@ -1,12 +1,10 @@
 /** Writes the events of a time range as a Mermaid sequence diagram. */
 import { formatClock } from '../../../narration/core/numbers.ts';
-import { plainText } from '../../../narration/core/parts.ts';
-import { notableSentenceOf } from '../../../narration/events/notable-sentence.ts';
+import { notableHeadlineOf } from '../../../narration/events/notable-headline.ts';
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { EventId } from '../../../sim/state/types.ts';
 import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
-
 import { fillLines } from '../../geometry/picture/text.ts';
 
 /** By default, Mermaid doesn't draw more characters than this. */
@@ -70,8 +68,7 @@ const participantOf = (id: number, client = 1): string => (id === 0 ? `C${client
 
 /** Returns '' if the event needs no note. The arrow of a lost message already says what happened to it. */
 function noteOf({ row, message }: SequenceEvent): string {
-  const sentence = row !== null && (message === null || message.fate === 'arrived') ? notableSentenceOf(row) : null;
-  return sentence === null ? '' : plainText(sentence.headline);
+  return row !== null && (message === null || message.fate === 'arrived') ? (notableHeadlineOf(row) ?? '') : '';
 }
 
 /** Hides each heartbeat that has no notable effect and is not rejected, along with its reply. */

@@ -1,32 +1,45 @@
 /** The time range to export, as the user types it. */
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { formatClock } from '../../../narration/core/numbers.ts';
-import type { Micros } from '../../../sim/state/types.ts';
 import type { EventSequence, TimeRange } from '../../../workers/simulation/protocol.ts';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { ExportProblem } from '../../components/file-export/use-export-job.ts';
-import { actions, type State, useStore } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { parseTimeRange, type TimeRangeTexts } from '../dialogs/TimeRangeFields.tsx';
+import { suggestedRanges } from './suggested-ranges.ts';
 import { rangeExportText } from './text.ts';
 
-/** This is enough for an election and a few writes. */
-const DEFAULT_DURATION: Micros = 1_000_000;
+/** Whether the events are within the limits of an export format. */
+type FitsExport = (sequence: EventSequence) => boolean;
 
-/** `range` is null while a field has a problem. */
-export function useExportRange() {
-  const [texts, setTexts] = useState<TimeRangeTexts>(() => {
-    const { from, to } = defaultRange(useStore.getState());
-    return { from: formatClock(from), to: formatClock(to) };
+/** `range` is null while a field has a problem, and until the default range is known. `fits` must be a stable function. */
+export function useExportRange(fits: FitsExport) {
+  const [suggestions] = useState(() => {
+    const { clock, recordedEnd } = useStore.getState();
+    return suggestedRanges(clock, recordedEnd.now).map(({ from, to }) => ({
+      from: formatClock(from),
+      to: formatClock(to),
+    }));
   });
+  const [texts, setTexts] = useState<TimeRangeTexts | null>(null);
+  useEffect(() => {
+    // Whatever the user has typed in the meantime takes precedence.
+    void findFittingRange(suggestions, fits).then((fitting) => setTexts((typed) => typed ?? fitting));
+  }, [suggestions, fits]);
   const end = useStore((state) => state.recordedEnd.now);
-  const { range, problems } = parseTimeRange(texts, end, rangeExportText.afterEnd(end));
-  return { range, fields: { texts, problems, onChange: setTexts } };
+  const shownTexts = texts ?? suggestions[0]!;
+  const { range, problems } = parseTimeRange(shownTexts, end, rangeExportText.afterEnd(end));
+  return { range: texts && range, fields: { texts: shownTexts, problems, onChange: setTexts } };
 }
 
-/** Returns the second before the current time. At the start of a run, returns its first recorded second instead. */
-function defaultRange({ clock, recordedEnd }: State): TimeRange {
-  const to = clock > 0 ? clock : Math.min(recordedEnd.now, DEFAULT_DURATION);
-  return { from: Math.max(0, to - DEFAULT_DURATION), to };
+/** Returns the first suggestion that can be exported, or the last one if none can. */
+async function findFittingRange(suggestions: readonly TimeRangeTexts[], fits: FitsExport): Promise<TimeRangeTexts> {
+  for (const texts of suggestions) {
+    const { range } = parseTimeRange(texts, Infinity, '');
+    const reply = range && (await actions.fetchRangeData({ type: 'getEventSequence', range }));
+    if (reply?.sequence && fits(reply.sequence)) return texts;
+  }
+  return suggestions.at(-1)!;
 }
 
 /** Rejects with an `ExportProblem` if the range can't be exported. */

@@ -2,7 +2,7 @@
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { EventMark, KEY_EVENT_MARKS } from '../../sim/state/types.ts';
-import type { Sentence } from '../core/sentence.ts';
+import { plainText } from '../core/parts.ts';
 import { sentenceOf, TRIGGER_COMMANDS } from './event-sentence.ts';
 
 const NOTABLE_MARKS = KEY_EVENT_MARKS | EventMark.termChange | EventMark.append;
@@ -14,8 +14,10 @@ const isTrigger = (outcome: EventOutcome): boolean =>
  * Returns null for a routine event. Under the manual clock the user triggers every event, so such an event is judged and
  * described by its effect.
  */
-export function notableSentenceOf(row: EventRow): Sentence | null {
+export function notableHeadlineOf(row: EventRow): string | null {
   const outcomes = row.outcomes.filter((outcome) => !isTrigger(outcome));
   const marks = outcomes.length < row.outcomes.length ? row.marks & ~EventMark.userAction : row.marks;
-  return (marks & NOTABLE_MARKS) === 0 || outcomes.length === 0 ? null : sentenceOf({ ...row, outcomes });
+  if ((marks & NOTABLE_MARKS) === 0 || outcomes.length === 0) return null;
+  // The reader of an export didn't perform the actions, so "You crash S3" becomes "Action: crash S3".
+  return plainText(sentenceOf({ ...row, outcomes }).headline).replace(/^You /, 'Action: ');
 }
