@@ -6,7 +6,7 @@ import { QR_MAX_READABLE_VERSION, type QrCode, encodeQrCode } from '../../compon
 import { DownloadFallback } from './ExportSection.tsx';
 import { BaseUrlSection, LinkTargetPicker } from './LinkSection.tsx';
 import { useShareLink } from '../../hooks/use-share-link.ts';
-import { linkTargetsIn, setQrCodeTarget, qrCodeTarget } from './link-targets.ts';
+import { linkTargetsIn, linkTitle, setQrCodeTarget, qrCodeTarget } from './link-targets.ts';
 import { useCloseOnClicker } from './use-close-on-clicker.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
@@ -64,7 +64,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
     linkTargetsIn(state).some((target) => target === 'lessonStep' || target === 'question'),
   );
   const { link, isLoading, rebuild: rebuildLink } = useShareLink(opensAt);
-  const title = useStore((state) => (opensAt === 'page' ? '' : (state.scenario?.title ?? '')));
+  const title = useStore((state) => linkTitle(state, opensAt));
   const clock = formatClock(useStore((state) => state.clock));
   const text = link?.url ?? '';
   const isFileUrl = text.startsWith('file:');

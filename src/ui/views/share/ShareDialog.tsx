@@ -7,7 +7,7 @@ import { EmbedSection } from './EmbedSection.tsx';
 import { ExportSection } from './ExportSection.tsx';
 import { BaseUrlSection, LinkSection } from './LinkSection.tsx';
 import { useShareLink, usePausedMoment } from '../../hooks/use-share-link.ts';
-import { linkTargetsIn } from './link-targets.ts';
+import { linkTargetsIn, linkTitle } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
@@ -16,7 +16,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
   const linkState = useShareLink(opensAt);
   const stateHash = useStateHash();
-  const title = useStore(runTitle);
+  const title = useStore((state) => linkTitle(state, opensAt) || runTitle(state));
   const size = useStore((state) => state.serverCount);
   const text = linkState.link?.url ?? '';
   // A link without commands opens a new cluster instead of this run.

@@ -21,6 +21,12 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   return lesson === null && (scenario?.name !== '' || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 
+/** Returns the title of the lesson or scenario that a link opens, or '' if it has none. */
+export function linkTitle({ lesson, scenario }: State, opensAt: LinkStart): string {
+  if (opensAt === 'page') return '';
+  return (opensAt === 'lessonStep' ? lesson?.lesson.title : scenario?.title) ?? '';
+}
+
 /** Passes the chosen target from the share dialog to the QR code dialog. Null selects the default target. */
 let requestedTarget: LinkStart | null = null;
 

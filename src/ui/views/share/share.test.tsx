@@ -7,7 +7,7 @@ import { renderView } from '../../testing/render-view.ts';
 import { QrCodeDialog, QrCodeSection } from './QrCodeDialog.tsx';
 import { EmbedSection } from './EmbedSection.tsx';
 import { LinkSection } from './LinkSection.tsx';
-import { linkTargetsIn, qrCodeTarget, setQrCodeTarget } from './link-targets.ts';
+import { linkTargetsIn, linkTitle, qrCodeTarget, setQrCodeTarget } from './link-targets.ts';
 import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
 
@@ -41,12 +41,17 @@ test('describes what the link contains', () => {
 
 test('in a lesson, the link opens the step by default and can also open the current time', () => {
   const position = { phase: 'reading', step: 0 };
-  const openLesson = { isFromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
+  const openLesson = {
+    isFromScenario: false,
+    position,
+    lesson: { title: 'Leases', steps: [{ text: '' }] },
+  } as unknown as OpenLesson;
   const stateWith = (lesson: OpenLesson | null) => ({ ...sampleState, lesson });
   expect(linkTargetsIn(stateWith(openLesson))).toEqual(['lessonStep', 'moment']);
   expect(linkTargetsIn(stateWith({ ...openLesson, isFromScenario: true }))).not.toContain('lessonStep');
   expect(qrCodeTarget(stateWith(openLesson))).toBe('lessonStep');
   expect(qrCodeTarget(stateWith(null))).toBe('moment');
+  expect(linkTitle(stateWith(openLesson), 'lessonStep')).toBe('Leases');
 });
 
 test('after a student acts at a question, the default link includes those actions', async () => {
