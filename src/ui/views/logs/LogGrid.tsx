@@ -102,7 +102,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         role="grid"
         aria-label={logsText.grid}
         className={styles.strip}
-        data-slide={shouldSlide || undefined}
+        data-animates-scroll={shouldSlide || undefined}
         style={
           {
             transform: `translateX(${-viewStart}px)`,

@@ -252,9 +252,9 @@ describe('a log with a snapshot', () => {
 
   test('turns off the sliding animation', () => {
     showWithServers();
-    expect(count('[data-slide]')).toBe(0);
+    expect(count('[data-animates-scroll]')).toBe(0);
     show({ servers: sampleServers });
-    expect(count('[data-slide]')).toBeGreaterThan(0);
+    expect(count('[data-animates-scroll]')).toBeGreaterThan(0);
   });
 
   test('still shows each log’s hidden range after the entries scroll out of view', () => {
