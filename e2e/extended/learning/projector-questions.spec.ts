@@ -108,7 +108,9 @@ test('typed counts are kept however a field is left, and Enter reveals the answe
   await headline.click();
   await expect(presentation.root.getByText('82 answers')).toBeVisible();
 
-  await page.keyboard.press('Enter');
+  // The clicker works even while a count has the focus.
+  await page.keyboard.press('v');
+  await expect(page.getByLabel('Hands for A')).toBeFocused();
   await presentation.advanceTo('explaining');
   await expect(headline).toContainText('S4');
   await expect(presentation.options).toHaveText(['A S112', 'B S260', 'C S33', 'D S47', 'E S50']);

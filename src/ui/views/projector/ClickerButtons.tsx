@@ -12,7 +12,8 @@ const keepFocus = (event: { preventDefault(): void }) => event.preventDefault();
 /** The previous and next buttons, for presenting without a clicker. */
 export function ClickerButtons() {
   const action = useStore(({ lesson }) => nextActionOf(lesson));
-  const isLastLesson = useNextLesson(useStore(({ lesson }) => lesson?.lesson.id ?? ''))?.next === null;
+  const endedLessonId = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson.lesson.id : null));
+  const isEndOfCourse = useNextLesson(endedLessonId)?.next === null;
   const isEndOfEmbed = useStore(({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson));
   const [label, name] = projectorText.next[action];
   return (
@@ -29,7 +30,7 @@ export function ClickerButtons() {
         variant="headline"
         className={styles.next}
         aria-label={name}
-        unavailable={isEndOfEmbed || (action === 'nextLesson' && isLastLesson)}
+        unavailable={isEndOfEmbed || isEndOfCourse}
         onMouseDown={keepFocus}
         onClick={actions.presentNext}
       >

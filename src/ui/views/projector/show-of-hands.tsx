@@ -21,6 +21,8 @@ export function useShowOfHands({ lesson, position, handCounts }: OpenLesson): Sl
 /** The total of the counted hands, and the buttons that correct it. */
 export function HandCountStatus({ handCounts }: Pick<OpenLesson, 'handCounts'>) {
   const isTyping = useStore((state) => state.isTypingHandCounts);
+  // The order of the hands is forgotten when the presenter leaves the question.
+  const canUndo = useStore((state) => state.countedHands.length > 0);
   const total = sum(handCounts);
   // The total stays hidden during typing, because it would reveal the first option's count.
   const message = isTyping ? projectorText.howToType : total > 0 ? questionText.answerCount(total) : '';
@@ -29,7 +31,7 @@ export function HandCountStatus({ handCounts }: Pick<OpenLesson, 'handCounts'>) 
       <b role="status">{message}</b>
       {!isTyping && (
         <span className={styles.tools}>
-          {total > 0 && (
+          {canUndo && (
             <IconButton variant="headline" label={projectorText.undoHand} onClick={actions.undoLastHand}>
               <icons.Undo />
             </IconButton>
@@ -56,12 +58,16 @@ function HandCountField({ option }: { readonly option: number }) {
   const fields = () => [...field.current!.closest('ol')!.querySelectorAll('input')];
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' && event.key !== 'Escape') return;
+    const { key } = event;
+    if (!['Enter', 'Escape', 'PageDown', 'PageUp'].includes(key)) return;
     event.preventDefault();
     event.stopPropagation();
-    const nextField = event.key === 'Enter' ? fields()[option + 1] : undefined;
-    if (nextField === undefined) actions.setTypingHandCounts(false);
-    else nextField.focus();
+    const nextField = key === 'Enter' ? fields()[option + 1] : undefined;
+    if (nextField !== undefined) return nextField.focus();
+    actions.setTypingHandCounts(false);
+    // Shortcuts are off in a text field, but the clicker must still work.
+    if (key === 'PageDown') actions.presentNext();
+    if (key === 'PageUp') actions.presentPrevious();
   }
   return (
     <input

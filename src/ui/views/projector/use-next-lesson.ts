@@ -2,9 +2,9 @@ import { type NextLesson, findNextLesson } from '../../../content/lessons/next-l
 import { useStore } from '../../store/index.ts';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 
-/** Returns the lesson that follows `id`, or undefined until the syllabus has loaded. */
-export function useNextLesson(id: string): NextLesson | undefined {
-  const syllabus = useSyllabus();
+/** Returns the lesson that follows `id`, or undefined until the syllabus has loaded. A null `id` loads nothing. */
+export function useNextLesson(id: string | null): NextLesson | undefined {
+  const syllabus = useSyllabus(id !== null);
   const planId = useStore(({ progress }) => progress.plan ?? '');
-  return syllabus && findNextLesson(syllabus, id, planId);
+  return id === null ? undefined : syllabus && findNextLesson(syllabus, id, planId);
 }
