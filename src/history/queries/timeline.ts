@@ -118,7 +118,10 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const recordedMarks = Object.values(marks).flatMap(({ items }) =>
     sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
-  const leases = history.timeline.leases.items.filter(({ at, until }) => at <= to && until > from).slice(-MAX_LEASES);
+  const leases = history.timeline.leases.items
+    .map(({ period }) => period)
+    .filter(({ at, until }) => at <= to && until > from)
+    .slice(-MAX_LEASES);
   return {
     from,
     to,

@@ -5,8 +5,7 @@ import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts'
 import { advance, forkHistory, type History } from '../index.ts';
 
 const play = (name: string) => runScenarioWithHistory(parseValidScenario(findLibraryScenario(name)!.text));
-const leasesOf = ({ timeline }: History) =>
-  timeline.leases.items.map(({ server, at, until }) => ({ server, at, until }));
+const leasesOf = ({ timeline }: History) => timeline.leases.items.map(({ period }) => period);
 
 test('renewals extend one period, which ends before the next leader’s begins if the clocks are accurate', () => {
   const [first, second, ...rest] = leasesOf(play('lease-read').history);

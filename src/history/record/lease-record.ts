@@ -12,8 +12,13 @@ export interface LeasePeriod {
   readonly at: Micros;
   /** For a lease that is still valid, the time at which it expires unless it is renewed. Infinity if the clock is stopped. */
   readonly until: Micros;
-  /** The events that started the period and that last changed `until`. */
+  /** The event that started the period. */
   readonly event: EventId;
+}
+
+export interface RecordedLease {
+  readonly period: LeasePeriod;
+  /** No later event has changed the period's end. */
   readonly lastEvent: EventId;
 }
 
@@ -21,28 +26,28 @@ export interface LeasePeriod {
 const MAX_OPEN_PERIODS = 64;
 
 /** Updates the periods after the world's latest event. A command, such as turning leases off, can affect every server. */
-export function updateLeases(periods: BoundedList<LeasePeriod>, world: World): void {
+export function updateLeases(leases: BoundedList<RecordedLease>, world: World): void {
   const { now, currentEvent } = world;
   const { id, server, command } = currentEvent;
   for (const node of command === null ? world.nodes.slice(server - 1, server) : world.nodes) {
     const until = Math.max(now, leaseEndOf(world, node) ?? now);
-    const period = periods.items.slice(-MAX_OPEN_PERIODS).findLast((other) => other.server === node.id);
-    if (period !== undefined && period.until > now) {
-      if (period.until !== until)
-        periods.items[periods.items.lastIndexOf(period)] = { ...period, until, lastEvent: id };
+    const latest = leases.items.slice(-MAX_OPEN_PERIODS).findLast(({ period }) => period.server === node.id);
+    if (latest !== undefined && latest.period.until > now) {
+      if (latest.period.until !== until)
+        leases.items[leases.items.lastIndexOf(latest)] = { period: { ...latest.period, until }, lastEvent: id };
     } else if (until > now) {
       const term = node.server.persistent.currentTerm;
-      pushBounded(periods, { server: node.id, term, at: now, until, event: id, lastEvent: id });
+      pushBounded(leases, { period: { server: node.id, term, at: now, until, event: id }, lastEvent: id });
     }
   }
 }
 
-/** Returns the periods as they were in an earlier world of the same history. */
-export const leasesAsOf = ({ items }: BoundedList<LeasePeriod>, world: World): LeasePeriod[] =>
+/** Returns the leases as they were in an earlier world of the same history. */
+export const leasesAsOf = ({ items }: BoundedList<RecordedLease>, world: World): RecordedLease[] =>
   items
-    .filter(({ event }) => event < world.events)
-    .map((period) =>
-      period.lastEvent < world.events
-        ? period
-        : { ...period, until: leaseEndOf(world, nodeOf(world, period.server))!, lastEvent: world.events - 1 },
-    );
+    .filter(({ period }) => period.event < world.events)
+    .map((lease) => {
+      if (lease.lastEvent < world.events) return lease;
+      const until = leaseEndOf(world, nodeOf(world, lease.period.server))!;
+      return { period: { ...lease.period, until }, lastEvent: world.events - 1 };
+    });

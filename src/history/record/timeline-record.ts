@@ -19,7 +19,7 @@ import {
 } from '../../sim/state/types.ts';
 import { nodeOf, type World } from '../../sim/state/world.ts';
 import { addCommit, type CommitRecord, createCommitRecord, forkCommits } from './commit-record.ts';
-import { type LeasePeriod, leasesAsOf } from './lease-record.ts';
+import { leasesAsOf, type RecordedLease } from './lease-record.ts';
 import { createBoundedList, type BoundedList, pushBounded } from './bounded-list.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 
@@ -35,7 +35,7 @@ export interface TimelineRecord {
   /** The first item is the initial configuration. */
   readonly configurations: BoundedList<ConfigurationPoint>;
   readonly commits: CommitRecord;
-  readonly leases: BoundedList<LeasePeriod>;
+  readonly leases: BoundedList<RecordedLease>;
 }
 type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
 

@@ -26,7 +26,11 @@ function outcomeLabels(bar: OperationBar): readonly string[] {
     case 'gaveUp':
       return [...withResult('not executed'), 'not executed'];
     case 'unknown': {
-      const labels = [...withResult(op === 'get' ? 'no result' : 'outcome unknown'), `${request}?`];
+      const labels = [
+        ...withResult(op === 'get' ? 'no result' : 'outcome unknown'),
+        op === 'get' ? 'no result' : 'outcome unknown',
+        'unknown',
+      ];
       return bar.sessionExpired ? [...withResult('session expired, outcome unknown'), ...labels] : labels;
     }
     case 'done': {

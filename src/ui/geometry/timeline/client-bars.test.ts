@@ -23,9 +23,9 @@ test('splits a row into lanes only where bars overlap in time', () => {
 test('places a label inside its bar if it fits, and otherwise before or after it', () => {
   const labels = placeClientBars([barFor(0, 20), barFor(200, 400), barFor(580, 600)], AREA).map(({ label }) => label);
   expect(labels).toMatchObject([
-    { x: 25, anchor: 'start' },
+    { x: 28, anchor: 'start' },
     { x: 205, anchor: 'start' },
-    { x: 575, anchor: 'end' },
+    { x: 572, anchor: 'end' },
   ]);
 });
 
@@ -51,7 +51,7 @@ test('ends a pending bar at the playhead while paused, and allows a label after 
     now: 300,
     playing: false,
   });
-  expect(pendingBar).toMatchObject({ right: 300, label: { x: 305 } });
+  expect(pendingBar).toMatchObject({ right: 300, label: { x: 308 } });
 });
 
 test('shows the selected client, then conflicting clients, then neighbors if not all clients fit', () => {

@@ -215,11 +215,11 @@ test('commits are drawn as flags below the leader, with the index if there is ro
 });
 
 test('leases are bars on their leaders’ rows, with a band where they overlap, and the grid describes them', () => {
-  const lease = { server: 1, term: 3, at: 1100 * MS, until: 1290 * MS, event: 1, lastEvent: 1 };
+  const lease = { server: 1, term: 3, at: 1100 * MS, until: 1290 * MS, event: 1 };
   const leases = [lease, { ...lease, server: 4, term: 4, at: 1200 * MS, event: 2 }];
   const tiles = [{ ...tile, timeline: { ...timeline, leases } }];
   const html = renderToStaticMarkup(
-    <LeaseBars tiles={tiles} originTime={timeline.from} scale={0.002} ids={IDS} rowHeight={39} height={195} />,
+    <LeaseBars tiles={tiles} originTime={timeline.from} scale={0.004} ids={IDS} rowHeight={39} height={195} />,
   );
   expect(html).toContain('S4’s lease overlaps S1’s');
   expect(html.match(/_overlap_/g)).toHaveLength(1);

@@ -13,6 +13,7 @@ const MAX_LEASES = 12;
 /** Returns the leases that were valid after `from`. */
 export function sceneLeases(history: History, events: readonly SimEvent[], from: Micros): readonly SceneLease[] {
   return leasesAsOf(history.timeline.leases, history.world)
+    .map(({ period }) => period)
     .filter(({ until }) => until > from)
     .slice(-MAX_LEASES)
     .map((lease) => ({ ...lease, renewedAt: renewalTimeOf(lease, events) }));
@@ -54,7 +55,9 @@ export function timerPeriodOf(
   const until = end?.at ?? node.minElectionTimer.deadline;
   if (until === Infinity || (end === undefined && !hearsLeader(node.server))) return null;
   const contact = ownEvents.findLast((event) => event.id < (end?.id ?? Infinity) && beginsStickiness(event));
-  return contact === undefined ? null : { kind: 'stickiness', at: contact.at, until };
+  return contact === undefined
+    ? null
+    : { kind: 'stickiness', at: contact.at, until, isCutShort: end?.command?.name === 'crash' };
 }
 
 const isLeader = ({ volatile }: Server): boolean => volatile.role.name === 'leader';

@@ -45,6 +45,8 @@ export interface TimerPeriod {
   readonly kind: 'electionTimer' | 'stickiness';
   readonly at: Micros;
   readonly until: Micros;
+  /** Set if a crash ended the period before the timer expired. */
+  readonly isCutShort?: boolean;
 }
 
 export interface SceneLease extends LeasePeriod {

@@ -142,9 +142,9 @@ export const readIndexOnNewLeader: Lesson = {
         'lastApplied must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no ' +
         'client writes anything.',
       slide: {
-        headline: 'A new leader waits for three things',
+        headline: 'The read waits for a commit and then for a majority',
         caption:
-          'An entry from its term must be committed, a majority must acknowledge its heartbeats, and lastApplied must reach the readIndex.',
+          'An entry from S2’s term must be committed, and a majority must acknowledge its heartbeats. By then, lastApplied has reached the readIndex too.',
         focus: {
           views: ['timeline'],
           servers: [2],

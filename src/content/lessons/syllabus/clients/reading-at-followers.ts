@@ -69,7 +69,8 @@ export const followerReads: Lesson = {
           'returned an older value than its first.',
         answerSlide: {
           headline: 'C1 reads 2 and then the older value 1',
-          caption: 'When C1 read 2 from S1, neither follower had applied x=2 yet.',
+          caption:
+            'When C1 got 2, neither follower had applied x=2. S2 did so soon after, but C1’s next read went to S3.',
           focus: { views: ['timeline'], servers: [1, 2, 3], clients: [1], fields: ['lastApplied'] },
           since: 'slow',
         },

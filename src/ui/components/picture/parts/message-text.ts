@@ -68,7 +68,9 @@ function responseText(message: SceneMessage): string {
   if (status === 'unknown') return 'outcome unknown';
   const { op, key, value } = message.answeredCommand ?? {};
   if (op === 'register') return 'session opened';
-  if (result === undefined) return String(fieldOf(message, 'remark') ?? 'success');
+  const remark = String(fieldOf(message, 'remark') ?? 'success');
+  // An expired session says nothing about whether an earlier attempt was executed.
+  if (result === undefined) return remark.endsWith('session has expired') ? 'session expired' : remark;
   if (op === 'set') return `${key}=${value} succeeded`;
   return key === undefined ? String(result) : op === 'delete' ? 'success' : `${key}=${String(result)}`;
 }

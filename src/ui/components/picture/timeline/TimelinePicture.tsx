@@ -76,9 +76,22 @@ function Label({
 
 const boxesOf = (layers: readonly Layer[]): readonly Box[] => layers.flatMap(({ boxes = [] }) => boxes);
 
+const labelsOf = (layers: readonly Layer[]): readonly TimelineLabel[] => layers.flatMap(({ labels = [] }) => labels);
+
+/** With more labels than this on the rows, each kind of symbol is labeled only once, and the symbols tell the rest. */
+const MAX_REPEATED_LABELS = 6;
+
+function withoutRepeats(labels: readonly TimelineLabel[]): readonly TimelineLabel[] {
+  if (labels.length <= MAX_REPEATED_LABELS) return labels;
+  const byPosition = labels.toSorted((a, b) => a.spots[0]!.x - b.spots[0]!.x);
+  return labels.filter(
+    (label) => label.topic === undefined || byPosition.find(({ topic }) => topic === label.topic) === label,
+  );
+}
+
 /** Returns the layers from back to front, and their labels from most to least important. */
 function buildLayers(
-  { scene, hidesVerdicts }: PictureViewProps,
+  { scene }: PictureViewProps,
   content: TimelineContent,
 ): { readonly layers: readonly Layer[]; readonly labels: readonly TimelineLabel[] } {
   const { plot, operations, conflict, overlaps, clockLabels, showsStateMachines } = content;
@@ -95,7 +108,9 @@ function buildLayers(
   );
   const barLayers = rows.flatMap((row, i) => {
     const barRow = { ...row, symbols: symbolLayers[i]!.boxes ?? [] };
-    const leaseLayers = row.leases.map((lease) => leaseLayer(plot, lease, barRow, hidesVerdicts));
+    const leaseLayers = row.leases.map((lease) =>
+      leaseLayer(plot, lease, barRow, !content.revealedLeases.includes(lease)),
+    );
     return [lifelineLayer(plot, row.history, row.y), timerLayer(plot, barRow), ...leaseLayers];
   });
   const messages = messageLayer(plot, boxesOf([...operationLayers, ...barLayers, ...symbolLayers]));
@@ -109,23 +124,26 @@ function buildLayers(
     rows.length > 0
       ? []
       : [conflict ? missedOperationLayer(plot, operations, conflict) : linearizationLayer(plot, operations)];
-  const faultEnd = showsStateMachines ? plot.x(timeline.now) + 12 : plot.right;
+
+  const faultLayers = timeline.linkFaults.flatMap((faults) => linkFaultLayers(plot, faults));
   // The latest operation is usually the one that a slide is about.
   const labeledLayers = [
     ...operationLayers.toReversed(),
     ...barLayers,
     ...bandLayers,
     ...verdictLayers,
+    ...faultLayers,
     messages,
-    ...symbolLayers,
   ];
   return {
     layers: [
       ...bandLayers,
       axisLayer(plot, overlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
       ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, clockLabels.get(server.id))),
-      ...plot.clientLanes.map(({ client }, i) => clientHeadLayer(plot, client, plot.clientYs[i]!)),
-      ...timeline.linkFaults.flatMap((faults) => linkFaultLayers(plot, faults, faultEnd)),
+      ...plot.clientLanes.flatMap(({ client }, i, lanes) =>
+        lanes[i - 1]?.client === client ? [] : [clientHeadLayer(plot, client, plot.clientYs[i]!)],
+      ),
+      ...faultLayers,
       ...(showsStateMachines ? rows.map(({ server, y }) => stateMachineLayer(plot, server, y)) : []),
       ...verdictLayers,
       ...barLayers,
@@ -133,6 +151,6 @@ function buildLayers(
       messages,
       ...symbolLayers,
     ],
-    labels: labeledLayers.flatMap(({ labels = [] }) => labels),
+    labels: [...labelsOf(labeledLayers), ...withoutRepeats(labelsOf(symbolLayers))],
   };
 }

@@ -15,7 +15,7 @@ const NOW = 'Now';
 export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
   const { axisY, axisEnd, margin, left, right, timeline, x } = plot;
   if (axisY === null) return {};
-  const textY = axisY - 23;
+  const textY = axisY - 22;
   if (axisEnd === null) {
     const title = 'Order of events';
     const arrowX = left + lineWidth(title, SIZE) + 8;
@@ -41,11 +41,13 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
     text: String(at / (isInSeconds ? 1_000_000 : 1000)),
   }));
   const titleEnd = margin + lineWidth(title, SIZE);
+  const nowLabelX = Math.max(nowX, titleEnd + 10 + lineWidth(NOW, SIZE) / 2);
   const hasRoom = (markX: number, text: string) =>
     markX - lineWidth(text, SIZE) / 2 > titleEnd + 10 && markX + lineWidth(text, SIZE) / 2 < right + margin;
   const labeledMarks = marks.filter(
     (mark) =>
-      hasRoom(mark.x, mark.text) && (!showsNow || Math.abs(mark.x - nowX) > lineWidth(mark.text + NOW, SIZE) / 2 + 12),
+      hasRoom(mark.x, mark.text) &&
+      (!showsNow || Math.abs(mark.x - nowLabelX) > lineWidth(mark.text + NOW, SIZE) / 2 + 12),
   );
   return {
     lines: showsNow
@@ -67,9 +69,7 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
           <PictureText key={mark.text} x={mark.x} y={textY} text={mark.text} size={SIZE} anchor="middle" tone="muted" />
         ))}
         {showsNow && <path className={styles.now} d={`M${nowX},${axisY - 8}V${nowLineBottom}`} />}
-        {showsNow && hasRoom(nowX, NOW) && (
-          <PictureText x={nowX} y={textY} text={NOW} size={SIZE} anchor="middle" isBold />
-        )}
+        {showsNow && <PictureText x={nowLabelX} y={textY} text={NOW} size={SIZE} anchor="middle" isBold />}
       </>
     ),
   };

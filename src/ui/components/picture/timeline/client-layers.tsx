@@ -74,7 +74,12 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
   const hasMark = isWrong || (outcome === 'done' && pointX === null && right - left >= 32);
   const inside = { ...box, right: pointX ?? (hasMark ? markX - 16 : right - 4) };
   const spots: readonly LabelSpot[] = [
-    ...(isWrong ? [] : [{ x: left + LABEL_GAP, y, anchor: 'start', verticalAnchor: 'middle', inside } as const]),
+    ...(isWrong
+      ? []
+      : ([
+          { x: left + LABEL_GAP, y, anchor: 'start', verticalAnchor: 'middle', inside },
+          { x: inside.right - 4, y, anchor: 'end', verticalAnchor: 'middle', inside: { ...inside, left: left + 8 } },
+        ] as const)),
     { x: right + labelOffsetOf(operation), y, anchor: 'start', verticalAnchor: 'middle' },
     { x: left - LABEL_GAP, y, anchor: 'end', verticalAnchor: 'middle' },
   ];

@@ -11,7 +11,7 @@ import { isStretched } from './lease-layers.tsx';
 import { STATE_MACHINE_ROOM } from './server-layers.tsx';
 import { clockLines } from './text.ts';
 
-/** While a question is open, there is no conflict, overlap or wrong result, and a stretched lease's end is hidden. */
+/** While a question is open, there is no conflict, overlap or wrong result. */
 export interface TimelineContent {
   readonly plot: TimelinePlot;
   readonly operations: readonly ShownOperation[];
@@ -51,7 +51,9 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
       width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, operationLabelSize, operation.isWrong) + 16,
     }));
 
-  const revealedLeases = timeline.leases.filter((lease) => !hidesVerdicts || !isStretched(lease, timeline));
+  // If only the stretched lease were left out, the picture would claim that its leader has none.
+  const hidesLeases = hidesVerdicts && timeline.leases.some((lease) => isStretched(lease, timeline));
+  const revealedLeases = hidesLeases ? [] : timeline.leases;
   const hasClockDrift = servers.some(({ clockRate }) => clockRate !== undefined);
   const clockLabels = new Map(hasClockDrift ? servers.map((server) => [server.id, clockLines(server, !isWide)]) : []);
   // Leases and timers extend past the current time, where the state machine would be written.
@@ -64,7 +66,7 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
     width,
     height,
     detailsWidth: Math.max(0, ...[...clockLabels.values()].flat().map((line) => lineWidth(line, 22, true))),
-    lastTime: lastTimeOf(timeline, revealedLeases.includes(timeline.leases[0]!)),
+    lastTime: lastTimeOf(timeline, revealedLeases.length > 0 && !focus.messages?.length),
     trailingLabels: [
       ...operationLabels,
       ...(showsStateMachines ? [{ after: timeline.now, width: STATE_MACHINE_ROOM }] : []),
@@ -83,7 +85,7 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
   };
 }
 
-/** The picture extends past the current time to the end of the first lease, and of the timers that it depends on. */
+/** The picture extends past the current time to the end of its timers, and of the first lease if `showsLease` is set. */
 function lastTimeOf({ now, leases: [lease], servers }: SceneTimeline, showsLease: boolean): number {
   const timers = servers.flatMap(({ timer }) =>
     timer && (timer.kind === 'electionTimer' || timer.at < (lease?.until ?? 0)) ? [timer.until] : [],

@@ -7,6 +7,8 @@ export interface TimelineLabel extends LabelRequest {
   readonly tone: Tone;
   /** The term whose color the tones `term` and `onTerm` use. */
   readonly term?: Term;
+  /** Labels with the same topic explain the same kind of symbol, so one of them can stand for all. */
+  readonly topic?: string;
 }
 
 /** One kind of thing in a timeline picture. Labels are placed only after all layers have said what they cover. */

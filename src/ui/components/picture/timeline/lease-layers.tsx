@@ -24,6 +24,8 @@ interface BarRow {
 
 const THIN_BAR_HEIGHT = 34;
 const MIN_LABELED_BAR = 150;
+/** The part of a lease before its last renewal is left out if it would be only a sliver at the picture's edge. */
+const MIN_EARLIER_WIDTH = 40;
 /** A shorter timer may have its label above it. */
 const MIN_LABELED_TIMER = 260;
 /** Rounding in the clocks can make a lease this much longer than its duration. */
@@ -37,8 +39,12 @@ export const isStretched = ({ renewedAt, until }: SceneLease, { leaseDuration }:
   renewedAt !== null && until - renewedAt > leaseDuration + TOLERANCE;
 
 /** A period that outlasts the axis runs to the right edge. */
-function spanOf({ x, axisEnd, right, timeline }: TimelinePlot, at: number, until: number): Pick<Box, 'left' | 'right'> {
-  return { left: x(instantAt(at)), right: until > (axisEnd ?? timeline.now.at) ? right : x(instantAt(until)) };
+function spanOf(
+  { x, axisEnd, right, margin, timeline }: TimelinePlot,
+  at: number,
+  until: number,
+): Pick<Box, 'left' | 'right'> {
+  return { left: x(instantAt(at)), right: until > (axisEnd ?? timeline.now.at) ? right + margin : x(instantAt(until)) };
 }
 
 /** Returns a place in each part of a bar that no symbol covers. */
@@ -60,7 +66,14 @@ const spotAbove = ({ left, top }: Box): LabelSpot => ({
 
 function spotInside(box: Box): LabelSpot {
   const inside = { ...box, right: box.right - 4 };
-  return { x: box.left + 12, y: (box.top + box.bottom) / 2, anchor: 'start', verticalAnchor: 'middle', inside };
+  return {
+    x: box.left + 12,
+    y: (box.top + box.bottom) / 2,
+    anchor: 'start',
+    verticalAnchor: 'middle',
+    inside,
+    hidesLines: true,
+  };
 }
 
 const Bar = ({ box, className }: { readonly box: Box; readonly className: string | undefined }) => (
@@ -76,13 +89,13 @@ const Bar = ({ box, className }: { readonly box: Box; readonly className: string
 
 /**
  * The first lease of a picture is drawn from the heartbeat that last renewed it, to show how long one renewal lasts.
- * With `hidesVerdicts`, a stretched lease is drawn only with the length that an accurate clock would give it.
+ * Of a hidden lease, only the length on an accurate clock is drawn, and only if that differs from its real length.
  */
 export function leaseLayer(
   plot: TimelinePlot,
   lease: SceneLease,
   { server, y, symbols }: BarRow,
-  hidesVerdicts: boolean,
+  isHidden: boolean,
 ): Layer {
   const { timeline, serverPitch } = plot;
   const halfHeight = leaseHalfHeight(plot);
@@ -117,7 +130,8 @@ export function leaseLayer(
       </TermColor>
     ),
   });
-  if (stretched && hidesVerdicts) {
+  if (isHidden) {
+    if (!stretched) return {};
     const box = { ...accurateSpan, ...band };
     const texts = [`${name} on an accurate clock: ${duration}`, `${duration} in real time`, duration];
     return draw([[box, styles.accurateLease]], [label(texts, [spotInside(box), spotAbove(box)], 'term')]);
@@ -135,9 +149,11 @@ export function leaseLayer(
   const renewedTexts = lease.at < renewedAt ? [`${name}, renewed by heartbeats`] : [];
   const texts = [...(showsRenewal ? lengthTexts : renewedTexts), name, 'Lease'];
   const main = showsRenewal && renewal.right - renewal.left >= MIN_LABELED_BAR ? renewal : whole;
-  const bars: [Box, string | undefined][] = [[whole, styles.lease]];
+  const bars: [Box, string | undefined][] = [
+    [showsRenewal && renewal.left - whole.left < MIN_EARLIER_WIDTH ? renewal : whole, styles.lease],
+  ];
   const labels = [label(texts, spotsOn(main, symbols), 'onTerm')];
-  if (showsRenewal) bars.push([renewal, styles.lease]);
+  if (showsRenewal && bars[0]![0] === whole) bars.push([renewal, styles.lease]);
   if (stretched && serverPitch >= 100) {
     const box = { ...accurateSpan, top: band.top - THIN_BAR_HEIGHT - 5, bottom: band.top - 5 };
     bars.push([box, styles.accurateLease]);

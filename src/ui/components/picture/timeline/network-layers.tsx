@@ -12,7 +12,7 @@ import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import type { Tone } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
-import type { Layer, TimelineLabel } from './layer.ts';
+import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
 import { linkFaultLabels } from './text.ts';
 import styles from './timeline.module.css';
 
@@ -24,17 +24,13 @@ const SIZE = 22;
 const bandY = ({ serverYs, serverPitch }: TimelinePlot, row: number): number =>
   serverYs[row]! + Math.min(serverPitch / 2, Math.max(44, 0.4 * serverPitch));
 
-/**
- * A hatched band lies between the rows that a partition separates. Other faults get a band above all rows.
- * A fault that has not ended extends to `ongoingEnd`.
- */
-export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults, ongoingEnd: number): readonly Layer[] {
+/** A hatched band lies between the rows that a partition separates. Other faults get a band above all rows. */
+export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonly Layer[] {
   if (plot.serverIds.length === 0) return [];
   const borders = partitionBorders(faults, plot.serverIds);
   const ys = borders.length > 0 ? borders.map((row) => bandY(plot, row)) : [plot.linkLaneY];
   const left = plot.x(faults.from);
-  const isOngoing = faults.until.event === plot.timeline.now.event;
-  const right = isOngoing ? ongoingEnd : plot.x(faults.until);
+  const right = Math.max(left + BAND_HEIGHT, plot.x(faults.until));
   const texts = borders.length > 0 ? ['Partition'] : linkFaultLabels(faults);
   const hasRoom = borders.length === 0 || plot.serverPitch >= MIN_PITCH_FOR_LABEL;
   const text = texts.find((candidate) => hasRoom && lineWidth(candidate, SIZE, true) + 44 <= right - left);
@@ -45,7 +41,21 @@ export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults, ongoingE
         { left: gap.right, right },
       ]
     : [{ left, right }];
+  // A band that is too short for its label has it at one end.
+  const labelsBeside = (y: number): readonly TimelineLabel[] => [
+    {
+      texts: singleLines(texts),
+      spots: [
+        { x: right + 8, y, anchor: 'start', verticalAnchor: 'middle' },
+        { x: left - 8, y, anchor: 'end', verticalAnchor: 'middle' },
+      ],
+      size: SIZE,
+      isBold: true,
+      tone: 'danger',
+    },
+  ];
   return ys.map((y) => ({
+    labels: text ? [] : labelsBeside(y),
     boxes: [
       { left, right, top: y - BAND_HEIGHT / 2, bottom: y + BAND_HEIGHT / 2 },
       ...(text ? [{ ...gap, top: y - 14, bottom: y + 14 }] : []),
@@ -172,8 +182,8 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
     .map((y) => (y - direction * CROSS_CLEARANCE - from.y) / (to.y - from.y))
     .filter((share) => share > -0.2 && share < 1);
   // The cross stays clear of the rows in between, where it would look like an arrival.
-  const lossShare =
-    message.lossReason === 'down' ? 0.85 : Math.min(0.6, (0.45 * plot.serverPitch) / Math.abs(to.y - from.y));
+  const gapShare = Math.min(0.5, (0.45 * plot.serverPitch) / Math.abs(to.y - from.y));
+  const lossShare = message.lossReason === 'down' ? 0.85 : message.to === 0 ? gapShare : 1 - gapShare;
   const isBlocked = message.lossReason === 'cut' && message.client === undefined && shares.length > 0;
   return {
     message,

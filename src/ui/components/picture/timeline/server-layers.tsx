@@ -1,4 +1,5 @@
 /** Draws a server's row: its name, its roles and terms, and what it did. */
+import { greatest } from 'd3';
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Instant, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
@@ -27,11 +28,16 @@ const MIN_PITCH_WITHOUT_NAMES = 100;
 /** A crash and a restart that are closer than this share a label. */
 const MIN_LABEL_DISTANCE = 80;
 
+const ELECTION_LABELS = /^(Timed out|Elected|Stepped down)$/;
+
 const STATE_MACHINE_TITLE = 'State machine';
 const STATE_MACHINE_OFFSET = 26;
 const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, 22);
 /** The room that `stateMachineLayer` needs after the current time. */
 export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
+
+/** A term's bullet would cover the name in a small symbol. */
+const hasTermInHead = ({ serverRadius }: TimelinePlot): boolean => serverRadius !== null && serverRadius >= 26;
 
 /** `clockLines` is the text next to the server's symbol. */
 export function rowHeadLayer(
@@ -55,7 +61,15 @@ export function rowHeadLayer(
   return {
     shapes: (
       <>
-        <PictureServer server={server} x={margin + serverRadius + 4} y={y} radius={serverRadius} />
+        <g data-draws={`term:${server.id}`}>
+          <PictureServer
+            server={server}
+            x={margin + serverRadius + 4}
+            y={y}
+            radius={serverRadius}
+            hidesTerm={!hasTermInHead(plot)}
+          />
+        </g>
         {clockLines && (
           <PictureText
             x={margin + serverRadius + 60}
@@ -126,12 +140,12 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
 
 /** `leaseHalfHeight` is half the height of the leases on the row, which the labels must clear, or 0. */
 export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, leaseHalfHeight: number): Layer {
-  const { x, serverPitch, serverRadius, left } = plot;
+  const { x, serverPitch, left } = plot;
   const { server, segments, outcomes } = history;
   const first = segments[0]!;
   const allSymbols = rowSymbols(history);
   // A color needs its number. The symbol at the head of the row has only the current term.
-  const needsFirstTerm = serverRadius === null || first.term !== segments.at(-1)!.term;
+  const needsFirstTerm = !hasTermInHead(plot) || first.term !== segments.at(-1)!.term;
   const firstTerm = { ...first, kind: 'term' as const, x: Math.max(x(first), left + 14), radius: 19 };
   const radiusOf = (symbol: RowSymbol) => (isTimeout(symbol) ? Math.max(22, Math.min(28, serverPitch / 2 - 13)) : 19);
   const symbols = dropCrowdedSymbols([
@@ -157,6 +171,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
       size: 22,
       isBold: false,
       tone: 'ink',
+      ...(ELECTION_LABELS.test(texts[0]!) && { topic: texts[0]! }),
     };
   };
   // A lease depends on whether the clock stops too.
@@ -216,6 +231,8 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
 /** A period without a leader that has only just begun is not shaded until it is this wide. */
 const MIN_ONGOING_WIDTH = 60;
 const MAX_LABELED_PERIODS = 2;
+/** The label of a narrower band is centered on it, or it would seem to belong to something else. */
+const MIN_WIDE_BAND = 240;
 
 /** Shades the times between leaders. Their lengths are left out under the manual clock, where they mean nothing. */
 export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot): Layer {
@@ -228,11 +245,17 @@ export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot):
     }))
     .filter(({ left, right, isOver }) => isOver || right - left >= MIN_ONGOING_WIDTH);
   // Of many periods, one is enough to say what the shading means.
-  const labeledBands = bands.length > MAX_LABELED_PERIODS ? bands.slice(-1) : bands;
+  const hasMany = bands.length > MAX_LABELED_PERIODS;
+  const labeledBands = hasMany ? [greatest(bands, ({ left, right }) => right - left)!] : bands;
   return {
     labels: labeledBands.map(({ left, right, length }) => ({
-      texts: singleLines([...(timeline.isClockManual ? [] : [`No leader: ${formatDuration(length)}`]), 'No leader']),
-      spots: spotsInBand(left, right, top, clientsTop),
+      texts: singleLines([
+        ...(timeline.isClockManual || hasMany ? [] : [`No leader: ${formatDuration(length)}`]),
+        'No leader',
+      ]),
+      spots: spotsInBand(left, right, top, clientsTop).filter(
+        ({ anchor }) => anchor === 'middle' || right - left > MIN_WIDE_BAND,
+      ),
       size: 24,
       isBold: true,
       tone: 'ink',

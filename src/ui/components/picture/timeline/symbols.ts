@@ -11,7 +11,7 @@ export interface RowSymbol extends Instant {
   readonly isOptional?: boolean;
 }
 
-/** Of more timeouts than this, only the first three and the last one are drawn. */
+/** Of many timeouts, only this many are drawn: the first three and the last one. */
 const MAX_TIMEOUTS = 4;
 
 export const isTimeout = ({ kind }: RowSymbol): boolean => kind === 'election' || kind === 'preVote';
@@ -49,7 +49,8 @@ function collapseTimeouts(symbols: readonly RowSymbol[], wins: readonly Instant[
     else allSeries.push([symbol]);
   }
   return allSeries.flatMap((series) => {
-    if (series.length <= MAX_TIMEOUTS) return series;
+    // An ellipsis would take as much room as a single timeout.
+    if (series.length <= MAX_TIMEOUTS + 1) return series;
     const middle = series[Math.floor((series.length + 1) / 2)]!;
     const [first, ...following] = series.slice(0, MAX_TIMEOUTS - 1);
     return [

@@ -70,7 +70,8 @@ export const withServerName = (server: number, label: string): string =>
 
 export const FAULT_LABELS = { crash: 'Crashed', restart: 'Restarted', pause: 'Paused', resume: 'Resumed' } as const;
 
-export function timerLabels({ kind, at, until }: TimerPeriod): readonly string[] {
+export function timerLabels({ kind, at, until, isCutShort }: TimerPeriod): readonly string[] {
+  if (isCutShort) return ['Ignores RequestVote until it crashes', 'Ignores RequestVote'];
   const length = formatDuration(until - at);
   return kind === 'stickiness'
     ? [`Ignores RequestVote for ${length}`, 'Ignores RequestVote', 'Stickiness']

@@ -17,6 +17,8 @@ export interface LabelSpot extends Point {
   readonly verticalAnchor: 'top' | 'middle' | 'bottom';
   /** The shape that the label is written on. The label must fit inside it. */
   readonly inside?: Box;
+  /** Set if that shape is drawn on top of the lines. */
+  readonly hidesLines?: boolean;
 }
 
 export interface LabelRequest {
@@ -67,7 +69,8 @@ export function placeLabels<Request extends LabelRequest>(
         })
         .map((label) => ({
           ...label,
-          coversLine: !label.spot.inside && obstacles.lines.some(([a, b]) => segmentIntersectsBox(a, b, label.box, 2)),
+          coversLine:
+            !label.spot.hidesLines && obstacles.lines.some(([a, b]) => segmentIntersectsBox(a, b, label.box, 2)),
         })),
     );
     const best = candidates.find(({ coversLine }) => !coversLine) ?? candidates[0];

@@ -26,7 +26,7 @@ interface RowCounts {
 }
 
 const MIN_HEIGHT_FOR_AXIS = 240;
-const AXIS_HEIGHT = 46;
+const AXIS_HEIGHT = 52;
 const LANE_HEIGHT = 32;
 const MIN_PITCH = 42;
 const MAX_PITCH = 170;
@@ -40,7 +40,7 @@ export function layOutRows(height: number, { servers, clients, hasLinkLane }: Ro
   const axisY = height >= MIN_HEIGHT_FOR_AXIS ? AXIS_HEIGHT : null;
   const top = (axisY ?? 0) + (hasLinkLane ? LANE_HEIGHT : 0);
   const fitsAll = (servers + clients) * MIN_PITCH <= height - top;
-  const bottom = height - (fitsAll ? 4 : LANE_HEIGHT);
+  const bottom = height - (fitsAll ? (axisY === null ? 4 : 12) : LANE_HEIGHT);
   const capacity = fitsAll ? servers + clients : Math.max(1, Math.floor((bottom - top) / MIN_PITCH));
   const clientCount = Math.min(clients, Math.max(capacity - servers, Math.floor(capacity / 3)));
   const serverCount = Math.min(servers, capacity - clientCount);
