@@ -122,7 +122,7 @@ export const commitIndexAndRestarts: Lesson = {
       startMarker: 'all-down',
       text: 'All three servers crash at the same time. Each server will restart with only the persistent state listed in Figure 2 of the paper.',
       slide: {
-        headline: 'All three servers crash at the same time',
+        headline: 'All three servers crash',
         caption: 'Each server had commitIndex 2, and will restart with only its persistent state.',
         focus: { views: ['timeline'], fields: ['commitIndex'] },
         since: 's1-takes',
