@@ -89,7 +89,7 @@ const Bar = ({ box, className }: { readonly box: Box; readonly className: string
 
 /**
  * The first lease of a picture is drawn from the heartbeat that last renewed it, to show how long one renewal lasts.
- * Of a hidden lease, only the length on an accurate clock is drawn, and only if that differs from its real length.
+ * A hidden lease is drawn only with its length on an accurate clock, and only if that differs from its real length.
  */
 export function leaseLayer(
   plot: TimelinePlot,

@@ -244,7 +244,7 @@ export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot):
       isOver: until.event < timeline.now.event,
     }))
     .filter(({ left, right, isOver }) => isOver || right - left >= MIN_ONGOING_WIDTH);
-  // Of many periods, one is enough to say what the shading means.
+  // Among many periods, one label is enough to say what the shading means.
   const hasMany = bands.length > MAX_LABELED_PERIODS;
   const labeledBands = hasMany ? [greatest(bands, ({ left, right }) => right - left)!] : bands;
   return {

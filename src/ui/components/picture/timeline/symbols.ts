@@ -11,7 +11,7 @@ export interface RowSymbol extends Instant {
   readonly isOptional?: boolean;
 }
 
-/** Of many timeouts, only this many are drawn: the first three and the last one. */
+/** A long series of timeouts is drawn with this many: the first three and the last one. */
 const MAX_TIMEOUTS = 4;
 
 export const isTimeout = ({ kind }: RowSymbol): boolean => kind === 'election' || kind === 'preVote';
