@@ -52,19 +52,16 @@ describe('messages', () => {
     expect(labelsOf(scene).filter((label) => label.includes('Heartbeat'))).toEqual(['Heartbeat ×4 term 1 in flight']);
   });
 
-  test('names a message even if there is no room next to its arrows', () => {
-    const steps = [
-      {
-        do: 'partition',
-        sides: [
-          ['S1', 'S2'],
-          ['S3', 'S4', 'S5'],
-        ],
-      },
-      { do: 'timeout', server: 'S4' },
-    ];
-    const { labels } = drawCluster(propsOf(sceneAfter(steps, { messages: [{ type: 'RequestVote' }] }), 640, 440));
-    expect(labels.flatMap(({ lines }) => lines.map(({ text }) => text)).join(' ')).toContain('RequestVote ×4 from S4');
+  test('names a message and its ends if there is no room next to its arrow', () => {
+    const cuts = ['S2', 'S3', 'S4', 'S5'].map((from) => ({ do: 'cutOneWay', from, to: 'S1' }));
+    const scene = sceneAfter([...cuts, HEARTBEAT, DELIVER_ALL], {
+      messages: [
+        { from: 1, to: 2 },
+        { from: 2, to: 1 },
+      ],
+    });
+    const { labels } = drawCluster(propsOf(scene, 640, 440));
+    expect(labels.flatMap(({ lines }) => lines.map(({ text }) => text)).join(' ')).toContain('from S2 to S1, lost');
   });
 
   test('narrows the choice by the focus’s servers and by a condition', () => {

@@ -58,12 +58,16 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     const lines = role.isOptional && isCrowded ? details : [role, ...details];
     return symbolRequest(`S${server.id}`, lines, outwardDirection(layout, server.id));
   });
+  const clientRequests = [...clients].flatMap(([id, { y }]) => {
+    const lines = clientLines(scene, id, hidesVerdicts);
+    if (lines.length === 0) return [];
+    const request = symbolRequest(`C${id}`, lines, { x: 0, y: y < layout.center.y ? 1 : -1 });
+    return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };
+  });
   const hasDetails = ({ lines }: Request): boolean => lines.some(({ isOptional }) => !isOptional);
   const requests: readonly Request[] = [
     ...notes.map((lines) => noteRequest(lines, layout)),
-    ...[...clients].map(([id, { y }]) =>
-      symbolRequest(`C${id}`, clientLines(scene, id, hidesVerdicts), { x: 0, y: y < layout.center.y ? 1 : -1 }),
-    ),
+    ...clientRequests,
     ...serverRequests.filter(hasDetails),
     ...groups(messages, ({ message }) => labelKey(message)).map(([, group]) => messageRequest(group)),
     ...faultRequests(bands, linkFaults),
