@@ -115,7 +115,7 @@ export const retriesAndSessions: Lesson = {
         'command, it saves the sequence number and the response in the session. S2’s log now has x+1 in entries ' +
         '4 and 6, both with the same sequence number. S2 is about to respond to C1.',
       slide: {
-        headline: 'With a session, the retry still enters the log',
+        headline: 'The retry puts x+1 in the log a second time',
         caption: 'C1 sent x+1 twice with the same sequence number, and S2 is about to respond.',
         focus: { views: ['logs'], servers: [2, 3], clients: [1], entries: [{ index: 4 }, { index: 6 }] },
         since: 'again',

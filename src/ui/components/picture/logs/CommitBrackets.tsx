@@ -32,10 +32,14 @@ export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: 
   );
   const committedIndexes = range(columns.first, Math.min(lastIndex, lastCommitted) + 1);
   // The label must not seem to describe a conflicting entry in the same column, or the empty row right above it.
-  const isAmbiguous =
-    servers.at(-1)!.lastIndex < columns.first ||
-    committedIndexes.some((index) => servers.some(({ id }) => entryAt(logs, id, index)?.committed === false));
-  const committedTexts = isAmbiguous ? ['committed (solid entries)', 'solid: committed'] : ['committed'];
+  const hasConflict = committedIndexes.some((index) =>
+    servers.some(({ id }) => entryAt(logs, id, index)?.committed === false),
+  );
+  const committedTexts = [
+    ...(hasConflict || servers.at(-1)!.lastIndex < columns.first ? ['committed (solid entries)'] : []),
+    hasConflict ? 'solid: committed' : 'committed',
+  ];
+  const isOnlyBracket = lastUnknown >= lastIndex;
   const bracket = (first: Index, last: Index, texts: readonly string[], overflowSide: 'left' | 'right') =>
     first <= last && (
       <Bracket
@@ -46,7 +50,7 @@ export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: 
     );
   return (
     <>
-      {bracket(columns.first, Math.min(lastIndex, lastCommitted), committedTexts, 'left')}
+      {bracket(columns.first, Math.min(lastIndex, lastCommitted), committedTexts, isOnlyBracket ? 'right' : 'left')}
       {bracket(lastUnknown + 1, lastIndex, ['not committed'], 'right')}
     </>
   );
@@ -62,13 +66,17 @@ interface BracketProps extends Pick<CommitBracketsProps, 'y' | 'width'> {
 }
 
 function Bracket({ left, right, y, width, texts, overflowSide }: BracketProps) {
-  const text = texts.find((candidate) => lineWidth(candidate, 22, true) + 8 <= right - left) ?? texts.at(-1)!;
-  const textWidth = lineWidth(text, 22, true);
-  const arm = (right - left - textWidth) / 2 - 4;
-  const fits = arm >= 0;
-  const outsideX = overflowSide === 'left' ? left - 8 - textWidth / 2 : right + 8 + textWidth / 2;
+  const placements = texts.map((text) => {
+    const textWidth = lineWidth(text, 22, true);
+    const arm = (right - left - textWidth) / 2 - 4;
+    const outsideX = overflowSide === 'left' ? left - 8 - textWidth / 2 : right + 8 + textWidth / 2;
+    const fitsOutside = outsideX >= textWidth / 2 && outsideX + textWidth / 2 <= width;
+    return { text, arm, outsideX, fits: arm >= 0, fitsOutside };
+  });
+  const placement = placements.find(({ fits, fitsOutside }) => fits || fitsOutside);
   // A label that fits in neither place is left out, because the cells show the same by their fill.
-  if (!fits && (outsideX < textWidth / 2 || outsideX + textWidth / 2 > width)) return null;
+  if (placement === undefined) return null;
+  const { text, arm, outsideX, fits } = placement;
   return (
     <>
       <path

@@ -67,7 +67,7 @@ export function layOutColumns(scene: Scene, { left, right }: Extent, content: Co
   );
   const allColumns = canExtend ? extendColumns(entryColumns, notesRight) : entryColumns;
   // Empty slots lead the eye to whatever is beside the logs. If nothing is, a few are enough.
-  const lastWithSpare = Math.max(...scenes.map(lastWantedIndex)) + MAX_EMPTY_COLUMNS;
+  const lastWithSpare = Math.max(1, ...scenes.map(lastWantedIndex)) + MAX_EMPTY_COLUMNS;
   const lastUseful =
     fieldColumns.length > 0 ? Infinity : Math.max(lastWithSpare, hasArrows || hasNotes ? entryColumns.last : 0);
   const columns = { ...allColumns, last: Math.min(allColumns.last, lastUseful) };

@@ -24,6 +24,7 @@ function statusText(operation: ClientOperationState): string {
   const { state, command, readMode, remark } = operation;
   const isPlainWrite = readMode === undefined && remark === undefined;
   if (isPlainWrite && state === 'unknown') return `Outcome of ${command} unknown`;
+  if (remark === 'repeated') return `${command} returned the saved response ${operation.result}`;
   // An increment has no equals sign, and its status gives the value that it returned.
   if (isPlainWrite && state === 'done' && command.includes('=')) return `${command} succeeded`;
   return capitalize(clientStatusLine(operation)[0]!);

@@ -25,12 +25,14 @@ export function placeEntryTexts(term: Term, commands: readonly string[], box: Bo
   const termTexts = [`term ${term}`, String(term)];
   const widthOf = (text: string, isBold: boolean) => lineWidth(text, MIN_TEXT_SIZE, isBold);
   const command = commands.find((text) => widthOf(text, true) <= width);
-  const subscriptHeight = command?.startsWith('C_') ? 10 : 0;
-  if (command !== undefined && height >= MIN_HEIGHT_FOR_TWO_LINES + subscriptHeight) {
+  const subscriptHeight = command?.startsWith('C_') ? 8 : 0;
+  if (command !== undefined && height >= MIN_HEIGHT_FOR_TWO_LINES) {
     const termText = termTexts.find((text) => widthOf(text, false) <= width) ?? String(term);
     // Without the word "term", the number has to stand out by its size.
     const isBare = termText === String(term);
-    const size = isBare ? MIN_TEXT_SIZE : fittingTextSize(command, width, Math.min(36, height - 33), true);
+    const size = isBare
+      ? MIN_TEXT_SIZE
+      : fittingTextSize(command, width, Math.min(36, height - 33 - subscriptHeight), true);
     return [
       { x, y: y - 0.22 * height, text: termText, size: isBare ? Math.min(34, 0.42 * height) : 22, isBold: isBare },
       { x, y: y + (isBare ? 0.24 : 0.17) * height, text: command, size, isBold: !isBare },

@@ -28,7 +28,7 @@ export const PARTITION_HEIGHT = 24;
 export const LABEL_HEIGHT = 30;
 export const MIN_ROW_PITCH = 32;
 /** Between lower rows, a label would seem to belong to the wrong row. */
-export const MIN_PITCH_FOR_LABELS = 92;
+export const MIN_PITCH_FOR_LABELS = 94;
 /** A cell of this width has room for a deleted entry next to the one that replaced it. */
 export const MIN_WIDTH_FOR_TWO_ENTRIES = 144;
 
