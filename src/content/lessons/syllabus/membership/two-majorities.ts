@@ -143,7 +143,7 @@ export const disjointMajorities: Lesson = {
       slide: {
         headline: 'Two leaders make the state machines diverge',
         caption:
-          'S2 committed x=2 with S3, while S4 committed entries 2 and 3 with S1 and S5. The clients of x=2 and x=4 both received a success response.',
+          'S2 applied x=2, while S4 applied the configuration entry and then x=4. Both clients received a success response.',
         focus: {
           views: ['logs'],
           entries: [
