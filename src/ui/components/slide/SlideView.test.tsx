@@ -78,3 +78,12 @@ test('a slide states nothing while the run is still playing toward it', () => {
   const { container } = render(slideView({ isApproaching: true }));
   expect(container.textContent).toBe('ElectionsStep 1 of 2');
 });
+
+test('the header names a disabled rule only if it is off in both halves of a split view', () => {
+  const disabledRules = ['commitsByCount'];
+  const splitScene = (other: object) => sceneWith({ disabledRules, comparison: { scene: sceneWith(other) } });
+  const { rerender } = render(slideView({ scene: splitScene({ disabledRules }) }));
+  expect(textOf('header')).toContain('Rule off');
+  rerender(slideView({ scene: splitScene({}) }));
+  expect(textOf('header')).not.toContain('Rule off');
+});

@@ -5,6 +5,7 @@ import { fittingTextSize, lineHeightOf, lineWidth, wrapText } from '../../../geo
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TargetContext } from '../parts/Target.tsx';
+import { commonSpacing } from '../timeline/plot.ts';
 import type { PictureViewProps } from '../types.ts';
 import { type Half, halvesOf } from './halves.ts';
 import { OtherHalfContext } from './other-half.ts';
@@ -28,6 +29,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
   const box = isStacked ? { width, height: height / 2 } : { width: width / 2, height };
   // A term's color depends on the lasting terms, and it must be the same in both halves.
   const lastingTerms = [...new Set([...scene.lastingTerms, ...comparison.scene.lastingTerms])].sort((a, b) => a - b);
+  const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
   const heading = layOutHeading(halves, box.width - 2 * MARGIN);
   return (
     // Only one of the runs is open, so a click in a half couldn't select what it points at.
@@ -35,7 +37,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
       {halves.map(({ scene: halfScene, title, outcome }, i) => (
         <g key={i} transform={`translate(${isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`})`}>
           <rect className={styles.heading} width={box.width} height={heading.height} />
-          <Description text={hidesVerdicts ? title : `${title}: ${outcome.text}`} {...box} />
+          <Description text={hidesVerdicts || outcome.text === '' ? title : `${title}: ${outcome.text}`} {...box} />
           <PictureText {...heading.text} x={MARGIN} y={PADDING} text={title} />
           {!hidesVerdicts && (
             <PictureText
@@ -50,7 +52,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
           <g transform={`translate(0 ${heading.height})`}>
             <OtherHalfContext value={halves[1 - i]!.scene}>
               <Views
-                scene={{ ...halfScene, lastingTerms }}
+                scene={{ ...halfScene, focus, lastingTerms }}
                 width={box.width}
                 height={box.height - heading.height}
                 hidesVerdicts={hidesVerdicts}

@@ -37,3 +37,10 @@ test('shows a single run if the feature is already on', async () => {
   const scene = await sceneOfScenario('learner', 'committed', { focus, comparison: { enabled: 'rule' } });
   expect(scene.comparison).toBeUndefined();
 });
+
+test('states no outcome if both runs have kept their leader', async () => {
+  const scene = await sceneOfScenario('three-servers', 'second-write', { focus });
+  const outcome = { leader: { server: 2, term: 2, canCommit: true }, electionCount: 0, hasChangedLeader: true };
+  const comparison = { scene, outcomes: [outcome, outcome], names: null } as const;
+  expect(describePicture({ ...scene, comparison })).not.toContain('still leader');
+});

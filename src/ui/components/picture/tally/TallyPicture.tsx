@@ -1,9 +1,11 @@
+import { useContext } from 'react';
 import { isJoint, pluralize } from '../../../../narration/index.ts';
 import { columnLeft, layOutTally, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
 import { fittingTextSize } from '../../../geometry/picture/text.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TONE_CLASSES } from '../parts/tones.ts';
+import { OtherHalfContext } from '../split/other-half.ts';
 import type { PictureViewProps } from '../types.ts';
 import { type Conclusion, conclusionOf } from './conclusion.ts';
 import { describeRow, describeServers } from './description.ts';
@@ -19,15 +21,19 @@ const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry yet', acknowl
 export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
   const { focus, servers } = scene;
   const rows = tallyRows(scene);
-  const showsConfigurations = focus.fields?.includes('configuration') || hasSeveralConfigurations(scene);
+  // Both halves of a split view get the layout of the one that needs more room.
+  const otherHalf = useContext(OtherHalfContext) ?? scene;
+  const showsConfigurations =
+    focus.fields?.includes('configuration') || [scene, otherHalf].some(hasSeveralConfigurations);
   const layout = layOutTally({
     width,
     height,
     serverCount: servers.length,
-    rowCount: rows.length,
+    rowCount: Math.max(rows.length, tallyRows(otherHalf).length),
     showsConfigurations,
   });
-  const { frameTops, frameHeight, left, right } = layout;
+  const { frameHeight, left, right } = layout;
+  const frameTops = layout.frameTops.slice(-Math.max(1, rows.length));
   const visibleRows = fittingRows(rows, frameTops.length);
   const conclusion = hidesVerdicts ? null : conclusionOf(scene, rows);
   const omittedCount = rows.length - visibleRows.length;

@@ -35,6 +35,14 @@ describe('a tally of votes', () => {
     expect(await tallyAt('split-vote', 'nobody-wins', VOTES)).toContain('Split vote');
   });
 
+  test('does not blame a split vote if no candidate can reach a majority', async () => {
+    expect(await tallyAt('four-servers', 'no-winner', VOTES)).toContain('No candidate can reach enough voters');
+  });
+
+  test('names a server that voted twice in a term', async () => {
+    expect(await tallyAt('forgotten-vote', 'two-leaders', VOTES)).toContain('S2 voted twice: for S1 and for S3');
+  });
+
   test('counts an election as won even if the winner stepped down in the same event', async () => {
     expect(await tallyAt('remove-leader-too-early', 'again', VOTES)).toContain(
       'S1 won term 3, but is no longer the leader',
@@ -63,6 +71,17 @@ describe('a tally of replicas', () => {
     expect(await tallyAt('figure-8-own-term', 'third-copy', replicasOf(2))).toContain('S2: not acknowledged yet');
   });
 
+  test('names the committed one of two entries at the same index', async () => {
+    const focus: Focus = { views: ['replicas'], entries: [{ index: 1 }] };
+    expect(await tallyAt('minority-partition', 's3-commits', focus)).toContain(
+      'Only the entry from term 2 is committed',
+    );
+  });
+
+  test('awaits no acknowledgment of an entry that was committed under an earlier leader', async () => {
+    expect(await tallyAt('three-servers', 'next-leader', replicasOf(1, 2))).not.toContain('not acknowledged');
+  });
+
   test('does not count a learner', async () => {
     expect(await tallyAt('learner', 'two-copies', replicasOf(3))).toMatch(
       /: S1\..*Also S4, outside these voters\. 1 of 3, no majority/,
@@ -84,4 +103,8 @@ describe('a tally of replicas', () => {
 test('a tally of acknowledgments keeps the quorum check that made a leader step down', async () => {
   const text = await tallyAt('isolated-leader-steps-down', 'steps-down', { views: ['acknowledgments'] });
   expect(text).toMatch(/since last check\): S\d\. .*1 of 5, no majority/);
+});
+
+test('a tally of acknowledgments says that a read waits for its majority', async () => {
+  expect(await tallyAt('read-index', 'waits', { views: ['acknowledgments'] })).toContain('so the read waits');
 });

@@ -129,6 +129,12 @@ function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): bo
   return !focus.messages?.length && !isCrowded;
 }
 
+/** Chooses one spacing for timelines that are compared. */
+export function commonSpacing(scenes: readonly Scene[], width: number): 'time' | 'events' {
+  const timed = scenes.filter((scene) => scene.timeline !== null && showsTime(scene, scene.timeline, width));
+  return timed.length === scenes.length || timed.some(({ timeline }) => hasPeriods(timeline!)) ? 'time' : 'events';
+}
+
 function stopsOf({ start, now, servers, linkFaults, messages, operations }: SceneTimeline): readonly Stop[] {
   const stops = (instants: readonly (Instant | null)[], weight: number): readonly Stop[] =>
     instants.flatMap((instant) => (instant ? [{ at: instant.at, event: instant.event, weight }] : []));
