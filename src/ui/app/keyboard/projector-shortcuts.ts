@@ -5,7 +5,7 @@
  * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
  */
 import { actions, useStore, type State } from '../../store/index.ts';
-import { selectShowsLiveViews, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
+import { selectIsControlledByHand, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { shortcuts, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
@@ -143,7 +143,17 @@ export const liveProjectorShortcuts = addUnbound(
   ).map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
 );
 
-const taskShortcuts = addUnbound(slideArrowShortcuts, liveProjectorShortcuts);
+/** A task's slide has a picture instead of the live views, so it lacks the keys that switch between those. */
+const VIEW_ACTIONS: ReadonlySet<Shortcut['action']> = new Set([
+  'spotlight',
+  'presentationLogs',
+  'spaceTime',
+  'members',
+]);
+const taskShortcuts = addUnbound(
+  slideArrowShortcuts,
+  liveProjectorShortcuts.filter(({ action }) => !VIEW_ACTIONS.has(action)),
+);
 
 const slideShortcuts: readonly Shortcut[] = [
   ...presenterShortcuts,
@@ -166,7 +176,7 @@ const slideShortcutsWithHints = addUnbound(
 
 /** Selects the shortcuts that do something now, for the keyboard shortcuts dialog. */
 export const selectListedShortcuts = (state: State): readonly Shortcut[] =>
-  state.lesson === null ? liveProjectorShortcuts : selectShowsLiveViews(state) ? taskShortcuts : slideShortcuts;
+  state.lesson === null ? liveProjectorShortcuts : selectIsControlledByHand(state) ? taskShortcuts : slideShortcuts;
 
 export const selectProjectorShortcuts = (state: State): readonly Shortcut[] =>
-  selectShowsLiveViews(state) ? selectListedShortcuts(state) : slideShortcutsWithHints;
+  selectIsControlledByHand(state) ? selectListedShortcuts(state) : slideShortcutsWithHints;

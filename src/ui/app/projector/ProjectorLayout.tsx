@@ -16,6 +16,7 @@ import { Frame } from '../frame/Frame.tsx';
 import { closeTopLayer, openNotesWindow, selectProjectorShortcuts } from '../keyboard/projector-shortcuts.ts';
 import { LiveViews } from './LiveViews.tsx';
 import styles from './ProjectorLayout.module.css';
+import { TaskControls } from './TaskControls.tsx';
 
 // Whether to dim everything but the selected server or message.
 const selectSpotlight = ({ isSpotlightOn, selection: { kind } }: State) =>
@@ -23,6 +24,7 @@ const selectSpotlight = ({ isSpotlightOn, selection: { kind } }: State) =>
 
 const controls = <PresenterButtons onOpenNotes={openNotesWindow} />;
 const liveViews = <LiveViews />;
+const taskControls = <TaskControls />;
 
 /** The full-screen layout for a class: one slide at a time, controlled with a clicker. */
 export function ProjectorLayout() {
@@ -70,7 +72,7 @@ function CurrentSlide({ size }: { readonly size: ElementSize }) {
 function PresentedLesson({ openLesson, size }: { readonly openLesson: OpenLesson; readonly size: ElementSize }) {
   const poll = useShowOfHands(openLesson);
   const status = openLesson.position.phase === 'asking' && <HandCountStatus handCounts={poll.handCounts} />;
-  return <LessonSlide {...{ openLesson, size, controls, poll, status }} taskViews={liveViews} />;
+  return <LessonSlide {...{ openLesson, size, controls, poll, status }} taskControls={taskControls} />;
 }
 
 /** Prevents a click on a link from navigating away during a presentation. */

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
 import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
 import { useScene } from '../../hooks/use-scene.ts';
@@ -17,6 +17,21 @@ interface Props {
 
 /** A picture of the open run. Clicking a server, an entry or a message selects it, as in the Playground's own views. */
 export function InteractivePicture({ query, hidesVerdicts }: Props) {
+  return (
+    <SelectableTargets>
+      <FittedPicture {...useScene(query)} hidesVerdicts={hidesVerdicts} />
+    </SelectableTargets>
+  );
+}
+
+/** Connects the servers, entries and messages of the pictures inside it to the selection. */
+export function SelectableTargets({
+  children,
+  isEnabled = true,
+}: {
+  readonly children: ReactNode;
+  readonly isEnabled?: boolean;
+}) {
   const { selection, logs, messagesInFlight } = useStoreFields('selection', 'logs', 'messagesInFlight');
   const answer = useStore(selectPickedAnswer);
   const handler = useMemo(
@@ -27,11 +42,7 @@ export function InteractivePicture({ query, hidesVerdicts }: Props) {
     }),
     [selection, logs, messagesInFlight, answer],
   );
-  return (
-    <TargetContext value={handler}>
-      <FittedPicture {...useScene(query)} hidesVerdicts={hidesVerdicts} />
-    </TargetContext>
-  );
+  return <TargetContext value={isEnabled ? handler : null}>{children}</TargetContext>;
 }
 
 /** Returns null for an entry that is no longer in the server's log. */

@@ -33,6 +33,8 @@ interface Props {
   readonly isApproaching?: boolean;
   /** The scene still belongs to an earlier slide or moment. */
   readonly isBusy?: boolean;
+  /** Appears next to the picture, or below it on a phone. */
+  readonly sidePanel?: ReactNode;
   /** Replaces the picture. */
   readonly children?: ReactNode;
 }
@@ -49,6 +51,7 @@ export function SlideView({
   instruction = '',
   isApproaching = false,
   isBusy = false,
+  sidePanel,
   children,
 }: Props) {
   const choices = isApproaching || scene === null ? [] : choicesOf(slide, scene.servers.length);
@@ -77,11 +80,15 @@ export function SlideView({
         details={positionTexts(lesson, slide, !isApproaching && slide.headline !== lesson.title)}
         isViolation={violatedProperty !== ''}
       />
-      <div className={styles.picture}>
+      <div className={styles.picture} data-has-panel={sidePanel ? '' : undefined}>
         {children ??
           (scene && (
-            <Picture {...{ scene, hidesVerdicts }} {...pictureSizeFor(size, footerHeight, countPictureParts(scene))} />
+            <Picture
+              {...{ scene, hidesVerdicts }}
+              {...pictureSizeFor(size, footerHeight, countPictureParts(scene), Boolean(sidePanel))}
+            />
           ))}
+        {sidePanel}
       </div>
       <SlideFooter paragraphs={isApproaching ? [] : content.paragraphs} layout={footer} height={footerHeight}>
         {choices.length > 0 && (

@@ -88,6 +88,8 @@ const MIN_OPTION_HEIGHT = 50;
 const MAX_LINES_IN_A_ROW = 4;
 const MIN_FOOTER_HEIGHT = 108;
 const MAX_PICTURE_WIDTH = 1440;
+/** The side panel's width, or its height on a phone. It matches SlideSurface.module.css. */
+const SIDE_PANEL_SIZE = 420;
 
 /**
  * Chooses the largest text that leaves the picture its height. Only a scenario's long note makes the footer taller, and
@@ -153,13 +155,23 @@ function narrowestWidth(text: string, lineCount: number, fontSize: number): numb
  * Returns the size to draw the picture at. If the space is too low, the picture is drawn larger and then scaled down. If
  * the space is too large, the picture is centered in it.
  */
-export function pictureSizeFor(size: ElementSize, footerHeight: number, partCount: number): ElementSize {
+export function pictureSizeFor(
+  size: ElementSize,
+  footerHeight: number,
+  partCount: number,
+  hasSidePanel = false,
+): ElementSize {
   const form = slideFormOf(size);
-  const height = Math.max(1, size.height - HEADER_HEIGHT[form] - footerHeight);
+  const [panelWidth, panelHeight] = !hasSidePanel
+    ? [0, 0]
+    : form === 'narrow'
+      ? [0, SIDE_PANEL_SIZE]
+      : [SIDE_PANEL_SIZE, 0];
+  const height = Math.max(1, size.height - HEADER_HEIGHT[form] - footerHeight - panelHeight);
   const rowCount = stacksViews(size.width) ? partCount : 1;
   const enlargement = Math.max(1, MIN_VIEW_HEIGHT / height);
   return {
-    width: Math.round(Math.min(size.width * enlargement, MAX_PICTURE_WIDTH)),
+    width: Math.round(Math.min((size.width - panelWidth) * enlargement, MAX_PICTURE_WIDTH)),
     height: Math.round(Math.min(height * enlargement, MAX_VIEW_HEIGHT * rowCount)),
   };
 }

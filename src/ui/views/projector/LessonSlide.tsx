@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { playbackTargetFor } from '../../../content/lessons/player.ts';
-import { slideAt } from '../../../content/lessons/slides.ts';
+import { type Slide, slideAt } from '../../../content/lessons/slides.ts';
+import { SelectableTargets } from '../../components/picture/InteractivePicture.tsx';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
 import { SlideView } from '../../components/slide/SlideView.tsx';
@@ -16,12 +17,18 @@ interface Props {
   readonly controls: ReactNode;
   readonly status?: ReactNode;
   readonly poll?: SlidePoll | undefined;
-  /** The live views, which replace the picture of a step that has a task. Without them, the task is left out. */
-  readonly taskViews?: ReactNode;
+  /** The controls that appear next to the picture of a step that has a task. Without them, the task is left out. */
+  readonly taskControls?: ReactNode;
 }
 
+/** A task's controls take the place of a second view. */
+const withOneView = (slide: Slide): Slide => ({
+  ...slide,
+  focus: { ...slide.focus, views: slide.focus.views.slice(0, 1) },
+});
+
 /** The current slide of the open lesson. Its picture follows the run. */
-export function LessonSlide({ openLesson, taskViews, ...slideProps }: Props) {
+export function LessonSlide({ openLesson, taskControls, ...slideProps }: Props) {
   const { lesson, position, runs } = openLesson;
   const { step, phase } = position;
   const slide = slideAt(lesson, position);
@@ -29,20 +36,24 @@ export function LessonSlide({ openLesson, taskViews, ...slideProps }: Props) {
   const pictureSlide = phase === 'watching' ? slideAt(lesson, { step, phase: 'explaining' }) : slide;
   const isMoving = phase === 'movingToStep';
   const isJumping = isMoving && playbackTargetFor(lesson, position).mode === 'jump';
+  const task = taskControls ? currentLessonStep(openLesson).task : undefined;
   // During a jump, the old picture stays, because the run is not at a moment that belongs to the new focus.
-  const query = useMemo(() => (isJumping ? null : liveSceneQuery(pictureSlide, runs)), [isJumping, pictureSlide, runs]);
+  const query = useMemo(
+    () => (isJumping ? null : liveSceneQuery(task ? withOneView(pictureSlide) : pictureSlide, runs)),
+    [isJumping, task, pictureSlide, runs],
+  );
   const { scene, isOutdated } = useScene(query);
-  const task = taskViews ? currentLessonStep(openLesson).task : undefined;
   const isTaskDone = useStore((state) => state.isConditionMet) && phase === 'reading';
   return (
-    <SlideView
-      {...{ lesson, scene, ...slideProps }}
-      slide={isTaskDone && task?.because ? { ...slide, caption: task.because } : slide}
-      instruction={task && !isTaskDone ? task.instruction : ''}
-      isApproaching={isMoving && !isJumping}
-      isBusy={phase === 'watching' || (isOutdated && task === undefined)}
-    >
-      {task && taskViews}
-    </SlideView>
+    <SelectableTargets isEnabled={task !== undefined}>
+      <SlideView
+        {...{ lesson, scene, ...slideProps }}
+        slide={isTaskDone && task?.because ? { ...slide, caption: task.because } : slide}
+        instruction={task && !isTaskDone ? task.instruction : ''}
+        isApproaching={isMoving && !isJumping}
+        isBusy={phase === 'watching' || (isOutdated && task === undefined)}
+        sidePanel={task && taskControls}
+      />
+    </SelectableTargets>
   );
 }

@@ -1,13 +1,13 @@
 import { IconButton, icons } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { ClickerButtons } from './ClickerButtons.tsx';
-import { selectShowsLiveViews, toggleProjectorLogs } from './logs-visibility.ts';
+import { toggleProjectorLogs } from './logs-visibility.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
 /** The buttons in a presentation's header. The tools below Previous and Next fade out while the pointer is idle. */
 export function PresenterButtons({ onOpenNotes }: { readonly onOpenNotes: () => void }) {
-  const canShowLogs = useStore((state) => selectShowsLiveViews(state) && state.logs.longestLogLength > 0);
+  const canShowLogs = useStore((state) => state.lesson === null && state.logs.longestLogLength > 0);
   return (
     <nav className={styles.nav} aria-label={projectorText.presentation}>
       <ClickerButtons />

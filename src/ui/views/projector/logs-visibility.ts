@@ -1,14 +1,14 @@
-/** Decides whether the presentation shows the live views, and whether they include the logs. */
+/** Decides whether the presentation can be controlled by hand, and whether the live views include the logs. */
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 
 /** The presenter controls the run by hand if there is no lesson, or if its step has a task. */
-export const selectShowsLiveViews = ({ lesson }: State): boolean =>
+export const selectIsControlledByHand = ({ lesson }: State): boolean =>
   lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task !== undefined);
 
-/** By default, the logs appear once they have entries, unless client operations or a task's settings need the space. */
-const showsLogsByDefault = ({ logs, clientVerdict, lesson }: State): boolean =>
-  logs.longestLogLength > 0 && clientVerdict.clientCount === 0 && !(lesson && currentLessonStep(lesson).task?.settings);
+/** By default, the logs appear once they have entries, unless client operations need the space. */
+const showsLogsByDefault = ({ logs, clientVerdict }: State): boolean =>
+  logs.longestLogLength > 0 && clientVerdict.clientCount === 0;
 
 /** The presenter's choice overrides the default. The space-time diagram leaves no room for the logs. */
 export const selectProjectorShowsLogs = (state: State): boolean =>

@@ -1,0 +1,46 @@
+import { slideAt } from '../../../content/lessons/slides.ts';
+import { currentLessonStep, selectLesson } from '../../components/question/lesson-selectors.ts';
+import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
+import { Button } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { TaskSettings } from '../../views/lesson-player/reading-phases.tsx';
+import { useCommand } from '../../views/side-panel/shared/CommandButtons.tsx';
+import { RejectionMessage } from '../../views/side-panel/shared/parts.tsx';
+import styles from './TaskControls.module.css';
+
+const labels = {
+  group: 'Task controls',
+  play: 'Play',
+  pause: 'Pause',
+  write: 'Write',
+  addServer: 'Add a server',
+} as const;
+
+/** The controls that a task's instruction names, large enough for a class to see. */
+export function TaskControls() {
+  const openLesson = useStore(selectLesson);
+  const isPlaying = useStore((state) => state.playing);
+  const { runCommand, rejection } = useCommand();
+  if (openLesson === null) return null;
+  const { task, pointsAt } = currentLessonStep(openLesson);
+  const isAboutMembership = slideAt(openLesson.lesson, openLesson.position).focus.fields?.includes('configuration');
+  return (
+    <div className={styles.panel} role="group" aria-label={labels.group}>
+      <div className={styles.enlarged}>
+        <div className={styles.buttons}>
+          <Button onClick={() => actions.togglePlay()}>{isPlaying ? labels.pause : labels.play}</Button>
+          {pointsAt === 'write' && <Button onClick={() => actions.openDialog('write')}>{labels.write}</Button>}
+          {isAboutMembership && <Button onClick={() => void runCommand('addServer', {})}>{labels.addServer}</Button>}
+        </div>
+        <RejectionMessage text={rejection} />
+        {task?.settings ? (
+          <div className={styles.settings}>
+            <TaskSettings ids={task.settings} />
+          </div>
+        ) : (
+          <SelectionActions />
+        )}
+      </div>
+    </div>
+  );
+}
