@@ -10,6 +10,7 @@ import styles from './TaskControls.module.css';
 
 const labels = {
   group: 'Task controls',
+  select: 'Select a server to see its actions.',
   play: 'Play',
   pause: 'Pause',
   write: 'Write',
@@ -21,6 +22,7 @@ export function TaskControls() {
   const openLesson = useStore(selectLesson);
   const isPlaying = useStore((state) => state.playing);
   const { runCommand, rejection } = useCommand();
+  const hasSelection = useStore((state) => state.selection.kind !== 'none');
   if (openLesson === null) return null;
   const { task, pointsAt } = currentLessonStep(openLesson);
   const isAboutMembership = slideAt(openLesson.lesson, openLesson.position).focus.fields?.includes('configuration');
@@ -37,8 +39,10 @@ export function TaskControls() {
           <div className={styles.settings}>
             <TaskSettings ids={task.settings} />
           </div>
-        ) : (
+        ) : hasSelection ? (
           <SelectionActions />
+        ) : (
+          <p className={styles.hint}>{labels.select}</p>
         )}
       </div>
     </div>

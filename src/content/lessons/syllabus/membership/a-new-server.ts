@@ -203,7 +203,7 @@ export const addingAServer: Lesson = {
       slide: {
         headline: 'Add a fifth server to tolerate two crashes',
         caption: 'Four servers need a majority of three, so they tolerate one crash, the same as three servers.',
-        focus: { views: ['cluster'], fields: ['configuration'] },
+        focus: { views: ['logs'], fields: ['configuration'] },
       },
       task: {
         instruction: 'Choose “Add a server”, and let the run play.',
