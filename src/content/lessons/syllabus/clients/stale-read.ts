@@ -247,7 +247,7 @@ export const staleRead: Lesson = {
       slide: {
         headline: 'Followers lag even on the majority side',
         caption: 'The write x=2 has completed, but S4 and S5 have not applied it yet.',
-        focus: { views: ['logs'], servers: [3, 4, 5], fields: ['stateMachine'] },
+        focus: { views: ['logs'], servers: [3, 4, 5], clients: [1], fields: ['stateMachine'] },
         since: 'x-is-2',
       },
       task: {
