@@ -37,6 +37,7 @@ export function LogAnswerField({ server, correctAnswer }: { readonly server: num
       <div className={styles.field}>
         <input
           id={id}
+          data-typed-answer=""
           inputMode="numeric"
           autoComplete="off"
           value={text}
@@ -101,6 +102,7 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
         <input
           id={id}
           className={styles.number}
+          data-typed-answer=""
           inputMode="numeric"
           autoComplete="off"
           value={text}

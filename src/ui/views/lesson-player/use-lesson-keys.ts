@@ -27,7 +27,8 @@ export function useLessonKeys(): void {
       if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || document.querySelector('dialog:modal'))
         return;
       const target = event.target instanceof Element ? event.target : document.body;
-      if (target.closest(HANDLES_OWN_KEYS)) return;
+      const submitsTypedAnswer = event.key === 'Enter' && target.matches('[data-typed-answer]');
+      if (target.closest(HANDLES_OWN_KEYS) && !submitsTypedAnswer) return;
       // A control has passive focus if it was focused by a click or by code, so Enter is not meant for that control.
       const handled =
         event.key === 'Enter'
