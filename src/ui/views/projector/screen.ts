@@ -30,14 +30,16 @@ export function exitFullScreen(): void {
 
 /**
  * Enters full screen if the browser allows it. The browser exits full screen on Escape without sending a key event, so
- * `onEnd` is called instead. If a second window ends full screen, it is restored on the next key or click, because
- * browsers require a user gesture.
+ * `onEnd` is called instead. If a second window or the prompt of `useLeaveGuard` ends full screen, it is restored on
+ * the next key or click, because browsers require a user gesture.
  */
 export function useFullScreen(onEnd: () => void): void {
   useEffect(() => {
     const page = document.documentElement;
     let isFullScreen = document.fullscreenElement === page;
     let lostToOtherWindow = false;
+    let isAskingToLeave = false;
+    const onBeforeUnload = () => void (isAskingToLeave = true);
     const enterFullScreen = () =>
       page
         .requestFullscreen({ navigationUI: 'hide' })
@@ -48,21 +50,24 @@ export function useFullScreen(onEnd: () => void): void {
       if (document.fullscreenElement === page) isFullScreen = true;
       else if (isFullScreen) {
         isFullScreen = false;
-        lostToOtherWindow = performance.now() < windowOpeningUntil;
+        lostToOtherWindow = isAskingToLeave || performance.now() < windowOpeningUntil;
         if (!lostToOtherWindow) onEnd();
       }
     };
     const restore = () => {
+      isAskingToLeave = false;
       if (!lostToOtherWindow) return;
       lostToOtherWindow = false;
       void enterFullScreen();
     };
     document.addEventListener('fullscreenchange', onFullScreenChange);
+    window.addEventListener('beforeunload', onBeforeUnload);
     window.addEventListener('keydown', restore);
     window.addEventListener('pointerdown', restore);
     if (document.fullscreenElement === null && document.fullscreenEnabled) void enterFullScreen();
     return () => {
       document.removeEventListener('fullscreenchange', onFullScreenChange);
+      window.removeEventListener('beforeunload', onBeforeUnload);
       window.removeEventListener('keydown', restore);
       window.removeEventListener('pointerdown', restore);
       // A detour stays in full screen, so that the class doesn't see the presenter's desktop.
