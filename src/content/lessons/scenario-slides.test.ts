@@ -19,7 +19,7 @@ describe('the default headline', () => {
     [`S1 waits, because ${LONG_CLAUSE}.`, 'S1 waits', `S1 waits, because ${LONG_CLAUSE}.`],
     [`S1 wins, unless ${LONG_CLAUSE}.`, 'The title', `S1 wins, unless ${LONG_CLAUSE}.`],
     ['S1 loses. S1 then wins.', 'S1 then wins', 'S1 loses. S1 then wins.'],
-    [`Now ${LONG_CLAUSE}, so S1 applies it.`, 'S1 applies it', `Now ${LONG_CLAUSE}, so S1 applies it.`],
+    [`Now ${LONG_CLAUSE}, so S1 applies x=1.`, 'S1 applies x=1', `Now ${LONG_CLAUSE}, so S1 applies x=1.`],
     ['', 'The title', ''],
   ])('of “%s” is “%s”', (note, headline, caption) => {
     expect(slideOf(note)).toMatchObject({ headline, caption });

@@ -13,7 +13,8 @@ const SENTENCE_BREAK = /(?<=\.)\s+(?=\p{Lu}|\w=)/u;
 const STARTS_WITH_NAME = /^[SC]\d/;
 /** A sentence stays true without such a clause. That doesn't hold for "but", "unless" or "if". */
 const EXPLAINING_CLAUSE = /, (?:because|which|even though|although) .*/;
-const UP_TO_CONSEQUENCE = /^.*, (?:and|so) (?=[SC]\d)/;
+/** The last clause can stand by itself if it starts with a name and has no pronoun. */
+const UP_TO_CONSEQUENCE = /^.*, (?:and|so) (?=[SC]\d(?!.*\b(?:it|them|that)\b))/;
 
 /** Returns one slide for each step of the story. */
 export function slidesOfStory(

@@ -1,4 +1,5 @@
-import { type CSSProperties, useEffect, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
+import { LastingTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
@@ -14,6 +15,8 @@ import { focusPlay } from '../frame/first-control.ts';
 import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
 import styles from './LessonLayout.module.css';
 
+const NO_TERMS: readonly number[] = [];
+
 /** The layout while a lesson is open. The lesson's panel and headline replace the normal ones. */
 export function LessonLayout() {
   useLessonKeys();
@@ -24,13 +27,17 @@ export function LessonLayout() {
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
   const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
+  const [lastingTerms, setLastingTerms] = useState(NO_TERMS);
+  const withPictureColors = (text: ReactNode) => (
+    <LastingTermsContext value={slide === null ? NO_TERMS : lastingTerms}>{text}</LastingTermsContext>
+  );
   return (
     <PlaygroundFrame
       className={styles.lesson}
-      headline={<LessonHeadline />}
-      picture={slide && <LessonPicture slide={slide} />}
+      headline={withPictureColors(<LessonHeadline />)}
+      picture={slide && <LessonPicture slide={slide} onLastingTerms={setLastingTerms} />}
       panelKind="lesson"
-      panel={<LessonPanel />}
+      panel={withPictureColors(<LessonPanel />)}
       transport={<Transport />}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}

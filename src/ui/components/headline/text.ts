@@ -3,7 +3,7 @@ export const LOADING_TEXT = 'Preparing the run…';
 
 /** The headline while the cluster's status could give away an answer. */
 export const HIDDEN_STATUS_TEXT = {
-  playing: 'Watch the cluster',
+  playing: 'Watch what happens',
   asking: 'Make a prediction',
   observing: 'What happened?',
   reason: 'The summary is hidden, because it could give away the answer.',

@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
-import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
-import { useScene } from '../../hooks/use-scene.ts';
+import type { FetchedScene } from '../../hooks/use-scene.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { actions, type Selection, type State, useStore } from '../../store/index.ts';
 import { entriesOfServer, isSameMessageRef, messageRefOf } from '../question/answers.ts';
@@ -10,16 +9,15 @@ import { FittedPicture } from './FittedPicture.tsx';
 import { TargetContext, type TargetHandler } from './parts/Target.tsx';
 import type { PictureTarget } from './types.ts';
 
-interface Props {
-  readonly query: SceneQuery;
+interface Props extends FetchedScene {
   readonly hidesVerdicts: boolean;
 }
 
 /** A picture of the open run. Clicking a server, an entry or a message selects it, as in the Playground's own views. */
-export function InteractivePicture({ query, hidesVerdicts }: Props) {
+export function InteractivePicture(props: Props) {
   return (
     <SelectableTargets>
-      <FittedPicture {...useScene(query)} hidesVerdicts={hidesVerdicts} />
+      <FittedPicture {...props} />
     </SelectableTargets>
   );
 }

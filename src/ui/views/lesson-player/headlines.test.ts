@@ -69,6 +69,9 @@ test('next to the lesson panel, the status appears only once the answer is submi
   for (const phase of ['movingToStep', 'asking', 'observing'] as const)
     expect(lessonHeadline(stateAt(1, phase)).text).not.toContain('S1');
   expect(lessonHeadline(stateAt(1, 'watching')).text).toContain('S1');
-  expect(lessonHeadline(stateAt(1, 'watching', true))).toMatchObject({ text: 'Watch the cluster', isViolation: false });
+  expect(lessonHeadline(stateAt(1, 'watching', true))).toMatchObject({
+    text: 'Watch what happens',
+    isViolation: false,
+  });
   expect(lessonHeadline(stateAt(1, 'explaining', true)).isViolation).toBe(true);
 });

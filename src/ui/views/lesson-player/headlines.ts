@@ -41,7 +41,8 @@ export function lessonHeadline(state: State): HeadlineText {
     const isViolation = status.isViolation && selectShowsVerdicts(state);
     return { term: latestTerm(state), text: slide.headline, detail: isViolation ? status.text : '', isViolation };
   }
-  if (selectShowsVerdicts(state)) return status;
+  // Next to a picture, the supporting sentence would describe things that aren't drawn.
+  if (selectShowsVerdicts(state)) return state.isPictureShown ? { ...status, detail: '' } : status;
   if ((phase === 'watching' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
   const text = phase === 'asking' || phase === 'observing' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;
   return { term: latestTerm(state), text, detail: HIDDEN_STATUS_TEXT.reason, isViolation: false };

@@ -3,6 +3,7 @@ import { slidesOfStory } from '../../../content/lessons/scenario-slides.ts';
 import { defaultViewFor } from '../../../formats/scenario/file/recorder.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
 import { selectStepWithOpenQuestion, useScenarioStory } from '../../hooks/use-scenario-story.ts';
+import { useScene } from '../../hooks/use-scene.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { useStore } from '../../store/index.ts';
 
@@ -21,5 +22,5 @@ export function ScenarioPicture() {
     return { focus, since: steps[stepIndex - 1]?.moment ?? START };
   }, [scenario, run, steps, stepIndex]);
   const isQuestionOpen = useStore(selectStepWithOpenQuestion) !== null;
-  return query && <InteractivePicture query={query} hidesVerdicts={isQuestionOpen} />;
+  return <InteractivePicture {...useScene(query)} hidesVerdicts={isQuestionOpen} />;
 }
