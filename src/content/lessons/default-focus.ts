@@ -49,7 +49,8 @@ const ABOUT_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(ca
 const ABOUT_TIME =
   /\bseconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|(many|\d+) elections/i;
 const ABOUT_ALL_SERVERS = /\b(all|each) (\w+ )?(server|candidate|follower)/i;
-const ABOUT_STATE = /state machines?|votedFor/i;
+const ABOUT_STATE = /state machine (still )?has|in (its|their) state machines?|votedFor/i;
+const STARTS_PARTITION = /partition (separates|isolates)/i;
 /** A tally shows the latest election, so it suits only text about votes that have been cast. */
 const CAST_VOTES =
   /\bvotes from\b|\bof (the )?\w+ votes\b|(with|and) S\d+[’']s vote\b|Election Safety|\bvote[sd]? for S|their votes|disjoint/;
@@ -63,7 +64,7 @@ const FIELD_CUES: Cues<FocusField> = [
   [/lastApplied/, 'lastApplied'],
   [/nextIndex/, 'nextIndex'],
   [/matchIndex/, 'matchIndex'],
-  [/state machine|\bappl(y|ies|ied)\b|\bexecute/i, 'stateMachine'],
+  [/(?<!from its own )state machine|\bappl(y|ies|ied)\b|\bexecute/i, 'stateMachine'],
   [/configuration|\bC_(old|new)|learner/i, 'configuration'],
   [/\bdisk\b/i, 'disk'],
   [/snapshot/i, 'snapshot'],
@@ -108,6 +109,8 @@ export function defaultFocus(note: string, question: string, subject: ScenarioSu
 function viewsFor(note: string, text: string, { mainView, changesMembership }: ScenarioSubject): readonly FocusView[] {
   const isAboutLogs = ABOUT_LOGS.test(text);
   if (mainView === 'timeline') {
+    // A partition that has just begun has no length on the timeline yet.
+    if (STARTS_PARTITION.test(note)) return ['cluster'];
     if (ABOUT_LINKS.test(note)) return ['cluster', 'timeline'];
     return ABOUT_STATE.test(note) ? ['state', 'timeline'] : ['timeline'];
   }
