@@ -88,8 +88,9 @@ const MIN_OPTION_HEIGHT = 50;
 const MAX_LINES_IN_A_ROW = 4;
 const MIN_FOOTER_HEIGHT = 108;
 const MAX_PICTURE_WIDTH = 1440;
-/** The side panel's width, or its height on a phone. It matches SlideSurface.module.css. */
-const SIDE_PANEL_SIZE = 420;
+/** The side panel's width, and its height on a phone. They match SlideSurface.module.css. */
+const SIDE_PANEL_WIDTH = 420;
+const SIDE_PANEL_HEIGHT = 260;
 
 /**
  * Chooses the largest text that leaves the picture its height. Only a scenario's long note makes the footer taller, and
@@ -165,8 +166,8 @@ export function pictureSizeFor(
   const [panelWidth, panelHeight] = !hasSidePanel
     ? [0, 0]
     : form === 'narrow'
-      ? [0, SIDE_PANEL_SIZE]
-      : [SIDE_PANEL_SIZE, 0];
+      ? [0, SIDE_PANEL_HEIGHT]
+      : [SIDE_PANEL_WIDTH, 0];
   const height = Math.max(1, size.height - HEADER_HEIGHT[form] - footerHeight - panelHeight);
   const rowCount = stacksViews(size.width) ? partCount : 1;
   const enlargement = Math.max(1, MIN_VIEW_HEIGHT / height);
