@@ -90,7 +90,7 @@ test('hands are counted privately in the presentation and the notes, then reveal
   });
 });
 
-test('typed counts are kept however a field is left, and Enter reveals the answer', async ({ page }) => {
+test('typed counts are kept however a field is left, and Next reveals the answer', async ({ page }) => {
   const presentation = new Presentation(page);
   await presentation.presentLesson('normal-election/who-campaigns');
   await presentation.advanceTo('asking');
