@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { readMetadata, type FileMetadata } from '../../formats/scenario/metadata.ts';
 import { readScenario, runScenarioWithHistory } from '../../formats/scenario/index.ts';
+import { decodeStory, encodeStory } from '../../formats/link/payload/story.ts';
+import { OWN_STEP, withoutStepLabel } from '../../formats/scenario/deciding-step.ts';
+import { recordScenario } from '../../formats/scenario/file/recorder.ts';
+import { writeScenario } from '../../formats/scenario/file/writer.ts';
+import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import type { Moment } from '../../history/index.ts';
 import { isBefore } from '../../history/record/moment.ts';
@@ -51,8 +56,22 @@ test('the question in Figure 8 comes before S1 advances commitIndex by counting 
 test('an answer is revealed with the picture of the step that decides the question, which can be the same step', () => {
   const answerTo = (name: string) => loadAsLesson(name).lesson.steps.find(({ question }) => question)!.question!;
   expect(answerTo('three-servers').answerSlide!.headline).toMatch(/^S2 times out and wins/);
-  expect(answerTo('figure-11')).toMatchObject({
-    decidingMarker: 'three-of-five',
+  const { lesson, momentAt } = loadAsLesson('figure-11');
+  const question = lesson.steps.find((step) => step.question)!.question!;
+  expect(momentAt(question.decidingMarker)).toEqual(momentAt('three-of-five'));
+  expect(question).toMatchObject({
     answerSlide: { focus: { views: ['replicas'] } },
   });
+});
+
+test('a question that its own step decides keeps that meaning in a link and in an exported scenario', () => {
+  const { result } = runScenarioWithHistory(parseValidScenario(findLibraryScenario('log-replication')!.text));
+  const { moment, note, question } = result.story.find((step) => step.question?.until === OWN_STEP)!;
+  const step = { moment, note, question: withoutStepLabel(question) };
+  expect(decodeStory(encodeStory([step]))).toEqual([{ moment, note, question }]);
+  const position = { at: 0, after: 0 };
+  const notes = [{ ...position, note, question: step.question }];
+  const recorded = recordScenario({ run: { ...result.run, commands: [] }, end: position, title: 'A copy', notes });
+  const [exported] = parseValidScenario(writeScenario(recorded)).steps;
+  expect(exported!.question!.until).toBe(exported!.label);
 });

@@ -5,6 +5,7 @@
  */
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { ScenarioResult } from '../../formats/scenario/index.ts';
+import { OWN_STEP } from '../../formats/scenario/deciding-step.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import { isBefore } from '../../history/record/moment.ts';
 import type { Run } from '../../sim/index.ts';
@@ -76,6 +77,7 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
 function findDecidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
   // `until` is the label of the deciding step, or `end`. If it is '', the next step decides the question.
   const decidingPoint = story[i]?.question?.until ?? '';
+  if (decidingPoint === OWN_STEP) return stepMarker(i);
   if (decidingPoint === 'end' || decidingPoint in markers) return decidingPoint;
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
@@ -83,6 +85,7 @@ function findDecidingMarker(i: number, { story, markers }: PlayedStory): RunMark
 /** Returns the index of the step at the moment that decides the question of step `i`, or -1 if no step is there. */
 function findDecidingStep(i: number, { story, markers, end }: PlayedStory): number {
   const until = story[i]!.question!.until;
+  if (until === OWN_STEP) return i;
   const moment = markers[until] ?? (until === '' ? story[i + 1]?.moment : undefined) ?? end;
   return story.findLastIndex((step) => step.moment.events === moment.events && step.moment.now === moment.now);
 }

@@ -75,3 +75,10 @@ test('the headline and the focus of the author are used as they are', () => {
   const fields = { headline: 'The point', focus: { views: ['state'] } } as const;
   expect(slideOf({ note: 'S2 stores entry 2.', ...fields })).toEqual({ ...fields, caption: 'S2 stores entry 2.' });
 });
+
+test.each([
+  'S1, which has the longest log of all five servers, wins the election in term 3.',
+  'S3 could win only if S1 and S4 both voted for it in term 2, and S2 stayed down.',
+])('the default headline is no fragment or condition of “%s”', (note) => {
+  expect(slideOf(note)).toMatchObject({ headline: 'The title' });
+});

@@ -12,7 +12,9 @@ const MAX_HEADLINE_LENGTH = 64;
 const SENTENCE_BREAK = /(?<=\.)\s+(?=\p{Lu}|\w=)/u;
 const STARTS_WITH_NAME = /^[SC]\d/;
 /** A sentence stays true without such a clause. That doesn't hold for "but", "unless" or "if". */
-const EXPLAINING_CLAUSE = /, (?:because|which|even though|although) .*/;
+const EXPLAINING_CLAUSE = /, (?:because|which|even though|although) [^,]*$/;
+/** A part of such a sentence may not be a fact. */
+const CONDITION = /\b(?:if|unless|would|could|may|might|suppose)\b/i;
 /** The last clause can stand by itself if it starts with a name and has no pronoun. */
 const UP_TO_CONSEQUENCE = /^.*, (?:and|so) (?=[SC]\d(?!.*\b(?:it|them|that)\b))/;
 
@@ -41,7 +43,8 @@ function splitNote(note: string, title: string): Pick<SlideContent, 'headline' |
   );
   const sentence = sentences[position]!.replace(/\.$/, '');
   const mainClause = sentence.replace(EXPLAINING_CLAUSE, '');
-  const headline = [sentence, mainClause, mainClause.replace(UP_TO_CONSEQUENCE, '')].find(
+  const consequence = CONDITION.test(mainClause) ? '' : mainClause.replace(UP_TO_CONSEQUENCE, '');
+  const headline = [sentence, mainClause, consequence].find(
     (text) => text !== '' && text.length <= MAX_HEADLINE_LENGTH && !text.includes('\n'),
   );
   const isFirstSentence = position === 0 && headline === sentence;

@@ -74,6 +74,7 @@ export interface ScenarioQuestion extends MultipleChoiceQuestion {
   readonly answers: readonly ScenarioAnswer[];
   /**
    * The label of the step that reveals the answer, or `end`. '' means the next step with a note or a question.
+   * In a story, `OWN_STEP` replaces the label of the question's own step.
    */
   readonly until: string;
 }

@@ -28,7 +28,9 @@ const MAX_OPEN_PERIODS = 64;
 /** Updates the periods after the world's latest event. A command, such as turning leases off, can affect every server. */
 export function updateLeases(leases: BoundedList<RecordedLease>, world: World): void {
   const { now, currentEvent } = world;
-  const { id, server, command } = currentEvent;
+  const { id, server, command, before, after } = currentEvent;
+  if (world.options.leases !== true && leases.items.length === 0) return;
+  if (command === null && before?.volatile.role.name === 'follower' && after?.volatile.role.name === 'follower') return;
   for (const node of command === null ? world.nodes.slice(server - 1, server) : world.nodes) {
     const until = Math.max(now, leaseEndOf(world, node) ?? now);
     const latest = leases.items.slice(-MAX_OPEN_PERIODS).findLast(({ period }) => period.server === node.id);

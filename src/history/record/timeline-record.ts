@@ -229,7 +229,7 @@ function addMark(
 }
 
 /** Any command on a link or on the network may change the partition. */
-function changesLinks(name: CommandName): boolean {
+export function changesLinks(name: CommandName): boolean {
   const { subject } = commandDefinition(name);
   return subject === 'link' || subject === 'network';
 }

@@ -3,7 +3,7 @@ import { acceptLeader } from '../replication/follower.ts';
 import { commitTo } from '../replication/commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
 import { syncElectionTimer, restartElectionTimer, canCampaign } from '../roles/election-timer.ts';
-import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { logFromSnapshot, type Snapshot } from '../core/log.ts';
 import { installSnapshotResponse, type InstallSnapshotRequest } from '../core/messages.ts';
 import { createFollowerRole } from '../core/state.ts';
@@ -81,6 +81,9 @@ function receivedData(
     receiving?.lastIncludedIndex === lastIncludedIndex && receiving.lastIncludedTerm === lastIncludedTerm;
   return isSameSnapshot ? receiving.data : '';
 }
+
+/** Whether a report says that a snapshot has replaced the whole log. */
+export const isLogDiscard = ({ rule }: Fired): boolean => rule === 'SN-8';
 
 /** SN-8: the log conflicts with the snapshot or ends before it, so discard the whole log. */
 function install(context: StepContext, snapshot: Snapshot, options: Options): void {

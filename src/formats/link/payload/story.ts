@@ -2,6 +2,7 @@
  * Encodes a shared run's notes and questions as positional arrays. Each step's event count and time are relative to the
  * previous step.
  */
+import { OWN_STEP } from '../../scenario/deciding-step.ts';
 import type { ScenarioAnswer } from '../../scenario/types.ts';
 import { type Moment, parseMoment } from '../../../history/index.ts';
 import { InvalidLinkError } from './errors.ts';
@@ -13,8 +14,11 @@ type Story = NonNullable<SharedRun['story']>;
 
 const START: Moment = { events: 0, now: 0 };
 
+/** A question is decided by the next step with a note or a question, at the end of the run, or by its own step. */
+const UNTIL_VALUES = ['', 'end', OWN_STEP];
+
 /**
- * A step is [events, time, note, question, 1 if the question is decided at the end of the run, ...answers]. An answer
+ * A step is [events, time, note, question, the position of its `until` in `UNTIL_VALUES`, ...answers]. An answer
  * that is not marked right and has no explanation is stored as just its text.
  */
 export function encodeStory(story: Story): unknown {
@@ -24,7 +28,13 @@ export function encodeStory(story: Story): unknown {
     const previousMoment = story[i - 1]?.moment ?? START;
     const offsets = [moment.events - previousMoment.events, moment.now - previousMoment.now];
     if (question === null) return [...offsets, note];
-    return [...offsets, note, question.text, question.until === 'end' ? 1 : 0, ...question.answers.map(encodeAnswer)];
+    return [
+      ...offsets,
+      note,
+      question.text,
+      Math.max(0, UNTIL_VALUES.indexOf(question.until)),
+      ...question.answers.map(encodeAnswer),
+    ];
   });
 }
 
@@ -53,8 +63,7 @@ function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
   const question = {
     text: requireText(questionText),
     answers: answers.map(decodeAnswer),
-    // '' means that the next step with a note or a question reveals the answer.
-    until: until === 1 ? 'end' : '',
+    until: UNTIL_VALUES.find((_, position) => position === until) ?? '',
   } as const;
   return { moment, note: requireText(note), question };
 }

@@ -53,7 +53,7 @@ test.each([
         { label: 'a', ask: { question: 'Who?', answers: [{ text: 'S1', right: true }, { text: 'S2' }], until: 'b' } },
       ],
     },
-    'steps[0].ask.until: No later step has the label “b”.',
+    'steps[0].ask.until: Neither this step nor a later one has the label “b”.',
   ],
   [{ steps: [{ label: 'end' }] }, 'steps[0].label: The end of the scenario already has the label “end”.'],
   [{ raftarium: 2 }, 'raftarium: This file uses format version 2'],

@@ -1,5 +1,6 @@
 /** Converts an interactive run to a scenario, with one step for each command at its exact position. */
 import type { Micros, Run } from '../../../sim/index.ts';
+import { OWN_STEP } from '../deciding-step.ts';
 import type { SlideFields } from '../slide-fields.ts';
 import type { Scenario, ScenarioStep } from '../types.ts';
 
@@ -27,9 +28,9 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
   const commandSteps = commands.map(({ at, after, name, args }) =>
     stepAt({ at, after }, { action: { verb: name, args } }),
   );
-  const noteSteps = notes.map(({ at, after, ...fields }) =>
+  const noteSteps = notes.map(({ at, after, ...fields }, i) =>
     // A file can have a headline or a focus only where it has a note or a question.
-    stepAt({ at, after }, fields.note !== '' || fields.question ? fields : {}),
+    stepAt({ at, after }, fields.note !== '' || fields.question ? withOwnLabel(fields, `question-${i + 1}`) : {}),
   );
   return {
     title,
@@ -54,6 +55,10 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
  */
 export const defaultViewFor = ({ initial, commands }: Run): Scenario['shows'] =>
   initial !== undefined || commands.some(({ name }) => name === 'write') ? 'logs' : 'timeline';
+
+/** In a file, a question that its own step decides has to name that step's label. */
+const withOwnLabel = (step: Partial<ScenarioStep>, label: string): Partial<ScenarioStep> =>
+  step.question?.until === OWN_STEP ? { ...step, label, question: { ...step.question, until: label } } : step;
 
 /** A step that waits for an exact position. */
 type PositionedStep = ScenarioStep & { readonly wait: Extract<ScenarioStep['wait'], { readonly kind: 'at' }> };

@@ -62,7 +62,7 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
     // `until` is the label of the step that reveals the answer.
     const until = step.ask?.until ?? 'end';
     if (until !== 'end' && !steps.some(({ label }, otherIndex) => otherIndex >= i && label === until)) {
-      report([...path, 'ask', 'until'], `No later step has the label “${until}”.`);
+      report([...path, 'ask', 'until'], `Neither this step nor a later one has the label “${until}”.`);
     }
     const scenarioStep = readStep(step, serverCount, path, report);
     serverCount = serverCountAfter(scenarioStep.action, serverCount);

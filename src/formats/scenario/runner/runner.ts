@@ -10,6 +10,7 @@ import type {
   Scenario,
   ScenarioStep,
 } from '../types.ts';
+import { OWN_STEP } from '../deciding-step.ts';
 import { slideFieldsOf } from '../slide-fields.ts';
 import { runAction } from './actions.ts';
 import { advanceUntilBooted, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './run-state.ts';
@@ -55,7 +56,9 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
       break;
     }
     if (step.note !== '' || step.question !== null) {
-      const { note, question } = step;
+      const { note, label } = step;
+      const question =
+        label !== '' && step.question?.until === label ? { ...step.question, until: OWN_STEP } : step.question;
       story.push({ index: i, moment: currentMoment(history), note, question, ...slideFieldsOf(step) });
     }
     if (step.label !== '') markers[step.label] = currentMoment(history);

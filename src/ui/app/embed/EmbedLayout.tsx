@@ -14,7 +14,7 @@ import { EmbedCaption } from './EmbedCaption.tsx';
 import { EmbedLogs } from './EmbedLogs.tsx';
 import { EmbedTransport } from './EmbedTransport.tsx';
 import { startEmbedPlayback, isPlaybackOver, toggleEmbedPlayback } from './playback.ts';
-import { selectHasSlides, showSlides, startsAsSlides } from './slides.ts';
+import { needsPlayer, selectHasSlides, showSlides, startsAsSlides } from './slides.ts';
 import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
@@ -54,6 +54,8 @@ export function EmbedLayout() {
     let stopPlayback = () => {};
     // The link has set its own view and time by then, and the parameters override them.
     void afterFirstPaint().then(async () => {
+      const isSharedQuestion = useStore.getState().lesson?.sharedLinkHash !== undefined;
+      if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) actions.leaveLesson();
       const state = useStore.getState();
       if (state.lesson === null && startsAsSlides(attributes, state, window.innerHeight))
         await actions.openScenarioAsLesson();

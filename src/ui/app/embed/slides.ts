@@ -8,20 +8,17 @@ const MIN_FRAME_HEIGHT = 340;
 
 type ScenarioState = Pick<State, 'scenario' | 'run' | 'clock' | 'eventCount' | 'historyView' | 'singleView'>;
 
-/**
- * A scenario with notes starts as slides, unless its embed asks for something that only the player can do: autoplay, a
- * time range, a view, or a start between two notes.
- */
+/** Whether the embed asks for something that only the player can do: autoplay, a time range, a view or a short frame. */
+export const needsPlayer = ({ autoplay, from, to, view }: EmbedAttributes, frameHeight: number): boolean =>
+  autoplay || from !== null || to !== null || view !== null || frameHeight < MIN_FRAME_HEIGHT;
+
+/** A scenario with notes starts as slides, unless it needs the player or its link starts between two notes. */
 export function startsAsSlides(attributes: EmbedAttributes, state: ScenarioState, frameHeight: number): boolean {
-  const { autoplay, from, to, view } = attributes;
   const { scenario, clock, eventCount, historyView, singleView } = state;
   const story = scenario?.story ?? [];
-  const asksForPlayer =
-    autoplay || from !== null || to !== null || view !== null || historyView !== 'timeline' || singleView !== 'cluster';
+  const asksForPlayer = needsPlayer(attributes, frameHeight) || historyView !== 'timeline' || singleView !== 'cluster';
   const isAtStep = clock === 0 || story.some(({ moment }) => moment.events === eventCount);
-  return (
-    story.length > 0 && !asksForPlayer && isAtStep && isScenarioUnchanged(state) && frameHeight >= MIN_FRAME_HEIGHT
-  );
+  return story.length > 0 && !asksForPlayer && isAtStep && isScenarioUnchanged(state);
 }
 
 export const selectHasSlides = ({ detour, scenario }: State): boolean =>

@@ -3,6 +3,7 @@
  */
 import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
+import { withoutStepLabel } from '../../../formats/scenario/deciding-step.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
@@ -22,14 +23,12 @@ export function getSharedStory(state: State): Pick<SharedRun, 'story'> {
   return steps.length === 0 ? {} : { story: steps };
 }
 
-/** Links don't include step labels, so a question that plays until a labeled step plays until the end instead. */
 function toSharedStep(step: StoryStep): SharedStep {
   const { moment, note, question } = step;
-  const completeQuestion = toCompleteQuestion(question);
   return {
     moment,
     note,
-    question: completeQuestion && { ...completeQuestion, until: completeQuestion.until === '' ? '' : 'end' },
+    question: withoutStepLabel(toCompleteQuestion(question)),
     ...slideFieldsOf(step),
   };
 }

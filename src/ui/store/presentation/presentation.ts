@@ -72,7 +72,12 @@ export function createPresentation(
     loading ??= import('./presenter.ts').then(
       ({ createPresenter }) => (loadedPresenter = createPresenter(dependencies, browser)),
     );
-    loading.then(use).catch(() => notices.show('problem', storeText.loadFailed));
+    void loading.then(use, () => {
+      // The next attempt downloads the code again.
+      loading = null;
+      actions.leavePresentation();
+      notices.show('problem', storeText.loadFailed);
+    });
   }
 
   const actions: PresentationActions = {

@@ -51,3 +51,16 @@ test('the presentation resumes even if the saved place is unreadable', async () 
   await settle();
   expect(state().presenting).toBe(true);
 });
+
+test('a reload returns to the scenario even if a lesson was opened during a detour', async () => {
+  const testStore = await startTestStore((environment) => (environment.hash = 'figure-8'));
+  testStore.actions.startPresentation();
+  await pressClicker(testStore, '>');
+  testStore.actions.startDetour('run');
+  await testStore.environment.advance(600);
+  testStore.environment.hash = 'lesson/leases';
+  const reloaded = await reload(testStore);
+  await eventually(() =>
+    expect(reloaded.state()).toMatchObject({ presenting: true, lesson: { isFromScenario: true } }),
+  );
+});

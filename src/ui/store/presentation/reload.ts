@@ -54,7 +54,10 @@ export async function restorePlace(
   // After a reload during a detour, the URL names something other than the lesson.
   if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id)
     await lessons.openAt(slide.lessonId, '', 'keepHistoryEntry');
-  else if (run !== null && getState().lesson === null) await runs.load(run, false);
+  else if (run !== null && !getState().lesson?.isFromScenario) {
+    if (getState().lesson !== null) lessons.actions.leaveLesson();
+    await runs.load(run, false);
+  }
   await present();
 
   const { lesson } = getState();

@@ -1,5 +1,6 @@
 /** Opens scenarios from the library, from text or at random. The worker parses and simulates them. */
-import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../../formats/scenario/index.ts';
+import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
+import { withoutStepLabel } from '../../../formats/scenario/deciding-step.ts';
 import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
 import { isFault } from '../catalog.ts';
@@ -178,10 +179,3 @@ export function createScenarios({
     load,
   };
 }
-
-/**
- * An exported scenario has no step labels, so a question that plays until a labeled step plays until the end instead.
- * An empty `until` names no label: it means the next step with a note or a question.
- */
-const withoutStepLabel = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
-  question === null || question.until === '' ? question : { ...question, until: 'end' };

@@ -13,7 +13,8 @@ import { networkState } from '../frame/network-state.ts';
 import { readsAndSessionsState, sessionsAt } from '../frame/reads-and-sessions.ts';
 import { inspectedSnapshot, persistentStateOf, serverState } from '../frame/server-state.ts';
 import type { LogWindow, ServerState } from '../frame/types.ts';
-import { logDetails, withConflictingCommits } from './log-details.ts';
+import { withConflictingCommits } from './conflicting-commits.ts';
+import { logDetails } from './log-details.ts';
 import { sceneMessages } from './messages.ts';
 import { recentEvents } from './recent-events.ts';
 import { serverActivity } from './server-activity.ts';
@@ -24,7 +25,7 @@ import type { Scene, SceneQuery } from './types.ts';
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
 const REVISION = 0;
 const MAX_LOG_COLUMNS = 16;
-const MAX_VIOLATIONS = 8;
+const MAX_EARLY_VIOLATIONS = 8;
 /** There are eight term colors, so later terms can't keep one for themselves. */
 const MAX_LASTING_TERMS = 8;
 
@@ -32,7 +33,7 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
   const { world } = history;
   const logs = logsOf(world, focus);
   const earlierWorld = since.events < world.events ? worldAt(history, since) : world;
-  const messages = sceneMessages(history, focus, since);
+  const { messages, hasOmittedMessages } = sceneMessages(history, focus, since);
   return {
     focus,
     now: world.now,
@@ -41,6 +42,7 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     logs,
     logDetails: focus.views.includes('logs') ? logDetails(world, earlierWorld, recentEvents(history, since), logs) : [],
     messages,
+    hasOmittedMessages,
     activity: serverActivity(history, since, messages),
     tally: buildTally(history, focus, since),
     lastingTerms: lastingTermsOf(world),
@@ -49,9 +51,16 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),
     linearizability: world.clients.all.length > 0 ? checkLinearizability(history) : null,
-    violations: toArray(world.violations).slice(0, MAX_VIOLATIONS),
+    violations: violationsOf(world),
     disabledRules: world.disabledRules,
   };
+}
+
+/** Returns the first violations and the latest one of each check, in their order. */
+function violationsOf(world: World): Scene['violations'] {
+  const violations = toArray(world.violations);
+  const latest = new Map(violations.map((violation) => [violation.check, violation]));
+  return violations.filter((violation, i) => i < MAX_EARLY_VIOLATIONS || latest.get(violation.check) === violation);
 }
 
 function lastingTermsOf({ ghostState }: World): readonly Term[] {
@@ -70,9 +79,10 @@ function serverStates(world: World): readonly ServerState[] {
   }));
 }
 
-/** The window ends with the longest log, unless an entry in the focus would then be left out. */
+/** The window ends with the longest log, unless an entry in the focus would then be left out. Higher indexes have priority. */
 function logsOf(world: World, { entries = [] }: Focus): LogWindow {
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
-  const logEnd = Math.min(...entries.map(({ index }) => index)) + MAX_LOG_COLUMNS - 1;
+  const indexes = entries.map(({ index }) => index);
+  const logEnd = Math.max(Math.min(...indexes) + MAX_LOG_COLUMNS - 1, ...indexes);
   return withConflictingCommits(logWindow(logs, world, { logEnd, logColumns: MAX_LOG_COLUMNS }, REVISION), world);
 }

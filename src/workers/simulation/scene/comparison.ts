@@ -33,6 +33,8 @@ export type ComparedFeature = 'rule' | MutantId | OptionId | ReadModeId;
 export interface ComparedRun {
   readonly history: History;
   readonly since: Moment;
+  /** Whether the time limit ended the simulation before the run reached the moment to show. */
+  readonly hasStoppedEarly?: boolean;
 }
 
 /** A replay draws different network delays, so the same message may arrive up to this much earlier or later. */
@@ -61,8 +63,14 @@ export function followBranch(first: ComparedRun, branch: History, isOutOfTime: (
 /** Runs `other`, and stops it at the message that the first run has just received, or else at the same time. */
 function stopAtSameEvent(first: ComparedRun, other: History, isOutOfTime: () => boolean): ComparedRun {
   const { now, isClockManual } = first.history.world;
-  catchUp(other, { events: Infinity, now: now + (isClockManual ? 0 : MAX_ARRIVAL_SHIFT) }, isOutOfTime);
+  const isComplete = catchUp(
+    other,
+    { events: Infinity, now: now + (isClockManual ? 0 : MAX_ARRIVAL_SHIFT) },
+    isOutOfTime,
+  );
   const momentAt = (time: Micros): Moment => ({ events: worldAtTime(other, time).events, now: time });
+  if (!isComplete && other.world.now < now)
+    return { history: other, since: momentAt(Math.min(first.since.now, other.world.now)), hasStoppedEarly: true };
   const arrival = findSameArrival(first.history, other);
   const history = forkHistory(other, arrival === null ? momentAt(now) : momentAfter(other, arrival.id));
   return { history, since: momentAt(first.since.now) };

@@ -2,7 +2,7 @@
 import { type Entry, entryAt, lastIndex, type Log, sameEntry, snapshotOf } from '../../../raft/core/log.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { isLogMatch, isLogMismatch } from '../../../raft/replication/follower.ts';
-import { allLeaders } from '../../../sim/state/ghost.ts';
+import { isLogDiscard } from '../../../raft/snapshots/follower.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
 import { itemAt, toArray } from '../../../sim/util/append-only-list.ts';
@@ -23,8 +23,10 @@ export interface LogDetails {
    * a snapshot has replaced a log that conflicted with it.
    */
   readonly deletedEntries: readonly LogCell[];
-  /** The consistency checks (AE-2) of AppendEntries RPCs since then, oldest first. */
+  /** The last consistency check (AE-2) since then at each index of the log window. */
   readonly consistencyChecks: readonly ConsistencyCheck[];
+  /** Counts every failed check since then. */
+  readonly failedCheckCount: number;
   /** The entry that this server applied in conflict with another server (State Machine Safety), if any. */
   readonly conflictingApplication: Application | null;
   /** The first keys in the server's snapshot. */
@@ -58,10 +60,12 @@ export function logDetails(
     const { log } = persistentStateOf(node);
     const snapshot = snapshotOf(log);
     const ownEvents = events.filter(({ server }) => server === node.id);
-    const hasDiscardedLog = ownEvents.some(({ firedRules }) => firedRules.some(({ rule }) => rule === 'SN-8'));
+    const hasDiscardedLog = ownEvents.some(({ firedRules }) => firedRules.some(isLogDiscard));
+    const checks = ownEvents.flatMap(consistencyCheckIn).reverse();
     return {
       deletedEntries: deletedEntries(world, log, earlierWorld.nodes[i], window, hasDiscardedLog),
-      consistencyChecks: ownEvents.flatMap(consistencyCheckIn).reverse(),
+      consistencyChecks: lastCheckPerIndex(checks, window),
+      failedCheckCount: checks.filter(({ hasPassed }) => !hasPassed).length,
       conflictingApplication: conflict[node.id] ?? null,
       snapshotStore: snapshot === null ? [] : firstKeys(restoreStateMachine(snapshot), MAX_SNAPSHOT_KEYS),
     };
@@ -75,22 +79,10 @@ function consistencyCheckIn({ envelope, firedRules }: SimEvent): ConsistencyChec
   return firedRules.some(isLogMatch) ? [{ prevLogIndex, hasPassed: true }] : [];
 }
 
-/**
- * The simulator records only the first entry that is committed at an index. After a safety violation, a leader can
- * commit a different one, which is just as committed by the definition in §5.3.
- */
-export function withConflictingCommits(window: LogWindow, { ghostState, violations }: World): LogWindow {
-  if (ghostState === null || violations.length === 0) return window;
-  const leaders = [...allLeaders(ghostState)];
-  const isCommitted = ({ index, term, command }: LogCell): boolean =>
-    leaders.some(({ log, lastCommittedIndex }) => {
-      const entry = index <= lastCommittedIndex ? entryAt(log, index) : undefined;
-      return entry?.term === term && entryText(entry) === command;
-    });
-  return {
-    ...window,
-    entries: window.entries.map((cell) => (isCommitted(cell) ? { ...cell, committed: true } : cell)),
-  };
+/** Keeps the order in which the indexes were first checked. */
+function lastCheckPerIndex(checks: readonly ConsistencyCheck[], { first, last }: LogWindow): ConsistencyCheck[] {
+  const shown = checks.filter(({ prevLogIndex }) => prevLogIndex >= first - 1 && prevLogIndex <= last);
+  return [...new Map(shown.map((check) => [check.prevLogIndex, check])).values()];
 }
 
 /** Limits the work in long logs. */

@@ -82,11 +82,15 @@ const KINDS: Readonly<Partial<Record<MessageCondition, readonly MessageKind[]>>>
 };
 
 /** Returns the selected messages in the order in which they were sent. */
-export function sceneMessages(history: History, focus: Focus, since: Moment): readonly SceneMessage[] {
-  if (!focus.messages?.length) return [];
+export function sceneMessages(
+  history: History,
+  focus: Focus,
+  since: Moment,
+): { readonly messages: readonly SceneMessage[]; readonly hasOmittedMessages: boolean } {
+  if (!focus.messages?.length) return { messages: [], hasOmittedMessages: false };
   const sightings = [...pendingSightings(history), ...endedSightings(history, since)];
   sightings.sort((a, b) => lastActivity(b) - lastActivity(a) || b.envelope.id - a.envelope.id);
-  const selected = new Map<Sighting, MessagePattern>();
+  const selected = new Map<Sighting, { readonly pattern: MessagePattern; readonly rank: number }>();
   for (const pattern of focus.messages) {
     const takenLinks = new Set<string>();
     for (const sighting of sightings) {
@@ -96,14 +100,17 @@ export function sceneMessages(history: History, focus: Focus, since: Moment): re
       // Each of a client's requests in flight has its own command, so none of them repeats another.
       const request = body.type === 'ClientRequest' && sighting.status === 'inFlight' ? body.request : 0;
       const link = [body.type, from, to, clientOfEnvelope(envelope), request].join();
-      if (!takenLinks.has(link) && !selected.has(sighting)) selected.set(sighting, pattern);
+      if (!takenLinks.has(link) && !selected.has(sighting)) selected.set(sighting, { pattern, rank: takenLinks.size });
       takenLinks.add(link);
     }
   }
-  return [...selected]
+  // The patterns take turns, so that one broadcast doesn't use up the limit.
+  const messages = [...selected]
+    .sort(([, a], [, b]) => a.rank - b.rank)
     .slice(0, MAX_MESSAGES)
-    .map(([sighting, pattern]) => toSceneMessage(history, sighting, pattern))
+    .map(([sighting, { pattern }]) => toSceneMessage(history, sighting, pattern))
     .sort((a, b) => a.id - b.id);
+  return { messages, hasOmittedMessages: selected.size > MAX_MESSAGES };
 }
 
 /** Returns every message since `since` that the focus selects, each with the first pattern that it matches. */

@@ -2,6 +2,7 @@
 import { leaderOf, whyLeaderIsStuck } from '../../../history/explain/lookup/leaders.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { allLeaders } from '../../../sim/state/ghost.ts';
+import type { Micros } from '../../../sim/state/types.ts';
 import type { ComparedRun } from './comparison.ts';
 
 export interface RunOutcome {
@@ -9,13 +10,16 @@ export interface RunOutcome {
   readonly leader: { readonly server: ServerId; readonly term: Term; readonly canCommit: boolean } | null;
   /** The number of elections that were won since the start of the picture's time range. */
   readonly electionCount: number;
-  /** Whether the run has had more than one leader. */
+  /** Whether different servers won the last two elections. */
   readonly hasChangedLeader: boolean;
+  /** The time that the run has reached, if it could not be simulated as far as the other run. */
+  readonly stoppedEarlyAt?: Micros;
 }
 
-export function outcomeOf({ history: { world }, since }: ComparedRun): RunOutcome {
+export function outcomeOf({ history: { world }, since, hasStoppedEarly }: ComparedRun): RunOutcome {
   const leader = leaderOf(world);
   const elections = world.ghostState === null ? [] : [...allLeaders(world.ghostState)];
+  const [last, previous] = elections.toSorted((a, b) => b.electionEventId - a.electionEventId);
   return {
     leader: leader && {
       server: leader.id,
@@ -23,6 +27,7 @@ export function outcomeOf({ history: { world }, since }: ComparedRun): RunOutcom
       canCommit: whyLeaderIsStuck(world, leader) === '',
     },
     electionCount: elections.filter(({ electionEventId }) => electionEventId >= since.events).length,
-    hasChangedLeader: elections.length > 1,
+    hasChangedLeader: previous !== undefined && previous.server !== last!.server,
+    ...(hasStoppedEarly && { stoppedEarlyAt: world.now }),
   };
 }

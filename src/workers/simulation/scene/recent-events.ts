@@ -2,13 +2,13 @@ import { eventsBackFrom, type History, type Moment } from '../../../history/inde
 import type { SimEvent } from '../../../sim/state/types.ts';
 
 /** Limits the work for a scene, however long ago `since` is. */
-const MAX_EVENTS = 3000;
+export const MAX_RECENT_EVENTS = 3000;
 
 /** Returns the events from `since` to the current moment, newest first. */
 export function recentEvents(history: History, since: Moment): readonly SimEvent[] {
   const events: SimEvent[] = [];
   for (const event of eventsBackFrom(history, history.world.events - 1)) {
-    if (event.id < since.events || events.length === MAX_EVENTS) break;
+    if (event.id < since.events || events.length === MAX_RECENT_EVENTS) break;
     events.push(event);
   }
   return events;

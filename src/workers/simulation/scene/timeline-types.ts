@@ -27,6 +27,8 @@ export interface SceneTimeline {
   readonly linkFaults: readonly LinkFaults[];
   readonly messages: readonly TimedMessage[];
   readonly operations: readonly TimedOperation[];
+  /** Whether `operations` has all operations of the run so far. */
+  readonly hasEveryOperation: boolean;
 }
 
 export interface ServerHistory {

@@ -2,21 +2,22 @@
 import type { Focus, FocusField } from '../../../formats/focus.ts';
 import {
   describeRecordedEvent,
-  eventsBackFrom,
   type EventOutcome,
   type History,
   type Moment,
   worldAt,
 } from '../../../history/index.ts';
 import { operationBarsIn } from '../../../history/linearizability-check/bars.ts';
+import { changesLinks } from '../../../history/record/timeline-record.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { leaseDuration } from '../../../sim/engine/server-clock.ts';
-import { commandDefinition, type World } from '../../../sim/index.ts';
+import type { World } from '../../../sim/index.ts';
 import { endedOperations } from '../../../sim/linearization/checker-calls.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import { networkState } from '../frame/network-state.ts';
 import { matchingSightings, toSceneMessage } from './messages.ts';
+import { MAX_RECENT_EVENTS, recentEvents } from './recent-events.ts';
 import { sceneLeases, timerPeriodOf } from './timeline-timers.ts';
 import type {
   Instant,
@@ -27,8 +28,7 @@ import type {
   TimedOperation,
 } from './timeline-types.ts';
 
-/** If there is more of any of these, the timeline starts later, so that it has no gaps. */
-const MAX_EVENTS = 3000;
+/** If there is more of any of these, or more than `MAX_RECENT_EVENTS`, the timeline starts later, so that it has no gaps. */
 const MAX_MESSAGES = 80;
 const MAX_OPERATIONS = 12;
 const MAX_LINK_CHANGES = 8;
@@ -61,7 +61,7 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
   const clients = focus.clients ?? [];
   const servers = (focus.servers ?? world.nodes.map(({ id }) => id)).filter((id) => id <= world.nodes.length);
   const from = Math.min(since.now, world.now);
-  const events = latestEvents(history);
+  const events = recentEvents(history, { events: 0, now: 0 }).toReversed();
   const messages = timedMessages(history, focus, since);
   const leases = sceneLeases(history, events, from).filter(({ server }) => servers.includes(server));
 
@@ -75,14 +75,16 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
   );
   const startAt = Math.max(
     wantedStart,
-    events.length === MAX_EVENTS ? events[0]!.at : 0,
+    events.length === MAX_RECENT_EVENTS ? events[0]!.at : 0,
     messages.length === MAX_MESSAGES ? messages[0]!.sent.at : 0,
     operationsSince.at(-MAX_OPERATIONS)?.requested.at ?? 0,
-    events.filter(changesLinks).at(-MAX_LINK_CHANGES)?.at ?? 0,
+    events.filter(isLinkChange).at(-MAX_LINK_CHANGES)?.at ?? 0,
   );
   const shownEvents = events.filter(({ at }) => at >= startAt);
   const start = { at: startAt, event: (shownEvents[0]?.id ?? world.events) - 1 };
   const now = { at: world.now, event: world.events };
+  const operations = timedOperations(history, clients, startAt);
+  const { finishedOperations, pendingOperations } = world.clients;
   return {
     start,
     now,
@@ -99,27 +101,25 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
     leases: leases.filter(({ until }) => until > startAt),
     leaseDuration: leaseDuration(world.settings),
     leaderlessPeriods: leaderlessPeriodsOf(history, start, now),
-    linkFaults: linkFaultsOf(history, [start, ...shownEvents.filter(changesLinks).map(instantOf)], now).filter(
+    linkFaults: linkFaultsOf(history, [start, ...shownEvents.filter(isLinkChange).map(instantOf)], now).filter(
       (faults) => concernsServers(faults, servers),
     ),
     messages: messages.filter(({ sent }) => sent.at >= startAt),
-    operations: timedOperations(history, clients, startAt),
+    operations,
+    hasEveryOperation: operations.length === finishedOperations.length + pendingOperations.length,
   };
 }
 
 const instantOf = ({ at, id }: SimEvent): Instant => ({ at, event: id });
 
-/** Returns the events up to the current moment, oldest first. */
-function latestEvents(history: History): readonly SimEvent[] {
-  const events: SimEvent[] = [];
-  for (const event of eventsBackFrom(history, history.world.events - 1)) if (events.push(event) === MAX_EVENTS) break;
-  return events.reverse();
-}
-
 function segmentsOf({ timeline, world }: History, server: ServerId, start: Instant): ServerHistory['segments'] {
   const { items } = timeline.tracks[server - 1]!;
   const countBefore = (id: number) => countWhile(items, ({ event }) => event < id);
-  return items.slice(Math.max(0, countBefore(start.event + 1) - 1), countBefore(world.events));
+  const segments = items.slice(Math.max(0, countBefore(start.event + 1) - 1), countBefore(world.events));
+  if (segments.length > 0) return segments;
+  // A long track has dropped its oldest points, so only the server's present state is known.
+  const { status, server: state } = world.nodes[server - 1]!;
+  return [{ ...start, role: state.volatile.role.name, term: state.persistent.currentTerm, status }];
 }
 
 function leaderlessPeriodsOf(history: History, start: Instant, now: Instant): SceneTimeline['leaderlessPeriods'] {
@@ -159,11 +159,8 @@ function outcomesOf(
 /** A message can change what a read waits for without giving its event a mark. */
 const hasReads = ({ after }: SimEvent): boolean => (after?.volatile.reads?.length ?? 0) > 0;
 
-function changesLinks({ command, rejection }: SimEvent): boolean {
-  return (
-    command !== null && rejection === null && ['link', 'network'].includes(commandDefinition(command.name).subject)
-  );
-}
+const isLinkChange = ({ command, rejection }: SimEvent): boolean =>
+  command !== null && rejection === null && changesLinks(command.name);
 
 /** `changes` are the instants after which the links may be different. */
 function linkFaultsOf(history: History, changes: readonly Instant[], now: Instant): readonly LinkFaults[] {

@@ -37,6 +37,8 @@ export interface Scene {
   readonly logDetails: readonly LogDetails[];
   /** The messages that the focus selects. */
   readonly messages: readonly SceneMessage[];
+  /** Whether the focus selects more messages than a scene can have. */
+  readonly hasOmittedMessages: boolean;
   /** In the same order as `servers`. */
   readonly activity: readonly ServerActivity[];
   readonly tally: Tally;

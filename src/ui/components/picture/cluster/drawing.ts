@@ -2,6 +2,7 @@
 import { groups } from 'd3';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { type LabelRequest, type PlacedLabel, placeLabels } from '../../../geometry/picture/cluster/labels.ts';
 import { clientPosition, type ClusterLayout, layOutCluster } from '../../../geometry/picture/cluster/layout.ts';
 import { pointsAlong } from '../../../geometry/picture/cluster/routes.ts';
@@ -69,7 +70,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     ...notes.map((lines) => noteRequest(lines, layout)),
     ...clientRequests,
     ...serverRequests.filter(hasDetails),
-    ...groups(messages, ({ message }) => labelKey(message)).map(([, group]) => messageRequest(group)),
+    ...groups(messages, ({ message }) => labelKey(message)).map(([, group]) => messageRequest(group, scene)),
     ...faultRequests(bands, linkFaults),
     ...serverRequests.filter((request) => !hasDetails(request)),
   ];
@@ -113,13 +114,13 @@ function labelKey(message: SceneMessage): string {
   return [type.endsWith('Response') ? to : from, term, ...messageLines(message)].join();
 }
 
-function messageRequest(group: readonly DrawnMessage[]): Request {
+function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: Scene): Request {
   const messages = group.map(({ message }) => message);
   const { kind, term, client } = messages[0]!;
   const [name, ...fields] = messageLines(messages[0]!);
   const texts =
     client === undefined
-      ? [group.length > 1 ? `${name} ×${group.length}` : name!, ...fields]
+      ? [group.length > 1 ? `${name} ×${group.length}${hasOmittedMessages ? ' or more' : ''}` : name!, ...fields]
       : messages.flatMap(messageLines);
   const statusLines = groups(messages, ({ status }) => status).flatMap(([status, { length }]): ClusterLabelLine[] => {
     const isShared = length === group.length;

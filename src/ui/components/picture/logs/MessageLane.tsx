@@ -30,7 +30,6 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
   if (message.status === 'delivered') {
     const shown = checks.filter(({ prevLogIndex }) => hasColumn(columns, prevLogIndex));
     if (shown.length === 0 || !showsConsistencyChecks(message)) return null;
-    // The last check at an index replaces earlier ones.
     const results = new Map(shown.map(({ prevLogIndex, hasPassed }) => [prevLogIndex, hasPassed]));
     const xs = [...results.keys()].map((index) => columnCenter(columns, index));
     return (

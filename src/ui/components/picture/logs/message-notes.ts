@@ -5,7 +5,7 @@ import { pluralize } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { MESSAGE_STATUS_LABELS, messageLines, messageToken } from '../parts/message-text.ts';
+import { endpointNames, MESSAGE_STATUS_LABELS, messageLines, messageToken } from '../parts/message-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
 import type { Tone } from '../parts/tones.ts';
 
@@ -20,9 +20,6 @@ export const isReply = ({ type }: SceneMessage): boolean => type.endsWith('Respo
 /** A focus asks for the consistency checks by choosing the field prevLogIndex of AppendEntries. */
 export const showsConsistencyChecks = ({ type, chosenFields }: SceneMessage): boolean =>
   type === 'AppendEntries' && chosenFields.some(([name]) => name === 'prevLogIndex');
-
-/** The id 0 stands for a client. */
-const endName = ({ client }: SceneMessage, id: ServerId): string => (id === 0 ? `C${client}` : `S${id}`);
 
 const titleLine = (text: string): NoteLine => ({ text, tone: 'ink', isBold: true });
 const detailLines = (texts: readonly string[]): NoteLine[] =>
@@ -50,7 +47,7 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
     const { from, to } = message;
     const lines = messageLines(message);
     if (from === id && (isReply(message) || !hasRow(to))) {
-      const label = labelLines(lines, hasRow(to) ? '' : ` (to ${endName(message, to)})`);
+      const label = labelLines(lines, hasRow(to) ? '' : ` (to ${endpointNames(message)[1]})`);
       return message.status === 'delivered' ? label : [...label, statusLine(message)];
     }
     if (to !== id || (isReply(message) && hasRow(from))) return [];
@@ -58,7 +55,7 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
     const label =
       shared.length > 0
         ? detailLines(lines.filter((line) => !shared.includes(line)))
-        : labelLines(lines, hasRow(from) ? '' : ` from ${endName(message, from)}`);
+        : labelLines(lines, hasRow(from) ? '' : ` from ${endpointNames(message)[0]}`);
     return [...label, ...resultLines(scene, message)];
   });
   return [...sent, ...others];
@@ -80,22 +77,21 @@ function repairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null {
   ];
 }
 
-const failedCheckCount = ({ logDetails }: Scene, id: ServerId): number =>
-  logDetails[id - 1]?.consistencyChecks.filter(({ hasPassed }) => !hasPassed).length ?? 0;
+const failedCheckCount = ({ logDetails }: Scene, id: ServerId): number => logDetails[id - 1]?.failedCheckCount ?? 0;
 
 /**
  * Describes the messages in sentences, for a picture that is too narrow for notes beside the logs. Messages with the same
  * sender and label share one text.
  */
 export function messageSummaries(scene: Scene): readonly { readonly text: string; readonly draws: string }[] {
-  const labelOf = (message: SceneMessage) => `${endName(message, message.from)}: ${messageLines(message).join(', ')}`;
+  const labelOf = (message: SceneMessage) => `${endpointNames(message)[0]}: ${messageLines(message).join(', ')}`;
   const resultOf = (message: SceneMessage) =>
     resultLines(scene, message)
       .map(({ text }) => text)
       .join(' ');
   return groups(scene.messages, labelOf).map(([label, messages]) => {
     const results = groups(messages, resultOf).map(
-      ([result, alike]) => `To ${alike.map((message) => endName(message, message.to)).join(', ')}: ${result}`,
+      ([result, alike]) => `To ${alike.map((message) => endpointNames(message)[1]).join(', ')}: ${result}`,
     );
     return { text: [label, ...results].join('. '), draws: messages.map(messageToken).join(' ') };
   });

@@ -46,6 +46,7 @@ function messageName(message: SceneMessage): string {
     case 'clientRequest': {
       const command = String(fieldOf(message, 'command'));
       if (command === 'register') return 'RegisterClient';
+      if (command.startsWith('del ')) return command.replace('del', 'Delete');
       return command.startsWith('get ') ? command.replace('get', 'Read') : `Write ${command}`;
     }
     case 'clientAnswer':

@@ -1,5 +1,5 @@
 /** Names the two halves of a split view after the settings that differ, and states how each run has gone. */
-import { formatList, plainText, violationHeadline } from '../../../../narration/index.ts';
+import { formatClock, formatList, plainText, violationHeadline } from '../../../../narration/index.ts';
 import { featuresOf } from '../../../../narration/rules/features.ts';
 import type { RunOutcome } from '../../../../workers/simulation/scene/outcome.ts';
 import type { Scene, SceneComparison } from '../../../../workers/simulation/scene/types.ts';
@@ -42,13 +42,15 @@ const keptLeader = ({ leader, electionCount }: RunOutcome): boolean =>
   leader?.canCommit === true && electionCount === 0;
 
 function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other: RunOutcome): Half['outcome'] {
+  const { stoppedEarlyAt } = outcome;
+  if (stoppedEarlyAt !== undefined) return { text: `Simulated only to ${formatClock(stoppedEarlyAt)}`, tone: 'danger' };
   const violation = violationText(scene);
   if (violation !== '') return { text: violation, tone: 'danger' };
   if (violationText(otherScene) !== '') return { text: 'No violation', tone: 'safe' };
   // If both runs have simply kept their leader, the comparison is about something else.
   if ([outcome, other].every(keptLeader)) return { text: '', tone: 'ink' };
   const { leader, electionCount, hasChangedLeader } = outcome;
-  if (electionCount > 1) return { text: `${electionCount} leaders elected`, tone: 'danger' };
+  if (electionCount > 1) return { text: `${electionCount} elections won`, tone: 'danger' };
   if (leader === null) return { text: 'No leader', tone: 'danger' };
   if (!leader.canCommit) return { text: `S${leader.server} can’t commit`, tone: 'danger' };
   if (electionCount === 0) return { text: `S${leader.server} is still leader`, tone: 'safe' };

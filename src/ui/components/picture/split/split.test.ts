@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
+import { MANUAL_CLUSTER, runSteps } from '../../../../formats/scenario/testing/scenarios.ts';
+import { outcomeOf } from '../../../../workers/simulation/scene/outcome.ts';
 import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 
 const focus: Focus = { views: ['votes'] };
@@ -43,4 +45,18 @@ test('states no outcome if both runs have kept their leader', async () => {
   const outcome = { leader: { server: 2, term: 2, canCommit: true }, electionCount: 0, hasChangedLeader: true };
   const comparison = { scene, outcomes: [outcome, outcome], names: null } as const;
   expect(describePicture({ ...scene, comparison })).not.toContain('still leader');
+});
+
+test('does not call a server that was elected again the new leader', () => {
+  const elect = { do: 'elect', server: 'S1', via: ['S2'] };
+  const { history } = runSteps(MANUAL_CLUSTER, [
+    elect,
+    { do: 'crash', server: 'S1' },
+    { do: 'restart', server: 'S1' },
+    elect,
+  ]);
+  expect(outcomeOf({ history, since: { events: 0, now: 0 } })).toMatchObject({
+    electionCount: 2,
+    hasChangedLeader: false,
+  });
 });

@@ -10,12 +10,12 @@ import type { PictureViewProps } from '../types.ts';
 import { type Conclusion, conclusionOf } from './conclusion.ts';
 import { describeRow, describeServers } from './description.ts';
 import { RowLabels } from './RowLabels.tsx';
-import { hasSeveralConfigurations, type TallyRow, tallyRows } from './rows.ts';
+import { hasSeveralConfigurations, isCountUnknown, type TallyRow, tallyRows } from './rows.ts';
 import styles from './tally.module.css';
 import { TallyHeader } from './TallyHeader.tsx';
 import { TallyRowShape } from './TallyRowShape.tsx';
 
-const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry yet', acknowledgments: 'No replies to count' };
+const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry to count', acknowledgments: 'No replies to count' };
 
 /** A quorum tally: a column for each server, and a row for each decision and configuration. */
 export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
@@ -46,7 +46,7 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
   const description = [
     'Quorum tally.',
     describeServers(scene, showsConfigurations),
-    ...rows.map((row) => describeRow(row, hidesVerdicts)),
+    ...rows.map((row) => describeRow(row, hidesVerdicts || isCountUnknown(row))),
     conclusion?.text ?? emptyText,
   ];
   return (
@@ -65,7 +65,8 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
       ))}
       <TallyHeader scene={scene} layout={layout} />
       {visibleRows.map((row, i) => {
-        const isBlocking = !hidesVerdicts && !row.hasMajority && isJoint(row.decision.configuration);
+        const hidesCount = hidesVerdicts || isCountUnknown(row);
+        const isBlocking = !hidesCount && !row.hasMajority && isJoint(row.decision.configuration);
         return (
           <g key={i}>
             <TallyRowShape row={row} layout={layout} top={frameTops[i]!} isBlocking={isBlocking} />
@@ -75,7 +76,7 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
               layout={layout}
               top={frameTops[i]!}
               width={width}
-              hidesVerdicts={hidesVerdicts}
+              hidesVerdicts={hidesCount}
             />
           </g>
         );

@@ -26,6 +26,8 @@ const NOTES: Readonly<Record<TallyNote, (value: number) => NoteText>> = {
   voteInFlight: () => [['granted,', 'in flight'], 'in flight', 'pending'],
   voteLost: () => [['granted,', 'but lost'], 'lost', 'blocked'],
   voteTooLate: () => [['granted', 'too late'], 'too late', 'blocked'],
+  staleVote: () => [['from an', 'earlier term'], 'stale', 'pending'],
+  compacted: () => [['in a', 'snapshot'], 'snapshot', 'blocked'],
   notStored: () => [['not', 'stored'], 'missing', 'blocked'],
   logEnds: (index) => [index === 0 ? ['empty', 'log'] : ['log ends', `at ${index}`], 'behind', 'blocked'],
   otherEntry: () => [['other', 'entry'], 'conflict', 'denied'],

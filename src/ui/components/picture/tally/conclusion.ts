@@ -5,6 +5,7 @@ import type {
   AcknowledgmentTally,
   ElectionTally,
   ReplicaTally,
+  TallyCell,
   TallyDecision,
   TallyNote,
 } from '../../../../workers/simulation/scene/tally/types.ts';
@@ -61,9 +62,10 @@ function rivalEntriesResult(entries: readonly ReplicaTally[]): Conclusion | null
 }
 
 /** States the consequence for a leader that has no replies from a majority. */
-function unconfirmedLeaderOf({ leader, hasWaitingRead }: AcknowledgmentTally, { servers }: Scene): Conclusion | null {
-  if (servers[leader - 1]!.role !== 'leader')
-    return { text: `S${leader} had no majority and stepped down`, tone: 'ink' };
+function unconfirmedLeaderOf(tally: AcknowledgmentTally, { servers }: Scene): Conclusion | null {
+  const { leader, hasWaitingRead, hasFailedCheck } = tally;
+  if (hasFailedCheck) return { text: `S${leader} had no majority and stepped down`, tone: 'ink' };
+  if (servers[leader - 1]!.role !== 'leader') return { text: `S${leader} is no longer the leader`, tone: 'ink' };
   return hasWaitingRead ? { text: `S${leader} has no majority, so the read waits`, tone: 'ink' } : null;
 }
 
@@ -78,7 +80,8 @@ function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): C
   const sharedServers = quorumOf(a).filter((id) => quorumOf(b).includes(id));
   const { length } = sharedServers;
   const names = length > MAX_NAMED_SERVERS ? `${length} servers` : serverNames(sharedServers);
-  if (length > 0 && a.kind === 'votes' && b.kind === 'votes' && a.term === b.term)
+  const hasStaleVote = sharedServers.some((id) => [a, b].some(({ cells }) => cells[id - 1]!.note === 'staleVote'));
+  if (length > 0 && !hasStaleVote && a.kind === 'votes' && b.kind === 'votes' && a.term === b.term)
     return { text: `${names} voted twice: for S${a.candidate} and for S${b.candidate}`, tone: 'danger', sharedServers };
   const subject = length === 0 ? 'No server is' : `${names} ${plural(length, 'is', 'are')}`;
   return { text: `${subject} in both majorities`, tone: hasViolation ? 'danger' : 'ink', sharedServers };
@@ -94,6 +97,12 @@ const undecidedVoters = (row: TallyRow) => missingVoters(row, (outlook) => outlo
 
 const canGetMajority = (row: TallyRow): boolean =>
   row.agreeingServers.length + pendingVoters(row).length >= row.quorumSize;
+
+/** A paused server still answers the requests in its queue once it resumes. */
+function canWinAfterPauses(row: TallyRow): boolean {
+  const pausedVoters = row.members.filter((id) => row.decision.cells[id - 1]!.note === 'paused');
+  return row.agreeingServers.length + pendingVoters(row).length + pausedVoters.length >= row.quorumSize;
+}
 
 const OBSTACLES: ReadonlySet<TallyNote | undefined> = new Set(['down', 'paused', 'unreachable']);
 
@@ -123,9 +132,13 @@ function contestOf(
   if (winners.length > 1) return { text: `${winners.length} leaders were elected in term ${term}`, tone: 'danger' };
   if (winners.length === 1) return { text: `Only S${winners[0]} is elected in term ${term}`, tone: 'ink' };
   if (elections.some(({ status }) => status === 'notStarted')) return null;
+  // A candidate that has no row may have won.
+  const isForOtherCandidate = ({ note, value }: TallyCell): boolean =>
+    note === 'votedFor' && elections.every(({ candidate }) => candidate !== value);
+  if (elections.some(({ cells }) => cells.some(isForOtherCandidate))) return null;
   if (elections.every((election) => rowsOf(election).some(reachesTooFewVoters)))
     return { text: 'No candidate can reach enough voters', tone: 'ink' };
-  const isOpen = elections.some((election) => election.status === 'open' && rowsOf(election).every(canGetMajority));
+  const isOpen = elections.some((election) => election.status === 'open' && rowsOf(election).every(canWinAfterPauses));
   return { text: isOpen ? 'No candidate has a majority yet' : 'Split vote: no candidate has a majority', tone: 'ink' };
 }
 

@@ -32,6 +32,10 @@ export function tallyRows(scene: Scene): readonly TallyRow[] {
   );
 }
 
+/** Whether the row may have a majority that can't be counted, because some servers have compacted the entry. */
+export const isCountUnknown = ({ hasMajority, members, decision }: TallyRow): boolean =>
+  !hasMajority && members.some((id) => decision.cells[id - 1]!.note === 'compacted');
+
 export const hasSeveralConfigurations = ({ tally, membership }: Scene): boolean =>
   tally.change !== null || membership.configurationsInUse.length > 1;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Focus } from '../../../../formats/focus.ts';
-import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
+import { describePicture, sceneAfterSteps, sceneOfScenario } from '../testing/scenario-scenes.ts';
 
 const VOTES: Focus = { views: ['votes'] };
 const replicasOf = (index: number, server = 1): Focus => ({ views: ['replicas'], entries: [{ server, index }] });
@@ -107,4 +107,74 @@ test('a tally of acknowledgments keeps the quorum check that made a leader step 
 
 test('a tally of acknowledgments says that a read waits for its majority', async () => {
   expect(await tallyAt('read-index', 'waits', { views: ['acknowledgments'] })).toContain('so the read waits');
+});
+
+describe('a tally in an unusual run', () => {
+  const tallyAfter = async (cluster: object, steps: readonly Record<string, unknown>[], focus = VOTES) =>
+    describePicture(await sceneAfterSteps(cluster, steps, { focus }));
+  const timeout = (server: string) => ({ do: 'timeout', server });
+  const deliver = (type: string, from: string, to: string) => ({ do: 'deliver', message: { type, from, to } });
+  const ELECT_S1 = { do: 'elect', server: 'S1', via: ['S2'] };
+
+  test('calls both of two conflicting committed entries committed', async () => {
+    const { tally } = await sceneOfScenario('figure-10', 's4-commits', { focus: { views: ['replicas'] } });
+    expect(tally.decisions).toMatchObject([{ leader: expect.anything(), status: 'committed' }]);
+    for (const server of [2, 4]) {
+      const index = tally.decisions.find((decision) => 'index' in decision)!.index;
+      expect(await tallyAt('figure-10', 's4-commits', replicasOf(index, server))).toContain('is committed');
+    }
+  });
+
+  test('does not blame a lost majority if a leader saw a higher term', async () => {
+    const steps = [ELECT_S1, timeout('S2'), deliver('RequestVote', 'S2', 'S1')];
+    const cluster = { checkQuorum: true, stickiness: false };
+    expect(await tallyAfter(cluster, steps, { views: ['acknowledgments'] })).toContain('S1 is no longer the leader');
+  });
+
+  test('ignores an election that the focus repeats, and an empty list of elections', async () => {
+    for (const elections of [[{ candidate: 1 }, { candidate: 1, term: 1 }], []])
+      expect(await tallyAfter({}, [ELECT_S1], { ...VOTES, elections })).toContain('S1 is elected in term 1');
+  });
+
+  test('does not say that a server voted twice if a stale vote was counted', async () => {
+    const text = await tallyAfter({ unsafe: ['countsLateVotes'] }, [
+      timeout('S1'),
+      deliver('RequestVote', 'S1', 'S2'),
+      deliver('RequestVote', 'S1', 'S3'),
+      timeout('S1'),
+      timeout('S3'),
+      deliver('RequestVote', 'S3', 'S2'),
+      deliver('RequestVoteResponse', 'S2', 'S3'),
+      deliver('RequestVoteResponse', 'S2', 'S1'),
+    ]);
+    expect(text).toMatch(/S2: from an earlier term.*S2 is in both majorities/);
+  });
+
+  test('does not wait for a vote whose voter crashed before it was on disk', async () => {
+    const cluster = { clock: 'auto', settings: { diskLatency: 20, latency: 10, jitter: 0 } };
+    const steps = [timeout('S1'), { after: 35 }];
+    expect(await tallyAfter(cluster, steps)).toContain('S2: granted, in flight');
+    expect(await tallyAfter(cluster, [...steps, { do: 'crash', server: 'S2' }])).toContain('S2: granted, but lost');
+  });
+
+  test('reports no split vote if a paused server can still vote, or if a candidate without a row has votes', async () => {
+    const contest = [timeout('S1'), timeout('S2')];
+    const paused = [{ do: 'pause', server: 'S3' }, ...contest, { do: 'deliverAll' }];
+    expect(await tallyAfter({}, paused)).toContain('No candidate has a majority yet');
+    const won = [timeout('S3'), ...contest, { do: 'deliverAll' }];
+    const focus = { ...VOTES, elections: [{ candidate: 1 }, { candidate: 2 }] };
+    expect(await tallyAfter({ servers: 5 }, won, focus)).not.toContain('Split vote');
+  });
+
+  test('ends a pre-vote that has lasted for thousands of events', { tags: ['slow'] }, async () => {
+    const text = await tallyAfter({ servers: 5, clock: 'auto', preVote: true }, [
+      { do: 'partition', sides: [['S1', 'S2', 'S3', 'S4'], ['S5']] },
+      { when: { condition: 'leaderElected', within: 3000 } },
+      { do: 'healAll' },
+      { after: 1000, do: 'partition', sides: [['S1', 'S2', 'S3', 'S4'], ['S5']] },
+      { after: 90_000, do: 'healAll' },
+      { after: 1000 },
+    ]);
+    expect(text).toContain('S5 did not start an election');
+  });
 });

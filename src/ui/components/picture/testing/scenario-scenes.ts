@@ -2,21 +2,33 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { findLibraryScenario } from '../../../../content/scenarios/index.ts';
-import { runScenarioWithHistory } from '../../../../formats/scenario/index.ts';
-import { parseValidScenario } from '../../../../formats/scenario/testing/scenarios.ts';
+import { runScenarioWithHistory, type Scenario } from '../../../../formats/scenario/index.ts';
+import { buildScenario, MANUAL_CLUSTER, parseValidScenario } from '../../../../formats/scenario/testing/scenarios.ts';
 import { createSceneMethods } from '../../../../workers/simulation/methods/scenes.ts';
 import type { Scene, SceneQuery } from '../../../../workers/simulation/scene/types.ts';
 import { Picture } from '../Picture.tsx';
 
 const methods = createSceneMethods({ session: null, startDeadline: () => () => false, historyOptions: {} });
 
+type LabeledQuery = Pick<SceneQuery, 'focus' | 'comparison'> & { readonly since?: string };
+
 /** `marker` and `since` are labels of the scenario's steps. */
-export async function sceneOfScenario(
-  name: string,
-  marker: string,
-  { since, ...query }: Pick<SceneQuery, 'focus' | 'comparison'> & { readonly since?: string },
+export function sceneOfScenario(name: string, marker: string, query: LabeledQuery): Promise<Scene> {
+  return sceneAt(parseValidScenario(findLibraryScenario(name)!.text), marker, query);
+}
+
+/** Returns the scene after the steps, which are written as in a scenario file. `cluster` overrides `MANUAL_CLUSTER`. */
+export function sceneAfterSteps(
+  cluster: object,
+  steps: readonly Record<string, unknown>[],
+  query: LabeledQuery,
 ): Promise<Scene> {
-  const { run, markers } = runScenarioWithHistory(parseValidScenario(findLibraryScenario(name)!.text)).result;
+  return sceneAt(buildScenario({ ...MANUAL_CLUSTER, ...cluster }, [...steps, { label: 'last' }]), 'last', query);
+}
+
+async function sceneAt(scenario: Scenario, marker: string, { since, ...query }: LabeledQuery): Promise<Scene> {
+  const { run, markers, failures } = runScenarioWithHistory(scenario).result;
+  if (failures.length > 0) throw new Error(failures[0]!.problem);
   const start = since === undefined ? { events: 0, now: 0 } : markers[since]!;
   return methods.getScene({ query: { ...query, since: start, source: { run, moment: markers[marker]! } } });
 }

@@ -132,6 +132,8 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
 
 /** Numbers the linearization points in their order, which is the order in which a single copy would execute the operations. */
 export function linearizationLayer(plot: TimelinePlot, operations: readonly ShownOperation[]): Layer {
+  // An operation that is not drawn may have taken effect earlier.
+  const ordinals = plot.timeline.hasEveryOperation ? ['first', 'second', 'third', 'fourth'] : [];
   const ordered = operations
     .filter(({ linearizationPoint }) => linearizationPoint !== undefined)
     .toSorted((a, b) => a.linearizationPoint! - b.linearizationPoint!);
@@ -145,7 +147,7 @@ export function linearizationLayer(plot: TimelinePlot, operations: readonly Show
         anchor,
         verticalAnchor: 'top',
       }));
-      const place = ['first', 'second', 'third', 'fourth'][i] ?? 'here';
+      const place = ordinals[i] ?? 'here';
       return { texts: singleLines([`Takes effect ${place}`]), spots, size: 24, isBold: true, tone: 'safe' };
     }),
   };

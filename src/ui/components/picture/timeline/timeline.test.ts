@@ -73,3 +73,8 @@ test('more than four timeouts collapse, and rows that don’t fit are counted', 
   expect(terms).not.toContain('9');
   expect(textsOf(scene, { width: 640, height: 80 })).toContain('and 1 more');
 });
+
+test('linearization points are not numbered if an operation is left out', async () => {
+  const scene = await timelineScene('stale-read', 'overlap', 'x-is-1', { servers: [], clients: [2] });
+  expect(textsOf(scene)).toContain('Takes effect here');
+});

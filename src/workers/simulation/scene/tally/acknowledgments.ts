@@ -5,6 +5,7 @@ import type { History, Moment } from '../../../../history/index.ts';
 import { configurationOf } from '../../../../raft/core/configuration.ts';
 import type { Server } from '../../../../raft/core/types.ts';
 import { heartbeatRoundsOf } from '../../../../raft/replication/heartbeat-rounds.ts';
+import { isQuorumLoss } from '../../../../raft/roles/check-quorum.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
 import { obstacleBetween } from './obstacles.ts';
 import type { AcknowledgmentTally, TallyCell } from './types.ts';
@@ -14,14 +15,15 @@ export function acknowledgmentTallies(history: History, focus: Focus, since: Mom
   const { world } = history;
   return world.nodes.flatMap(({ id, status, server }) => {
     if (status === 'down' || focus.servers?.includes(id) === false) return [];
-    if (server.volatile.role.name === 'leader') return tallyOf(history, server);
+    if (server.volatile.role.name === 'leader') return tallyOf(history, server, false);
     const wasLeader = ({ before }: SimEvent): boolean => before?.volatile.role.name === 'leader';
     const stepDown = lastEventWhere(history, world.events, EventMark.roleChange, id, wasLeader);
-    return stepDown !== null && stepDown.id >= since.events ? tallyOf(history, stepDown.before!) : [];
+    if (stepDown === null || stepDown.id < since.events) return [];
+    return tallyOf(history, stepDown.before!, stepDown.firedRules.some(isQuorumLoss));
   });
 }
 
-function tallyOf({ world }: History, leader: Server): readonly AcknowledgmentTally[] {
+function tallyOf({ world }: History, leader: Server, hasFailedCheck: boolean): readonly AcknowledgmentTally[] {
   const { id, persistent, volatile } = leader;
   if (volatile.role.name !== 'leader') return [];
   const { heard } = volatile.role.extras;
@@ -40,5 +42,5 @@ function tallyOf({ world }: History, leader: Server): readonly AcknowledgmentTal
   const kind = isQuorumCheck ? 'quorumCheck' : 'heartbeatRound';
   const configuration = configurationOf(leader, world.options);
   const hasWaitingRead = awaitedRound !== undefined;
-  return [{ kind, leader: id, term: persistent.currentTerm, configuration, cells, hasWaitingRead }];
+  return [{ kind, leader: id, term: persistent.currentTerm, configuration, cells, hasWaitingRead, hasFailedCheck }];
 }

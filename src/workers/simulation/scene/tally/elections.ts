@@ -5,8 +5,9 @@ import { eventsFrom, type History } from '../../../../history/index.ts';
 import { configurationOf, isVoterIn } from '../../../../raft/core/configuration.ts';
 import type { ServerId, Term } from '../../../../raft/core/types.ts';
 import { quorumDecisionIn } from '../../../../sim/analysis/quorum-decisions.ts';
+import { messagesWaiting, scheduledMessages } from '../../../../sim/network/network.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
-import { nodeOf } from '../../../../sim/state/world.ts';
+import { nodeOf, type World } from '../../../../sim/state/world.ts';
 import { obstacleBetween } from './obstacles.ts';
 import type { ElectionTally, TallyCell, TallyNote } from './types.ts';
 
@@ -24,12 +25,14 @@ const MAX_SCANNED_EVENTS = 6000;
 
 /** Tallies the elections that the focus names. By default, these are all elections of the highest term. */
 export function electionTallies(history: History, { elections }: Focus): readonly ElectionTally[] {
-  if (elections !== undefined) {
-    return elections.flatMap(({ candidate, term }) => {
+  if (elections?.length) {
+    const tallies = elections.flatMap(({ candidate, term }) => {
       if (candidate > history.world.nodes.length) return [];
       const campaign = latestCampaign(history, candidate, term);
       return campaign === null ? futureElection(history, candidate, term) : tallyOf(history, campaign);
     });
+    // A focus can name one election twice: with and without its term.
+    return [...new Map(tallies.map((tally) => [[tally.kind, tally.candidate, tally.term].join(), tally])).values()];
   }
   const campaigns = history.world.nodes.flatMap(({ id }) => latestCampaign(history, id) ?? []);
   const highestTerm = Math.max(...campaigns.map(({ term }) => term));
@@ -80,6 +83,7 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
   const { status, cells } = followCampaign(history, campaign);
   const cellOf = (voter: ServerId): TallyCell => {
     const cell = cells.get(voter);
+    if (cell?.note === 'voteInFlight' && !mayStillArrive(world, voter, candidate)) return missing('voteLost');
     if (cell && cell.note !== 'requestLost') return cell;
     if (voter === candidate) return missing(status === 'open' ? 'writing' : 'voteLost');
     if (!isVoterIn(configuration, voter)) return { hasAgreed: false };
@@ -91,7 +95,17 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
   return { kind, candidate, term, status, configuration, cells: world.nodes.map(({ id }) => cellOf(id)) };
 }
 
+/** A vote is never sent if the voter crashes before it is on disk. */
+function mayStillArrive(world: World, voter: ServerId, candidate: ServerId): boolean {
+  const { status, sendsAwaitingDisk } = nodeOf(world, voter);
+  if (status !== 'down' && sendsAwaitingDisk.length > 0) return true;
+  return [...scheduledMessages(world), ...messagesWaiting(world, nodeOf(world, candidate))].some(
+    ({ from, to, body }) => from === voter && to === candidate && 'voteGranted' in body,
+  );
+}
+
 const AGREED: TallyCell = { hasAgreed: true };
+const STALE_VOTE: TallyCell = { hasAgreed: true, note: 'staleVote' };
 const missing = (note: TallyNote, value?: number): TallyCell => ({ hasAgreed: false, note, ...(value && { value }) });
 
 /** Returns the candidate that a server voted for in a term, or 0. */
@@ -119,6 +133,7 @@ function followCampaign(history: History, campaign: Campaign) {
       else if (!cells.has(to)) cells.set(to, missing('requestLost'));
     }
     const isGrant = body?.type === responseType && to === candidate && body.voteGranted && body.term === term;
+    if (isGrant && event.lossReason === null && cells.get(from) === STALE_VOTE) cells.set(from, AGREED);
     if (isGrant && !cells.get(from)?.hasAgreed) {
       if (event.lossReason !== null) cells.set(from, missing('voteLost'));
       else cells.set(from, status === 'abandoned' ? missing('voteTooLate') : AGREED);
@@ -127,10 +142,28 @@ function followCampaign(history: History, campaign: Campaign) {
     // A pre-candidate that times out again starts over, with the same term and without a change of role.
     if (isPreVote && campaignStartedBy(event)?.isPreVote) cells.clear();
     status = statusAfter(event, campaign);
-    for (const voter of countedVoters(event, status)) cells.set(voter, AGREED);
+    for (const voter of countedVoters(event, status))
+      if (!cells.get(voter)?.hasAgreed) cells.set(voter, isPreVote || voter === candidate ? AGREED : STALE_VOTE);
+  }
+  const end = status === 'open' ? endOf(history, campaign) : null;
+  if (end !== null) {
+    status = statusAfter(end, campaign);
+    for (const voter of countedVoters(end, status)) cells.set(voter, AGREED);
   }
   if (status === 'open' && nodeOf(history.world, candidate).status === 'down') status = 'abandoned';
   return { status, cells };
+}
+
+/** Finds the event that ended a campaign, even if it lasted longer than `MAX_SCANNED_EVENTS`. */
+function endOf(history: History, { start, candidate }: Campaign): SimEvent | null {
+  const { persistent, volatile } = start.after!;
+  const isEnd = ({ before, after }: SimEvent): boolean =>
+    after !== null &&
+    before?.volatile.role.name === volatile.role.name &&
+    before.persistent.currentTerm === persistent.currentTerm;
+  const marks = EventMark.roleChange | EventMark.termChange;
+  const end = lastEventWhere(history, history.world.events, marks, candidate, isEnd);
+  return end !== null && end.id > start.id ? end : null;
 }
 
 function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTally['status'] {

@@ -16,11 +16,12 @@ import type { SimNode } from '../../../../sim/state/node.ts';
 import { isCut, type World } from '../../../../sim/state/world.ts';
 import { itemAt } from '../../../../sim/util/append-only-list.ts';
 import { persistentStateOf } from '../../frame/server-state.ts';
+import { commitTermAfterViolation } from '../conflicting-commits.ts';
 import type { ReplicaTally, TallyCell } from './types.ts';
 
 /** Tallies each distinct entry that the focus points out. By default, it tallies the leader's last entry. */
 export function replicaTallies(world: World, focus: Focus): readonly ReplicaTally[] {
-  const entries = (focus.entries ?? [lastEntryOf(world)]).flatMap(({ index, server }) =>
+  const entries = (focus.entries?.length ? focus.entries : [lastEntryOf(world)]).flatMap(({ index, server }) =>
     world.nodes
       .filter(({ id }) => server === undefined || id === server)
       .flatMap((node) => entryAtEvenIfCompacted(world, logOf(node), index) ?? []),
@@ -68,8 +69,10 @@ function tallyOf(world: World, entry: Entry, patterns: readonly EntryPattern[]):
 function statusOf(world: World, entry: Entry): ReplicaTally['status'] {
   const { ghostState } = world;
   if (ghostState === null) return 'unknown';
-  if (!isCommitted(world, entry)) return isFromStartingLogs(world, entry) ? 'unknown' : 'uncommitted';
-  const { commitTerm } = itemAt(ghostState.committedRecords, entry.index - 1)!;
+  const commitTerm = isCommitted(world, entry)
+    ? itemAt(ghostState.committedRecords, entry.index - 1)!.commitTerm
+    : commitTermAfterViolation(world, { ...entry, command: entryText(entry) });
+  if (commitTerm === null) return isFromStartingLogs(world, entry) ? 'unknown' : 'uncommitted';
   return commitTerm === entry.term ? 'committed' : 'committedWithLaterEntry';
 }
 
@@ -98,6 +101,7 @@ function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | und
   const hasAgreed = false;
   if (ownEntry && sameEntry(ownEntry, entry)) return { hasAgreed, note: 'writing' };
   if (ownEntry) return { hasAgreed, note: 'otherEntry' };
+  if (entry.index <= log.base.index) return { hasAgreed, note: 'compacted' };
   if (node.status !== 'up') return { hasAgreed, note: node.status };
   if ((matchIndex ?? 0) >= entry.index) return { hasAgreed, note: 'lostEntry' };
   if (leader && isCut(world, leader.id, node.id)) return { hasAgreed, note: 'unreachable' };

@@ -42,6 +42,8 @@ export interface AcknowledgmentTally extends DecisionBase {
   readonly leader: ServerId;
   /** Whether a read is waiting for these replies. */
   readonly hasWaitingRead: boolean;
+  /** Whether the leader has stepped down because this check failed. */
+  readonly hasFailedCheck: boolean;
 }
 
 export interface TallyCell {
@@ -67,6 +69,10 @@ export type TallyNote =
   | 'voteInFlight'
   | 'voteLost'
   | 'voteTooLate'
+  /** With a disabled rule, the candidate has counted a vote from an earlier term. */
+  | 'staleVote'
+  /** After a safety violation, it is unknown which entry a snapshot has at an index. */
+  | 'compacted'
   | 'notStored'
   | 'logEnds'
   | 'otherEntry'

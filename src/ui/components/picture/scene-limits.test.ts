@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { runSteps, MANUAL_CLUSTER } from '../../../formats/scenario/testing/scenarios.ts';
+import { buildScene } from '../../../workers/simulation/scene/builder.ts';
+import { followBranch } from '../../../workers/simulation/scene/comparison.ts';
+import { outcomeOf } from '../../../workers/simulation/scene/outcome.ts';
+import { describePicture, sceneAfterSteps } from './testing/scenario-scenes.ts';
+
+// A scene has limits on its size and on the work that it takes. These tests check that pictures stay true at those limits.
+
+const START = { events: 0, now: 0 };
+
+test('a large broadcast leaves room for replies, and its label has no exact count', async () => {
+  const steps = [
+    { do: 'timeout', server: 'S1' },
+    { do: 'deliver', message: { type: 'RequestVote', from: 'S1', to: 'S2' } },
+  ];
+  const messages = [{ type: 'RequestVote' }, { type: 'RequestVoteResponse' }] as const;
+  const scene = await sceneAfterSteps({ servers: 27 }, steps, { focus: { views: ['cluster'], messages } });
+  expect(scene.hasOmittedMessages).toBe(true);
+  expect(scene.messages.map(({ type }) => type)).toContain('RequestVoteResponse');
+});
+
+test('repeated heartbeats add only one consistency check to a scene', async () => {
+  const scene = await sceneAfterSteps({ clock: 'auto' }, [{ after: 1000 }], { focus: { views: ['logs'] } });
+  expect(Math.max(...scene.logDetails.map(({ consistencyChecks }) => consistencyChecks.length))).toBe(1);
+});
+
+test('a timeline can be drawn after the tracks have dropped its time range', () => {
+  const { history } = runSteps(MANUAL_CLUSTER, [{ do: 'elect', server: 'S1', via: ['S2'] }]);
+  for (const { items } of history.timeline.tracks) items.length = 0;
+  expect(describePicture(buildScene(history, { focus: { views: ['timeline'] }, since: START }))).toContain('S1');
+});
+
+test('a compared branch reports how far it got before the time limit', { tags: ['slow'] }, () => {
+  const { history } = runSteps({ servers: 5 }, [{ after: 300_000 }]);
+  const branch = runSteps({ servers: 5 }, [{ after: 1 }]).history;
+  const second = followBranch({ history, since: START }, branch, () => true);
+  expect(outcomeOf(second).stoppedEarlyAt).toBeLessThan(history.world.now);
+});
