@@ -10,11 +10,14 @@ describe('parsing lesson text', () => {
       ' wins term ',
       { kind: 'term', term: 12 },
       ', by ',
-      { kind: 'rule', rule: 'RV-3' },
-      ': ',
+      { kind: 'rule', rule: 'RV-3', before: '', after: ':' },
+      ' ',
       { kind: 'code', text: 'x=8' },
       '.',
     ]));
+
+  test('keeps the parentheses around a rule id together with it', () =>
+    expect(parse('It wins (RV-3).')).toEqual(['It wins ', { kind: 'rule', rule: 'RV-3', before: '(', after: ').' }]));
 
   test('leaves text alone that only resembles a rule id, a server or a term', () =>
     expect(parse('ISO-8601, USB3, AS3, terms 4 and a term.')).toEqual(['ISO-8601, USB3, AS3, terms 4 and a term.']));

@@ -34,31 +34,41 @@ function Piece({ part, isInsideControl }: { readonly part: ParsedProse; readonly
     case 'code':
       return <code className={styles.code}>{part.text}</code>;
     case 'rule':
-      return isInsideControl ? (
-        <b className={styles.server}>{part.rule}</b>
-      ) : (
-        <button
-          type="button"
-          className={styles.rule}
-          aria-label={openRuleLabel(part.rule as RuleId)}
-          title={ruleLabel(part.rule as RuleId)}
-          onClick={() => actions.openRule(part.rule as RuleId)}
-        >
-          {part.rule}
-        </button>
+      return (
+        <span className={styles.unbroken}>
+          {part.before}
+          {isInsideControl ? <b className={styles.server}>{part.rule}</b> : <RuleButton rule={part.rule as RuleId} />}
+          {part.after}
+        </span>
       );
   }
+}
+
+function RuleButton({ rule }: { readonly rule: RuleId }) {
+  return (
+    <button
+      type="button"
+      className={styles.rule}
+      aria-label={openRuleLabel(rule)}
+      title={ruleLabel(rule)}
+      onClick={() => actions.openRule(rule)}
+    >
+      {rule}
+    </button>
+  );
 }
 
 type ParsedProse =
   | string
   | { readonly kind: 'server'; readonly server: number }
   | { readonly kind: 'term'; readonly term: number }
-  | { readonly kind: 'rule'; readonly rule: string }
+  /** A rule id with the punctuation around it. A browser would otherwise break the line on either side of a button. */
+  | { readonly kind: 'rule'; readonly rule: string; readonly before: string; readonly after: string }
   /** Text between backticks, such as a command, a log or a variable from Figure 2. */
   | { readonly kind: 'code'; readonly text: string };
 
-const TOKEN_PATTERN = /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|\b([A-Z]{2,3}-\d{1,2}[a-z]?)\b/g;
+const TOKEN_PATTERN =
+  /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|(\(?)\b([A-Z]{2,3}-\d{1,2}[a-z]?)\b([).,:;?]*)/g;
 
 /**
  * Splits lesson text into plain strings, code, servers (S3), terms (term 4) and rule ids (RV-3).
@@ -68,14 +78,14 @@ export function parseProse(text: string, isRule: (id: string) => boolean): reado
   const parts: ParsedProse[] = [];
   let position = 0;
   for (const match of text.matchAll(TOKEN_PATTERN)) {
-    const [matchedText, code, server, termPrefix, term, rule] = match;
+    const [matchedText, code, server, termPrefix, term, before = '', rule, after = ''] = match;
     if (rule !== undefined && !isRule(rule)) continue;
     const precedingText = text.slice(position, match.index) + (termPrefix ?? '');
     if (precedingText !== '') parts.push(precedingText);
     if (code !== undefined) parts.push({ kind: 'code', text: code });
     else if (server !== undefined) parts.push({ kind: 'server', server: Number(server) });
     else if (term !== undefined) parts.push({ kind: 'term', term: Number(term) });
-    else parts.push({ kind: 'rule', rule: rule! });
+    else parts.push({ kind: 'rule', rule: rule!, before, after });
     position = match.index + matchedText.length;
   }
   if (position < text.length) parts.push(text.slice(position));

@@ -34,12 +34,9 @@ export const leases: Lesson = {
       startMarker: 'parted',
       jumpsToMarker: true,
       text:
-        'With leader stickiness, a follower ignores RequestVote for the minimum election timeout (150 ms here) ' +
-        'after each heartbeat. Once a majority ' +
-        'acknowledges a heartbeat, the leader therefore holds a lease: a period in which it expects no other ' +
-        'leader to be elected (dissertation §6.4.1). To allow for clock drift, the lease lasts 136 ms from when ' +
-        'the heartbeat was sent (LL-1). S1 has just renewed its lease, and a partition now separates it from the ' +
-        'majority. All clocks are accurate.',
+        'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
+        'acknowledges a heartbeat, the leader holds a lease: a period in which it expects no other leader to be ' +
+        'elected (LL-1). S1 has just renewed its lease and is now partitioned. All clocks are accurate.',
       slide: {
         headline: 'S1 is partitioned just after renewing its lease',
         caption: 'All clocks are accurate.',
@@ -73,9 +70,9 @@ export const leases: Lesson = {
           answers: [{ text: 'S3.' }, { text: 'No server.', right: true }],
         },
         because:
-          'As long as clock drift stays within the bound, no other leader is elected while S1’s lease is valid. ' +
-          'S1 can therefore serve the read from its state ' +
-          'machine without a round of heartbeats. This is called a lease read.',
+          'To allow for clock drift, the lease ends 136 ms after the heartbeat was sent, before the minimum election ' +
+          'timeout of 150 ms. No other leader is elected in that time, so S1 serves the read without a round of ' +
+          'heartbeats. This is called a lease read (dissertation §6.4.1).',
         answerSlide: {
           headline: 'No leader can be elected during S1’s lease',
           caption:
