@@ -50,7 +50,7 @@ const ABOUT_TIME =
   /\bseconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|(many|\d+) elections/i;
 const ABOUT_ALL_SERVERS = /\b(all|each) (\w+ )?(server|candidate|follower)/i;
 const ABOUT_STATE = /state machine (still )?has|in (its|their) state machines?|votedFor/i;
-const STARTS_PARTITION = /partition (separates|isolates)/i;
+const CHANGES_PARTITION = /partition (separates|isolates|heals)/i;
 /** A tally shows the latest election, so it suits only text about votes that have been cast. */
 const CAST_VOTES =
   /\bvotes from\b|\bof (the )?\w+ votes\b|(with|and) S\d+[’']s vote\b|Election Safety|\bvote[sd]? for S|their votes|disjoint/;
@@ -109,8 +109,8 @@ export function defaultFocus(note: string, question: string, subject: ScenarioSu
 function viewsFor(note: string, text: string, { mainView, changesMembership }: ScenarioSubject): readonly FocusView[] {
   const isAboutLogs = ABOUT_LOGS.test(text);
   if (mainView === 'timeline') {
-    // A partition that has just begun has no length on the timeline yet.
-    if (STARTS_PARTITION.test(note)) return ['cluster'];
+    // The timeline ends at the present, so it can't show that a partition has just begun or ended.
+    if (CHANGES_PARTITION.test(note)) return ['cluster'];
     if (ABOUT_LINKS.test(note)) return ['cluster', 'timeline'];
     return ABOUT_STATE.test(note) ? ['state', 'timeline'] : ['timeline'];
   }

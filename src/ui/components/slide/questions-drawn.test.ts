@@ -1,10 +1,11 @@
-/** Draws the question and answer slides of every lesson, and checks that they show what the question is about. */
+/** Draws the question and answer slides of all lessons and scenarios, and checks that they show their subject. */
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
+import { lessonFromScenario } from '../../../content/lessons/from-scenario.ts';
 import { LESSONS } from '../../../content/lessons/index.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
-import { findLibraryScenario } from '../../../content/scenarios/index.ts';
+import { findLibraryScenario, SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { loadLessonRuns } from '../../store/lessons/lesson-runs.ts';
 import { stillSceneQuery } from '../../store/lessons/slide-queries.ts';
@@ -46,23 +47,35 @@ function answerTokens(prompt: AnswerPrompt): string[] {
   }
 }
 
+/** Returns one line for each question that mentions something that its slide doesn't draw. */
+async function findProblems(lesson: Lesson): Promise<string[]> {
+  const readSlide = await createSlideReader(lesson);
+  const slides = slidesOf(lesson);
+  const problems: string[] = [];
+  for (const [i, slide] of slides.entries()) {
+    if (slide.kind !== 'question') continue;
+    const { text, prompt } = slide.question!;
+    const drawn = await readSlide(slide);
+    const undrawn = [
+      ...findUndrawn(findStateMentions(`${slide.headline} ${slide.caption} ${text}`), drawn),
+      // A question may be about a message that has not been sent yet, so the answer's picture counts too.
+      ...findUndrawn(findMessageMentions(text), [...drawn, ...(await readSlide(slides[i + 1]!))]),
+      ...answerTokens(prompt).filter((token) => !drawn.includes(token)),
+    ];
+    if (undrawn.length > 0) problems.push(`${lesson.steps[slide.step]!.id}: ${undrawn.join(', ')}`);
+  }
+  return problems;
+}
+
 describe('everything that a question mentions is drawn', { tags: ['slow'] }, () => {
-  test.each(LESSONS)('$id', async (lesson) => {
-    const readSlide = await createSlideReader(lesson);
-    const slides = slidesOf(lesson);
-    const problems: string[] = [];
-    for (const [i, slide] of slides.entries()) {
-      if (slide.kind !== 'question') continue;
-      const { text, prompt } = slide.question!;
-      const drawn = await readSlide(slide);
-      const undrawn = [
-        ...findUndrawn(findStateMentions(`${slide.headline} ${slide.caption} ${text}`), drawn),
-        // A question may be about a message that has not been sent yet, so the answer's picture counts too.
-        ...findUndrawn(findMessageMentions(text), [...drawn, ...(await readSlide(slides[i + 1]!))]),
-        ...answerTokens(prompt).filter((token) => !drawn.includes(token)),
-      ];
-      if (undrawn.length > 0) problems.push(`${lesson.id}/${lesson.steps[slide.step]!.id}: ${undrawn.join(', ')}`);
-    }
+  test.each(LESSONS)('in the lesson $id', async (lesson) => {
+    const problems = await findProblems(lesson);
+    expect(problems, problems.join('; ')).toEqual([]);
+  });
+
+  test.each(SCENARIO_LIBRARY)('in the scenario $name', async ({ text }) => {
+    const scenario = (await load({ text }))!;
+    const problems = await findProblems(lessonFromScenario(scenario, text, scenario.result)!);
     expect(problems, problems.join('; ')).toEqual([]);
   });
 });

@@ -28,7 +28,7 @@ const STATE_RULES: readonly Rule[] = [
 
 const MESSAGE_RULES: readonly Rule[] = [
   [/\b(?:RequestVote|AppendEntries|InstallSnapshot|TimeoutNow)\b/g, ([type]) => `message:${type}.*`],
-  [/\bheartbeats?\b/gi, () => 'message:AppendEntries.*'],
+  [/\bheartbeats?\b(?![^.]* is turned off)/gi, () => 'message:AppendEntries.*'],
 ];
 
 const findMentions = (text: string, rules: readonly Rule[]): Mention[] =>
