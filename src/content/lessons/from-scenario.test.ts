@@ -75,3 +75,11 @@ test('a question that its own step decides keeps that meaning in a link and in a
   const [exported] = parseValidScenario(writeScenario(recorded)).steps;
   expect(exported!.question!.until).toBe(exported!.label);
 });
+
+test('the timeline of a stale read begins before the write that the read missed', () => {
+  const { steps } = loadAsLesson('stale-read').lesson;
+  const write = steps.findIndex(({ text }) => text.startsWith('C2 writes x=2'));
+  const beforeWrite = steps[write - 1]!.startMarker;
+  expect(steps[write]!.question!.answerSlide!.since).toBe(beforeWrite);
+  expect(steps[write + 1]!.slide!.since).toBe(beforeWrite);
+});

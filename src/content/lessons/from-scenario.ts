@@ -3,6 +3,7 @@
  *
  * A story is the list of a scenario's steps that have a note or a question. A marker names a point in a run.
  */
+import type { Focus } from '../../formats/focus.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { ScenarioResult } from '../../formats/scenario/index.ts';
 import { OWN_STEP } from '../../formats/scenario/deciding-step.ts';
@@ -50,6 +51,7 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
   if (story.length === 0) return null;
   const { title, goal, misconception, minutes, sections, instructorNotes } = metadata;
   const slides = slidesOfStory(story, run, metadata);
+  const shownSteps = [...story.keys()].filter((i) => !isSkipped(i, playedStory));
   return {
     id: 'scenario',
     topic: 'first-steps',
@@ -60,17 +62,34 @@ export function lessonFromScenario(metadata: ScenarioMetadata, text: string, pla
     sections,
     instructorNotes,
     runs: { scenario: { text } },
-    steps: story.flatMap((step, i) => {
-      if (isSkipped(i, playedStory)) return [];
-      const lessonStep = toLessonStep(step, i, slides[i]!);
+    steps: shownSteps.map((i, position) => {
+      const [step, slide] = [story[i]!, slides[i]!];
+      const lessonStep = toLessonStep(step, i, {
+        ...slide,
+        since: findSince(slide.focus, shownSteps.slice(0, position)),
+      });
       if (step.question === null) return lessonStep;
       const question = toLessonQuestion(step.question, findDecidingMarker(i, playedStory));
       // The answer slide shows the moment that decides the question, so it looks like the slide of that moment.
-      const { headline, focus } = slides[findDecidingStep(i, playedStory)] ?? { ...slides[i]!, headline: title };
-      return { ...lessonStep, question: { ...question, answerSlide: { headline, caption: question.because, focus } } };
+      const { headline, focus } = slides[findDecidingStep(i, playedStory)] ?? { ...slide, headline: title };
+      const since = findSince(focus, shownSteps.slice(0, position + 1));
+      return {
+        ...lessonStep,
+        question: { ...question, answerSlide: { headline, caption: question.because, focus, since } },
+      };
     }),
     quizItemIds: [],
   };
+}
+
+/**
+ * Returns the marker where a picture begins, which is normally the previous step. A timeline of client operations begins
+ * one step earlier, because a read is fresh or stale only in comparison with the write before it.
+ */
+function findSince({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
+  const comparesOperations = views.join() === 'timeline' && clients !== undefined && messages === undefined;
+  const step = earlierSteps.at(comparesOperations ? -2 : -1);
+  return step === undefined ? 'start' : stepMarker(step);
 }
 
 /** Returns the marker of the event that decides the question of step `i`. */
