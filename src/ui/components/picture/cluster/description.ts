@@ -5,7 +5,7 @@ import { describeServer } from '../parts/server-text.ts';
 import type { PictureViewProps } from '../types.ts';
 import type { ClusterDrawing } from './drawing.ts';
 import { networkFaults, partitionLines } from './faults.ts';
-import { clientLines, type ClusterLabelLine, serverDetailLines } from './label-lines.ts';
+import { clientLabelLines, type ClusterLabelLine, serverDetailLines } from './label-lines.ts';
 
 const FAULT_TEXT = {
   cut: (from: string, to: string) => `The link between ${from} and ${to} is cut`,
@@ -28,7 +28,7 @@ export function describeCluster(
         isServerInFocus(scene.focus, server.id) ? serverDetailLines(scene, server) : [],
       ),
     ),
-    ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLines(scene, id, hidesVerdicts))),
+    ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLabelLines(scene, id, hidesVerdicts))),
     ...(bands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
     ...notes.map((lines) => lines.join(' ')),

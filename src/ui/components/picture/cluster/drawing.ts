@@ -3,7 +3,11 @@ import { groups } from 'd3';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { type LabelRequest, type PlacedLabel, placeLabels } from '../../../geometry/picture/cluster/labels.ts';
+import {
+  type ClusterLabelRequest,
+  type PlacedClusterLabel,
+  placeClusterLabels,
+} from '../../../geometry/picture/cluster/labels.ts';
 import { clientPosition, type ClusterLayout, layOutCluster } from '../../../geometry/picture/cluster/layout.ts';
 import { pointsAlong } from '../../../geometry/picture/cluster/routes.ts';
 import { boxAround, type Point, pointBetween } from '../../../geometry/plane.ts';
@@ -13,7 +17,7 @@ import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
 import type { PictureViewProps } from '../types.ts';
 import { networkFaults, type PlainLink, plainLinks } from './faults.ts';
-import { clientLines, type ClusterLabelLine, roleLine, serverDetailLines } from './label-lines.ts';
+import { clientLabelLines, type ClusterLabelLine, roleLine, serverDetailLines } from './label-lines.ts';
 import { type DrawnLinkFault, type DrawnMessage, endpointsOf, routeLines } from './routing.ts';
 
 export interface ClusterDrawing {
@@ -25,10 +29,10 @@ export interface ClusterDrawing {
   readonly bands: readonly PartitionBand[];
   readonly linkFaults: readonly DrawnLinkFault[];
   /** `term` is the term whose color the label's lines may use. */
-  readonly labels: readonly (PlacedLabel<ClusterLabelLine> & { readonly term: number })[];
+  readonly labels: readonly (PlacedClusterLabel<ClusterLabelLine> & { readonly term: number })[];
 }
 
-type Request = LabelRequest<ClusterLabelLine> & { readonly term?: number };
+type Request = ClusterLabelRequest<ClusterLabelLine> & { readonly term?: number };
 
 const CORNER_COUNT = 4;
 /** A smaller picture leaves out the labels that say little. */
@@ -60,7 +64,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     return symbolRequest(`S${server.id}`, lines, outwardDirection(layout, server.id));
   });
   const clientRequests = [...clients].flatMap(([id, { y }]) => {
-    const lines = clientLines(scene, id, hidesVerdicts);
+    const lines = clientLabelLines(scene, id, hidesVerdicts);
     if (lines.length === 0) return [];
     const request = symbolRequest(`C${id}`, lines, { x: 0, y: y < layout.center.y ? 1 : -1 });
     return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };
@@ -81,7 +85,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   const routes = messages.map((drawn) => drawn.route);
   const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], bands.length > 0);
   const barriers = [...bands, ...links.filter(({ isStressed }) => isStressed)].map(({ a, b }) => pointsAlong(a, b));
-  const labels = placeLabels(requests, {
+  const labels = placeClusterLabels(requests, {
     frame: layout.frame,
     symbols,
     routes,

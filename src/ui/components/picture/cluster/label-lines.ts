@@ -127,7 +127,7 @@ function voteLines(
   }));
 }
 
-export function clientLines(scene: Scene, client: number, hidesVerdicts: boolean): readonly ClusterLabelLine[] {
+export function clientLabelLines(scene: Scene, client: number, hidesVerdicts: boolean): readonly ClusterLabelLine[] {
   const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
   // Next to a client's arrows, its status would repeat them or be mistaken for their label.
   const hasArrows = scene.messages.some((message) => message.client === client);

@@ -25,7 +25,7 @@ export interface FooterLine {
 
 const CLIENT_TEXT_SIZE = 28;
 
-export function clientLines(scene: Scene, hidesVerdicts: boolean): readonly FooterLine[] {
+export function logClientLines(scene: Scene, hidesVerdicts: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
     const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
     const line = { size: CLIENT_TEXT_SIZE, draws: `client:${client}` };
@@ -105,6 +105,6 @@ export function describeLogs(
     ...partition,
     ...(conflict ? [`${conflict}.`] : []),
     ...messages,
-    ...clientLines(scene, hidesVerdicts).map(({ text }) => `${text}.`),
+    ...logClientLines(scene, hidesVerdicts).map(({ text }) => `${text}.`),
   ].join(' ');
 }

@@ -19,9 +19,9 @@ import {
 } from '../../../geometry/picture/logs/grid.ts';
 import { fittingTextSize, lineHeightOf, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { printedFields } from '../state/field-values.ts';
-import { chooseServers, omittedServersText } from '../state/shown-servers.ts';
+import { chooseTableServers, omittedServersText } from '../state/shown-servers.ts';
 import { type ColumnLayout, hasDeletedEntries, layOutColumns } from './column-layout.ts';
-import { clientLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
+import { logClientLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
 import { commandTexts } from './entry-text.ts';
 import { messageSummaries } from './message-notes.ts';
 import { POINTER_FIELDS, type RowPointer, rowPointers } from './row-pointers.ts';
@@ -153,7 +153,7 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const maxRowsHeight = height - INDEX_ROW_HEIGHT - footerLineHeight(MIN_TEXT_SIZE);
   const maxRowCount = Math.max(1, Math.floor(maxRowsHeight / MIN_ROW_PITCH));
-  const { servers, omittedCount } = chooseServers(scene, COMFORTABLE_SERVER_COUNT, maxRowCount);
+  const { servers, omittedCount } = chooseTableServers(scene, COMFORTABLE_SERVER_COUNT, maxRowCount);
   const heightOfRows = (starts: readonly number[]) => servers.length * MIN_ROW_PITCH + starts.length * PARTITION_HEIGHT;
   const starts = findPartitionRows(scene, servers);
   const partitionRows = starts?.length && heightOfRows(starts) > maxRowsHeight ? null : starts;
@@ -163,7 +163,7 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
     ...(conflict ? [{ text: conflict, tone: 'danger', size: CONCLUSION_SIZE } as const] : []),
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
-    ...clientLines(scene, hidesVerdicts),
+    ...logClientLines(scene, hidesVerdicts),
     ...(isNarrow ? [...(namesDeletions ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
   ];
   const maxWidth = width - 2 * margin;

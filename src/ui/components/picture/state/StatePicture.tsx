@@ -8,7 +8,7 @@ import { describeServer } from '../parts/server-text.ts';
 import type { PictureViewProps } from '../types.ts';
 import { describeValue } from './field-values.ts';
 import { FieldCell } from './FieldCell.tsx';
-import { chooseServers, omittedServersText } from './shown-servers.ts';
+import { chooseTableServers, omittedServersText } from './shown-servers.ts';
 import styles from './state.module.css';
 import { tableRows } from './table-rows.ts';
 
@@ -33,7 +33,7 @@ export function StatePicture({ scene, width, height }: PictureViewProps) {
   const titleLeft = margin + (storages.length > 0 ? STORAGE_WIDTH : 0);
   const left = titleLeft + Math.max(...rows.map(({ title }) => lineWidth(title, titleSize, true))) + 16;
   const capacity = Math.max(1, Math.floor((width - margin - left) / MIN_COLUMN_PITCH));
-  const { servers, omittedCount } = chooseServers(scene, Math.min(capacity, isNarrow ? 3 : 5), capacity);
+  const { servers, omittedCount } = chooseTableServers(scene, Math.min(capacity, isNarrow ? 3 : 5), capacity);
   const columnPitch = Math.min(MAX_COLUMN_PITCH, (width - margin - left + CELL_GAP) / servers.length);
   const description = servers.map(
     (server) =>

@@ -14,7 +14,11 @@ export interface ShownServers {
  * Shows all servers of a cluster with up to `comfortableCount` of them, and otherwise those in the focus. If those exceed
  * `maxCount`, leaders come first.
  */
-export function chooseServers({ servers, focus }: Scene, comfortableCount: number, maxCount: number): ShownServers {
+export function chooseTableServers(
+  { servers, focus }: Scene,
+  comfortableCount: number,
+  maxCount: number,
+): ShownServers {
   const inFocus = servers.filter(({ id }) => isServerInFocus(focus, id));
   const wanted = servers.length <= comfortableCount || inFocus.length === 0 ? servers : inFocus;
   const leadersFirst = [...wanted].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'));

@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import { type PlacedLabel, placeLabels } from '../../../geometry/picture/timeline/labels.ts';
+import { type PlacedTimelineLabel, placeTimelineLabels } from '../../../geometry/picture/timeline/labels.ts';
 import { hasPeriods } from './plot.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { Description } from '../parts/Description.tsx';
@@ -24,7 +24,7 @@ export function TimelinePicture(props: PictureViewProps) {
   const { layers, labels } = buildLayers(props, content);
   // Without an axis, labels may use some of its room.
   const top = Math.max(0, (plot.axisY ?? 0) - (plot.axisEnd === null ? 8 : 0));
-  const placedLabels = placeLabels(
+  const placedLabels = placeTimelineLabels(
     labels,
     { boxes: boxesOf(layers), lines: layers.flatMap(({ lines = [] }) => lines) },
     { left: plot.left - 4, right: width - 8, top, bottom: plot.bottom + 4 },
@@ -61,7 +61,7 @@ function Label({
   spot,
   box,
   coversLine,
-}: PlacedLabel<TimelineLabel>) {
+}: PlacedTimelineLabel<TimelineLabel>) {
   const { x, y, anchor, verticalAnchor } = spot;
   const { left, top, right, bottom } = box;
   return (

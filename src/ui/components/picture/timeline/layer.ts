@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { Term } from '../../../../raft/core/types.ts';
-import type { LabelRequest, Obstacles } from '../../../geometry/picture/timeline/labels.ts';
+import type { TimelineLabelRequest, Obstacles } from '../../../geometry/picture/timeline/labels.ts';
 import type { Tone } from '../parts/tones.ts';
 
-export interface TimelineLabel extends LabelRequest {
+export interface TimelineLabel extends TimelineLabelRequest {
   readonly tone: Tone;
   /** The term whose color the tones `term` and `onTerm` use. */
   readonly term?: Term;

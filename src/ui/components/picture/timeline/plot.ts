@@ -62,7 +62,7 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   const allLanes = (scene.focus.clients ?? []).flatMap((client) => lanesOf(client, timeline));
   const rowsFor = (hasLinkLane: boolean) =>
     layOutRows(height, { servers: allServers.length, clients: allLanes.length, hasLinkLane });
-  const idsFor = ({ serverYs }: TimelineRows) => chooseServers(scene, allServers, serverYs.length);
+  const idsFor = ({ serverYs }: TimelineRows) => chooseTimelineServers(scene, allServers, serverYs.length);
   const plainIds = idsFor(rowsFor(false));
   const rows = rowsFor(
     plainIds.length > 0 && timeline.linkFaults.some((faults) => partitionBorders(faults, plainIds).length === 0),
@@ -163,7 +163,7 @@ function stopsOf({ start, now, servers, linkFaults, messages, operations }: Scen
 }
 
 /** If not all servers fit, those that are not plain followers come first. */
-function chooseServers({ servers }: Scene, ids: readonly ServerId[], count: number): readonly ServerId[] {
+function chooseTimelineServers({ servers }: Scene, ids: readonly ServerId[], count: number): readonly ServerId[] {
   const isPlain = (id: ServerId) => Number(servers[id - 1]!.role === 'follower' && servers[id - 1]!.status === 'up');
   const chosen = ids.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, count);
   return ids.filter((id) => chosen.includes(id));

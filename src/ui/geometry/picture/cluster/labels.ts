@@ -27,7 +27,7 @@ export type LabelSubject =
   | { readonly kind: 'routes'; readonly routes: readonly Route[] }
   | { readonly kind: 'points'; readonly points: readonly Point[] };
 
-export interface LabelRequest<Line extends LabelLine> {
+export interface ClusterLabelRequest<Line extends LabelLine> {
   readonly subject: LabelSubject;
   /** Most important first. If space is short, the last lines are left out. */
   readonly lines: readonly Line[];
@@ -35,7 +35,7 @@ export interface LabelRequest<Line extends LabelLine> {
   readonly detachedLines?: readonly Line[];
 }
 
-export interface PlacedLabel<Line extends LabelLine> {
+export interface PlacedClusterLabel<Line extends LabelLine> {
   readonly box: Box;
   readonly anchor: 'start' | 'middle' | 'end';
   readonly size: number;
@@ -72,12 +72,12 @@ const DIRECTIONS = range(32).map((i) => ({ x: Math.cos((i * Math.PI) / 16), y: M
  * Earlier requests get the better places. If that leaves out some text, the labels of routes get to go first. The result
  * has null for a label that fits nowhere.
  */
-export function placeLabels<Line extends LabelLine>(
-  requests: readonly LabelRequest<Line>[],
+export function placeClusterLabels<Line extends LabelLine>(
+  requests: readonly ClusterLabelRequest<Line>[],
   surroundings: LabelSurroundings,
-): readonly (PlacedLabel<Line> | null)[] {
-  const placeInOrder = (orderedRequests: readonly LabelRequest<Line>[]) => {
-    const labels = new Map<LabelRequest<Line>, PlacedLabel<Line>>();
+): readonly (PlacedClusterLabel<Line> | null)[] {
+  const placeInOrder = (orderedRequests: readonly ClusterLabelRequest<Line>[]) => {
+    const labels = new Map<ClusterLabelRequest<Line>, PlacedClusterLabel<Line>>();
     for (const request of orderedRequests) {
       const label = placeLabel(request, surroundings, takenBoxesOf(labels));
       if (label !== null) labels.set(request, label);
@@ -88,7 +88,7 @@ export function placeLabels<Line extends LabelLine>(
     );
     return { labels, omittedCount };
   };
-  const isForRoute = ({ subject }: LabelRequest<Line>): number => Number(subject.kind === 'routes');
+  const isForRoute = ({ subject }: ClusterLabelRequest<Line>): number => Number(subject.kind === 'routes');
   const first = placeInOrder(requests);
   const second =
     first.omittedCount === 0 ? first : placeInOrder(requests.toSorted((a, b) => isForRoute(b) - isForRoute(a)));
@@ -118,14 +118,14 @@ function pointsNear(subject: LabelSubject, { left, top, right, bottom }: Box): r
   return sort(points, (point) => distance(point, origin));
 }
 
-const requiredLines = <Line extends LabelLine>({ lines }: LabelRequest<Line>): readonly Line[] =>
+const requiredLines = <Line extends LabelLine>({ lines }: ClusterLabelRequest<Line>): readonly Line[] =>
   lines.filter(({ isOptional }) => !isOptional);
 
 function placeLabel<Line extends LabelLine>(
-  request: LabelRequest<Line>,
+  request: ClusterLabelRequest<Line>,
   surroundings: LabelSurroundings,
   takenBoxes: readonly Box[],
-): PlacedLabel<Line> | null {
+): PlacedClusterLabel<Line> | null {
   const { subject } = request;
   const { frame, symbols, routes, barriers, textSize } = surroundings;
   const obstacles = [...symbols.map((box) => (subject.kind === 'symbol' ? box : insetBox(box, -5))), ...takenBoxes];
@@ -141,7 +141,7 @@ function placeLabel<Line extends LabelLine>(
   };
   const isClear = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
   const required = requiredLines(request);
-  const attempt = (text: readonly Line[], placeCount: number, accepts = isClear): PlacedLabel<Line> | null => {
+  const attempt = (text: readonly Line[], placeCount: number, accepts = isClear): PlacedClusterLabel<Line> | null => {
     for (const { lines, size, extent } of text.length > 0 ? formsOf(text, textSize) : []) {
       if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
       const centers = candidateCenters(subject, extent).slice(0, placeCount);
@@ -153,7 +153,7 @@ function placeLabel<Line extends LabelLine>(
   };
   // A smaller label in the usual place is better than a larger one elsewhere. A message's label has the color of its
   // arrow, so as a last resort it may be just as close to another arrow.
-  const attemptAnywhere = (text: readonly Line[]): PlacedLabel<Line> | null =>
+  const attemptAnywhere = (text: readonly Line[]): PlacedClusterLabel<Line> | null =>
     attempt(text, USUAL_PLACE_COUNT) ??
     attempt(text, Infinity) ??
     (subject.kind === 'routes' ? attempt(text, Infinity, isFree) : null);

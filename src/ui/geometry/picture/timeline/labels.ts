@@ -21,7 +21,7 @@ export interface LabelSpot extends Point {
   readonly hidesLines?: boolean;
 }
 
-export interface LabelRequest {
+export interface TimelineLabelRequest {
   /** The alternative texts, best first. Each is a list of lines. */
   readonly texts: readonly (readonly string[])[];
   /** Best first. */
@@ -30,7 +30,7 @@ export interface LabelRequest {
   readonly isBold: boolean;
 }
 
-export interface PlacedLabel<Request extends LabelRequest> {
+export interface PlacedTimelineLabel<Request extends TimelineLabelRequest> {
   readonly request: Request;
   readonly lines: readonly string[];
   readonly spot: LabelSpot;
@@ -51,12 +51,12 @@ const SHARE_BEFORE = { start: 0, top: 0, middle: 0.5, end: 1, bottom: 1 } as con
 const LABEL_GAP = 10;
 
 /** Earlier requests have the first choice. */
-export function placeLabels<Request extends LabelRequest>(
+export function placeTimelineLabels<Request extends TimelineLabelRequest>(
   requests: readonly Request[],
   obstacles: Obstacles,
   bounds: Box,
-): readonly PlacedLabel<Request>[] {
-  const placed: PlacedLabel<Request>[] = [];
+): readonly PlacedTimelineLabel<Request>[] {
+  const placed: PlacedTimelineLabel<Request>[] = [];
   for (const request of requests) {
     const candidates = request.texts.flatMap((lines) =>
       request.spots
@@ -79,7 +79,7 @@ export function placeLabels<Request extends LabelRequest>(
   return placed;
 }
 
-function labelBox(lines: readonly string[], spot: LabelSpot, { size, isBold }: LabelRequest): Box {
+function labelBox(lines: readonly string[], spot: LabelSpot, { size, isBold }: TimelineLabelRequest): Box {
   const width = Math.max(...lines.map((line) => lineWidth(line, size, isBold)));
   const height = lines.length * lineHeightOf(size);
   const left = spot.x - SHARE_BEFORE[spot.anchor] * width;
