@@ -55,7 +55,7 @@ export function EmbedLayout() {
     // The link has set its own view and time by then, and the parameters override them.
     void afterFirstPaint().then(async () => {
       const isSharedQuestion = useStore.getState().lesson?.sharedLinkHash !== undefined;
-      if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) actions.leaveLesson();
+      if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) await actions.leaveLessonAtStep();
       const state = useStore.getState();
       if (state.lesson === null && startsAsSlides(attributes, state, window.innerHeight))
         await actions.openScenarioAsLesson();

@@ -50,6 +50,8 @@ export interface LessonActions extends AnswerActions {
   fetchLessonRuns(lesson: Lesson): Promise<LoadedLessonRuns | null>;
   /** Closes the lesson, and leaves its run open for the user to explore. */
   leaveLesson(): void;
+  /** Closes the lesson once its run has reached the current step. */
+  leaveLessonAtStep(): Promise<void>;
   continueLesson(): void;
   goToPreviousLessonStep(): void;
   goToLessonStep(step: number): void;
@@ -358,6 +360,7 @@ export function createLessonPlayer({
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
       if (lesson.sourceRun) restoreRun(lesson.sourceRun);
     },
+    leaveLessonAtStep: () => driver.whenSettled().then(() => actions.leaveLesson()),
     continueLesson,
     goToPreviousLessonStep() {
       const { lesson } = getState();
