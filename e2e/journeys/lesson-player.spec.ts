@@ -175,8 +175,8 @@ test('neither the picture nor the full cluster shows the replica counts while a 
   const lesson = new Lesson(page);
   await page.goto('./#lesson/both-must-agree/three-of-five');
   await lesson.expectPhase('Predict');
-  await expect(lesson.picture).toContainText('? of 3');
-  await expect(lesson.picture).not.toContainText('1 of 3');
+  await expect(lesson.picture).toContainText('Configuration');
+  await expect(lesson.picture).not.toContainText('of 3');
   await page.getByRole('button', { name: 'Full cluster' }).click();
   const replicaCount = page.getByText(/^Cnew: 1 of 3/);
   await expect(replicaCount).toBeAttached();

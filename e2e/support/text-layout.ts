@@ -75,6 +75,14 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
     return false;
   }
 
+  /** Returns the factor by which transforms enlarge the element on the screen. */
+  function scaleOf(element: Element | null): number {
+    if (element === null) return 1;
+    const isSvg = element instanceof SVGGraphicsElement;
+    const { a, b } = isSvg ? element.getScreenCTM()! : new DOMMatrix(getComputedStyle(element).transform);
+    return Math.hypot(a, b) * (isSvg ? 1 : scaleOf(element.parentElement));
+  }
+
   const lines: { name: string; node: Node; box: Box; layer: Element | null }[] = [];
   const root = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.body;
   const textNodes = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
@@ -89,8 +97,7 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
       if (width <= TOLERANCE || height === 0) continue;
       // A line's box is taller than its letters.
       const line = { left, right, top: top + height * 0.22, bottom: bottom - height * 0.22 };
-      const scale = element instanceof SVGGraphicsElement ? element.getScreenCTM()! : { a: 1, b: 0 };
-      const fontSize = parseFloat(getComputedStyle(element).fontSize) * Math.hypot(scale.a, scale.b);
+      const fontSize = parseFloat(getComputedStyle(element).fontSize) * scaleOf(element);
       if (fontSize < minFontSize - 0.1) problems.add(`${name} is ${fontSize.toFixed(1)} px`);
       const button = element.closest('button')?.getBoundingClientRect();
       if (button && (exceedsWidth(line, button) || exceedsHeight(line, button)))

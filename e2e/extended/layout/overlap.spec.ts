@@ -100,7 +100,7 @@ const extensionScenarios = [
   { name: 'back-with-prevote', steps: 4, expectedText: /for term 2/, labels: 6 },
   // This scenario has a one-way partition and leader stickiness.
   { name: 'deaf-leader-loyal-voters', steps: 4, expectedText: /ignoring S1/, labels: 5 },
-  { name: 'leadership-transfer', steps: 3, expectedText: /transfer(ring)? to S2/, labels: 6 },
+  { name: 'leadership-transfer', steps: 4, expectedText: /transfer(ring)? to S2/, labels: 6 },
   // This scenario has joint consensus. “Cold” is C_old, whose subscript the page draws.
   { name: 'other-members', steps: 2, expectedText: /Cold.*1 of 3/, labels: 6 },
 ] as const;

@@ -173,7 +173,8 @@ test('two labeled buttons move forward and back without a clicker, and do not co
       [390, 844],
     ] as const) {
       await page.setViewportSize({ width, height });
-      await expect.poll(async () => Math.round((await header.boundingBox())!.width)).toBe(width);
+      // A resize replaces the slide's elements, so the header may have no box for a moment.
+      await expect.poll(async () => Math.round((await header.boundingBox())?.width ?? 0)).toBe(width);
       const pictureBox = (await root.locator('svg[data-picture]').boundingBox())!;
       for (const button of [backButton, nextButton]) {
         await expect(button).toBeInViewport({ ratio: 0.999 });

@@ -120,9 +120,9 @@ test('a teacher can write a question, share it without its answer, and present i
 
   await test.step('the presentation asks the question and reveals the answer', async () => {
     await notes.getByRole('button', { name: 'Present' }).click();
-    await expect(page.getByRole('heading', { name: 'Who <b>leads</b>?' })).toBeVisible();
-    await page.getByRole('complementary').getByRole('button', { name: 'Reveal' }).click();
-    await expect(page.getByText('No timer has run out.').first()).toBeVisible();
+    await expect(page.locator('[data-slide$="/question"]')).toContainText('Who <b>leads</b>?');
+    await page.getByRole('button', { name: 'Reveal the answer' }).click();
+    await expect(page.locator('[data-slide$="/answer"]')).toContainText('No timer has run out.');
   });
 });
 
