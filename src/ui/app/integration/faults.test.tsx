@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { fill, press } from '../../testing/input.ts';
