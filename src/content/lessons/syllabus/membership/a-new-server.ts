@@ -130,7 +130,7 @@ export const addingAServer: Lesson = {
         because:
           'A majority is now three of four servers, and S3 is down. No new entry could be committed until S4 had stored that entry and all the earlier ones. The catch-up phase exists to avoid this loss of availability.',
         answerSlide: {
-          headline: 'No entry is committed until S4 has the whole log',
+          headline: 'y=1 is not committed until S4 has the whole log',
           caption: 'A log has no gaps, so S4 needed all 11 entries. The cluster was unavailable until then.',
         },
       },

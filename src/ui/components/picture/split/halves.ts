@@ -50,7 +50,7 @@ function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other
   // If both runs have simply kept their leader, the comparison is about something else.
   if ([outcome, other].every(keptLeader)) return { text: '', tone: 'ink' };
   const { leader, electionCount, hasChangedLeader } = outcome;
-  if (electionCount > 1) return { text: `${electionCount} elections won`, tone: 'danger' };
+  if (electionCount > 1) return { text: `${electionCount} leader elections`, tone: 'danger' };
   if (leader === null) return { text: 'No leader', tone: 'danger' };
   if (!leader.canCommit) return { text: `S${leader.server} can’t commit`, tone: 'danger' };
   if (electionCount === 0) return { text: `S${leader.server} is still leader`, tone: 'safe' };

@@ -97,7 +97,7 @@ function configurationTexts({ membership, tally: { change } }: Scene, { id }: Se
   if (voters.length === 0 || outgoing.length > 0) return [name];
   const list = serversText(voters);
   const label = name === list ? votersName(voters, change) : name;
-  return label.startsWith('C_') ? [`${label}: ${list}`, name] : [name];
+  return label.startsWith('C_') ? [`${label} = ${list}`, name] : [name];
 }
 
 export const logLengthText = (lastIndex: number): string =>
