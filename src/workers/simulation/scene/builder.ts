@@ -33,17 +33,19 @@ export function buildScene(history: History, { focus, since }: SceneQuery): Scen
   const { world } = history;
   const logs = logsOf(world, focus);
   const earlierWorld = since.events < world.events ? worldAt(history, since) : world;
+  const servers = serverStates(world);
+  const events = recentEvents(history, since);
   const { messages, hasOmittedMessages } = sceneMessages(history, focus, since);
   return {
     focus,
     now: world.now,
-    servers: serverStates(world),
-    earlierServers: serverStates(earlierWorld),
+    servers,
+    earlierServers: earlierWorld === world ? servers : serverStates(earlierWorld),
     logs,
-    logDetails: focus.views.includes('logs') ? logDetails(world, earlierWorld, recentEvents(history, since), logs) : [],
+    logDetails: focus.views.includes('logs') ? logDetails(world, earlierWorld, events, logs) : [],
     messages,
     hasOmittedMessages,
-    activity: serverActivity(history, since, messages),
+    activity: serverActivity(history, events, messages),
     tally: buildTally(history, focus, since),
     lastingTerms: lastingTermsOf(world),
     timeline: focus.views.includes('timeline') ? sceneTimeline(history, focus, since) : null,

@@ -1,9 +1,8 @@
 /** What the cluster view says about each server besides its state: its election timer, and what it did recently. */
-import { describeRecordedEvent, type EventOutcome, type History, type Moment } from '../../../history/index.ts';
+import { describeRecordedEvent, type EventOutcome, type History } from '../../../history/index.ts';
 import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
 import { timersOf } from '../frame/builder.ts';
 import type { SceneMessage } from './messages.ts';
-import { recentEvents } from './recent-events.ts';
 
 export interface ServerActivity {
   /** Null if the timer is not running. */
@@ -17,10 +16,10 @@ export interface ServerActivity {
 
 const MAX_EVENTS_PER_SERVER = 4;
 
-/** Returns the activity of each server, S1 first. */
+/** Returns the activity of each server, S1 first. `recentEvents` are the events since `since`, newest first. */
 export function serverActivity(
   history: History,
-  since: Moment,
+  recentEvents: readonly SimEvent[],
   messages: readonly SceneMessage[],
 ): readonly ServerActivity[] {
   const { nodes, now } = history.world;
@@ -34,7 +33,7 @@ export function serverActivity(
     (marks & EventMark.roleChange) !== 0 ||
     (kind === 'timeout' && (marks & EventMark.termChange) !== 0) ||
     (envelope !== null && deliveredIds.has(envelope.id));
-  const events = recentEvents(history, since).filter(isRelevant);
+  const events = recentEvents.filter(isRelevant);
   return nodes.map(({ id, statusChangedAt }, i) => {
     const [setAt, deadline] = [timers[2 * i]!, timers[2 * i + 1]!];
     return {
