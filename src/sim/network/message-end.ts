@@ -1,4 +1,4 @@
-import type { SimEvent } from '../state/types.ts';
+import { EventMark, type SimEvent } from '../state/types.ts';
 
 /**
  * Whether a message arrives (even at a paused server) or is lost in this event. A command that only modifies a message,
@@ -7,3 +7,7 @@ import type { SimEvent } from '../state/types.ts';
 export function endsMessage({ lossReason, kind, command, envelope }: SimEvent): boolean {
   return lossReason !== null || kind === 'deliver' || (envelope !== null && command?.name === 'deliver');
 }
+
+/** Like `endsMessage`, but a message that reaches a paused server counts only once, when that server handles it. */
+export const handlesOrLosesMessage = (event: SimEvent): boolean =>
+  event.envelope !== null && endsMessage(event) && (event.marks & EventMark.queuedWhilePaused) === 0;

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { CLIENT, type MessageId } from '../../../sim/index.ts';
 import { showValue } from '../../../sim/util/validation.ts';
+import { FOCUS_MESSAGE_TYPES } from '../../focus.ts';
 import { standardName } from '../../former-names.ts';
 import type { MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
@@ -16,22 +17,10 @@ import {
   keywordSchema,
 } from '../values/schemas.ts';
 
-const MESSAGE_TYPES = [
-  'RequestVote',
-  'RequestVoteResponse',
-  'AppendEntries',
-  'AppendEntriesResponse',
-  'InstallSnapshot',
-  'InstallSnapshotResponse',
-  'PreVote',
-  'PreVoteResponse',
-  'TimeoutNow',
-  'ReadIndex',
-  'ReadIndexResponse',
-  'ClientRequest',
-  // The response to a client. Scenario files use its standard name.
-  'ClientAnswer',
-] as const satisfies readonly MessageRef['type'][];
+/** A parsed scenario keeps the former name of the response to a client. Scenario files use its standard name. */
+const MESSAGE_TYPES: readonly MessageRef['type'][] = FOCUS_MESSAGE_TYPES.map((type) =>
+  type === 'ClientResponse' ? 'ClientAnswer' : type,
+);
 
 export const MESSAGE_FORMAT_HINT = `an id such as "m7", or a description such as { "type": "RequestVote", "from": "S1", "to": "S3" }`;
 const messageProblem = ({ input }: { readonly input: unknown }): string =>

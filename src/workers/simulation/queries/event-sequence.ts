@@ -1,12 +1,12 @@
 /** Lists the events of a time range in order, for an animation or a sequence diagram. */
+import { isReply } from '../../../history/explain/lookup/messages.ts';
 import { describeRecordedEvent } from '../../../history/record/event-rows.ts';
 import type { History } from '../../../history/record/history.ts';
 import { eventsFrom, worldAtTime } from '../../../history/record/replay.ts';
-import { endsMessage } from '../../../sim/network/message-end.ts';
+import { handlesOrLosesMessage } from '../../../sim/network/message-end.ts';
 import { summarizeMessage } from '../../../sim/network/message-kind.ts';
 import { messagesInFlight } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage, TimeRange } from '../protocol.ts';
 import { messageFields } from '../frame/message-fields.ts';
 
@@ -26,7 +26,7 @@ export function eventSequence(history: History, { from, to }: TimeRange): EventS
       id: event.id,
       at: event.at,
       client: event.operation?.client ?? 0,
-      message: endedMessage(event),
+      message: handlesOrLosesMessage(event) ? toSequenceMessage(event.envelope!, event.lossReason ?? 'arrived') : null,
       row: event.marks === 0 ? null : describeRecordedEvent(history, event),
     });
   }
@@ -41,18 +41,11 @@ export function eventSequence(history: History, { from, to }: TimeRange): EventS
   };
 }
 
-/** A message that reaches a paused server counts when the server handles it, so that it is listed only once. */
-function endedMessage(event: SimEvent): SequenceMessage | null {
-  const { envelope, lossReason, marks } = event;
-  if (envelope === null || !endsMessage(event) || (marks & EventMark.queuedWhilePaused) !== 0) return null;
-  return toSequenceMessage(envelope, lossReason ?? 'arrived');
-}
-
 function toSequenceMessage(envelope: Envelope, fate: SequenceMessage['fate']): SequenceMessage {
-  const { body, sentAt, sendEventId } = envelope;
+  const { sentAt, sendEventId } = envelope;
   return {
     ...summarizeMessage(envelope),
-    isReply: !body.type.endsWith('Request'),
+    isReply: isReply(envelope),
     fields: messageFields(envelope),
     sentAt,
     sendEventId,

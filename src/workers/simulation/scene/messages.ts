@@ -10,13 +10,12 @@ import {
 import type { Command, Index, ServerId, Term } from '../../../raft/core/types.ts';
 import { entryText } from '../../../sim/index.ts';
 import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
-import { endsMessage } from '../../../sim/network/message-end.ts';
+import { handlesOrLosesMessage } from '../../../sim/network/message-end.ts';
 import { messagesInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import {
   CLIENT,
   type EventId,
-  EventMark,
   type LossReason,
   type MessageId,
   type MessageKind,
@@ -142,7 +141,7 @@ function pendingSightings({ world }: History): readonly Sighting[] {
 
 function endedSightings(history: History, since: Moment): readonly Sighting[] {
   return recentEvents(history, since)
-    .filter((event) => event.envelope !== null && endsMessage(event) && !(event.marks & EventMark.queuedWhilePaused))
+    .filter(handlesOrLosesMessage)
     .map((event) => ({ envelope: event.envelope!, status: event.lossReason ? 'lost' : 'delivered', endEvent: event }));
 }
 

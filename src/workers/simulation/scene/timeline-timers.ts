@@ -4,6 +4,7 @@ import type { History, LeasePeriod } from '../../../history/index.ts';
 import { leasesAsOf } from '../../../history/record/lease-record.ts';
 import type { Server, ServerId } from '../../../raft/core/types.ts';
 import { heartbeatRoundsOf, isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
+import { isLeader } from '../../../sim/conditions/predicates/event-tests.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import type { SceneLease, TimerPeriod } from './timeline-types.ts';
@@ -42,7 +43,7 @@ export function timerPeriodOf(
   const ownEvents = events.filter((event) => event.server === server);
   if (fields?.includes('electionTimer')) {
     const expiry = ownEvents.findLast(
-      ({ kind, timer, before }) => kind === 'timeout' && timer === 'election' && !isLeader(before!),
+      ({ kind, timer, before }) => kind === 'timeout' && timer === 'election' && !isLeader(before),
     );
     if (expiry && expiry.at > from) return { kind: 'electionTimer', at: expiry.waitStartedAt, until: expiry.at };
     const { setAt, deadline } = node.electionTimer;
@@ -60,7 +61,6 @@ export function timerPeriodOf(
     : { kind: 'stickiness', at: contact.at, until, isCutShort: end?.command?.name === 'crash' };
 }
 
-const isLeader = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
 const hearsLeader = ({ volatile: { role } }: Server): boolean => role.name === 'follower' && role.hearsLeader === true;
 
 const endsStickiness = ({ before, after, command }: SimEvent): boolean =>

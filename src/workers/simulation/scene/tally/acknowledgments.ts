@@ -6,6 +6,7 @@ import { configurationOf } from '../../../../raft/core/configuration.ts';
 import type { Server } from '../../../../raft/core/types.ts';
 import { heartbeatRoundsOf } from '../../../../raft/replication/heartbeat-rounds.ts';
 import { isQuorumLoss } from '../../../../raft/roles/check-quorum.ts';
+import { isLeader } from '../../../../sim/conditions/predicates/event-tests.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
 import { obstacleBetween } from './obstacles.ts';
 import type { AcknowledgmentTally, TallyCell } from './types.ts';
@@ -15,8 +16,8 @@ export function acknowledgmentTallies(history: History, focus: Focus, since: Mom
   const { world } = history;
   return world.nodes.flatMap(({ id, status, server }) => {
     if (status === 'down' || focus.servers?.includes(id) === false) return [];
-    if (server.volatile.role.name === 'leader') return tallyOf(history, server, false);
-    const wasLeader = ({ before }: SimEvent): boolean => before?.volatile.role.name === 'leader';
+    if (isLeader(server)) return tallyOf(history, server, false);
+    const wasLeader = ({ before }: SimEvent): boolean => isLeader(before);
     const stepDown = lastEventWhere(history, world.events, EventMark.roleChange, id, wasLeader);
     if (stepDown === null || stepDown.id < since.events) return [];
     return tallyOf(history, stepDown.before!, stepDown.firedRules.some(isQuorumLoss));
