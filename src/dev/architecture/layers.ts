@@ -9,6 +9,8 @@ export const LAYERS: readonly string[] = [
   'history',
   'narration',
   'formats',
+  'log-analysis',
+  'test-harness',
   'model-checker',
   'content',
   'workers',
@@ -27,10 +29,23 @@ export const LAYERS: readonly string[] = [
 const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
   linearizability: [],
   formats: ['raft', 'linearizability', 'sim', 'history'],
-  workers: ['raft', 'linearizability', 'sim', 'history', 'formats', 'model-checker', 'content'],
+  'log-analysis': ['raft', 'linearizability', 'sim', 'formats'],
+  'test-harness': ['raft', 'linearizability', 'sim', 'formats', 'log-analysis'],
+  workers: ['raft', 'linearizability', 'sim', 'history', 'formats', 'log-analysis', 'model-checker', 'content'],
   'ui/kit': [],
   'ui/geometry': ['raft', 'linearizability', 'sim', 'history', 'ui/kit'],
-  cli: ['raft', 'linearizability', 'sim', 'history', 'narration', 'formats', 'model-checker', 'content'],
+  cli: [
+    'raft',
+    'linearizability',
+    'sim',
+    'history',
+    'narration',
+    'formats',
+    'log-analysis',
+    'test-harness',
+    'model-checker',
+    'content',
+  ],
 };
 
 /** The packages that a layer may import. A layer without an entry may import any. */

@@ -1,0 +1,74 @@
+/** The results of checking one run. */
+import type { LinePosition, ServerKey } from '../observation.ts';
+
+/** The five safety properties of Figure 3. */
+export type SafetyPropertyId =
+  | 'electionSafety'
+  | 'leaderAppendOnly'
+  | 'logMatching'
+  | 'leaderCompleteness'
+  | 'stateMachineSafety';
+
+/** The rules that implementations often break. A broken rule usually shows before a safety property fails. */
+export type CommonRuleId =
+  | 'oneVotePerTerm'
+  | 'electionRestriction'
+  | 'termNeverDecreases'
+  | 'commitIndexNeverDecreases'
+  | 'committedEntriesRemain'
+  | 'commitOnlyCurrentTerm';
+
+export type LogCheckId = SafetyPropertyId | CommonRuleId;
+
+/** The fields of a state line that checks depend on. */
+export type StateField = 'server' | 'term' | 'role' | 'votedFor' | 'commitIndex' | 'log';
+
+export interface Evidence extends LinePosition {
+  /** The position in the run's observations. */
+  readonly observation: number;
+  /** What the line shows, such as "S0 is leader in term 3". */
+  readonly text: string;
+  /** The fields that matter, if the line is a state line. */
+  readonly fields: readonly StateField[];
+}
+
+export interface Finding {
+  /** A `LogCheckId`, or the id of the check that failed in a recording. */
+  readonly check: string;
+  /** The check's name and section in the paper, such as "Election Safety" and "§5.2". */
+  readonly label: string;
+  readonly section: string;
+  /** The rule that must hold, as a sentence. */
+  readonly statement: string;
+  /** False for a warning: the lines are suspicious, but a correct implementation can print them too. */
+  readonly isProven: boolean;
+  /** For example, "Two leaders in term 3: S0 and S4". */
+  readonly headline: string;
+  readonly servers: readonly ServerKey[];
+  /** The lines that show the finding, in the run's order. */
+  readonly evidence: readonly Evidence[];
+  /** An earlier event that probably led to the finding. */
+  readonly cause: { readonly text: string; readonly evidence: readonly Evidence[] } | null;
+  /** What to look for in the code or in the cluster's history. */
+  readonly advice: string;
+  /** The id of the lesson about the rule. */
+  readonly lesson: string;
+}
+
+export interface CheckVerdict {
+  readonly check: LogCheckId;
+  readonly label: string;
+  readonly section: string;
+  readonly isSafetyProperty: boolean;
+  readonly verdict: 'violated' | 'noViolationFound' | 'cannotBeChecked';
+  /** If the check is impossible, what the log would have to show, such as "commitIndex". */
+  readonly missing: readonly string[];
+}
+
+export interface CheckResults {
+  readonly verdicts: readonly CheckVerdict[];
+  /** Violated safety properties come first, then broken rules, then warnings. Each group is in the run's order. */
+  readonly findings: readonly Finding[];
+  /** The number of further findings that the list leaves out. */
+  readonly omittedFindings: number;
+}

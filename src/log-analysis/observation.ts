@@ -1,0 +1,139 @@
+/**
+ * What a log says about a Raft cluster, independent of the log's format. A reader turns lines into observations. A log
+ * shows only part of the state, so a missing field always means "not in this line", and never zero or empty.
+ */
+import type { Index, RoleName, Term } from '../raft/core/types.ts';
+
+/** `recording` is a failed run that `raftarium test` saved. */
+export type LogFormat = 'stateLines' | 'etcd' | 'etcdTrace' | 'hashicorp' | 'recording';
+
+/** A server's identity within one run, such as "0" or "5c9be694fa999dec". */
+export type ServerKey = string;
+
+export interface LinePosition {
+  /** The position of the file in the list of input files. */
+  readonly file: number;
+  /** Counted from 1. */
+  readonly line: number;
+}
+
+/** The facts that one line gives about one server. The state is the state after the line's event. */
+export interface Observation extends LinePosition {
+  readonly server: ServerKey;
+  /** In milliseconds on the clock of the machine that printed the line, or null if the line has no time. */
+  readonly time: number | null;
+  /** The server's currentTerm. A term that the server only proposes, as in PreVote, doesn't belong here. */
+  readonly term?: Term | undefined;
+  readonly role?: RoleName | undefined;
+  /** The server's vote in `term`, or null if it has not voted. */
+  readonly votedFor?: ServerKey | null | undefined;
+  readonly commitIndex?: Index | undefined;
+  readonly lastApplied?: Index | undefined;
+  readonly log?: ObservedLog | undefined;
+  /** The end of the log, for formats that don't list its entries. */
+  readonly lastIndex?: Index | undefined;
+  /** Set if the term, the vote or the log may not be on disk yet, so that a crash can legally undo them. */
+  readonly mayBeUnsaved?: boolean | undefined;
+  readonly event?: ObservedEvent | undefined;
+}
+
+/**
+ * A server's Raft log. Consecutive observations share the object if the log is unchanged, and share the arrays if it has
+ * only grown, so the arrays can be longer than `length`.
+ */
+export interface ObservedLog {
+  /** The last index that the snapshot covers, or 0 without a snapshot. */
+  readonly snapshotIndex: Index;
+  /** The term at `snapshotIndex`, or null if it is unknown. */
+  readonly snapshotTerm: Term | null;
+  /** The number of entries after the snapshot. */
+  readonly length: number;
+  readonly terms: readonly Term[];
+  /** Null if the log doesn't show commands. */
+  readonly commands: readonly string[] | null;
+}
+
+/** The index and term of a log's last entry. */
+export interface LogEnd {
+  readonly index: Index;
+  readonly term: Term;
+}
+
+export type ObservedEvent =
+  /** The process started. `isForced` is set if an operator forced a new cluster, which bypasses Raft's rules. */
+  | { readonly type: 'start'; readonly isForced?: boolean }
+  /** The server itself logged that it is stopping. Silence is never a stop. */
+  | { readonly type: 'stop' }
+  | { readonly type: 'panic'; readonly text: string }
+  | VoteEvent
+  /** The server stopped hearing from the leader, or its election timer expired. */
+  | { readonly type: 'timeout'; readonly lastLeader?: ServerKey }
+  /** The leader stepped down because it could not reach a majority. */
+  | { readonly type: 'quorumLost' }
+  | { readonly type: 'contactLost'; readonly peer: ServerKey }
+  /** The server learned who the leader is. This is only its belief, so it proves nothing about the other server. */
+  | { readonly type: 'leaderKnown'; readonly leader: ServerKey }
+  | { readonly type: 'transferStarted'; readonly target: ServerKey | null }
+  | { readonly type: 'transferReceived'; readonly from: ServerKey | null }
+  /** The server deleted conflicting entries from `index` on. */
+  | { readonly type: 'conflict'; readonly index: Index }
+  | { readonly type: 'configuration'; readonly voters: readonly ServerKey[]; readonly learners: readonly ServerKey[] }
+  | { readonly type: 'snapshot'; readonly index: Index; readonly isFromLeader: boolean }
+  /** Only traces and recordings show messages. */
+  | { readonly type: 'messages'; readonly received: ObservedMessage | null; readonly sent: readonly ObservedMessage[] }
+  /** Any other event that is worth showing, as a sentence. */
+  | { readonly type: 'note'; readonly text: string };
+
+/** A decision about a vote request. The voter is not the observation's server if the candidate logged the vote. */
+export interface VoteEvent {
+  readonly type: 'vote';
+  readonly voter: ServerKey;
+  readonly candidate: ServerKey;
+  /** The term of the election. */
+  readonly term: Term;
+  readonly decision: 'granted' | 'rejected' | 'ignored';
+  readonly isPreVote: boolean;
+  readonly voterLog?: LogEnd;
+  readonly candidateLog?: LogEnd;
+}
+
+export interface ObservedMessage {
+  /** The same when the message is sent and when it is received. */
+  readonly id: number;
+  readonly from: ServerKey;
+  readonly to: ServerKey;
+  /** The name in Figure 2 if there is one, and otherwise the implementation's own name. */
+  readonly type: string;
+  readonly fields: readonly (readonly [name: string, value: string])[];
+}
+
+export interface ObservedServer {
+  readonly key: ServerKey;
+  /** The name that the log gives the server, such as "infra1" or "0". If there is none, this is the key. */
+  readonly name: string;
+}
+
+/** The life of one cluster. A file with several tests, or with a rebuilt cluster, has several runs. */
+export interface ObservedRun {
+  readonly format: LogFormat;
+  /** The name of the test, if the log has one. */
+  readonly title: string | null;
+  /** Includes servers that only other servers mention. */
+  readonly servers: readonly ObservedServer[];
+  /** Each server's observations are in the order in which they happened. The order between servers proves nothing. */
+  readonly observations: readonly Observation[];
+}
+
+/** A remark about the input, such as a state line that was cut off. */
+export interface InputNote extends LinePosition {
+  readonly text: string;
+  /** The number of lines that the note applies to. The position is that of the first. */
+  readonly count: number;
+}
+
+/** Reads one format. It gets the lines of all files, one file after the other. */
+export interface FormatReader {
+  /** Returns whether the line belongs to the format. It must reject other lines quickly. */
+  readLine(text: string, file: number, line: number): boolean;
+  finish(): { readonly runs: readonly ObservedRun[]; readonly notes: readonly InputNote[] };
+}

@@ -1,0 +1,10 @@
+import type { ObservedServer, ServerKey } from './observation.ts';
+
+/** Returns a function that names a server in text: "S0" for a numbered server, and otherwise its own name. */
+export function createServerLabeler(servers: readonly ObservedServer[]): (server: ServerKey) => string {
+  const names = new Map(servers.map(({ key, name }) => [key, name]));
+  return (server) => {
+    const name = names.get(server) ?? server;
+    return /^\d{1,4}$/.test(name) ? `S${name}` : name;
+  };
+}
