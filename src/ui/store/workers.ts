@@ -13,3 +13,6 @@ export const startModelCheckerWorker = (): WorkerLike =>
 
 export const startHistoryWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/history-check/entry.ts', import.meta.url), { type: 'module' });
+
+export const startLogViewerWorker = (): WorkerLike =>
+  new Worker(new URL('../../workers/log-viewer/entry.ts', import.meta.url), { type: 'module' });
