@@ -27,6 +27,9 @@ const CHEAPER_COMMANDS: ReadonlyMap<string, string> = new Map([
 /** These commands serve the app until they are stopped, so only their options are checked. */
 const startsServer = ({ line }: { readonly line: string }): boolean => /^--(host|port)\b/.test(line);
 
+/** These commands need an implementation of Raft, so the tests of the `test` command run them. */
+const testsImplementation = ({ line }: { readonly line: string }): boolean => /^test\b/.test(line);
+
 /** Returns standard output and standard error interleaved, as a terminal shows them. */
 async function runInTerminal(line: string): Promise<{ exitCode: number; output: string }> {
   const lines: string[] = [];
@@ -62,7 +65,8 @@ describe('the commands in the manual', () => {
     expect(commandExamples.map(({ line }) => line)).toEqual(expect.arrayContaining([...CHEAPER_COMMANDS.keys()]));
   });
 
-  for (const { page, line, exitCode, output } of commandExamples.filter((command) => !startsServer(command))) {
+  const runnableExamples = commandExamples.filter((command) => !startsServer(command) && !testsImplementation(command));
+  for (const { page, line, exitCode, output } of runnableExamples) {
     test(`${page}: raftarium ${line} exits with ${exitCode}`, async () => {
       vi.stubEnv('INIT_CWD', folder.path(''));
       const result = await runInTerminal(CHEAPER_COMMANDS.get(line) ?? line);

@@ -14,6 +14,8 @@ const layers = [
   'history',
   'narration',
   'formats',
+  'log-analysis',
+  'test-harness',
   'model-checker',
   'content',
   'cli',
@@ -25,7 +27,7 @@ await import(pathToFileURL(bundle).href);
 function newestSourceTime() {
   const sources = layers.flatMap((layer) =>
     readdirSync(layer, { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\.(ts|mjs|json)$/.test(path) && !path.includes('.test.'))
+      .filter((path) => /\.(ts|mjs|json|py|go)$/.test(path) && !path.includes('.test.'))
       .map((path) => `${layer}/${path}`),
   );
   const thisFile = fileURLToPath(import.meta.url);
