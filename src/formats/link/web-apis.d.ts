@@ -1,7 +1,9 @@
-/** The few web APIs that the link codec needs. Browsers, workers and Node all provide them. */
+/** The few web APIs that the link codec and the log reader need. Browsers, workers and Node all provide them. */
 
 interface ByteTransform {
-  readonly writable: { getWriter(): { write(chunk: Uint8Array): Promise<void>; close(): Promise<void> } };
+  readonly writable: {
+    getWriter(): { write(chunk: Uint8Array): Promise<void>; close(): Promise<void>; abort(): Promise<void> };
+  };
   readonly readable: {
     getReader(): {
       read(): Promise<{ done: true; value?: undefined } | { done: false; value: Uint8Array }>;
@@ -13,7 +15,7 @@ interface ByteTransform {
 type CompressionStream = ByteTransform;
 type DecompressionStream = ByteTransform;
 declare const CompressionStream: new (format: 'deflate' | 'deflate-raw') => CompressionStream;
-declare const DecompressionStream: new (format: 'deflate' | 'deflate-raw') => DecompressionStream;
+declare const DecompressionStream: new (format: 'deflate' | 'deflate-raw' | 'gzip') => DecompressionStream;
 declare const TextEncoder: new () => { encode(text: string): Uint8Array<ArrayBuffer> };
 declare const TextDecoder: new (
   encoding: 'utf-8',

@@ -1,0 +1,69 @@
+/** Prepares the input files for reading: decompresses them, and sets aside those that are empty, binary or repeated. */
+import { detectEncoding } from '../../formats/scenario/file/encoding.ts';
+import { gunzip, isGzip } from './gzip.ts';
+import { LogFile } from './log-file.ts';
+import { type LogInput, requireSizeWithinLimit } from './log-input.ts';
+
+const HEAD_BYTES = 2 ** 16;
+const COMPARED_BYTES = 2 ** 20;
+/** In compressed data, a tenth of the bytes are control characters. */
+const MAX_CONTROL_SHARE = 0.05;
+
+export interface OpenedFile {
+  readonly input: LogInput;
+  readonly file: LogFile;
+  /** Why the file is not read, as a sentence, or null if it is. */
+  readonly skipReason: string | null;
+  /** Whether decompression stopped before the end of the file. */
+  readonly isDamaged: boolean;
+}
+
+export async function* openFiles(inputs: readonly LogInput[]): AsyncGenerator<OpenedFile> {
+  let totalSize = inputs.reduce((sum, { size }) => sum + size, 0);
+  requireSizeWithinLimit(totalSize);
+  const inputsByFingerprint = new Map<string, LogInput[]>();
+  for (const storedInput of inputs) {
+    const { input, isDamaged } = isGzip(await storedInput.read(0, 2))
+      ? await gunzip(storedInput, totalSize - storedInput.size)
+      : { input: storedInput, isDamaged: false };
+    totalSize += input.size - storedInput.size;
+    const head = await input.read(0, HEAD_BYTES);
+    const fingerprint = `${input.size} ${head.reduce((hash, byte) => (hash * 31 + byte) | 0, 0)}`;
+    const similarInputs = inputsByFingerprint.get(fingerprint) ?? [];
+    const skipReason = await findSkipReason(input, head, similarInputs);
+    if (skipReason === null) inputsByFingerprint.set(fingerprint, [...similarInputs, input]);
+    yield { input, file: new LogFile(input, head), skipReason, isDamaged };
+  }
+}
+
+async function findSkipReason(
+  input: LogInput,
+  head: Uint8Array,
+  similarInputs: readonly LogInput[],
+): Promise<string | null> {
+  if (input.size === 0) return 'The file is empty.';
+  if (isBinary(head)) return 'The file is not text. If it is an archive, extract it first.';
+  for (const other of similarInputs) {
+    // Reading the same lines twice would look like servers that go back to earlier terms.
+    if (await haveSameBytes(input, other)) return `The file has the same contents as ${other.name}, so it is skipped.`;
+  }
+  return null;
+}
+
+function isBinary(head: Uint8Array): boolean {
+  if (detectEncoding(head) !== 'utf-8') return false;
+  const content = head.filter((byte) => byte !== 0);
+  // The bytes from 8 to 13 are backspace and white space, and 27 starts a color code.
+  const controls = content.filter((byte) => byte < 32 && (byte < 8 || byte > 13) && byte !== 27);
+  return controls.length > content.length * MAX_CONTROL_SHARE;
+}
+
+/** The inputs have the same size. */
+async function haveSameBytes(first: LogInput, second: LogInput): Promise<boolean> {
+  for (let start = 0; start < first.size; start += COMPARED_BYTES) {
+    const firstBytes = await first.read(start, start + COMPARED_BYTES);
+    const secondBytes = await second.read(start, start + COMPARED_BYTES);
+    for (let i = 0; i < firstBytes.length; i++) if (firstBytes[i] !== secondBytes[i]) return false;
+  }
+  return true;
+}

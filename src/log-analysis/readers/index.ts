@@ -1,0 +1,10 @@
+import type { FormatReader } from '../observation.ts';
+
+/** A line goes to one reader after the other, until a reader accepts it. The more specific formats come first. */
+export const READER_FACTORIES: readonly ((fileNames: readonly string[]) => FormatReader)[] = [
+  // recording
+  // etcd trace
+  // state lines
+  // etcd
+  // hashicorp
+];
