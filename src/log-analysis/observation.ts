@@ -2,6 +2,7 @@
  * What a log says about a Raft cluster, independent of the log's format. A reader turns lines into observations. A log
  * shows only part of the state, so a missing field always means "not in this line", and never zero or empty.
  */
+import type { RecordedFailure } from '../formats/lockstep/recording.ts';
 import type { Index, RoleName, Term } from '../raft/core/types.ts';
 
 /** `recording` is a failed run that `raftarium test` saved. */
@@ -64,6 +65,10 @@ export type ObservedEvent =
   | { readonly type: 'start'; readonly isForced?: boolean }
   /** The server itself logged that it is stopping. Silence is never a stop. */
   | { readonly type: 'stop' }
+  /** The simulator crashed the server. Only recordings show crashes. */
+  | { readonly type: 'crash' }
+  /** The simulator changed the network. `sides` is the partition afterward, and is empty if there is none. */
+  | { readonly type: 'network'; readonly text: string; readonly sides: readonly (readonly ServerKey[])[] }
   | { readonly type: 'panic'; readonly text: string }
   | VoteEvent
   /** The server stopped hearing from the leader, or its election timer expired. */
@@ -80,7 +85,13 @@ export type ObservedEvent =
   | { readonly type: 'configuration'; readonly voters: readonly ServerKey[]; readonly learners: readonly ServerKey[] }
   | { readonly type: 'snapshot'; readonly index: Index; readonly isFromLeader: boolean }
   /** Only traces and recordings show messages. */
-  | { readonly type: 'messages'; readonly received: ObservedMessage | null; readonly sent: readonly ObservedMessage[] }
+  | {
+      readonly type: 'messages';
+      readonly received: ObservedMessage | null;
+      readonly sent: readonly ObservedMessage[];
+      /** An input other than a message, as a sentence such as "S1’s heartbeat timer expires." */
+      readonly trigger?: string;
+    }
   /** Any other event that is worth showing, as a sentence. */
   | { readonly type: 'note'; readonly text: string };
 
@@ -105,6 +116,8 @@ export interface ObservedMessage {
   /** The name in Figure 2 if there is one, and otherwise the implementation's own name. */
   readonly type: string;
   readonly fields: readonly (readonly [name: string, value: string])[];
+  /** Why the message was lost, if the log says so, such as "blocked by a partition". */
+  readonly loss?: string | undefined;
 }
 
 export interface ObservedServer {
@@ -122,6 +135,8 @@ export interface ObservedRun {
   readonly servers: readonly ObservedServer[];
   /** Each server's observations are in the order in which they happened. The order between servers proves nothing. */
   readonly observations: readonly Observation[];
+  /** In a recording, the check that failed in the simulator. */
+  readonly failure?: RecordedFailure;
 }
 
 /** A remark about the input, such as a state line that was cut off. */
