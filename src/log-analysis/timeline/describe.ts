@@ -1,0 +1,156 @@
+/** Describes an observation in a sentence or two, from only what the log shows. */
+import { formatList, pluralize } from '../../sim/util/english.ts';
+import type { Observation, ObservedEvent, ObservedMessage, ObservedRun, ServerKey, VoteEvent } from '../observation.ts';
+import { lastIndexOf, termIn } from '../observed-log.ts';
+import { createServerLabeler } from '../server-label.ts';
+
+type Labeler = (server: ServerKey) => string;
+
+/** A field that is missing from this many of a server's lines counts as unknown. */
+const MAX_LOOK_BACK = 200;
+
+/** Returns a function from an observation's position to its text. Creating it reads the whole run, so keep it. */
+export function createObservationDescriber({ servers, observations }: ObservedRun): (observation: number) => string {
+  const label = createServerLabeler(servers);
+  const latest = new Map<ServerKey, number>();
+  const previous = new Int32Array(observations.length);
+  observations.forEach(({ server }, index) => {
+    previous[index] = latest.get(server) ?? -1;
+    latest.set(server, index);
+  });
+
+  return (index) => {
+    const now = observations[index]!;
+    function before<Field extends keyof Observation>(field: Field): Observation[Field] | undefined {
+      for (let at = previous[index]!, steps = 0; at >= 0 && steps < MAX_LOOK_BACK; at = previous[at]!, steps++) {
+        const value = observations[at]![field];
+        if (value !== undefined) return value;
+      }
+      return undefined;
+    }
+    const name = label(now.server);
+    const { event } = now;
+    if (event?.type === 'note') return event.text;
+    if (event?.type === 'vote' && event.voter !== event.candidate) return describeVote(event, label);
+    if (event?.type === 'start') return `${name} ${describeEvent(event, now, label)}.`;
+    const changes = [...describeRoleChange(now, before, label), ...describeLogChange(now, before)];
+    if (event?.type === 'vote' && changes.length === 0) return describeVote(event, label);
+    if (event?.type === 'messages') {
+      if (event.received) changes.unshift(`receives ${event.received.type} from ${label(event.received.from)}`);
+      changes.push(...describeSentMessages(event.sent, label));
+    } else if (event && event.type !== 'vote') changes.unshift(describeEvent(event, now, label));
+    return `${name} ${changes.length > 0 ? formatList(changes, 'and') : describeState(now)}.`;
+  };
+}
+
+type FieldLookup = <Field extends keyof Observation>(field: Field) => Observation[Field] | undefined;
+
+const ROLE_TEXT: Readonly<Record<NonNullable<Observation['role']>, string>> = {
+  follower: 'a follower',
+  preCandidate: 'a pre-candidate',
+  candidate: 'a candidate',
+  leader: 'leader',
+};
+
+const inTerm = (term: number | undefined): string => (term === undefined ? '' : ` in term ${term}`);
+
+function describeState({ role, term }: Observation): string {
+  if (role) return `is ${ROLE_TEXT[role]}${inTerm(term)}`;
+  return term === undefined ? 'is running' : `is in term ${term}`;
+}
+
+function describeRoleChange(now: Observation, before: FieldLookup, label: Labeler): string[] {
+  const { server, role, term, votedFor } = now;
+  const [oldRole, oldTerm] = [before('role'), before('term')];
+  const isNewTerm = term !== undefined && oldTerm !== undefined && term !== oldTerm;
+  const changes: string[] = [];
+  if (isNewTerm && term < oldTerm) changes.push(`goes back from term ${oldTerm} to term ${term}`);
+  else if (role && oldRole && (role !== oldRole || (isNewTerm && role !== 'follower'))) {
+    changes.push(
+      oldRole === 'leader' && role === 'follower'
+        ? `steps down${inTerm(term)}`
+        : `becomes ${ROLE_TEXT[role]}${inTerm(term)}`,
+    );
+  } else if (isNewTerm) changes.push(`moves to term ${term}`);
+  // The first line of a server shows its state, and not when that state began.
+  const isNewVote = oldTerm !== undefined && (isNewTerm || votedFor !== before('votedFor'));
+  if (typeof votedFor === 'string' && votedFor !== server && isNewVote) {
+    changes.push(`votes for ${label(votedFor)}${changes.length > 0 ? '' : inTerm(term)}`);
+  }
+  return changes;
+}
+
+const entryRange = (first: number, last: number): string =>
+  first === last ? `entry ${first}` : `entries ${first}–${last}`;
+
+function describeLogChange({ log, commitIndex }: Observation, before: FieldLookup): string[] {
+  const changes: string[] = [];
+  const oldLog = log && before('log');
+  if (log && oldLog && log !== oldLog) {
+    const [last, oldLast] = [lastIndexOf(log), lastIndexOf(oldLog)];
+    let kept = Math.max(log.snapshotIndex, oldLog.snapshotIndex);
+    while (kept < Math.min(last, oldLast) && termIn(log, kept + 1) === termIn(oldLog, kept + 1)) kept++;
+    if (log.snapshotIndex > oldLog.snapshotIndex) changes.push(`has a new snapshot through index ${log.snapshotIndex}`);
+    if (kept < oldLast) changes.push(`deletes ${entryRange(kept + 1, oldLast)}`);
+    if (kept < last) changes.push(`appends ${entryRange(kept + 1, last)}`);
+  }
+  const oldCommitIndex = commitIndex === undefined ? undefined : before('commitIndex');
+  if (commitIndex !== undefined && oldCommitIndex !== undefined && commitIndex !== oldCommitIndex) {
+    changes.push(`${commitIndex > oldCommitIndex ? 'advances' : 'resets'} commitIndex to ${commitIndex}`);
+  }
+  return changes;
+}
+
+function describeVote({ voter, candidate, term, decision, isPreVote }: VoteEvent, label: Labeler): string {
+  if (decision !== 'granted') {
+    const request = isPreVote ? 'PreVote' : 'RequestVote';
+    return `${label(voter)} ${decision === 'rejected' ? 'rejects' : 'ignores'} ${request} from ${label(candidate)}.`;
+  }
+  const target = voter === candidate ? 'itself' : label(candidate);
+  return isPreVote
+    ? `${label(voter)} grants a pre-vote to ${target}.`
+    : `${label(voter)} votes for ${target} in term ${term}.`;
+}
+
+function describeSentMessages(sent: readonly ObservedMessage[], label: Labeler): string[] {
+  return [...new Set(sent.map(({ type }) => type))].map((type) => {
+    const targets = [...new Set(sent.filter((message) => message.type === type).map(({ to }) => to))];
+    return `sends ${type} to ${targets.length > 2 ? pluralize(targets.length, 'server', 'servers') : formatList(targets.map(label), 'and')}`;
+  });
+}
+
+function describeEvent(
+  event: Exclude<ObservedEvent, { type: 'note' | 'vote' | 'messages' }>,
+  { server, term }: Observation,
+  label: Labeler,
+): string {
+  const set = (servers: readonly ServerKey[]): string => `{${servers.map(label).join(', ')}}`;
+  switch (event.type) {
+    case 'start':
+      return event.isForced ? 'starts with a configuration that an operator forced' : `starts${inTerm(term)}`;
+    case 'stop':
+      return 'shuts down';
+    case 'panic':
+      return `panics with "${event.text}"`;
+    case 'timeout':
+      return event.lastLeader === undefined ? 'times out' : `stops hearing from ${label(event.lastLeader)}`;
+    case 'quorumLost':
+      return 'cannot reach a majority';
+    case 'contactLost':
+      return `cannot reach ${label(event.peer)}`;
+    case 'leaderKnown':
+      return event.leader === server
+        ? `reports that it is leader${inTerm(term)}`
+        : `knows ${label(event.leader)} as leader${inTerm(term)}`;
+    case 'transferStarted':
+      return `transfers leadership${event.target === null ? '' : ` to ${label(event.target)}`}`;
+    case 'transferReceived':
+      return `receives TimeoutNow${event.from === null ? '' : ` from ${label(event.from)}`}`;
+    case 'conflict':
+      return `deletes conflicting entries from index ${event.index} on`;
+    case 'configuration':
+      return `uses configuration ${set(event.voters)}${event.learners.length > 0 ? ` with learners ${set(event.learners)}` : ''}`;
+    case 'snapshot':
+      return `${event.isFromLeader ? "installs the leader's" : 'takes a'} snapshot through index ${event.index}`;
+  }
+}

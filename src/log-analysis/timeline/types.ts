@@ -1,0 +1,74 @@
+/** A run in the order in which it is shown, and the summary of its leaders. No check depends on either. */
+import type { Term } from '../../raft/core/types.ts';
+import type { LinePosition, ObservedRun, ServerKey } from '../observation.ts';
+
+/** The observations are in display order, which keeps each server's own order. */
+export interface OrderedRun extends ObservedRun {
+  /** By observation: the milliseconds since the run's start, never decreasing. Without a clock, these are 0, 1, 2 and so on. */
+  readonly times: Float64Array;
+  readonly hasClock: boolean;
+  /** The Unix time of the run's start in milliseconds, or null if the log has no dates. */
+  readonly wallClockStart: number | null;
+  /** A sentence for each server whose times were shifted, because its clock disagrees with the others. */
+  readonly clockNotes: readonly string[];
+}
+
+export interface ObservedLine extends LinePosition {
+  /** The position in the ordered run's observations. */
+  readonly observation: number;
+}
+
+export interface LeaderChangeCause {
+  readonly type:
+    | 'firstElection'
+    | 'forcedRestart'
+    | 'transfer'
+    | 'shutdown'
+    | 'removal'
+    | 'quorumLost'
+    | 'restart'
+    | 'timeout'
+    | 'notLogged';
+  /** For example, "S1 transferred leadership to S2." */
+  readonly text: string;
+  /** The lines that show the cause, in the run's order. */
+  readonly lines: readonly ObservedLine[];
+}
+
+/** The line is the first one that shows the new leader. */
+export interface LeaderChange extends ObservedLine {
+  readonly server: ServerKey;
+  /** Null if the log doesn't show the term. */
+  readonly term: Term | null;
+  /** In milliseconds since the run's start. */
+  readonly time: number;
+  /** True if the leader's own line is missing, so that only another server's log names it. */
+  readonly isReportedByOthers: boolean;
+  readonly cause: LeaderChangeCause;
+}
+
+export interface GrantedVote {
+  readonly voter: ServerKey;
+  readonly candidate: ServerKey;
+  /** The first observation that shows the vote. */
+  readonly observation: number;
+}
+
+/** The times are in milliseconds since the run's start. */
+export interface LeaderlessPeriod {
+  readonly start: number;
+  readonly end: number;
+  /** True if the log ends before there is a new leader. */
+  readonly isOpen: boolean;
+}
+
+export interface LeaderSummary {
+  /** In the run's order. A server that is elected again has another entry. */
+  readonly changes: readonly LeaderChange[];
+  /** The votes that the log shows, without pre-votes. */
+  readonly votesByTerm: ReadonlyMap<Term, readonly GrantedVote[]>;
+  /** In order, and without overlap. */
+  readonly leaderlessPeriods: readonly LeaderlessPeriod[];
+  /** The sum of the periods in milliseconds, or null if the log has no clock. It is a lower bound. */
+  readonly timeWithoutLeader: number | null;
+}
