@@ -15,7 +15,6 @@ const layers = [
   'narration',
   'formats',
   'log-analysis',
-  'test-harness',
   'model-checker',
   'content',
   'cli',

@@ -1,0 +1,68 @@
+/** Recognizes and checks the client histories among the input files. */
+import { readHistory } from '../../formats/history-file/reader.ts';
+import { suggestInitialValue } from '../../formats/history-file/report.ts';
+import { JEPSEN_LOG_EVENT, syntaxOf } from '../../formats/history-file/syntax.ts';
+import type { HistoryFile } from '../../formats/history-file/types.ts';
+import { decodeText } from '../../formats/scenario/file/encoding.ts';
+import { checkHistory, type LinearizabilityVerdict, type RegisterValue } from '../../linearizability/index.ts';
+import type { LogInput } from './log-input.ts';
+import { removeTerminalCodes } from './terminal-codes.ts';
+
+export interface AnalyzedHistory {
+  /** The position of the file in the list of input files. */
+  readonly file: number;
+  readonly history: HistoryFile;
+  readonly verdict: LinearizabilityVerdict;
+  /** The value of every key before the first operation. */
+  readonly initialValue: RegisterValue;
+}
+
+const HEAD_LINES = 100;
+const HEAD_LENGTH = 10_000;
+
+/** Whether a file that starts with these lines is a list of operations, in JSON or EDN. */
+export function startsWithHistoryRecords(lines: readonly string[]): boolean {
+  const head = lines.slice(0, HEAD_LINES).join('\n').slice(0, HEAD_LENGTH);
+  if (syntaxOf(head) === 'edn') return head.includes(':process');
+  const hasField = (names: string): boolean => new RegExp(`["“](${names})["”]\\s*:`, 'i').test(head);
+  return (hasField('op') && hasField('call|client')) || (hasField('process') && hasField('f') && hasField('type'));
+}
+
+/** A Jepsen text log can have any number of other lines before its first operation. */
+export const isJepsenInvocation = (line: string): boolean => line.includes(':invoke') && JEPSEN_LOG_EVENT.test(line);
+
+/** A problem's `line` is 0 if it concerns the whole file. */
+export async function analyzeHistory(
+  input: LogInput,
+  file: number,
+  initialValue: RegisterValue,
+): Promise<AnalyzedHistory | { readonly line: number; readonly problem: string }> {
+  const decoded = decodeText(await input.read(0, input.size));
+  if (!decoded.ok) return decoded.problem;
+  const history = readHistory(removeTerminalCodes(decoded.text), initialValue);
+  if (!history.ok) return history;
+  const verdict = checkHistory(history.operations, { initial: initialValue });
+  // Many stores return "" or 0 for a key that was never written, which is no violation.
+  const likelyValue =
+    initialValue === null && verdict.kind === 'notLinearizable' ? suggestInitialValue(history, verdict.conflict) : null;
+  if (likelyValue === null) return { file, history, verdict, initialValue };
+  const secondVerdict = checkHistory(history.operations, { initial: likelyValue });
+  return { file, history, verdict: secondVerdict, initialValue: likelyValue };
+}
+
+/**
+ * Returns a history that may hold the writes that are missing from a failed one, because it has other clients and
+ * writes the key of the conflict.
+ */
+export function findOtherPart(
+  { history, verdict }: AnalyzedHistory,
+  histories: readonly AnalyzedHistory[],
+): AnalyzedHistory | undefined {
+  if (verdict.kind !== 'notLinearizable') return undefined;
+  const clients = new Set(history.operations.map(({ client }) => client));
+  return histories.find(
+    ({ history: { operations } }) =>
+      operations.every(({ client }) => !clients.has(client)) &&
+      operations.some(({ op, key }) => op !== 'get' && key === verdict.conflict.key),
+  );
+}
