@@ -1,0 +1,88 @@
+/**
+ * Checks a run's lines for violations. A check relies only on the order of each server's own lines and on terms, so
+ * skewed clocks and missing lines can hide a violation but cannot create one.
+ */
+import type { ObservedRun } from '../observation.ts';
+import {
+  checkCommitIndexNeverDecreases,
+  checkCommitOnlyCurrentTerm,
+  checkCommittedEntriesRemain,
+} from './commit-rules.ts';
+import { checkCommittedEntries } from './committed-entries.ts';
+import { type CheckContext, createCheckContext, type Report } from './context.ts';
+import { LOG_CHECKS } from './definitions.ts';
+import { checkElectionRestriction } from './election-restriction.ts';
+import { checkElectionSafety } from './election-safety.ts';
+import { explain, lastPositionOf } from './explanation.ts';
+import { checkLeaderAppendOnly } from './leader-append-only.ts';
+import { checkLogMatching } from './log-matching.ts';
+import { checkOneVotePerTerm } from './one-vote-per-term.ts';
+import { findMissingInformation } from './requirements.ts';
+import { checkTermNeverDecreases } from './terms.ts';
+import type { CheckResults, CheckVerdict, LogCheckId } from './types.ts';
+import { findCandidacies, findVotes } from './votes.ts';
+
+/** One bug can break a rule thousands of times, and the first few cases show it best. */
+const MAX_FINDINGS_OF_A_KIND = 10;
+
+const CHECK_IDS = Object.keys(LOG_CHECKS) as LogCheckId[];
+
+export function checkRun(run: ObservedRun): CheckResults {
+  const missingInformation = findMissingInformation(run);
+  const missingFor = (check: LogCheckId): string[] => [
+    ...new Set(LOG_CHECKS[check].requires.flatMap((requirement) => missingInformation[requirement] ?? [])),
+  ];
+  const possibleChecks = CHECK_IDS.filter((check) => missingFor(check).length === 0);
+
+  const reports: Report[] = [];
+  let omittedFindings = 0;
+  const context = createCheckContext(run, (report) => {
+    const { check, isProven, headline } = report;
+    if (!possibleChecks.includes(check)) return;
+    const similar = reports.filter((other) => other.check === check && other.isProven === isProven);
+    if (similar.some((other) => other.headline === headline)) return;
+    if (similar.length < MAX_FINDINGS_OF_A_KIND) reports.push(report);
+    else omittedFindings++;
+  });
+  runChecks(context);
+  reports.sort((a, b) => lastPositionOf(a) - lastPositionOf(b));
+
+  const forcedStarts: number[] = [];
+  context.forEachLine(({ event }, position) => {
+    if (event?.type === 'start' && event.isForced === true) forcedStarts.push(position);
+  });
+  return {
+    verdicts: CHECK_IDS.map((check) => verdictOn(check, missingFor(check), reports)),
+    findings: reports
+      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .map((report) => explain(context, report, reports, forcedStarts)),
+    omittedFindings,
+  };
+}
+
+function runChecks(context: CheckContext): void {
+  const candidacies = findCandidacies(context);
+  const votes = findVotes(context, candidacies);
+  checkElectionSafety(context);
+  checkLeaderAppendOnly(context);
+  checkLogMatching(context);
+  checkCommittedEntries(context);
+  checkOneVotePerTerm(context, votes);
+  checkElectionRestriction(context, votes, candidacies);
+  checkTermNeverDecreases(context);
+  checkCommitIndexNeverDecreases(context);
+  checkCommittedEntriesRemain(context);
+  checkCommitOnlyCurrentTerm(context);
+}
+
+function verdictOn(check: LogCheckId, missing: readonly string[], reports: readonly Report[]): CheckVerdict {
+  const { label, section, isSafetyProperty } = LOG_CHECKS[check];
+  const isViolated = reports.some((report) => report.check === check && report.isProven);
+  const otherwise = missing.length > 0 ? 'cannotBeChecked' : 'noViolationFound';
+  return { check, label, section, isSafetyProperty, verdict: isViolated ? 'violated' : otherwise, missing };
+}
+
+function rankOf({ check, isProven }: Report): number {
+  if (!isProven) return 2;
+  return LOG_CHECKS[check].isSafetyProperty ? 0 : 1;
+}

@@ -1,0 +1,61 @@
+/** What every check gets: the run's lines, and a way to report what it finds. */
+import type { Term } from '../../raft/core/types.ts';
+import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
+import { createServerLabeler } from '../server-label.ts';
+import { findHalfUpdatedLines } from './half-updated-lines.ts';
+import type { Evidence, LogCheckId, StateField } from './types.ts';
+
+/** A finding before its cause and its rule's text are added. */
+export interface Report {
+  readonly check: LogCheckId;
+  readonly isProven: boolean;
+  readonly headline: string;
+  readonly servers: readonly ServerKey[];
+  /** The term in which the rule was broken. */
+  readonly term: Term;
+  readonly evidence: readonly Evidence[];
+}
+
+/** A line is identified by its position in the run's observations. */
+export type LineVisitor = (observation: Observation, position: number) => void;
+
+export interface CheckContext {
+  readonly run: ObservedRun;
+  /** Whether the format has a line for every restart. A state line doesn't say that its server has restarted. */
+  readonly showsRestarts: boolean;
+  /** The position of the first line in which each leader of a term appears as leader. */
+  readonly leadersByTerm: ReadonlyMap<Term, ReadonlyMap<ServerKey, number>>;
+  /** Visits the lines in the run's order. */
+  readonly forEachLine: (visit: LineVisitor) => void;
+  readonly nameOf: (server: ServerKey) => string;
+  /** Returns a line as evidence. `predicate` continues a sentence whose subject is the line's server. */
+  readonly cite: (position: number, predicate: string, fields: readonly StateField[]) => Evidence;
+  readonly report: (report: Report) => void;
+}
+
+export function createCheckContext(run: ObservedRun, report: (report: Report) => void): CheckContext {
+  const { observations } = run;
+  const nameOf = createServerLabeler(run.servers);
+  const ignoredLines = run.format === 'stateLines' ? findHalfUpdatedLines(observations) : new Set<number>();
+
+  function forEachLine(visit: LineVisitor): void {
+    for (let position = 0; position < observations.length; position++)
+      if (ignoredLines.size === 0 || !ignoredLines.has(position)) visit(observations[position]!, position);
+  }
+
+  function cite(position: number, predicate: string, fields: readonly StateField[]): Evidence {
+    const { file, line, server } = observations[position]!;
+    return { file, line, observation: position, text: `${nameOf(server)} ${predicate}`, fields: ['server', ...fields] };
+  }
+
+  const leadersByTerm = new Map<Term, Map<ServerKey, number>>();
+  forEachLine(({ server, role, term }, position) => {
+    if (role !== 'leader' || term === undefined) return;
+    const leaders = leadersByTerm.get(term);
+    if (leaders === undefined) leadersByTerm.set(term, new Map([[server, position]]));
+    else if (!leaders.has(server)) leaders.set(server, position);
+  });
+
+  const showsRestarts = run.format !== 'stateLines';
+  return { run, showsRestarts, leadersByTerm, forEachLine, nameOf, cite, report };
+}

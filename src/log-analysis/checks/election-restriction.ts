@@ -1,0 +1,71 @@
+/** Checks that no server votes for a candidate whose log is less up to date than its own (§5.4.1). */
+import type { LogEnd, Observation } from '../observation.ts';
+import { endOf } from '../observed-log.ts';
+import type { CheckContext } from './context.ts';
+import { citeVote } from './one-vote-per-term.ts';
+import type { Evidence } from './types.ts';
+import type { Candidacies, Vote } from './votes.ts';
+
+export function checkElectionRestriction(
+  context: CheckContext,
+  votes: readonly Vote[],
+  candidacies: Candidacies,
+): void {
+  const { run, nameOf, cite, report } = context;
+  for (const vote of votes) {
+    const { voter, candidate, term, position } = vote;
+    if (candidate === null || candidate === voter) continue;
+    const reportVote = (voterEnd: LogEnd, ending: string, candidateEvidence: readonly Evidence[]): void => {
+      const { text, fields, ...line } = citeVote(context, vote);
+      const voterText = `${text}, although its own log ${endPhrase(voterEnd)}${ending}`;
+      report({
+        check: 'electionRestriction',
+        isProven: !vote.mayRecordLeader,
+        headline: `${nameOf(voter)} voted in term ${term} for ${nameOf(candidate)}, whose log is less up to date`,
+        servers: [voter, candidate],
+        term,
+        evidence: [...candidateEvidence, { ...line, text: voterText, fields: [...fields, 'log'] }],
+      });
+    };
+
+    const { event } = run.observations[position]!;
+    if (event?.type === 'vote') {
+      const { voterLog, candidateLog } = event;
+      if (voterLog !== undefined && candidateLog !== undefined && isMoreUpToDate(voterLog, candidateLog))
+        reportVote(voterLog, ` and ${nameOf(candidate)}’s log ${endPhrase(candidateLog)}`, []);
+      continue;
+    }
+    const candidatePosition = candidacies.get(term)?.get(candidate);
+    if (candidatePosition === undefined) continue;
+    const candidateEnd = savedLogEndIn(run.observations[candidatePosition]!);
+    const voterEnd = logEndAtVote(context, vote);
+    if (candidateEnd === null || voterEnd === null || !isMoreUpToDate(voterEnd, candidateEnd)) continue;
+    const candidateText = `is a candidate in term ${term}, and its log ${endPhrase(candidateEnd)}`;
+    reportVote(voterEnd, '', [cite(candidatePosition, candidateText, ['term', 'role', 'log'])]);
+  }
+}
+
+/**
+ * Returns the end of the voter's log, or null if the log may have grown since the vote. That happens if the line of the
+ * vote itself is missing, and the term's leader has already sent entries.
+ */
+function logEndAtVote({ run, leadersByTerm }: CheckContext, vote: Vote): LogEnd | null {
+  const { candidate, term, position, previous } = vote;
+  const { log } = run.observations[position]!;
+  const end = log === undefined ? null : endOf(log);
+  if (end === null || end.term >= term || (previous?.term === term && previous.votedFor === candidate)) return null;
+  // The candidate's own entries from earlier terms cannot make the voter's log more up to date than the candidate's.
+  const leaders = leadersByTerm.get(term);
+  if (leaders?.size === 1 && leaders.has(candidate!)) return end;
+  if (previous === undefined) return leaders === undefined ? end : null;
+  const previousEnd = savedLogEndIn(previous);
+  return previousEnd?.index === end.index && previousEnd.term === end.term ? end : null;
+}
+
+const savedLogEndIn = ({ log, mayBeUnsaved }: Observation): LogEnd | null =>
+  log === undefined || mayBeUnsaved === true ? null : endOf(log);
+
+const isMoreUpToDate = (a: LogEnd, b: LogEnd): boolean => (a.term === b.term ? a.index > b.index : a.term > b.term);
+
+const endPhrase = ({ index, term }: LogEnd): string =>
+  index === 0 ? 'is empty' : `ends with entry ${index} from term ${term}`;

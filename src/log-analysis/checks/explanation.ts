@@ -1,0 +1,83 @@
+/** Completes a report with its rule, its likely cause and advice. */
+import { formatList, plural } from '../../sim/util/english.ts';
+import type { CheckContext, Report } from './context.ts';
+import { LOG_CHECKS } from './definitions.ts';
+import type { Finding, LogCheckId } from './types.ts';
+
+type Explanation = Pick<Finding, 'cause' | 'advice' | 'lesson'>;
+
+export const lastPositionOf = ({ evidence }: Report): number =>
+  evidence.reduce((last, { observation }) => Math.max(last, observation), 0);
+
+/** `reports` are all reports of the run, in its order. `forcedStarts` are the positions of the forced restarts. */
+export function explain(
+  context: CheckContext,
+  report: Report,
+  reports: readonly Report[],
+  forcedStarts: readonly number[],
+): Finding {
+  const { check, isProven, headline, servers, evidence } = report;
+  const { label, section, statement } = LOG_CHECKS[check];
+  return {
+    check,
+    label,
+    section,
+    statement,
+    isProven,
+    headline,
+    servers,
+    evidence: evidence.toSorted((a, b) => a.observation - b.observation),
+    ...(explainByForcedStart(context, report, forcedStarts) ?? explainByEarlierReport(context, report, reports)),
+  };
+}
+
+function explainByForcedStart(context: CheckContext, report: Report, starts: readonly number[]): Explanation | null {
+  const { run, nameOf, cite } = context;
+  const earlierStarts = starts.filter((position) => position <= lastPositionOf(report));
+  const lastStartByServer = new Map(earlierStarts.map((position) => [run.observations[position]!.server, position]));
+  if (!report.servers.some((server) => lastStartByServer.has(server))) return null;
+  const names = formatList([...lastStartByServer.keys()].map(nameOf), 'and');
+  const method = run.format === 'hashicorp' ? 'a peers.json recovery' : '--force-new-cluster';
+  return {
+    cause: {
+      text: `${names} ${plural(lastStartByServer.size, 'was', 'were')} restarted with ${method}.`,
+      evidence: [...lastStartByServer.values()].map((position) =>
+        cite(position, 'is forced to form a new cluster', []),
+      ),
+    },
+    advice:
+      'Raft is not at fault: a forced restart replaces the configuration without the agreement of a majority. Force only one new cluster, and then add the other servers to it.',
+    lesson: 'two-majorities',
+  };
+}
+
+/** These causes explain only a finding in the same term. */
+const CAUSES_WITHIN_A_TERM: readonly LogCheckId[] = ['oneVotePerTerm', 'electionSafety'];
+
+function explainByEarlierReport(context: CheckContext, report: Report, reports: readonly Report[]): Explanation {
+  const earlierReports = reports.filter((other) => other !== report && lastPositionOf(other) <= lastPositionOf(report));
+  const causes = LOG_CHECKS[report.check].causes.flatMap((check) => {
+    const candidates = earlierReports.filter(
+      (other) => other.check === check && (other.term === report.term || !CAUSES_WITHIN_A_TERM.includes(check)),
+    );
+    return candidates.findLast(({ isProven }) => isProven) ?? candidates.at(-1) ?? [];
+  });
+  const cause = causes.find(({ isProven }) => isProven) ?? causes[0];
+  return {
+    cause: cause === undefined ? null : { text: `${cause.headline}.`, evidence: cause.evidence },
+    advice: adviceFor(context, cause ?? report),
+    lesson: LOG_CHECKS[(cause ?? report).check].lesson,
+  };
+}
+
+/** The reader of a production system's log didn't write its code, so that advice is about the machines. */
+function adviceFor({ run }: CheckContext, { check, isProven }: Report): string {
+  if (run.format === 'stateLines' || run.format === 'recording') {
+    const { advice } = LOG_CHECKS[check];
+    return isProven ? advice : `This may be harmless if the server already knew the term’s leader. ${advice}`;
+  }
+  const diskAdvice = 'Check whether a server lost its data directory, or was restored from an old copy of it.';
+  return isProven
+    ? `${diskAdvice} Also check that all files are from the same cluster.`
+    : `This is harmless if the server stopped before it had written the earlier state to disk. ${diskAdvice}`;
+}

@@ -1,0 +1,27 @@
+import type { ServerKey } from '../observation.ts';
+import type { CheckContext } from './context.ts';
+import { differencePhrase, entryPhrase, firstLostIndex } from './log-comparison.ts';
+
+export function checkLeaderAppendOnly({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
+  const lastLeaderLines = new Map<ServerKey, number>();
+  forEachLine(({ server, role, term, log, mayBeUnsaved }, position) => {
+    if (role !== 'leader' || term === undefined || log === undefined) return;
+    const earlierPosition = lastLeaderLines.get(server);
+    if (mayBeUnsaved !== true) lastLeaderLines.set(server, position);
+    if (earlierPosition === undefined) return;
+    const earlier = run.observations[earlierPosition]!;
+    const index = earlier.term === term ? firstLostIndex(earlier.log!, log) : Infinity;
+    if (index === Infinity) return;
+    report({
+      check: 'leaderAppendOnly',
+      isProven: true,
+      headline: `${nameOf(server)} removed its entry ${index} as leader of term ${term}`,
+      servers: [server],
+      term,
+      evidence: [
+        cite(earlierPosition, `is leader and has ${entryPhrase(earlier.log!, index)}`, ['term', 'role', 'log']),
+        cite(position, `is still leader, but ${differencePhrase(log, earlier.log!, index)}`, ['term', 'role', 'log']),
+      ],
+    });
+  });
+}

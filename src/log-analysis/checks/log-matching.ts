@@ -1,0 +1,55 @@
+/**
+ * By induction, Log Matching holds if all entries with the same index and term have the same command and follow an entry
+ * with the same term.
+ */
+import type { Index, Term } from '../../raft/core/types.ts';
+import type { ObservedLog, ServerKey } from '../observation.ts';
+import { lastIndexOf, termIn } from '../observed-log.ts';
+import type { CheckContext } from './context.ts';
+import { differencePhrase, entriesDiffer, entryPhrase, firstLostIndex, knownValuesDiffer } from './log-comparison.ts';
+
+export function checkLogMatching(context: CheckContext): void {
+  const firstLines = new Map<Term, Map<Index, number>>();
+  const lastLogs = new Map<ServerKey, ObservedLog>();
+  context.forEachLine(({ server, log, mayBeUnsaved }, position) => {
+    if (log === undefined || mayBeUnsaved === true) return;
+    const lastLog = lastLogs.get(server);
+    if (log === lastLog) return;
+    lastLogs.set(server, log);
+    const firstNewIndex = lastLog === undefined ? 1 : Math.min(firstLostIndex(lastLog, log), lastIndexOf(lastLog) + 1);
+    let hasReported = false;
+    for (let index = Math.max(firstNewIndex, log.snapshotIndex + 1); index <= lastIndexOf(log); index++) {
+      const term = termIn(log, index)!;
+      if (!firstLines.has(term)) firstLines.set(term, new Map());
+      const linesOfTerm = firstLines.get(term)!;
+      const firstPosition = linesOfTerm.get(index);
+      if (firstPosition === undefined) linesOfTerm.set(index, position);
+      else hasReported ||= reportMismatch(context, firstPosition, position, index);
+    }
+  });
+}
+
+/** Both lines have an entry with the same term at `index`. Returns whether the logs differ up to that entry. */
+function reportMismatch(context: CheckContext, firstPosition: number, position: number, index: Index): boolean {
+  const { run, cite, report } = context;
+  const first = run.observations[firstPosition]!;
+  const second = run.observations[position]!;
+  const firstLog = first.log!;
+  const log = second.log!;
+  const followsOtherTerm = knownValuesDiffer(termIn(firstLog, index - 1), termIn(log, index - 1));
+  if (!followsOtherTerm && !entriesDiffer(firstLog, log, index)) return false;
+  const entry = entryPhrase(log, index);
+  const predicateFor = (shown: ObservedLog): string => `has ${entry} after ${entryPhrase(shown, index - 1)}`;
+  report({
+    check: 'logMatching',
+    isProven: true,
+    headline: followsOtherTerm ? `Two logs have ${entry} but differ before it` : `Two versions of ${entry}`,
+    servers: [...new Set([first.server, second.server])],
+    term: termIn(log, index)!,
+    evidence: [
+      cite(firstPosition, followsOtherTerm ? predicateFor(firstLog) : `has ${entry}`, ['log']),
+      cite(position, followsOtherTerm ? predicateFor(log) : differencePhrase(log, firstLog, index), ['log']),
+    ],
+  });
+  return true;
+}

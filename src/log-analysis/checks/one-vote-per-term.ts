@@ -1,0 +1,51 @@
+import type { Term } from '../../raft/core/types.ts';
+import type { ServerKey } from '../observation.ts';
+import type { CheckContext } from './context.ts';
+import type { Evidence } from './types.ts';
+import type { Vote } from './votes.ts';
+
+export function checkOneVotePerTerm(context: CheckContext, votes: readonly Vote[]): void {
+  const { showsRestarts, leadersByTerm, nameOf, report } = context;
+  const lastVotes = new Map<ServerKey, Map<Term, Vote>>();
+  const restartedBetween = createRestartFinder(context);
+  for (const vote of votes) {
+    const { voter, candidate, term } = vote;
+    if (!lastVotes.has(voter)) lastVotes.set(voter, new Map());
+    const votesOfVoter = lastVotes.get(voter)!;
+    const earlier = votesOfVoter.get(term);
+    if (candidate !== null && (earlier?.candidate !== candidate || !earlier.isSaved)) votesOfVoter.set(term, vote);
+    // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
+    if (earlier === undefined || earlier.candidate === candidate || (!earlier.isSaved && !showsRestarts)) continue;
+    const wasBinding = earlier.isSaved || !restartedBetween(voter, earlier.position, vote.position);
+    if (candidate === null && !wasBinding) continue;
+    const firstChoice = nameOf(earlier.candidate!);
+    const firstChoiceWon = leadersByTerm.get(term)?.has(earlier.candidate!) === true;
+    report({
+      check: 'oneVotePerTerm',
+      isProven: candidate !== null && wasBinding && (firstChoiceWon || !vote.mayRecordLeader),
+      headline:
+        candidate === null
+          ? `${nameOf(voter)} forgot its vote for ${firstChoice} in term ${term}`
+          : `${nameOf(voter)} voted twice in term ${term}, for ${firstChoice} and for ${nameOf(candidate)}`,
+      servers: [voter],
+      term,
+      evidence: [citeVote(context, earlier), citeVote(context, vote)],
+    });
+  }
+}
+
+/** The line may be the candidate's, so the text names the voter itself. */
+export function citeVote({ nameOf, cite }: CheckContext, { voter, candidate, term, position }: Vote): Evidence {
+  const predicate = candidate === null ? 'has no vote' : `votes for ${nameOf(candidate)}`;
+  return { ...cite(position, '', ['term', 'votedFor']), text: `${nameOf(voter)} ${predicate} in term ${term}` };
+}
+
+function createRestartFinder({ forEachLine }: CheckContext): (server: ServerKey, from: number, to: number) => boolean {
+  const startsByServer = new Map<ServerKey, number[]>();
+  forEachLine(({ server, event }, position) => {
+    if (event?.type !== 'start') return;
+    if (!startsByServer.has(server)) startsByServer.set(server, []);
+    startsByServer.get(server)!.push(position);
+  });
+  return (server, from, to) => startsByServer.get(server)?.some((start) => start > from && start <= to) === true;
+}

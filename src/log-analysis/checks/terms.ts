@@ -1,0 +1,65 @@
+/** Checks that no server's term decreases. A crash may legally undo a term that was not on disk yet. */
+import type { Term } from '../../raft/core/types.ts';
+import type { ServerKey } from '../observation.ts';
+import type { CheckContext } from './context.ts';
+
+/** A server that has kept running for this many milliseconds after it adopted a term has written some term to disk. */
+const LONGEST_DISK_WRITE = 10_000;
+
+interface TermHistory {
+  /** The last line with a term, and the last line whose term was certainly on disk. */
+  lastPosition: number;
+  savedPosition: number | null;
+  /** When the server first had a term above 0. */
+  firstTermTime: number | null;
+}
+
+export function checkTermNeverDecreases(context: CheckContext): void {
+  const { run, showsRestarts, forEachLine, nameOf, cite, report } = context;
+  const termAt = (position: number): Term => run.observations[position]!.term!;
+  const lastPanics = new Map<ServerKey, number>();
+  forEachLine(({ server, event }, position) => {
+    if (event?.type === 'panic') lastPanics.set(server, position);
+  });
+
+  /** Whether a server that is back in term 0 must have had a term on its disk. If it then panics, it has lost data. */
+  function hasLostItsDisk({ lastPosition, firstTermTime }: TermHistory, position: number): boolean {
+    const { server, time } = run.observations[lastPosition]!;
+    const ranLongEnough = time !== null && firstTermTime !== null && time - firstTermTime > LONGEST_DISK_WRITE;
+    return termAt(position) === 0 && (ranLongEnough || (lastPanics.get(server) ?? 0) > position);
+  }
+
+  function reportDecrease(history: TermHistory, position: number): void {
+    const { server, term = 0 } = run.observations[position]!;
+    const { lastPosition, savedPosition } = history;
+    const lostSavedTerm = savedPosition !== null && termAt(savedPosition) > term;
+    if (!lostSavedTerm && !showsRestarts) return;
+    const earlierPosition = lostSavedTerm ? savedPosition : lastPosition;
+    const earlierTerm = termAt(earlierPosition);
+    report({
+      check: 'termNeverDecreases',
+      isProven: lostSavedTerm || hasLostItsDisk(history, position),
+      headline: `${nameOf(server)}’s term fell from ${earlierTerm} to ${term}`,
+      servers: [server],
+      term: earlierTerm,
+      evidence: [
+        cite(earlierPosition, `is in term ${earlierTerm}`, ['term']),
+        cite(position, `is in term ${term}`, ['term']),
+      ],
+    });
+    history.savedPosition = null;
+    history.firstTermTime = null;
+  }
+
+  const histories = new Map<ServerKey, TermHistory>();
+  forEachLine(({ server, term, time, mayBeUnsaved }, position) => {
+    if (term === undefined) return;
+    if (!histories.has(server))
+      histories.set(server, { lastPosition: position, savedPosition: null, firstTermTime: null });
+    const history = histories.get(server)!;
+    if (term < termAt(history.lastPosition)) reportDecrease(history, position);
+    history.lastPosition = position;
+    if (mayBeUnsaved !== true) history.savedPosition = position;
+    if (term > 0) history.firstTermTime ??= time;
+  });
+}

@@ -1,0 +1,80 @@
+/** Extracts the votes from a run's lines, with what is known about each vote. */
+import type { Term } from '../../raft/core/types.ts';
+import type { Observation, ServerKey } from '../observation.ts';
+import type { CheckContext } from './context.ts';
+
+export interface Vote {
+  readonly voter: ServerKey;
+  /** Null if the line shows that the voter has no vote in the term. */
+  readonly candidate: ServerKey | null;
+  readonly term: Term;
+  readonly position: number;
+  /** Whether the vote was on the voter's disk. */
+  readonly isSaved: boolean;
+  /**
+   * Whether the vote may be only bookkeeping. Some implementations set votedFor to the leader's id when they hear from the
+   * leader, which is harmless.
+   */
+  readonly mayRecordLeader: boolean;
+  /** The voter's previous line, if the vote comes from a votedFor field. */
+  readonly previous: Observation | undefined;
+}
+
+/** The last line in which each candidate of a term appears as a candidate. A saved line takes precedence. */
+export type Candidacies = ReadonlyMap<Term, ReadonlyMap<ServerKey, number>>;
+
+export function findCandidacies({ forEachLine }: CheckContext): Candidacies {
+  const candidacies = new Map<Term, Map<ServerKey, number>>();
+  forEachLine(({ server, role, term, mayBeUnsaved }, position) => {
+    if (role !== 'candidate' || term === undefined) return;
+    if (!candidacies.has(term)) candidacies.set(term, new Map());
+    const candidates = candidacies.get(term)!;
+    if (mayBeUnsaved !== true || !candidates.has(server)) candidates.set(server, position);
+  });
+  return candidacies;
+}
+
+/** Lists the granted votes that lines report, and each change of a votedFor field. Pre-votes are not votes. */
+export function findVotes({ run, forEachLine, leadersByTerm }: CheckContext, candidacies: Candidacies): Vote[] {
+  const votes: Vote[] = [];
+  const lastLines = new Map<ServerKey, Observation>();
+  forEachLine((observation, position) => {
+    const { server, term, votedFor, mayBeUnsaved, event } = observation;
+    if (event?.type === 'vote') {
+      if (event.decision !== 'granted' || event.isPreVote) return;
+      const { voter, candidate } = event;
+      // A vote that another server has received was on disk before it was sent.
+      const isSaved = mayBeUnsaved !== true || voter !== server;
+      votes.push({
+        voter,
+        candidate,
+        term: event.term,
+        position,
+        isSaved,
+        mayRecordLeader: false,
+        previous: undefined,
+      });
+      return;
+    }
+    if (term === undefined || votedFor === undefined) return;
+    const previous = lastLines.get(server);
+    lastLines.set(server, observation);
+    const hasSameVote = previous?.votedFor === votedFor;
+    if (hasSameVote && previous.term === term && previous.mayBeUnsaved === mayBeUnsaved) return;
+    if (votedFor === null && (hasSameVote || previous?.term !== term)) return;
+    const leaderPosition = votedFor === null ? undefined : leadersByTerm.get(term)?.get(votedFor);
+    // The field may still hold the vote from the previous term, unless its server is known to have run in this term.
+    const mayBeLeftOver = hasSameVote && previous.term !== term && leaderPosition === undefined;
+    if (mayBeLeftOver && candidacies.get(term)?.has(votedFor!) !== true) return;
+    votes.push({
+      voter: server,
+      candidate: votedFor,
+      term,
+      position,
+      isSaved: mayBeUnsaved !== true,
+      mayRecordLeader: run.format !== 'etcdTrace' && votedFor !== server && (leaderPosition ?? Infinity) < position,
+      previous,
+    });
+  });
+  return votes;
+}
