@@ -300,7 +300,7 @@ test('rejects a file that is not UTF-8, and reports the line and column', async 
 });
 
 test('prints help for the program and for each command', async () => {
-  for (const name of ['run', 'check', 'swarm', 'history', 'search']) {
+  for (const name of ['run', 'check', 'swarm', 'history', 'search', 'log']) {
     expect((await callCli('--help')).out).toContain(name);
     for (const args of [[name, '--help'], ['--help', name], ['help', name], ['help']]) {
       const { code, out } = await callCli(...args);

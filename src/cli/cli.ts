@@ -2,6 +2,7 @@
 import { formatList } from '../sim/util/english.ts';
 import { checkCommand, checkHelp } from './commands/check/check.ts';
 import { historyCommand, historyHelp } from './commands/history.ts';
+import { logCommand, logHelp } from './commands/log/log.ts';
 import { UsageError } from './options.ts';
 import { runCommand, runHelp } from './commands/run.ts';
 import { searchCommand, searchHelp } from './commands/search/search.ts';
@@ -14,6 +15,7 @@ const COMMANDS = {
   swarm: { run: swarmCommand, help: swarmHelp },
   history: { run: historyCommand, help: historyHelp },
   search: { run: searchCommand, help: searchHelp },
+  log: { run: logCommand, help: logHelp },
 } as const;
 
 const HELP = `Simulate and check Raft clusters from the command line.
@@ -30,6 +32,7 @@ Commands:
   swarm     Test Raft with random faults
   history   Check a client history for linearizability
   search    Use the model checker to find out whether something can happen
+  log       Read the logs of a Raft cluster and check its safety
 
 Options:
   --host [<address>]   Serve the web app on this address, or on all interfaces

@@ -1,5 +1,6 @@
 /** Turns input files into checked runs and client histories. The CLI and the page's worker both start here. */
 import type { RegisterValue } from '../linearizability/types.ts';
+import { checkRun } from './checks/check-run.ts';
 import type { CheckResults } from './checks/types.ts';
 import {
   type AnalyzedHistory,
@@ -17,8 +18,6 @@ import { READER_FACTORIES } from './readers/index.ts';
 import { summarizeLeaders } from './timeline/leaders.ts';
 import { orderRun } from './timeline/order.ts';
 import type { LeaderSummary, OrderedRun } from './timeline/types.ts';
-
-const checkRun = (_run: ObservedRun): CheckResults => ({ verdicts: [], findings: [], omittedFindings: 0 });
 
 export interface AnalyzedRun {
   readonly run: OrderedRun;

@@ -7,8 +7,9 @@ import {
   quoteSource,
   suggestInitialValue,
 } from '../../formats/history-file/report.ts';
+import type { HistoryFile } from '../../formats/history-file/types.ts';
 import { defaultBudget, MAX_STEPS } from '../../linearizability/budget.ts';
-import { checkHistory } from '../../linearizability/index.ts';
+import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { UsageError, readNumber, readOptions } from '../options.ts';
 import { readTextFile } from '../input.ts';
@@ -74,23 +75,14 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
 
   const budget = budgetInMillions === null ? defaultBudget(operations.length) : budgetInMillions * MILLION;
   const verdict = checkHistory(operations, { initial, budget });
-  const sizeText = describeSize(file);
-  // `spans` holds the location of each operation in the text of the file.
-  const citeOperation = (index: number): string =>
-    `${name}:${sourcePositionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
-  const printOperations = (heading: string, indexes: readonly number[]): void => {
-    if (indexes.length > 0) terminal.out(heading);
-    if (indexes.length > MAX_SHOWN_OPERATIONS) terminal.out(`  (only the last ${MAX_SHOWN_OPERATIONS} are shown)`);
-    for (const index of indexes.slice(-MAX_SHOWN_OPERATIONS)) terminal.out(`  ${citeOperation(index)}`);
-  };
+  for (const line of describeVerdict(name, file, verdict)) terminal.out(line);
 
   switch (verdict.kind) {
     case 'linearizable': {
-      terminal.out(`Linearizable: ${sizeText}.`);
       if (!flags.has('order')) return 0;
       const { order } = verdict;
       if (order.length > 0) terminal.out('One valid linearization order:');
-      for (const [i, index] of order.entries()) terminal.out(`  ${i + 1}. ${citeOperation(index)}`);
+      for (const [i, index] of order.entries()) terminal.out(`  ${i + 1}. ${citeOperation(name, file, index)}`);
       const omittedCount = operations.length - order.length;
       if (omittedCount > 0) {
         terminal.out(
@@ -100,27 +92,52 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
       return 0;
     }
     case 'notLinearizable': {
-      const { conflict } = verdict;
-      const { length } = conflict.operations;
-      terminal.out(`Not linearizable: ${sizeText}.`);
-      printOperations(
-        `No sequential order explains ${length === 1 ? 'this operation' : `these ${length} operations`}:`,
-        conflict.operations,
-      );
-      printOperations('The values that were observed come from these writes:', conflict.sourceWrites);
-      for (const sentence of explainConflict(file, conflict)) terminal.out(sentence);
-      const suggestedValue = initial === null ? suggestInitialValue(file, conflict) : null;
+      const suggestedValue = initial === null ? suggestInitialValue(file, verdict.conflict) : null;
       if (suggestedValue !== null)
         terminal.out(`If keys start with the value "${suggestedValue}", add --initial "${suggestedValue}".`);
       return 1;
     }
     case 'undecided':
-      terminal.out(`Undecided: ${sizeText}.`);
-      printOperations(
-        `The checker ran out of steps on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.concurrentCount, 'operation', 'operations')} in progress at this point:`,
-        [verdict.stuckOperationIndex],
-      );
       if (budget < MAX_STEPS) terminal.out(`To search longer, use --budget ${MAX_BUDGET}.`);
       return 3;
+  }
+}
+
+const citeOperation = (name: string, file: HistoryFile, index: number): string =>
+  `${name}:${sourcePositionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
+
+/** Returns the lines that give the verdict and quote the operations that led to it. */
+export function describeVerdict(name: string, file: HistoryFile, verdict: LinearizabilityVerdict): string[] {
+  const sizeText = describeSize(file);
+  const listOperations = (heading: string, indexes: readonly number[]): string[] => [
+    ...(indexes.length > 0 ? [heading] : []),
+    ...(indexes.length > MAX_SHOWN_OPERATIONS ? [`  (only the last ${MAX_SHOWN_OPERATIONS} are shown)`] : []),
+    ...indexes.slice(-MAX_SHOWN_OPERATIONS).map((index) => `  ${citeOperation(name, file, index)}`),
+  ];
+
+  switch (verdict.kind) {
+    case 'linearizable':
+      return [`Linearizable: ${sizeText}.`];
+    case 'notLinearizable': {
+      const { conflict } = verdict;
+      const { length } = conflict.operations;
+      return [
+        `Not linearizable: ${sizeText}.`,
+        ...listOperations(
+          `No sequential order explains ${length === 1 ? 'this operation' : `these ${length} operations`}:`,
+          conflict.operations,
+        ),
+        ...listOperations('The values that were observed come from these writes:', conflict.sourceWrites),
+        ...explainConflict(file, conflict),
+      ];
+    }
+    case 'undecided':
+      return [
+        `Undecided: ${sizeText}.`,
+        ...listOperations(
+          `The checker ran out of steps on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.concurrentCount, 'operation', 'operations')} in progress at this point:`,
+          [verdict.stuckOperationIndex],
+        ),
+      ];
   }
 }

@@ -59,7 +59,7 @@ export class LogFile {
       const lines = this.#splitLines(bytes);
       this.#positions.push({ start, end, firstLine });
       this.lineCount += lines.length;
-      yield { firstLine, lines, next, isTruncated: next > end };
+      yield { firstLine, lines, next, isTruncated: bytes.length === MAX_LINE_BYTES && next > end };
       start = next;
     }
   }

@@ -29,3 +29,38 @@ export function requireSizeWithinLimit(size: number): void {
     `The input is larger than the limit of ${MAX_INPUT_BYTES / 1_000_000} MB. Keep only the lines that mention Raft, for example with “grep -i raft”, or only the period that matters.`,
   );
 }
+
+/** Collects a stream in memory, and stops at the size limit. `otherBytes` is the size of the other files. */
+export async function inputFromStream(
+  name: string,
+  stream: AsyncIterable<Uint8Array>,
+  otherBytes: number,
+): Promise<LogInput> {
+  const chunks: Chunk[] = [];
+  let size = 0;
+  for await (const bytes of stream) {
+    chunks.push({ start: size, bytes });
+    size += bytes.length;
+    requireSizeWithinLimit(otherBytes + size);
+  }
+  return { name, size, read: async (start, end) => copyRange(chunks, start, Math.min(end, size)) };
+}
+
+interface Chunk {
+  readonly start: number;
+  readonly bytes: Uint8Array;
+}
+
+/** The chunks are never joined, because that would double the memory. */
+function copyRange(chunks: readonly Chunk[], start: number, end: number): Uint8Array {
+  const range = new Uint8Array(Math.max(0, end - start));
+  for (const chunk of chunks) {
+    if (chunk.start >= end) break;
+    if (chunk.start + chunk.bytes.length <= start) continue;
+    range.set(
+      chunk.bytes.subarray(Math.max(0, start - chunk.start), end - chunk.start),
+      Math.max(0, chunk.start - start),
+    );
+  }
+  return range;
+}

@@ -1,0 +1,91 @@
+/** The output of `log --json`. Scripts read it, so fields may be added but never renamed or removed. */
+import { describeSize, explainConflict } from '../../../formats/history-file/report.ts';
+import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
+import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
+import type { CheckVerdict, Finding } from '../../../log-analysis/checks/types.ts';
+import type { AnalyzedHistory } from '../../../log-analysis/input/histories.ts';
+import type { LinePosition, ServerKey } from '../../../log-analysis/observation.ts';
+import { cite } from './citations.ts';
+
+export function createJsonReport(analysis: LogAnalysis, pageUrl: string): object {
+  return {
+    runs: [
+      ...analysis.runs.map((run) => reportRun(analysis, run, pageUrl)),
+      ...analysis.histories.map((history) => reportHistory(analysis, history)),
+    ],
+    notes: analysis.notes.map((note) => ({ line: cite(analysis, note), text: note.text, count: note.count })),
+  };
+}
+
+const roundMillis = (time: number): number => Math.round(time * 1000) / 1000;
+
+function reportRun(analysis: LogAnalysis, { run, checks, leaders }: AnalyzedRun, pageUrl: string): object {
+  const names = new Map(run.servers.map(({ key, name }) => [key, name]));
+  const nameOf = (server: ServerKey): string => names.get(server) ?? server;
+  const citeAll = (lines: readonly LinePosition[]): string[] => [...new Set(lines.map((line) => cite(analysis, line)))];
+  const reportFinding = ({ check, evidence, headline, servers, cause, advice, lesson }: Finding): object => ({
+    property: check,
+    lines: citeAll(evidence),
+    message: headline,
+    servers: servers.map(nameOf),
+    cause: cause && { text: cause.text, lines: citeAll(cause.evidence) },
+    advice,
+    lesson: lesson === '' ? null : pageUrl + writeLessonLink(lesson, ''),
+  });
+  return {
+    format: run.format,
+    title: run.title,
+    servers: run.servers.map(({ name }) => name),
+    serverIds: run.servers.map(({ key }) => key),
+    leaders: leaders.changes.map((change) => ({
+      term: change.term,
+      server: nameOf(change.server),
+      serverId: change.server,
+      line: cite(analysis, change),
+      time: run.hasClock ? roundMillis(change.time) : null,
+      isReportedByOthers: change.isReportedByOthers,
+      cause: { type: change.cause.type, text: change.cause.text, lines: citeAll(change.cause.lines) },
+    })),
+    violations: checks.findings.filter(({ isProven }) => isProven).map(reportFinding),
+    warnings: checks.findings.filter(({ isProven }) => !isProven).map(reportFinding),
+    omittedFindings: checks.omittedFindings,
+    verdicts: checks.verdicts.map(({ check, verdict, missing }) => ({ property: check, verdict, missing })),
+    votes: [...leaders.votesByTerm].flatMap(([term, votes]) =>
+      votes.map(({ voter, candidate, observation }) => ({
+        term,
+        voter: nameOf(voter),
+        candidate: nameOf(candidate),
+        line: cite(analysis, run.observations[observation]!),
+      })),
+    ),
+    startTime: run.wallClockStart === null ? null : new Date(run.wallClockStart).toISOString(),
+    timeWithoutLeader: leaders.timeWithoutLeader && roundMillis(leaders.timeWithoutLeader),
+    clockNotes: run.clockNotes,
+  };
+}
+
+const HISTORY_VERDICTS: Readonly<Record<AnalyzedHistory['verdict']['kind'], CheckVerdict['verdict']>> = {
+  linearizable: 'noViolationFound',
+  notLinearizable: 'violated',
+  undecided: 'cannotBeChecked',
+};
+
+function reportHistory(analysis: LogAnalysis, { file, history, verdict, initialValue }: AnalyzedHistory): object {
+  const property = 'linearizability';
+  const conflicts = verdict.kind === 'notLinearizable' ? [verdict.conflict] : [];
+  return {
+    format: 'clientHistory',
+    title: analysis.files[file]!.name,
+    servers: [],
+    leaders: [],
+    violations: conflicts.map((conflict) => ({
+      property,
+      lines: conflict.operations.map((index) => cite(analysis, { file, line: history.spans[index]!.line })),
+      message: [`Not linearizable: ${describeSize(history)}.`, ...explainConflict(history, conflict)].join(' '),
+    })),
+    warnings: [],
+    verdicts: [{ property, verdict: HISTORY_VERDICTS[verdict.kind], missing: [] }],
+    operations: history.operations.length,
+    initialValue,
+  };
+}

@@ -1,0 +1,99 @@
+/** `log`: reads the logs of a Raft cluster, lists its leaders and checks its safety. */
+import { analyzeLogs, type LogAnalysis } from '../../../log-analysis/analysis.ts';
+import { MAX_INPUT_BYTES, UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
+import { DEFAULT_PAGE_URL, readOptions, UsageError } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { openInputs } from './files.ts';
+import { createJsonReport } from './json-report.ts';
+import { countViolatedRuns, describeNotes, printReport } from './text-report.ts';
+
+const STATE_LINE = 'RAFT {"time":2960,"server":0,"term":3,"role":"leader","votedFor":0,"commitIndex":2,"log":[1,1,2]}';
+
+export const logHelp = `Read the logs of a Raft cluster, list its leaders and check its safety.
+
+Usage: raftarium log <files or directories...> [options]
+
+Give the logs of all servers in one call. Use - to read from standard input. Files can be
+compressed with gzip, and can have ${MAX_INPUT_BYTES / 1_000_000} MB in total. The format is detected automatically:
+
+  - etcd, and its TLA+ trace
+  - hashicorp/raft, as in Consul, Nomad and Vault
+  - a recording from "raftarium test"
+  - a client history, as for "raftarium history"
+  - state lines, which any program can print. Only server, term and role are required:
+
+    ${STATE_LINE}
+
+Options:
+  --json              Print the result as JSON
+  --all               Print every run, leader, finding and note
+  --initial <value>   Set the initial value of every key in a client history
+  --page <url>        Set the base URL of lesson links (default: ${DEFAULT_PAGE_URL})
+  -h, --help          Print help
+
+Examples:
+  raftarium log infra1.log infra2.log infra3.log
+  go test -v -run 3C | raftarium log -
+
+Exit codes:
+  0   No violation found
+  1   A safety property or a rule is violated
+  2   The input is unreadable`;
+
+export async function logCommand(args: readonly string[], terminal: Terminal): Promise<number> {
+  try {
+    return await analyzeAndReport(args, terminal);
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof UnreadableInputError)) throw error;
+    if (args.includes('--json')) terminal.out(JSON.stringify({ runs: [], notes: [], error: error.message }));
+    throw error instanceof UsageError ? error : new UsageError(error.message);
+  }
+}
+
+async function analyzeAndReport(args: readonly string[], terminal: Terminal): Promise<number> {
+  const { positionals: names, values, flags } = readOptions(args, ['initial', 'page'], terminal, ['json', 'all']);
+  if (names.length === 0) throw new UsageError('The log command requires at least one file, or - for standard input.');
+  const analysis = await analyze(names, values['initial'] ?? null, terminal);
+  const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
+  const showsAll = flags.has('all');
+  const isEmpty = analysis.runs.length + analysis.histories.length === 0;
+  const error = findError(analysis, isEmpty);
+
+  if (flags.has('json')) terminal.out(JSON.stringify({ ...createJsonReport(analysis, pageUrl), error }));
+  else if (!isEmpty) await printReport({ analysis, pageUrl, showsAll, print: (line) => terminal.out(line) });
+  if (!flags.has('json') || error !== undefined)
+    for (const line of describeNotes(analysis, showsAll)) terminal.err(line);
+  if (error !== undefined) terminal.err(error);
+  if (isEmpty && !analysis.hasInvalidHistory) for (const line of explainStateLines()) terminal.err(line);
+  if (countViolatedRuns(analysis) > 0) return 1;
+  return error === undefined ? 0 : 2;
+}
+
+async function analyze(
+  names: readonly string[],
+  initialValue: string | null,
+  terminal: Terminal,
+): Promise<LogAnalysis> {
+  const steps = analyzeLogs(await openInputs(names), initialValue);
+  let step = await steps.next();
+  for (; step.done !== true; step = await steps.next()) {
+    const { stage, fraction } = step.value;
+    terminal.progress(`${stage === 'reading' ? 'Reading' : 'Checking'}: ${Math.floor(fraction * 100)}%`);
+  }
+  terminal.progress('');
+  return step.value;
+}
+
+function findError({ hasInvalidHistory }: LogAnalysis, isEmpty: boolean): string | undefined {
+  if (hasInvalidHistory) return 'A client history could not be checked.';
+  return isEmpty
+    ? 'Nothing was recognized: the input has no state lines, no Raft events from etcd or hashicorp/raft, and no client history.'
+    : undefined;
+}
+
+const explainStateLines = (): string[] => [
+  '',
+  'To check your own implementation, print a line like this whenever a server’s state changes:',
+  '',
+  `  ${STATE_LINE}`,
+];

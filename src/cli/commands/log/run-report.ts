@@ -1,0 +1,114 @@
+/** The text report of one run: its leaders, verdicts and findings. */
+import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
+import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
+import type { CheckVerdict, Evidence, Finding } from '../../../log-analysis/checks/types.ts';
+import { createServerLabeler } from '../../../log-analysis/server-label.ts';
+import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
+import { formatCount, formatDuration } from '../../../narration/core/numbers.ts';
+import { formatList, plural } from '../../../sim/util/english.ts';
+import { cite } from './citations.ts';
+
+export interface ReportContext {
+  readonly analysis: LogAnalysis;
+  readonly pageUrl: string;
+  /** Whether to print long lists in full. */
+  readonly showsAll: boolean;
+  print(line: string): void;
+}
+
+const MAX_SERVERS = 12;
+const MAX_LEADER_CHANGES = 20;
+const MAX_FINDINGS = 3;
+const MAX_QUOTED_LENGTH = 400;
+
+export const countOf = (count: number, noun: string): string =>
+  `${formatCount(count)} ${plural(count, noun, `${noun}s`)}`;
+
+export async function printRun(context: ReportContext, analyzed: AnalyzedRun): Promise<void> {
+  const { print, showsAll } = context;
+  const { run, checks, leaders } = analyzed;
+  const label = createServerLabeler(run.servers);
+  const servers = run.servers.slice(0, showsAll ? Infinity : MAX_SERVERS).map(({ key }) => label(key));
+  const otherCount = run.servers.length - servers.length;
+  print(`Servers: ${servers.join(', ')}${otherCount > 0 ? ` and ${formatCount(otherCount)} more` : ''}`);
+  for (const note of run.clockNotes) print(note);
+  printLeaderChanges(context, analyzed);
+  if (leaders.timeWithoutLeader !== null && leaders.leaderlessPeriods.length > 0)
+    print(
+      `Time without a leader: at least ${formatDuration(leaders.timeWithoutLeader * 1000)}, in ${countOf(leaders.leaderlessPeriods.length, 'period')}`,
+    );
+  printVerdicts(context, checks.verdicts);
+
+  const findings = checks.findings.slice(0, showsAll ? Infinity : MAX_FINDINGS);
+  for (const finding of findings) await printFinding(context, finding);
+  const hiddenCount = checks.findings.length - findings.length + checks.omittedFindings;
+  if (hiddenCount === 0) return;
+  print('');
+  print(
+    `Not shown: ${countOf(hiddenCount, 'more finding')}.${findings.length < checks.findings.length ? ' Use --all for a longer list.' : ''}`,
+  );
+}
+
+function printLeaderChanges({ analysis, print, showsAll }: ReportContext, { run, leaders }: AnalyzedRun): void {
+  const label = createServerLabeler(run.servers);
+  const changes = showsAll ? leaders.changes : leaders.changes.slice(-MAX_LEADER_CHANGES);
+  if (changes.length === 0) return print('Leaders: none in this log');
+  print(
+    changes.length === leaders.changes.length
+      ? 'Leaders:'
+      : `Leaders (the last ${changes.length} of ${formatCount(leaders.changes.length)}; use --all for the rest):`,
+  );
+  for (const change of changes) {
+    const time = run.hasClock ? `, at ${formatTime(run, change.time)}` : '';
+    const term = change.term === null ? 'an unknown term' : `term ${change.term}`;
+    const source = change.isReportedByOthers ? ', according to another server' : '';
+    print(`  ${label(change.server)} in ${term}${time}${source} (${cite(analysis, change)})`);
+    const causeLines = change.cause.lines.map((line) => cite(analysis, line)).join(', ');
+    print(`    ${change.cause.text}${causeLines === '' ? '' : ` (${causeLines})`}`);
+  }
+}
+
+const formatTime = ({ wallClockStart }: OrderedRun, time: number): string =>
+  wallClockStart === null ? formatDuration(time * 1000) : new Date(wallClockStart + time).toISOString();
+
+/** Checks with the same verdict, and the same missing fields, share a line. */
+function printVerdicts({ print }: ReportContext, verdicts: readonly CheckVerdict[]): void {
+  const labelsByHeading = new Map<string, string[]>([
+    ['Violated', []],
+    ['No violation found', []],
+  ]);
+  for (const verdict of verdicts) {
+    const heading = headingOf(verdict);
+    labelsByHeading.set(heading, [...(labelsByHeading.get(heading) ?? []), verdict.label]);
+  }
+  for (const [heading, labels] of labelsByHeading) if (labels.length > 0) print(`${heading}: ${labels.join(', ')}`);
+}
+
+function headingOf({ verdict, missing }: CheckVerdict): string {
+  if (verdict !== 'cannotBeChecked') return verdict === 'violated' ? 'Violated' : 'No violation found';
+  return `Cannot be checked from this log${missing.length === 0 ? '' : ` (needs ${formatList(missing, 'and')})`}`;
+}
+
+async function printFinding(context: ReportContext, finding: Finding): Promise<void> {
+  const { print, pageUrl } = context;
+  const { isProven, headline, label, section, statement, evidence, cause, advice, lesson } = finding;
+  print('');
+  print(`${isProven ? 'VIOLATION' : 'Warning (not proven)'}: ${headline}`);
+  print(`  ${label}${section === '' ? '' : ` (${section})`}: ${statement}`);
+  await printEvidence(context, evidence);
+  if (cause !== null) {
+    print(`  Likely cause: ${cause.text}`);
+    await printEvidence(context, cause.evidence);
+  }
+  if (advice !== '') print(`  ${advice}`);
+  if (lesson !== '') print(`  Lesson: ${pageUrl}${writeLessonLink(lesson, '')}`);
+}
+
+async function printEvidence({ analysis, print }: ReportContext, evidence: readonly Evidence[]): Promise<void> {
+  for (const item of evidence) {
+    const [line = ''] = await analysis.readLines(item.file, item.line, 1);
+    const quote = line.trim();
+    print(`    ${cite(analysis, item)}: ${item.text}`);
+    print(`      ${quote.length > MAX_QUOTED_LENGTH ? `${quote.slice(0, MAX_QUOTED_LENGTH)}…` : quote}`);
+  }
+}
