@@ -228,13 +228,20 @@ describe('swarm', () => {
   });
 
   test('catches a disabled rule, and prints the seed and a link that reproduces the violation', async () => {
-    const { code, err } = await callCli('swarm', '--seeds', '1-200', '--unsafe', 'votesTwice', '--page', 'http://x/');
+    const { code, err } = await callCli('swarm', '--seeds', '1-2', '--unsafe', 'votesTwice', '--page', 'http://x/');
     expect(code).toBe(1);
     const [, seed, link] = /^FAILED seed (\d+): event .* leader in term.*\n {2}http:\/\/x\/(#1\S+)$/m.exec(err)!;
     const replay = await callCli('run', link!);
     expect(replay.code).toBe(1);
     expect(replay.out).toContain(`Swarm, seed ${seed}`);
     expect(replay.err).toContain('Unexpected violation of Election Safety');
+  });
+
+  test('lists the few actions that a failure needs, unless --no-shrink is set', async () => {
+    const args = ['swarm', '--seeds', '1', '--unsafe', 'votesTwice'];
+    const [, before, after] = /Shrunk from (\d+) to (\d+) action/.exec((await callCli(...args)).err)!.map(Number);
+    expect(after).toBeLessThan(before! / 10);
+    expect((await callCli(...args, '--no-shrink')).err).toMatch(/^FAILED seed 1: event 77: .*\n {2}\S+\n?$/);
   });
 });
 

@@ -6,7 +6,7 @@ import { logCommand, logHelp } from './commands/log/log.ts';
 import { UsageError } from './options.ts';
 import { runCommand, runHelp } from './commands/run.ts';
 import { searchCommand, searchHelp } from './commands/search/search.ts';
-import { swarmCommand, swarmHelp } from './commands/swarm.ts';
+import { swarmCommand, swarmHelp } from './commands/swarm/swarm.ts';
 import { escapingTerminal, type Terminal } from './terminal.ts';
 
 const COMMANDS = {

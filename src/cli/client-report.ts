@@ -6,7 +6,7 @@ import { readModeOf } from '../sim/settings/read-modes.ts';
 import { plural, pluralize } from '../sim/util/english.ts';
 import type { World } from '../sim/index.ts';
 import { clientCommandText } from '../sim/state/state-machine.ts';
-import { timeText } from './summary.ts';
+import { timeText } from '../sim/util/time.ts';
 
 const MAX_SHOWN_OPERATIONS = 10;
 

@@ -17,7 +17,7 @@ import {
   type Violation,
   violationSentence,
 } from '../sim/index.ts';
-import { SECOND } from '../sim/util/time.ts';
+import { timeText } from '../sim/util/time.ts';
 
 /** The summary lists this many leaders and only counts the rest. */
 const MAX_LEADERS = 12;
@@ -74,9 +74,6 @@ function snapshotsOf({ end }: History): string[] {
 
 /** Equal states have equal hashes, on every machine. */
 export const stateHashText = ({ end }: History): string => stateHash(end).toString(16).padStart(8, '0');
-
-/** Formats a simulated time in seconds. */
-export const timeText = (time: Micros): string => `${(time / SECOND).toFixed(3)} s`;
 
 export function violationText(history: History, { event, check, ...rest }: Violation): string {
   const [violatingEvent] = eventsFrom(history, event);

@@ -11,7 +11,8 @@ import { optionsFlagHelp } from '../option-help.ts';
 import { UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
 import { playInput } from '../playback.ts';
 import { resolveUserPath, readSource } from '../input.ts';
-import { stateHashText, summaryLines, timeText } from '../summary.ts';
+import { timeText } from '../../sim/util/time.ts';
+import { stateHashText, summaryLines } from '../summary.ts';
 import type { Terminal } from '../terminal.ts';
 
 export const runHelp = `Run a scenario and print a summary.

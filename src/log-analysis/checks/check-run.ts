@@ -17,9 +17,10 @@ import { explain, lastPositionOf } from './explanation.ts';
 import { checkLeaderAppendOnly } from './leader-append-only.ts';
 import { checkLogMatching } from './log-matching.ts';
 import { checkOneVotePerTerm } from './one-vote-per-term.ts';
+import { withRecordedFailure } from './recorded-failure.ts';
 import { findMissingInformation } from './requirements.ts';
 import { checkTermNeverDecreases } from './terms.ts';
-import type { CheckResults, CheckVerdict, LogCheckId } from './types.ts';
+import type { CheckResults, CheckVerdict, Finding, LogCheckId } from './types.ts';
 import { findCandidacies, findVotes } from './votes.ts';
 
 /** One bug can break a rule thousands of times, and the first few cases show it best. */
@@ -51,11 +52,13 @@ export function checkRun(run: ObservedRun): CheckResults {
   context.forEachLine(({ event }, position) => {
     if (event?.type === 'start' && event.isForced === true) forcedStarts.push(position);
   });
+  const findings = withRecordedFailure(
+    run,
+    reports.toSorted((a, b) => rankOf(a) - rankOf(b)).map((report) => explain(context, report, reports, forcedStarts)),
+  );
   return {
-    verdicts: CHECK_IDS.map((check) => verdictOn(check, missingFor(check), reports)),
-    findings: reports
-      .toSorted((a, b) => rankOf(a) - rankOf(b))
-      .map((report) => explain(context, report, reports, forcedStarts)),
+    verdicts: CHECK_IDS.map((check) => verdictOn(check, missingFor(check), findings)),
+    findings,
     omittedFindings,
   };
 }
@@ -75,9 +78,9 @@ function runChecks(context: CheckContext): void {
   checkCommitOnlyCurrentTerm(context);
 }
 
-function verdictOn(check: LogCheckId, missing: readonly string[], reports: readonly Report[]): CheckVerdict {
+function verdictOn(check: LogCheckId, missing: readonly string[], findings: readonly Finding[]): CheckVerdict {
   const { label, section, isSafetyProperty } = LOG_CHECKS[check];
-  const isViolated = reports.some((report) => report.check === check && report.isProven);
+  const isViolated = findings.some((finding) => finding.check === check && finding.isProven);
   const otherwise = missing.length > 0 ? 'cannotBeChecked' : 'noViolationFound';
   return { check, label, section, isSafetyProperty, verdict: isViolated ? 'violated' : otherwise, missing };
 }

@@ -9,3 +9,6 @@ export const MANUAL_STEP_TIME = MS;
 
 /** The maximum length of a run: one year. */
 export const MAX_RUN_TIME = 365 * 24 * HOUR;
+
+/** For example, "0.532 s". */
+export const timeText = (time: number): string => `${(time / SECOND).toFixed(3)} s`;

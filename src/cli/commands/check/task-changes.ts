@@ -19,7 +19,7 @@ import {
   type OptionValues,
   optionValuesOf,
 } from '../../../sim/settings/options.ts';
-import { timeText } from '../../summary.ts';
+import { timeText } from '../../../sim/util/time.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */

@@ -6,7 +6,7 @@ import { NOBODY } from '../../../raft/core/types.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
 import { formatSetting, OPTIONS, type Run, type RunCommand, SETTINGS, type World } from '../../../sim/index.ts';
 import { pluralize } from '../../../sim/util/english.ts';
-import { timeText } from '../../summary.ts';
+import { timeText } from '../../../sim/util/time.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** `end` is the world at the end of the submission. */

@@ -7,7 +7,7 @@ import type { History } from '../../../history/index.ts';
 import type { World } from '../../../sim/index.ts';
 import { UsageError } from '../../options.ts';
 import { readSource, type CliInput } from '../../input.ts';
-import { timeText } from '../../summary.ts';
+import { timeText } from '../../../sim/util/time.ts';
 
 export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
   /** The fields of `cluster` and `cluster.settings` that the file specifies, by their internal ids. */

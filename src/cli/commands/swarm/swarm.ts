@@ -1,29 +1,20 @@
 /** `swarm`: checks random runs with random faults, and prints a link to each failure. */
-import { writeRunLink } from '../../formats/link/index.ts';
-import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
-import { unknownNameMessage } from '../../formats/scenario/values/suggestions.ts';
+import { writeRunLink } from '../../../formats/link/index.ts';
+import { CLIENT_MUTANTS } from '../../../raft/mutants/clients.ts';
+import { unknownNameMessage } from '../../../formats/scenario/values/suggestions.ts';
 import {
-  type ClientRunResult,
   simulateClientRun,
   type ClientRunOptions,
   RETRY_POLICIES,
   SAFE_READ_MODES,
-} from '../../sim/random-runs/client-runs.ts';
-import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
-import { type CombinedRunResult, simulateCombinedRun } from '../../sim/random-runs/combined-runs.ts';
-import { pluralize } from '../../sim/util/english.ts';
-import {
-  clientCommandText,
-  createWorld,
-  defaultRun,
-  type EventId,
-  namedViolationSentence,
-  parseRun,
-  type Run,
-  processNextEvent,
-} from '../../sim/index.ts';
-import { simulateFaultRun, type RandomRunResult, type RandomRunOptions } from '../../sim/random-runs/fault-runs.ts';
-import { optionsFlagHelp } from '../option-help.ts';
+} from '../../../sim/random-runs/client-runs.ts';
+import { READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
+import { simulateCombinedRun } from '../../../sim/random-runs/combined-runs.ts';
+import { pluralize } from '../../../sim/util/english.ts';
+import { defaultRun, parseRun } from '../../../sim/index.ts';
+import { describeActions } from '../../../sim/shrinking/action-list.ts';
+import { simulateFaultRun, type RandomRunOptions } from '../../../sim/random-runs/fault-runs.ts';
+import { optionsFlagHelp } from '../../option-help.ts';
 import {
   UsageError,
   DEFAULT_PAGE_URL,
@@ -32,8 +23,10 @@ import {
   readRange,
   readRules,
   readProtocolOptions,
-} from '../options.ts';
-import type { Terminal } from '../terminal.ts';
+} from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { type Failure, failureIn, type RandomRun } from './failures.ts';
+import { shrinkFailure, timeAfter } from './shrinking.ts';
 
 export const swarmHelp = `Test Raft with random faults.
 
@@ -43,7 +36,8 @@ Simulates random runs and checks safety after every event. The runs include cras
 pauses, partitions, lost messages, delayed messages, writes, snapshots, leadership
 transfers and membership changes. When the faults stop, the cluster must elect a stable
 leader, commit a write, and finish or abort every membership change. Each failure is
-printed with its seed and a link. The command stops after five failures.
+shrunk to the actions that it needs, and printed with its seed and a link. The command
+stops after five failures.
 
 There are two kinds of run. By default, the command simulates a basic run for every seed,
 and also a combined run, which is much slower, for every tenth seed.
@@ -69,6 +63,7 @@ ${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (d
                         without a session)
   --clocks <mode>       Choose whether server clocks can drift, stop or jump even in runs
                         that use lease reads: "bad" allows this, and "good" does not.
+  --no-shrink           Print each failed run as it was simulated
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help
 
@@ -83,16 +78,22 @@ Exit codes:
 
 const LAST_SEED = 0xffff_ffff;
 const MAX_FAILURES = 5;
+const MAX_LISTED_ACTIONS = 20;
 const MILLISECONDS_PER_MINUTE = 60_000;
 const KINDS = ['basic', 'combined'] as const;
 /** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
 const SEEDS_PER_COMBINED_RUN = 10;
 
 export async function swarmCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { positionals: names, values } = readOptions(
+  const {
+    positionals: names,
+    values,
+    flags,
+  } = readOptions(
     args,
     ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
     terminal,
+    ['no-shrink'],
   );
   if (names.length > 0)
     throw new UsageError(`Unexpected argument “${names[0]}”. Run “raftarium swarm --help” to see the options.`);
@@ -121,9 +122,11 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
       const outcome: RandomRun = simulate(seed, { ...options, ...clients });
       runs++;
       events += outcome.events;
-      if (hasFailed(outcome) && failures < MAX_FAILURES) {
+      const failure = failureIn(outcome);
+      if (failure !== null && failures < MAX_FAILURES) {
         failures++;
-        for (const line of await describeFinding(seed, outcome, pageUrl)) terminal.err(line);
+        for (const line of await describeFailure(outcome, failure, pageUrl, !flags.has('no-shrink')))
+          terminal.err(line);
       }
     }
     if (seed % 10 === 0)
@@ -135,10 +138,6 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   );
   return failures === 0 ? 0 : 1;
 }
-
-type RandomRun = RandomRunResult | ClientRunResult | CombinedRunResult;
-
-const hasFailed = (outcome: RandomRun): boolean => outcome.livenessFailure !== '' || findingIn(outcome) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
   const readModes = reads?.split(',').map((mode) => oneOf('--reads', mode, [...READ_MODE_IDS, 'safe'] as const));
@@ -157,77 +156,39 @@ function oneOf<Value extends string>(option: string, text: string, allowed: read
   return match;
 }
 
-/** A failure that can be traced to one event, with its description. */
-interface Finding {
-  readonly event: EventId;
-  readonly sentence: string;
-}
-
-function findingIn(outcome: RandomRun): Finding | null {
-  const [violation] = outcome.violations;
-  if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
-  // Only combined runs have `pausedActivity`: the first event in which a paused server acted.
-  const pausedActivity = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
-  if (pausedActivity !== null)
-    return { event: pausedActivity.event, sentence: `S${pausedActivity.server} took an action while it was paused.` };
-  return linearizabilityFinding(outcome);
-}
-
-/** An undecided history also counts as a failure. */
-function linearizabilityFinding(outcome: RandomRun): Finding | null {
-  if (!('verdict' in outcome) || outcome.verdict.kind === 'linearizable') return null;
-  const { verdict, operations } = outcome;
-  if (verdict.kind === 'undecided') {
-    return {
-      event: operations[verdict.stuckOperationIndex]!.invokeEventId,
-      sentence: `The checker could not decide whether the history of key ${verdict.key} is linearizable.`,
-    };
-  }
-  const { client, command, returnEventId } = operations[verdict.conflict.operations.at(-1)!]!;
-  return {
-    event: returnEventId,
-    sentence: `Not linearizable: no sequential order explains the response to C${client}’s ${clientCommandText(command)}.`,
-  };
-}
-
 function progressText(seeds: number, totalSeeds: number, minutes: number, startTime: number): string {
   const seconds = Math.round((performance.now() - startTime) / 1000);
   return minutes === Infinity ? `${seeds} of ${totalSeeds} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
 }
 
-const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['livenessFailure'], string>> = {
-  '': 'the cluster recovered',
-  noLeader: 'no leader was elected',
-  writeNotCommitted: 'no write was committed',
-  leaderChanged: 'the leader changed again',
-  memberNotCaughtUp: 'a server did not catch up with the leader',
-  membershipChangeUnfinished: 'a membership change neither finished nor was aborted',
-  readUnanswered: 'a read received no response',
-};
-
-async function describeFinding(seed: number, outcome: RandomRun, pageUrl: string): Promise<string[]> {
-  const finding = findingIn(outcome);
-  const description =
-    finding === null
-      ? `after the faults stopped, ${RECOVERY_FAILURES[outcome.livenessFailure]}.`
-      : `event ${finding.event + 1}: ${finding.sentence}`;
+async function describeFailure(
+  outcome: RandomRun,
+  failure: Failure,
+  pageUrl: string,
+  shrinks: boolean,
+): Promise<string[]> {
+  const shrunk = shrinks ? shrinkFailure(outcome, failure) : null;
+  const shown = shrunk ?? { outcome, failure };
+  const lines = [
+    `FAILED seed ${outcome.run.seed}: ${shown.failure.description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
+    `  ${pageUrl}${await linkTo(shown.outcome, shown.failure)}`,
+  ];
+  if (shrunk === null) return lines;
+  const actions = describeActions(shrunk.faults);
+  const before = describeActions(outcome.run).length;
   return [
-    `FAILED seed ${seed}: ${description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
-    `  ${pageUrl}${await linkTo(outcome, finding)}`,
+    ...lines,
+    `  Shrunk from ${before} to ${pluralize(actions.length, 'action', 'actions')}${actions.length === 0 ? '.' : ':'}`,
+    ...actions.slice(0, MAX_LISTED_ACTIONS).map((action) => `    ${action}`),
+    ...(actions.length > MAX_LISTED_ACTIONS ? [`    The link has ${actions.length - MAX_LISTED_ACTIONS} more.`] : []),
   ];
 }
 
 /** Returns a link to the whole run that opens at the failing event, or at the end if there is no such event. */
-function linkTo({ run, events, now }: RandomRunResult, finding: Finding | null): Promise<string> {
+function linkTo({ run, events, now }: RandomRun, { event }: Failure): Promise<string> {
   const end = { events, now };
-  const moment = finding === null ? end : momentAfter(run, finding.event + 1);
+  const moment = event === null ? end : { events: event + 1, now: timeAfter(run, event + 1) };
   return writeRunLink({ run, branches: null, moment, end, viewState: {}, title: `Swarm, seed ${run.seed}` });
-}
-
-function momentAfter(run: Run, events: number): { events: number; now: number } {
-  const world = createWorld(run);
-  while (world.events < events) processNextEvent(world);
-  return { events, now: world.now };
 }
 
 /** Parses `--unsafe`, and rejects rules that cannot be disabled together. */

@@ -1,0 +1,67 @@
+/** Shrinks a failed random run by replaying it with fewer commands. */
+import { advanceTo, createWorld, executeCommand, type Micros, processNextEvent, type Run } from '../../../sim/index.ts';
+import { clientRunResult } from '../../../sim/random-runs/client-runs.ts';
+import { checkLiveness, healAllFaults, type LivenessFailure } from '../../../sim/random-runs/liveness.ts';
+import { createRandomSource } from '../../../sim/random-runs/random-source.ts';
+import { shrinkRun } from '../../../sim/shrinking/shrink-run.ts';
+import { SECOND } from '../../../sim/util/time.ts';
+import { type Failure, failureIn, type RandomRun } from './failures.ts';
+
+/** The number of events that all replays of one failure may take together, which is a few seconds of work. */
+const EVENT_BUDGET = 2_000_000;
+
+/** Without some of the commands, the same failure may happen a little later. */
+const EXTRA_TIME = SECOND / 2;
+
+export interface ShrunkFailure {
+  readonly outcome: RandomRun;
+  readonly failure: Failure;
+  /** The run without the commands that heal the faults and check the recovery. */
+  readonly faults: Run;
+}
+
+/** Returns null if a replay doesn't fail in the same way, because only the random run itself makes that check. */
+export function shrinkFailure({ run }: RandomRun, { kind, event }: Failure): ShrunkFailure | null {
+  const failureTime = event === null ? Infinity : timeAfter(run, event + 1);
+  const faults = { ...run, commands: run.commands.filter(({ at }) => at <= failureTime) };
+  let remainingEvents = EVENT_BUDGET;
+  let smallest: ShrunkFailure | null = null;
+
+  function stillFails(candidate: Run): boolean {
+    if (remainingEvents <= 0) return false;
+    const outcome = event === null ? replayAndRecover(candidate) : replayUntil(candidate, failureTime + EXTRA_TIME);
+    remainingEvents -= outcome.events;
+    const failure = failureIn(outcome);
+    if (failure?.kind !== kind) return false;
+    smallest = { outcome, failure, faults: candidate };
+    return true;
+  }
+
+  if (stillFails(faults)) shrinkRun(faults, stillFails);
+  return smallest;
+}
+
+export function timeAfter(run: Run, events: number): Micros {
+  const world = createWorld(run);
+  while (world.events < events) processNextEvent(world);
+  return world.now;
+}
+
+/** A disabled rule can cause an endless flood of messages, so a replay has a limit too. */
+const MAX_REPLAY_EVENTS = 200_000;
+
+function replayUntil(run: Run, end: Micros): RandomRun {
+  const world = createWorld(run);
+  advanceTo(world, end, MAX_REPLAY_EVENTS);
+  return clientRunResult(world, '');
+}
+
+/** Heals whatever faults remain, so that removing a command that heals a fault never causes the failure. */
+function replayAndRecover(run: Run): RandomRun {
+  const world = createWorld(run);
+  while (world.nextCommandIndex < run.commands.length) processNextEvent(world);
+  healAllFaults(world, (name, args) => void executeCommand(world, name, args));
+  // `true` says that the run may have changed the membership.
+  const livenessFailure: LivenessFailure = checkLiveness(world, createRandomSource(run.seed), true);
+  return clientRunResult(world, livenessFailure);
+}

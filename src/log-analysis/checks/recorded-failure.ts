@@ -1,0 +1,20 @@
+import type { ObservedRun } from '../observation.ts';
+import type { Finding } from './types.ts';
+
+/** Puts a recording's own failure first. The simulator knew more than the lines show, so its finding replaces ours. */
+export function withRecordedFailure({ failure, observations }: ObservedRun, findings: Finding[]): Finding[] {
+  if (failure === undefined) return findings;
+  const evidence = failure.evidence.map(({ line, text }) => {
+    const position = Math.max(
+      0,
+      observations.findLastIndex((observation) => observation.line <= line),
+    );
+    return { file: observations[position]?.file ?? 0, line, observation: position, text, fields: [] };
+  });
+  const servers = [...new Set(evidence.flatMap(({ observation }) => observations[observation]?.server ?? []))];
+  const cause = findings.find(({ check }) => check === failure.check)?.cause ?? null;
+  return [
+    { ...failure, isProven: true, servers, evidence, cause },
+    ...findings.filter(({ check }) => check !== failure.check),
+  ];
+}

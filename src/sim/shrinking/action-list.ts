@@ -1,0 +1,19 @@
+/** Lists what is done to the cluster in a shrunk run, so that a reader can see what the failure needs. */
+import { commandSentence } from '../commands/index.ts';
+import { DEFAULT_SETTINGS, formatSetting, SETTINGS } from '../settings/settings.ts';
+import type { Run } from '../state/types.ts';
+import { timeText } from '../util/time.ts';
+
+/** Returns one line for each changed setting and for each command, such as "0.532 s  Crash S3." */
+export function describeActions({ options, commands }: Run): string[] {
+  // `dials` is the stored name of the settings.
+  const settings = { ...DEFAULT_SETTINGS, ...options.dials };
+  const settingLines = SETTINGS.filter(({ id }) => settings[id] !== DEFAULT_SETTINGS[id]).map(
+    (setting) => `${timeText(0)}  ${setting.label}: ${formatSetting(setting, settings[setting.id])}.`,
+  );
+  const commandLines = commands.map(({ at, name, args }) => {
+    const imperative = commandSentence(name, args).replace(/^You (.)/, (_, initial: string) => initial.toUpperCase());
+    return `${timeText(at)}  ${imperative}`;
+  });
+  return [...settingLines, ...commandLines];
+}
