@@ -13,6 +13,7 @@ const parts = {
   'history-browser': './bench/history/history-browser.mjs',
   linearizability: './bench/linearizability/linearizability.mjs',
   search: './bench/model-checker/model-checker.mjs',
+  logs: './bench/logs/logs.mjs',
   page: './bench/page/desktop.mjs',
   phone: './bench/page/phone.mjs',
   size: './bench/page/size.mjs',

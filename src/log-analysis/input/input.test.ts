@@ -1,0 +1,165 @@
+import { gzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { MAX_LINE_BYTES } from './log-file.ts';
+import { inputFromBytes, inputFromText, type LogInput, MAX_INPUT_BYTES } from './log-input.ts';
+import { type OpenedFile, openFiles } from './open-files.ts';
+import { findTimestamp, hasFullDate, unixTimeToMillis } from './timestamps.ts';
+import { createLineUnwrapper, unwrapLine } from './wrappers.ts';
+
+async function openAll(...inputs: LogInput[]): Promise<OpenedFile[]> {
+  const files: OpenedFile[] = [];
+  for await (const file of openFiles(inputs)) files.push(file);
+  return files;
+}
+
+async function scan(bytes: Uint8Array) {
+  const opened = (await openAll(inputFromBytes('a.log', bytes)))[0]!;
+  let lines: string[] = [];
+  const truncatedLines: number[] = [];
+  for await (const slice of opened.file.scan()) {
+    lines = lines.concat(slice.lines);
+    if (slice.isTruncated) truncatedLines.push(slice.firstLine);
+  }
+  return { ...opened, lines, truncatedLines };
+}
+
+describe('reading lines', () => {
+  // In UTF-16, one byte of Ċ and of ਅ equals a line feed.
+  const lines = Array.from({ length: 700 }, (_, i) => (i === 3 ? '' : `${i} Ċਅ ${'x'.repeat(400)}`));
+  const text = `${lines.join('\n')}\n`;
+  const utf16 = () => Buffer.from(`\uFEFF${lines.join('\r\n')}`, 'utf16le');
+
+  test.each<[string, () => Uint8Array]>([
+    ['UTF-8', () => Buffer.from(text)],
+    ['a byte order mark and CRLF', () => Buffer.from(`\uFEFF${lines.join('\r\n')}`)],
+    ['CR', () => Buffer.from(lines.join('\r'))],
+    ['UTF-16LE', utf16],
+    ['UTF-16BE', () => utf16().swap16()],
+    ['color codes', () => Buffer.from(lines.map((line) => `\u001b[1;32m${line}\u001b[0m`).join('\n'))],
+    ['NULs from log rotation', () => Buffer.from('\0'.repeat(5000) + text)],
+    ['gzip', () => gzipSync(text)],
+  ])('gives the same lines, and gives them again, with %s', async (_, encode) => {
+    const { lines: scanned, file, skipReason } = await scan(encode());
+    expect(skipReason).toBeNull();
+    expect(scanned.join('\n') === lines.join('\n')).toBe(true);
+    expect((await file.readLines(300, 1000)).join('\n') === lines.slice(299).join('\n')).toBe(true);
+    expect(await file.readLines(701, 1)).toEqual([]);
+  });
+
+  test(
+    'reads a line that is longer than a slice, and skips the end of an endless one',
+    { tags: ['slow'] },
+    async () => {
+      const { lines, truncatedLines } = await scan(
+        Buffer.from(['a', 'b'.repeat(600_000), 'c', 'd'.repeat(MAX_LINE_BYTES + 300_000), 'e'].join('\n')),
+      );
+      expect(lines.map((line) => line.length)).toEqual([1, 600_000, 1, MAX_LINE_BYTES, 1]);
+      expect(truncatedLines).toEqual([4]);
+    },
+  );
+
+  test('keeps the readable part of a damaged gzip file', async () => {
+    const { lines: scanned, isDamaged } = await scan(gzipSync(text).subarray(0, -20));
+    expect([isDamaged, scanned[0]]).toEqual([true, lines[0]]);
+  });
+});
+
+describe('opening files', () => {
+  test('skips empty, binary and repeated files', async () => {
+    const files = await openAll(
+      inputFromText('a', 'first'),
+      inputFromText('b', 'other'),
+      inputFromBytes('a.gz', gzipSync('first')),
+      inputFromText('empty', ''),
+      inputFromBytes(
+        'binary',
+        Uint8Array.from({ length: 1000 }, (_, i) => i),
+      ),
+    );
+    expect(files.map(({ skipReason }) => skipReason)).toEqual([
+      null,
+      null,
+      expect.stringContaining('same contents as a'),
+      expect.stringContaining('empty'),
+      expect.stringContaining('not text'),
+    ]);
+  });
+
+  test('rejects too much input without reading it', async () => {
+    const half = { name: 'a', size: MAX_INPUT_BYTES / 2 + 1, read: () => Promise.reject(new Error('was read')) };
+    await expect(openAll(half, half)).rejects.toThrow('limit of 250 MB');
+  });
+
+  test('counts the decompressed size', async () => {
+    const large = { ...inputFromText('b', ''), size: MAX_INPUT_BYTES - 1000 };
+    await expect(openAll(inputFromBytes('a.gz', gzipSync('x'.repeat(5000))), large)).rejects.toThrow('limit');
+  });
+});
+
+describe('wrappers', () => {
+  function unwrapAll(...records: (string | object)[]): string[] {
+    const lines: string[] = [];
+    const unwrapper = createLineUnwrapper((text, line) => lines.push(`${line}: ${text}`));
+    records.forEach((record, i) => unwrapper.add(typeof record === 'string' ? record : JSON.stringify(record), i + 1));
+    unwrapper.flush();
+    return lines;
+  }
+  const docker = (log: string, stream = 'stderr') => ({ log, stream, time: '2025-01-02T03:04:05Z' });
+  const goTest = (Output: string, Package = 'raft') => ({ Action: 'output', Package, Test: 'TestA', Output });
+
+  test('joins the parts of a line, but only within one stream', () =>
+    expect(unwrapAll(docker('a'), docker('\u001b[0mb\r\n'), docker('c'), docker('d', 'stdout'), 'plain')).toEqual([
+      '1: ab',
+      '3: c',
+      '4: d',
+      '5: plain',
+    ]));
+
+  test('reads container logs of Kubernetes', () =>
+    expect(unwrapAll('2025-01-02T03:04:05.1Z stderr P a', '2025-01-02T03:04:05.1Z stderr F b')).toEqual(['1: ab']));
+
+  test('separates the output of Go packages', () =>
+    expect(unwrapAll(goTest('a\n'), goTest('b\n'), goTest('c\n', 'kvraft'))).toEqual([
+      '1: a',
+      '2: b',
+      '3: === RUN   TestA',
+      '3: c',
+    ]));
+
+  test.each(['hi', [104, 105]])('gives the journal entry %j its usual prefix', (MESSAGE) => {
+    const entry = { MESSAGE, _HOSTNAME: 'm1', SYSLOG_IDENTIFIER: 'etcd', _PID: '7', __REALTIME_TIMESTAMP: '1000000' };
+    expect(unwrapLine(JSON.stringify(entry))).toBe('1970-01-01T00:00:01.000Z m1 etcd[7]: hi');
+  });
+
+  test.each(['{"log":"a\\n","pod":"etcd-0"}', '{"log":"cut off', '{"log":[1,2],"term":2}'])(
+    'leaves %s as it is',
+    (line) => expect(unwrapLine(line)).toBe(line),
+  );
+});
+
+describe('timestamps', () => {
+  test.each([
+    '{"ts":"2025-01-02T03:04:05.250Z"',
+    '2025-01-02T05:04:05.250+0200 [INFO]',
+    '2025-01-01T21:34:05.250000000-05:30',
+    '2025-01-02 04:04:05.25 +0100 CET',
+    'raft2025/01/02 03:04:05.250000 INFO:',
+    '2025-01-02 03:04:05,250 - raft',
+    'Jan  2 09:04:05 host etcd[7]: 2025-01-02 03:04:05.250 I |',
+  ])('reads %s', (text) => expect(findTimestamp(text)).toBe(Date.parse('2025-01-02T03:04:05.250Z')));
+
+  test.each(['Feb 29 03:04:05 host', 'I0102 03:04:05.000000 1 raft.go', '[03:04:05]'])(
+    'finds no year in %s',
+    (text) => {
+      const time = findTimestamp(text)!;
+      expect([hasFullDate(time), new Date(time).toISOString().slice(11)]).toEqual([false, '03:04:05.000Z']);
+    },
+  );
+
+  test.each(['term 3', 'aa:10:20:30:bb', '10.0.0.11:22:33'])('finds none in %s', (text) =>
+    expect(findTimestamp(text)).toBeNull(),
+  );
+
+  test('infers the unit of a Unix time', () =>
+    expect([1.7e9, 1.7e12, 1.7e15, 1.7e18].map(unixTimeToMillis)).toEqual(Array(4).fill(1.7e12)));
+});
