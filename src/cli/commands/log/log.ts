@@ -1,13 +1,16 @@
 /** `log`: reads the logs of a Raft cluster, lists its leaders and checks its safety. */
+import { STATE_LINE_EXAMPLE, STATE_LINE_SNIPPETS } from '../../../content/your-raft/snippets.ts';
+import { unknownNameMessage } from '../../../formats/scenario/values/suggestions.ts';
 import { analyzeLogs, type LogAnalysis } from '../../../log-analysis/analysis.ts';
 import { MAX_INPUT_BYTES, UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
+import { formatList } from '../../../sim/util/english.ts';
 import { DEFAULT_PAGE_URL, readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 import { openInputs } from './files.ts';
 import { createJsonReport } from './json-report.ts';
 import { countViolatedRuns, describeNotes, printReport } from './text-report.ts';
 
-const STATE_LINE = 'RAFT {"time":2960,"server":0,"term":3,"role":"leader","votedFor":0,"commitIndex":2,"log":[1,1,2]}';
+const SNIPPET_LANGUAGES = STATE_LINE_SNIPPETS.map(({ language }) => language);
 
 export const logHelp = `Read the logs of a Raft cluster, list its leaders and check its safety.
 
@@ -22,14 +25,15 @@ compressed with gzip, and can have ${MAX_INPUT_BYTES / 1_000_000} MB in total. T
   - a client history, as for "raftarium history"
   - state lines, which any program can print. Only server, term and role are required:
 
-    ${STATE_LINE}
+    ${STATE_LINE_EXAMPLE}
 
 Options:
-  --json              Print the result as JSON
-  --all               Print every run, leader, finding and note
-  --initial <value>   Set the initial value of every key in a client history
-  --page <url>        Set the base URL of lesson links (default: ${DEFAULT_PAGE_URL})
-  -h, --help          Print help
+  --json                 Print the result as JSON
+  --all                  Don't shorten the lists of runs, leaders, findings and notes
+  --snippet <language>   Print code that prints state lines: ${formatList(SNIPPET_LANGUAGES, 'or')}
+  --initial <value>      Set the initial value of every key in a client history
+  --page <url>           Set the base URL of lesson links (default: ${DEFAULT_PAGE_URL})
+  -h, --help             Print help
 
 Examples:
   raftarium log infra1.log infra2.log infra3.log
@@ -51,7 +55,16 @@ export async function logCommand(args: readonly string[], terminal: Terminal): P
 }
 
 async function analyzeAndReport(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { positionals: names, values, flags } = readOptions(args, ['initial', 'page'], terminal, ['json', 'all']);
+  const {
+    positionals: names,
+    values,
+    flags,
+  } = readOptions(args, ['snippet', 'initial', 'page'], terminal, ['json', 'all']);
+  if (values['snippet'] !== undefined) {
+    if (names.length > 0) throw new UsageError('--snippet only prints code, so it cannot be combined with files.');
+    for (const line of snippetLines(values['snippet'])) terminal.out(line);
+    return 0;
+  }
   if (names.length === 0) throw new UsageError('The log command requires at least one file, or - for standard input.');
   const analysis = await analyze(names, values['initial'] ?? null, terminal);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
@@ -95,5 +108,15 @@ const explainStateLines = (): string[] => [
   '',
   'To check your own implementation, print a line like this whenever a server’s state changes:',
   '',
-  `  ${STATE_LINE}`,
+  `  ${STATE_LINE_EXAMPLE}`,
+  '',
+  `This is the code for Go. “raftarium log --snippet <language>” prints it for ${formatList(SNIPPET_LANGUAGES, 'or')}.`,
+  '',
+  ...snippetLines('go').map((line) => `  ${line}`),
 ];
+
+function snippetLines(name: string): string[] {
+  const snippet = STATE_LINE_SNIPPETS.find(({ language }) => language === name.toLowerCase());
+  if (snippet !== undefined) return snippet.code.split('\n');
+  throw new UsageError(unknownNameMessage('--snippet: Unknown language', name, SNIPPET_LANGUAGES));
+}

@@ -75,6 +75,8 @@ function summarize({ checks, leaders }: AnalyzedRun): string {
 function concludeReport(analysis: LogAnalysis): string {
   const total = analysis.runs.length + analysis.histories.length;
   const violatedCount = countViolatedRuns(analysis);
+  if (violatedCount === 0 && analysis.histories.some(({ verdict }) => verdict.kind === 'undecided'))
+    return 'No violation found, but an undecided history cannot be checked. “raftarium history --budget” searches longer.';
   if (violatedCount === 0) return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}.`;
   return `Found a violation${total === 1 ? '' : ` in ${violatedCount} of ${countOf(total, 'run')}`}.`;
 }

@@ -1,0 +1,114 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { STATE_LINE_EXAMPLE } from '../../../content/your-raft/snippets.ts';
+import { callCli, createTempFolder, type TempFolder } from '../../testing/session.ts';
+
+let folder: TempFolder;
+beforeAll(() => void (folder = createTempFolder()));
+afterAll(() => folder.remove());
+
+const leaderLine = (server: number | string, term: number): string =>
+  `RAFT ${JSON.stringify({ server, term, role: 'leader' })}`;
+const writeLines = (name: string, ...lines: readonly (string | object)[]): string =>
+  folder.writeFile(name, lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line))).join('\n'));
+
+async function callWithJson(...args: readonly string[]) {
+  const { code, out } = await callCli('log', '--json', ...args);
+  return { code, ...(JSON.parse(out) as { runs: { leaders: object[] }[]; notes: object[]; error?: string }) };
+}
+
+describe('Raft logs', () => {
+  test('reports a violation with its lines and its lesson', async () => {
+    const path = writeLines('two-leaders.log', 'other output', leaderLine(0, 3), leaderLine(4, 3));
+    const { code, out } = await callCli('log', path, '--page', 'https://example.org/');
+    expect(code).toBe(1);
+    expect(out).toContain(`${path}:3: S4 is leader in term 3\n      ${leaderLine(4, 3)}`);
+    expect(out).toContain('https://example.org/#lesson/one-leader-per-term');
+    expect(await callWithJson(path)).toMatchObject({
+      code: 1,
+      runs: [
+        {
+          servers: ['0', '4'],
+          leaders: [
+            { term: 3, server: '0' },
+            { term: 3, server: '4' },
+          ],
+          violations: [{ property: 'electionSafety', lines: [`${path}:2`, `${path}:3`] }],
+        },
+      ],
+    });
+  });
+
+  test('reads a directory, and notes its other files and copies', async () => {
+    mkdirSync(folder.path('logs'));
+    for (const name of ['a.log', 'copy.log']) writeLines(join('logs', name), leaderLine(0, 1), leaderLine(0, 2));
+    writeLines(join('logs', 'readme.txt'), 'Hello');
+    const { code, out, err } = await callCli('log', folder.path('logs'));
+    expect([code, out.split('\n').at(-1)]).toEqual([0, 'No violation found.']);
+    expect(err).toMatch(/copy\.log: .* same contents .*\n.*readme\.txt: .* no line in a known format/);
+  });
+
+  test('shortens long lists only in text', async () => {
+    const path = writeLines('long.log', ...Array.from({ length: 100 }, (_, i) => leaderLine(i % 3, i + 1)));
+    expect((await callCli('log', path)).out).toContain('the last 20 of 100');
+    expect((await callCli('log', path, '--all')).out).toContain('S0 in term 1 ');
+    expect((await callWithJson(path)).runs[0]!.leaders).toHaveLength(100);
+  });
+
+  test('escapes control characters, and keeps the JSON valid', async () => {
+    const path = writeLines('controls.log', `\u0007\u202e${leaderLine('a', 1)}`, leaderLine('b', 1));
+    expect((await callCli('log', path)).out).toContain(String.raw`\u0007\u202eRAFT`);
+    expect(await callWithJson('no\n\u202efile')).toMatchObject({ code: 2, error: 'File not found: “no\n\u202efile”.' });
+  });
+});
+
+describe('client histories', () => {
+  const put = { client: 0, op: 'put', key: 'x', value: '1', call: 3, return: 4 };
+  const get = (result: string | null, call: number) => ({ client: 1, op: 'get', key: 'x', result, call, return: call });
+
+  test('are checked next to Raft logs', async () => {
+    const history = writeLines('stale.jsonl', put, get(null, 5));
+    expect(await callWithJson(history, writeLines('raft.log', leaderLine(0, 1)))).toMatchObject({
+      code: 1,
+      runs: [
+        { violations: [] },
+        { violations: [{ property: 'linearizability', lines: [`${history}:1`, `${history}:2`] }] },
+      ],
+    });
+  });
+
+  test('may read an empty string before the first write', async () =>
+    expect(await callWithJson(writeLines('empty-string.jsonl', get('', 1), put))).toMatchObject({
+      code: 0,
+      runs: [{ initialValue: '' }],
+    }));
+
+  test('are not accused if each file has only some of the clients', async () => {
+    const { code, err } = await callCli('log', writeLines('client0', put), writeLines('client1', get('1', 5)));
+    expect([code, err]).toEqual([2, expect.stringContaining('Join them into one file')]);
+  });
+
+  test('report the line of an error', async () => {
+    const { code, err } = await callCli('log', writeLines('cut.jsonl', put, '{"client":1,'));
+    expect([code, err]).toEqual([2, expect.stringContaining('cut.jsonl:2: The client history cannot be read.')]);
+  });
+});
+
+describe('input without Raft lines', () => {
+  test.each(['', 'S1 became leader in term 3'])('%j exits with 2 and shows the snippet', async (text) => {
+    const path = writeLines('nothing.log', text);
+    const { code, out, err } = await callCli('log', path);
+    expect([code, out]).toEqual([2, '']);
+    expect(err).toContain(STATE_LINE_EXAMPLE);
+    expect(await callWithJson(path)).toMatchObject({ code: 2, runs: [], error: expect.stringContaining('Nothing') });
+  });
+
+  test('--snippet prints the code for one language', async () => {
+    expect(await callCli('log', '--snippet', 'Python')).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('def '),
+    });
+    expect(await callCli('log', '--snippet', 'cobol')).toMatchObject({ code: 2, out: '' });
+  });
+});
