@@ -61,6 +61,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     run,
     nextCommandIndex: 0,
     options,
+    externalStep: null,
     disabledRules,
     hasLostSafetyGuarantees: disabledRules.length > 0,
     isClockManual: run.clock === 'manual',

@@ -68,7 +68,7 @@ export function recordAcknowledgment(
   ghostState: GhostState,
   { id }: SimNode,
   to: ServerId,
-  { term, matchIndex }: AppendEntriesResponse,
+  { term, matchIndex }: Pick<AppendEntriesResponse, 'term' | 'matchIndex'>,
 ): void {
   const leader = findLeaderRecord(ghostState, to, term);
   if (leader !== undefined && matchIndex > leader.examinedIndex[id]!)

@@ -20,7 +20,10 @@ import type { World } from '../state/world.ts';
 const MAX_SESSION_REPORTS = 16;
 
 export function stepServer(world: World, node: SimNode, input: Input): void {
-  const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
+  const { server, effects, fired } =
+    world.externalStep === null
+      ? step(node.server, input, world.options, leaseClock(world, node))
+      : world.externalStep(node, input);
   node.server = server;
   // If the log has a configuration entry (`change`), the quorum may change within this event, so check after each step.
   if (world.ghostState !== null && server.persistent.log.change) checkServer(world, world.ghostState, node);

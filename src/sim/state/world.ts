@@ -3,7 +3,7 @@
  * because servers, logs, state machines and ghost lists are immutable and shared.
  */
 import type { MutantId } from '../../raft/mutants/index.ts';
-import type { Options, ServerId } from '../../raft/core/types.ts';
+import type { Input, Options, ServerId, Step } from '../../raft/core/types.ts';
 import type { OptionValues } from '../settings/options.ts';
 import type { Settings } from '../settings/settings.ts';
 import { forkGhost, type GhostState } from './ghost.ts';
@@ -21,6 +21,8 @@ export interface World {
   run: Run;
   nextCommandIndex: number;
   options: Options & Partial<OptionValues>;
+  /** Replaces the built-in protocol if the run tests another implementation; otherwise null. */
+  externalStep: ((node: SimNode, input: Input) => Step) | null;
   /** The rules that are off, in registry order. `options.rules` is derived from them. */
   disabledRules: readonly MutantId[];
   /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */

@@ -1,0 +1,66 @@
+/** Reads the recordings that `raftarium test` saves. Each recording is one run. */
+import { isRecordingHeader, parseRecordingHeader, type RecordingHeader } from '../../../formats/lockstep/recording.ts';
+import type { FormatReader, InputNote, ObservedRun } from '../../observation.ts';
+import { parseRecordedEvent } from './event-parser.ts';
+import { RecordingObserver } from './observer.ts';
+
+interface Recording {
+  readonly file: number;
+  /** The header's line, which is not 1 if recordings were joined or pasted after other text. */
+  readonly firstLine: number;
+  readonly header: RecordingHeader;
+  readonly observer: RecordingObserver;
+  /** The last line that was read. */
+  lastLine: number;
+}
+
+export function createRecordingReader(): FormatReader {
+  const recordings: Recording[] = [];
+  const notes: InputNote[] = [];
+  let current: Recording | null = null;
+
+  function startRecording(text: string, file: number, line: number): Recording | null {
+    const parsed = parseRecordingHeader(text);
+    if (!parsed.ok) {
+      notes.push({ file, line, count: 1, text: parsed.problem });
+      return null;
+    }
+    const recording = {
+      file,
+      firstLine: line,
+      lastLine: line,
+      header: parsed.header,
+      observer: new RecordingObserver(file),
+    };
+    recordings.push(recording);
+    return recording;
+  }
+
+  return {
+    readLine(text, file, line) {
+      if (isRecordingHeader(text)) {
+        current = startRecording(text, file, line);
+        return true;
+      }
+      if (current?.file !== file || text.trim() === '') return false;
+      const event = parseRecordedEvent(text);
+      if (event === null) {
+        // Messages are numbered by their order, so the lines after a damaged one would be misread.
+        notes.push({ file, line, count: 1, text: 'This line is not a valid event, so the recording ends before it.' });
+        current = null;
+        return false;
+      }
+      current.observer.add(event, line);
+      current.lastLine = line;
+      return true;
+    },
+    finish: () => ({ runs: recordings.map(toRun).filter(({ observations }) => observations.length > 0), notes }),
+  };
+}
+
+function toRun({ header: { suite, test, failure }, observer, firstLine, lastLine }: Recording): ObservedRun {
+  const evidence = failure.evidence
+    .map(({ line, text }) => ({ line: line + firstLine - 1, text }))
+    .filter(({ line }) => line <= lastLine);
+  return { ...observer.toRun(`${suite}: ${test}`), failure: { ...failure, evidence } };
+}

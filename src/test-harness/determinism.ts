@@ -1,0 +1,42 @@
+/** Detects a server whose output depends on more than its inputs, by comparing two trials of the same plan. */
+import type { RecordedEvent } from '../formats/lockstep/recording.ts';
+import { deepEqual } from '../sim/util/append-only-list.ts';
+import { MS } from '../sim/util/time.ts';
+import { failedCheck } from './simulation/failures.ts';
+import type { Trial } from './trial.ts';
+
+/** A difference in `persist` matters only if it changes a later output. */
+const COMPARED_FIELDS = ['state', 'send', 'setTimers', 'clearTimers', 'apply'] as const;
+
+const MAX_SHOWN_LENGTH = 300;
+
+/** Returns the second trial up to its first different output, as a failure. Returns null if there is no such output. */
+export function findNondeterminism(first: Trial, second: Trial): Trial | null {
+  for (const [position, event] of second.events.entries()) {
+    const earlierEvent = first.events[position];
+    if (earlierEvent === undefined) break;
+    const difference = describeDifference(earlierEvent, event);
+    if (difference === null || event.type !== 'step') continue;
+    const { failure } = failedCheck('determinism', `S${event.server} gave different outputs for the same inputs`, [
+      [position, difference],
+    ]);
+    const commands = second.commands.filter(({ at }) => at <= Math.round(event.time * MS));
+    return { ...second, events: second.events.slice(0, position + 1), commands, failure, error: null };
+  }
+  return null;
+}
+
+function describeDifference(first: RecordedEvent, second: RecordedEvent): string | null {
+  if (first.type !== 'step' || second.type !== 'step') return null;
+  const [a, b] = [first.output, second.output];
+  // A failed process has its own message, which is more useful.
+  if (a === null || b === null) return null;
+  const field = COMPARED_FIELDS.find((name) => !deepEqual(a[name], b[name]));
+  if (field === undefined) return null;
+  return `“${field}” is ${showJson(b[field])} here, but it was ${showJson(a[field])} in the first run.`;
+}
+
+function showJson(value: unknown): string {
+  const text = JSON.stringify(value ?? []);
+  return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
+}

@@ -1,0 +1,116 @@
+/** One run of the simulator with the servers under test. It records the events, and throws at the first failed check. */
+import type { LockstepCluster } from '../../formats/lockstep/protocol.ts';
+import type { RecordedEvent } from '../../formats/lockstep/recording.ts';
+import { passTimeTo, processNextEventDueBy } from '../../sim/event-loop.ts';
+import {
+  type CommandInput,
+  type CommandName,
+  commandRejection,
+  createWorld,
+  type EventId,
+  executeCommand,
+  mainViolation,
+  messagesInFlight,
+  type Micros,
+  partitionSides,
+  type Run,
+  type RunCommand,
+  toArray,
+  violationSentence,
+  type World,
+} from '../../sim/index.ts';
+import { ExternalServers, messageNumberOf } from './external-servers.ts';
+import { type EventEvidence, failedCheck, failedSafetyCheck } from './failures.ts';
+import { describeNetworkChange } from './network-text.ts';
+
+/**
+ * A correct leader may answer every reply with more entries, so duplicates can multiply with each round trip while a
+ * follower catches up. The network stops duplicating at this many messages in flight.
+ */
+const MAX_IN_FLIGHT_FOR_DUPLICATION = 60;
+
+export class Simulation {
+  readonly world: World;
+  readonly servers: ExternalServers;
+  readonly events: RecordedEvent[] = [];
+  /** The commands that had an effect. */
+  readonly commands: RunCommand[] = [];
+  /** The position in `events` of each of the simulator's events that has a step. */
+  readonly stepPositions = new Map<EventId, number>();
+  /** Called after each event that is not a command. */
+  afterEvent: (() => void) | null = null;
+  readonly #maxMessages: number;
+
+  constructor(cluster: LockstepCluster, run: Run, maxMessages: number) {
+    this.world = createWorld(run);
+    this.servers = new ExternalServers(this.world, cluster, this.events);
+    this.#maxMessages = maxMessages;
+  }
+
+  /** Runs until `isDone` holds or the deadline has passed, and returns whether it holds. */
+  runUntil(deadline: Micros, isDone: () => boolean = () => false): boolean {
+    while (!isDone()) {
+      if (!this.#processEvent(() => processNextEventDueBy(this.world, deadline))) {
+        passTimeTo(this.world, deadline);
+        return false;
+      }
+      this.afterEvent?.();
+    }
+    return true;
+  }
+
+  /** Adds the command to the run and executes it, unless the simulator would reject it. */
+  execute<Name extends CommandName>(name: Name, args: CommandInput<Name>): void {
+    if (commandRejection(this.world, name, args) !== null) return;
+    this.#processEvent(() => executeCommand(this.world, name, args) !== null);
+  }
+
+  #processEvent(process: () => boolean): boolean {
+    const { world, events } = this;
+    const position = events.length;
+    const { nextCommandIndex } = world;
+    try {
+      if (!process()) return false;
+    } finally {
+      // A restart or a timeout belongs in the list of commands even if a check fails during it.
+      if (world.nextCommandIndex > nextCommandIndex) this.#recordCommand();
+    }
+    const { id, lossReason, envelope, sentMessageCount } = world.currentEvent;
+    if (events[position]?.type === 'step') this.stepPositions.set(id, position);
+    const message = lossReason === null ? undefined : messageNumberOf(envelope!);
+    if (message !== undefined) events.push({ time: world.now / 1000, type: 'lost', message, reason: lossReason! });
+    if (world.violations.length > 0) this.#failSafetyCheck(position);
+    if (sentMessageCount > 0) this.#limitMessages(position);
+    return true;
+  }
+
+  #recordCommand(): void {
+    const { world, events } = this;
+    const { command, rejection, server } = world.currentEvent;
+    if (command === null || rejection !== null) return;
+    const sides = partitionSides(world);
+    const text = describeNetworkChange(command, sides);
+    const time = world.now / 1000;
+    this.commands.push(command);
+    if (command.name === 'crash') events.push({ time, type: 'crash', server });
+    if (text !== null) events.push({ time, type: 'network', text, sides });
+  }
+
+  #failSafetyCheck(position: number): never {
+    const violation = mainViolation(toArray(this.world.violations))!;
+    const evidence: EventEvidence[] = [[position, violationSentence(violation)]];
+    const earlierPosition = this.stepPositions.get(violation.conflictingEvent) ?? position;
+    if (earlierPosition < position) evidence.push([earlierPosition, 'The violation contradicts this earlier step.']);
+    throw failedSafetyCheck(violation, evidence);
+  }
+
+  #limitMessages(position: number): void {
+    const { world, servers } = this;
+    if (world.settings.duplication > 0 && messagesInFlight(world).length > MAX_IN_FLIGHT_FOR_DUPLICATION)
+      world.settings = { ...world.settings, duplication: 0 };
+    if (servers.messageCount > this.#maxMessages)
+      throw failedCheck('messageFlood', `The servers sent more than ${this.#maxMessages} messages`, [
+        [position, `S${world.currentEvent.server} sends message ${servers.messageCount} of the run.`],
+      ]);
+  }
+}

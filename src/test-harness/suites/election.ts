@@ -1,0 +1,70 @@
+/** Tests that need only elections and heartbeats. They send no commands and restart no server. */
+import { MS } from '../../sim/util/time.ts';
+import { ROUND_TRIP_MS, type TestCase } from './test-driver.ts';
+
+export const ELECTION_TESTS: readonly TestCase[] = [
+  { name: 'initial election', sizes: [3, 5], script: () => undefined },
+  {
+    name: 'election after the leader is isolated',
+    sizes: [3, 5],
+    script: (driver) => {
+      const leader = driver.awaitLeader();
+      driver.wait(100);
+      driver.partition(leader);
+    },
+  },
+  {
+    name: 'no leader without a majority',
+    sizes: [4, 5],
+    script: (driver) => {
+      driver.partition(1, 2);
+      driver.setNetwork({ duplication: 100 });
+      driver.timeOut(1);
+      driver.wait(400);
+    },
+  },
+  {
+    name: 'simultaneous candidates',
+    sizes: [3, 5],
+    script: (driver) => {
+      for (let round = 0; round < 4; round++) {
+        driver.timeOut(...driver.others(...driver.leaders()).slice(0, 2));
+        driver.wait(2 * ROUND_TRIP_MS);
+      }
+    },
+  },
+  {
+    name: 'votes that arrive in a later term',
+    sizes: [3],
+    script: (driver) => {
+      driver.execute('slowLink', { from: 2, to: 1, by: 100 * MS });
+      driver.partition(3);
+      driver.timeOut(1);
+      driver.wait(ROUND_TRIP_MS);
+      driver.execute('cutOneWay', { from: 1, to: 2 });
+      driver.timeOut(1);
+      driver.wait(150);
+    },
+  },
+  {
+    name: 'a vote request that arrives after the election',
+    sizes: [3, 5],
+    script: (driver) => {
+      for (const to of driver.others(1)) driver.execute('slowLink', { from: 1, to, by: 60 * MS });
+      driver.timeOut(1, 2, 3);
+      driver.wait(150);
+    },
+  },
+  {
+    name: 'elections with lost, duplicated and reordered messages',
+    sizes: [5, 3],
+    script: (driver) => {
+      driver.setNetwork({ loss: 15, duplication: 25, jitter: 50 });
+      for (let round = 0; round < 12; round++) {
+        if (round % 3 === 0) driver.partition(driver.pickServer(), ...driver.leaders());
+        driver.timeOut(driver.pickServer(), driver.pickServer());
+        driver.wait(driver.random(150));
+      }
+    },
+  },
+];

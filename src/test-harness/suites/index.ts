@@ -1,0 +1,38 @@
+/** The suites, in the order in which an implementation is usually written. */
+import { ELECTION_TESTS } from './election.ts';
+import { PERSISTENCE_TESTS } from './persistence.ts';
+import { RANDOM_TEST } from './random-faults.ts';
+import { REPLICATION_TESTS } from './replication.ts';
+import type { TestCase } from './test-driver.ts';
+
+export const SUITE_IDS = ['election', 'replication', 'persistence', 'random'] as const;
+export type SuiteId = (typeof SUITE_IDS)[number];
+
+export interface Suite {
+  readonly tests: readonly TestCase[];
+  /** The default number of runs of each test. */
+  readonly seedCount: number;
+  readonly sendsCommands: boolean;
+  readonly restartsServers: boolean;
+  /** Several times the number of messages in a run of a wasteful but correct implementation. */
+  readonly maxMessages: number;
+}
+
+export const SUITES: Readonly<Record<SuiteId, Suite>> = {
+  election: { tests: ELECTION_TESTS, seedCount: 2, sendsCommands: false, restartsServers: false, maxMessages: 5000 },
+  replication: {
+    tests: REPLICATION_TESTS,
+    seedCount: 3,
+    sendsCommands: true,
+    restartsServers: false,
+    maxMessages: 50_000,
+  },
+  persistence: {
+    tests: PERSISTENCE_TESTS,
+    seedCount: 2,
+    sendsCommands: true,
+    restartsServers: true,
+    maxMessages: 50_000,
+  },
+  random: { tests: [RANDOM_TEST], seedCount: 50, sendsCommands: true, restartsServers: true, maxMessages: 50_000 },
+};

@@ -1,0 +1,138 @@
+/** Tests of log replication. They use partitions instead of crashes, so that they pass without persistence. */
+import type { ServerId } from '../../raft/core/types.ts';
+import { MS } from '../../sim/util/time.ts';
+import { ROUND_TRIP_MS, type TestCase, type TestDriver } from './test-driver.ts';
+
+/** A leader and a follower get entries that the other three servers then overwrite. */
+export function divergeLogs(driver: TestDriver): void {
+  const leader = driver.awaitLeader();
+  const [follower, ...majority] = driver.others(leader);
+  driver.replicate(leader);
+  driver.partition(leader, follower!);
+  driver.replicate(leader, 4);
+  driver.campaign(majority[0]!);
+  driver.replicate(driver.awaitLeader(majority), 3);
+  driver.wait(100);
+  driver.campaign(majority[1]!);
+  driver.heal();
+  driver.wait(300);
+}
+
+/** Figure 8 of the paper. `remove` takes a leader out of the cluster, and brings back the one that it removed before. */
+export function playFigure8(driver: TestDriver, remove: (leader: ServerId) => void): void {
+  const first = driver.awaitLeader();
+  const [follower, rival, ...rest] = driver.others(first) as [ServerId, ServerId, ...ServerId[]];
+  driver.wait(100);
+  driver.partition(first, follower);
+  driver.replicate(first, 2);
+  driver.campaign(rival);
+  driver.partition(rival);
+  driver.write(rival);
+  driver.wait(15);
+  remove(rival);
+  driver.wait(100);
+  driver.campaign(first);
+  driver.wait(300);
+  remove(first);
+  driver.campaign(rival);
+  driver.replicate(driver.awaitLeader([rival, follower, ...rest]));
+}
+
+export const REPLICATION_TESTS: readonly TestCase[] = [
+  {
+    name: 'basic agreement',
+    sizes: [3, 5],
+    script: (driver) => {
+      for (let round = 0; round < 3; round++) {
+        driver.replicate(driver.awaitLeader());
+        driver.read(driver.awaitLeader());
+      }
+    },
+  },
+  {
+    name: 'a follower catches up',
+    sizes: [3],
+    script: (driver) => {
+      const leader = driver.awaitLeader();
+      const [follower, laggard] = driver.others(leader);
+      driver.partition(laggard!);
+      driver.replicate(leader, 4);
+      driver.wait(200);
+      driver.partition(leader);
+      driver.campaign(laggard!);
+      driver.campaign(follower!);
+    },
+  },
+  {
+    name: 'no commit without a majority',
+    sizes: [4, 5],
+    script: (driver) => {
+      const leader = driver.awaitLeader();
+      driver.replicate(leader);
+      driver.partition(leader, driver.others(leader)[0]!);
+      driver.replicate(leader, 2);
+      driver.read(leader);
+      driver.wait(200);
+    },
+  },
+  { name: 'conflicting entries are replaced', sizes: [5], script: divergeLogs },
+  {
+    name: 'a longer log from an older term loses the election',
+    sizes: [3],
+    script: (driver) => {
+      const oldLeader = driver.awaitLeader();
+      const others = driver.others(oldLeader);
+      driver.partition(oldLeader);
+      driver.write(oldLeader, 4);
+      driver.campaign(others[0]!);
+      const newLeader = driver.awaitLeader(others);
+      driver.replicate(newLeader);
+      driver.partition(newLeader);
+      driver.wait(100);
+      driver.campaign(oldLeader);
+    },
+  },
+  {
+    name: 'an entry from an earlier term (Figure 8)',
+    sizes: [5],
+    script: (driver) => playFigure8(driver, (leader) => driver.partition(leader)),
+  },
+  {
+    name: 'a leader is elected again and gets replies from its earlier term',
+    sizes: [5],
+    script: (driver) => {
+      const leader = driver.awaitLeader();
+      const [slowFollower, follower, rival] = driver.others(leader) as [ServerId, ServerId, ServerId];
+      driver.wait(ROUND_TRIP_MS);
+      driver.partition(leader, slowFollower);
+      driver.replicate(leader, 4);
+      driver.execute('slowLink', { from: slowFollower, to: leader, by: 700 * MS });
+      driver.replicate(leader);
+      driver.campaign(rival);
+      driver.heal();
+      driver.replicate(rival);
+      driver.wait(100);
+      driver.campaign(leader);
+      driver.partition(leader, follower, slowFollower);
+      driver.execute('cutOneWay', { from: leader, to: slowFollower });
+      driver.execute('cutOneWay', { from: slowFollower, to: follower });
+      driver.execute('slowLink', { from: slowFollower, to: leader, by: 700 * MS });
+      driver.replicate(leader, 5);
+      driver.wait(500);
+    },
+  },
+  {
+    name: 'concurrent requests with lost, duplicated and reordered messages',
+    sizes: [3, 5],
+    script: (driver) => {
+      driver.awaitLeader();
+      driver.setNetwork({ loss: 15, duplication: 15, jitter: 90 });
+      for (let round = 0; round < 12; round++) {
+        const leader = driver.awaitLeader();
+        if (round % 3 === 2) driver.read(leader);
+        else driver.write(leader);
+        driver.wait(driver.random(60));
+      }
+    },
+  },
+];

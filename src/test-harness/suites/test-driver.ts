@@ -1,0 +1,137 @@
+/**
+ * The actions from which tests are written. Each action becomes a command of the run, so a failure can be replayed and
+ * shrunk without the test's code. A test only causes faults and never asserts anything: a correct implementation may elect
+ * other leaders than the test aims for.
+ */
+import type { ServerId } from '../../raft/core/types.ts';
+import { type CommandFunction, nodeOf } from '../../sim/index.ts';
+import { createRandomSource, pickRandom, type RandomSource } from '../../sim/random-runs/random-source.ts';
+import { MS, SECOND } from '../../sim/util/time.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+
+export interface TestCase {
+  readonly name: string;
+  /** The cluster sizes, which successive seeds use in turn. */
+  readonly sizes: readonly number[];
+  readonly script: (driver: TestDriver) => void;
+}
+
+/** Long enough for a request and its reply. */
+export const ROUND_TRIP_MS = 25;
+
+export class TestDriver {
+  readonly servers: readonly ServerId[];
+  readonly random: RandomSource;
+  readonly execute: CommandFunction<void>;
+  readonly #simulation: Simulation;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.servers = simulation.world.options.voters;
+    this.random = createRandomSource(simulation.world.run.seed);
+    this.execute = (name, args) => simulation.execute(name, args);
+  }
+
+  wait(milliseconds: number): void {
+    this.#simulation.runUntil(this.#simulation.world.now + milliseconds * MS);
+  }
+
+  /** Waits until one of the servers leads in their highest term. Returns the first server if none does. */
+  awaitLeader(among: readonly ServerId[] = this.servers): ServerId {
+    const { world } = this.#simulation;
+    const termOf = (id: ServerId) => nodeOf(world, id).server.persistent.currentTerm;
+    const findLeader = () =>
+      this.leaders().find((id) => among.includes(id) && among.every((other) => termOf(other) <= termOf(id)));
+    this.#simulation.runUntil(world.now + SECOND, () => findLeader() !== undefined);
+    return findLeader() ?? among[0]!;
+  }
+
+  /** The running servers that consider themselves leader. */
+  leaders(): ServerId[] {
+    return this.#simulation.world.nodes
+      .filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')
+      .map(({ id }) => id);
+  }
+
+  /** Makes the server time out until it is leader, but at most three times. */
+  campaign(server: ServerId): void {
+    const { world } = this.#simulation;
+    const isLeader = () => this.leaders().includes(server);
+    for (let attempt = 0; attempt < 3 && !isLeader(); attempt++) {
+      this.timeOut(server);
+      this.#simulation.runUntil(world.now + ROUND_TRIP_MS * MS, isLeader);
+    }
+  }
+
+  pickServer(): ServerId {
+    return pickRandom(this.servers, this.random);
+  }
+
+  others(...excluded: readonly ServerId[]): ServerId[] {
+    return this.servers.filter((id) => !excluded.includes(id));
+  }
+
+  timeOut(...servers: readonly ServerId[]): void {
+    for (const server of servers) this.execute('timeout', { server });
+  }
+
+  /** Separates these servers from all others, and replaces any earlier partition. */
+  partition(...side: readonly ServerId[]): void {
+    this.execute('partition', { sides: [[...new Set(side)]] });
+  }
+
+  heal(): void {
+    this.execute('healAll', {});
+  }
+
+  /** Sets the rates in percent, and the jitter in milliseconds. */
+  setNetwork(settings: { readonly loss?: number; readonly duplication?: number; readonly jitter?: number }): void {
+    // `dial` is the stored name for a setting. Rates are stored in thousandths.
+    for (const dial of ['loss', 'duplication', 'jitter'] as const) {
+      const value = settings[dial];
+      if (value !== undefined) this.execute('setDial', { dial, value: value * (dial === 'jitter' ? MS : 10) });
+    }
+  }
+
+  crash(...servers: readonly ServerId[]): void {
+    for (const server of servers) this.execute('crash', { server });
+  }
+
+  /** Restarts the servers, after crashing those that are running. */
+  restart(...servers: readonly ServerId[]): void {
+    this.crash(...servers);
+    for (const server of servers) this.execute('restart', { server, lose: 'none' });
+  }
+
+  write(target: ServerId, count = 1): void {
+    for (let i = 0; i < count; i++) {
+      const value = String(this.#simulation.world.clients.nextOperationId);
+      this.execute('write', { op: 'set', key: 'x', value, target });
+    }
+  }
+
+  read(target: ServerId): void {
+    // `way` is the stored name for the read mode.
+    this.execute('read', { key: 'x', way: 'log', target });
+  }
+
+  /** Writes, and waits long enough for a leader that replicates only with its heartbeats. */
+  replicate(leader: ServerId, count = 1): void {
+    this.write(leader, count);
+    this.wait(100);
+  }
+
+  /**
+   * Restarts the first server that sends a message after a change without persisting. Random crashes would rarely fall
+   * between that step and the server's next write to disk.
+   */
+  restartAfterUnsavedChange(): void {
+    const simulation = this.#simulation;
+    simulation.afterEvent = () => {
+      const { server, sentMessageCount } = simulation.world.currentEvent;
+      if (server === 0 || sentMessageCount === 0 || !simulation.servers.get(server).hasUnsavedChanges) return;
+      simulation.afterEvent = null;
+      this.restart(server);
+    };
+  }
+}

@@ -1,0 +1,139 @@
+/** Runs one test once, from its script or from the commands of an earlier run, and applies all checks. */
+import type { LockstepCluster } from '../formats/lockstep/protocol.ts';
+import { FIRST_EVENT_LINE, type RecordedEvent, type RecordedFailure } from '../formats/lockstep/recording.ts';
+import { ServerFailure } from '../formats/lockstep/server-failure.ts';
+import { checkHistory } from '../linearizability/index.ts';
+import { checkRun } from '../log-analysis/checks/check-run.ts';
+import { RecordingObserver } from '../log-analysis/readers/recording/observer.ts';
+import { clientHistory } from '../sim/clients/client-history.ts';
+import { clientCommandText, type Micros, type Run, type RunCommand } from '../sim/index.ts';
+import { MS } from '../sim/util/time.ts';
+import { type EventEvidence, FailedCheck, failedCheck } from './simulation/failures.ts';
+import { checkProgress } from './simulation/progress.ts';
+import { Simulation } from './simulation/simulation.ts';
+import type { Suite } from './suites/index.ts';
+import { type TestCase, TestDriver } from './suites/test-driver.ts';
+
+/** Everything that determines a trial. */
+export interface TrialPlan {
+  readonly run: Run;
+  readonly faultsEndAt: Micros;
+}
+
+export interface Trial extends TrialPlan {
+  /** After a failure, the events and the commands end there. */
+  readonly events: readonly RecordedEvent[];
+  readonly commands: readonly RunCommand[];
+  readonly failure: RecordedFailure | null;
+  readonly error: ServerFailure | null;
+  /** The number of inputs that the servers received, including any after the failure. */
+  readonly stepCount: number;
+}
+
+/** A run that fails early gets this much more time, because removing a command can delay the failure. */
+const TIME_AFTER_FAILURE = 500 * MS;
+
+export function runScript(cluster: LockstepCluster, suite: Suite, run: Run, { script }: TestCase): Trial {
+  return runTrial(cluster, suite, run, true, (simulation) => {
+    const driver = new TestDriver(simulation);
+    if (suite.restartsServers) driver.restartAfterUnsavedChange();
+    driver.wait(0);
+    script(driver);
+    simulation.afterEvent = null;
+    driver.wait(0);
+  });
+}
+
+export function replayPlan(
+  cluster: LockstepCluster,
+  suite: Suite,
+  { run, faultsEndAt }: TrialPlan,
+  checksProgress = true,
+): Trial {
+  const trial = runTrial(cluster, suite, run, checksProgress, (simulation) => simulation.runUntil(faultsEndAt));
+  return { ...trial, faultsEndAt };
+}
+
+function runTrial(
+  cluster: LockstepCluster,
+  { sendsCommands, maxMessages }: Suite,
+  initialRun: Run,
+  checksProgress: boolean,
+  injectFaults: (simulation: Simulation) => void,
+): Trial {
+  const simulation = new Simulation(cluster, initialRun, maxMessages);
+  const { world, events, commands } = simulation;
+  let plan: TrialPlan | null = null;
+  let failure: RecordedFailure | null = null;
+  let error: ServerFailure | null = null;
+  try {
+    injectFaults(simulation);
+    // The progress check adds its own commands to the world's run, and a replay adds them again.
+    plan = { run: world.run, faultsEndAt: world.now };
+    if (checksProgress) checkProgress(simulation, sendsCommands);
+    checkClients(simulation);
+  } catch (thrown) {
+    if (thrown instanceof ServerFailure) {
+      error = thrown;
+      failure = failedCheck('serverError', thrown.message, [
+        [events.length - 1, `S${thrown.server} fails on this input.`],
+      ]).failure;
+    } else if (thrown instanceof FailedCheck) ({ failure } = thrown);
+    else throw thrown;
+  }
+  const { run, faultsEndAt } = plan ?? { run: world.run, faultsEndAt: world.now + TIME_AFTER_FAILURE };
+  const stepCount = events.filter(({ type }) => type === 'step').length;
+  // The earlier failure is closer to the bug: a second vote in a term comes before the second leader.
+  const brokenRule = findBrokenRule(events);
+  const isRuleFirst = brokenRule !== null && (failure === null || lastLineOf(brokenRule) < lastLineOf(failure));
+  if (!isRuleFirst) {
+    const executedCommands = run.commands.slice(0, world.nextCommandIndex);
+    return { run: { ...run, commands: executedCommands }, faultsEndAt, events, commands, failure, error, stepCount };
+  }
+  const keptEvents = events.slice(0, lastLineOf(brokenRule) - FIRST_EVENT_LINE + 1);
+  const failedAt = Math.round(keptEvents.at(-1)!.time * MS);
+  return {
+    run: { ...run, commands: run.commands.filter(({ at }) => at <= failedAt) },
+    faultsEndAt: Math.min(faultsEndAt, failedAt + TIME_AFTER_FAILURE),
+    events: keptEvents,
+    commands: commands.filter(({ at }) => at <= failedAt),
+    failure: brokenRule,
+    error: null,
+    stepCount,
+  };
+}
+
+const lastLineOf = ({ evidence }: RecordedFailure): number => Math.max(...evidence.map(({ line }) => line));
+
+/** Applies the checks for log files, and returns the earliest proven finding. */
+function findBrokenRule(events: readonly RecordedEvent[]): RecordedFailure | null {
+  const observer = new RecordingObserver(0);
+  events.forEach((event, position) => observer.add(event, position + FIRST_EVENT_LINE));
+  const failures = checkRun(observer.toRun(null))
+    // The last step of Figure 2's AppendEntries can lower commitIndex after a short request, which is harmless.
+    .findings.filter(({ isProven, check }) => isProven && check !== 'commitIndexNeverDecreases')
+    .map(({ check, label, section, statement, headline, advice, lesson, evidence }) => ({
+      check,
+      label,
+      section,
+      statement,
+      headline,
+      advice,
+      lesson,
+      evidence: evidence.map(({ line, text }) => ({ line, text })),
+    }));
+  return failures.toSorted((a, b) => lastLineOf(a) - lastLineOf(b))[0] ?? null;
+}
+
+function checkClients({ world, stepPositions }: Simulation): void {
+  const { operations, checkerOperations } = clientHistory(world);
+  const verdict = checkHistory(checkerOperations);
+  if (verdict.kind !== 'notLinearizable') return;
+  const evidence = verdict.conflict.operations.flatMap((i): EventEvidence[] => {
+    const { command, responseEventId, contactedServer, result } = operations[i]!;
+    const position = stepPositions.get(responseEventId);
+    const text = `S${contactedServer} applies ${clientCommandText(command)}, and the client gets the result “${result}”.`;
+    return position === undefined ? [] : [[position, text]];
+  });
+  throw failedCheck('linearizability', 'No sequential order explains the clients’ results', evidence);
+}
