@@ -56,7 +56,8 @@ interface WrappedMessage {
 }
 
 /** Returns undefined for a client's message. */
-export const messageNumberOf = ({ body }: Envelope): number | undefined => (body as Partial<WrappedMessage>).number;
+export const messageNumberOf = ({ body }: Envelope): number | undefined =>
+  (body as unknown as Partial<WrappedMessage>).number;
 
 /** An implementation doesn't show its votes, nextIndex or matchIndex, and no check needs them. */
 const ROLES = { follower: FOLLOWER, candidate: createCandidateRole([]), leader: createLeaderRole([], [], [], []) };

@@ -50,8 +50,11 @@ export const ELECTION_TESTS: readonly TestCase[] = [
     name: 'a vote request that arrives after the election',
     sizes: [3, 5],
     script: (driver) => {
-      for (const to of driver.others(1)) driver.execute('slowLink', { from: 1, to, by: 60 * MS });
-      driver.timeOut(1, 2, 3);
+      const [winner, ...others] = driver.servers;
+      const losers = others.slice(others.length / 2);
+      for (const from of losers)
+        for (const to of driver.others(from)) driver.execute('slowLink', { from, to, by: 60 * MS });
+      driver.timeOut(winner!, ...losers);
       driver.wait(150);
     },
   },
