@@ -78,6 +78,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   'side-panel': ['scenario'],
   teach: ['print'],
   timeline: ['branches'],
+  'your-raft': ['history-file'],
 };
 
 export const layerOf = (path: string): string | undefined => LAYERS.find((layer) => path.startsWith(`${layer}/`));

@@ -11,6 +11,7 @@ export const PAGE_PATHS = {
   modelChecker: 'model-checker',
   game: 'break-it',
   teach: 'teach',
+  yourRaft: 'your-raft',
   help: 'help',
 } as const;
 

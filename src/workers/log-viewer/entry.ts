@@ -1,4 +1,5 @@
 /** The entry point of the worker that reads log files. The page cancels reading by terminating it. */
-import { createRpcHandler, serveRpc } from '../rpc/server.ts';
+import { serveRpc } from '../rpc/server.ts';
+import { createLogViewerService } from './service.ts';
 
-serveRpc(self, createRpcHandler<object>({}));
+serveRpc(self, createLogViewerService());

@@ -1,19 +1,73 @@
 /**
- * The API of the worker that reads log files. The analysis stays in the worker, and every reply is bounded. `run` is a
- * position in the list of runs, and an observation is a position in that run's display order.
+ * The API of the worker that reads log files. The analysis stays in the worker, and every reply is bounded. `run` and
+ * `history` are positions in the lists of runs and client histories, and an observation is a position in a run's display
+ * order.
  */
-import type { CheckResults } from '../../log-analysis/checks/types.ts';
-import type { LinePosition, LogFormat, ObservedServer } from '../../log-analysis/observation.ts';
+import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
+import type { RegisterValue } from '../../linearizability/types.ts';
+import type { CheckResults, Evidence, Finding } from '../../log-analysis/checks/types.ts';
+import type { InputNote, LinePosition, LogFormat, ObservedServer } from '../../log-analysis/observation.ts';
+import type { LeaderChange } from '../../log-analysis/timeline/types.ts';
+import type { HistoryCheckSummary } from '../history-check/protocol.ts';
 
 export interface LogViewerApi {
+  /** A worker reads one set of files. Call `continueReading` until a step is not `reading`. */
+  startReading(params: { readonly files: readonly File[] }): ReadingStep;
+  continueReading(): ReadingStep;
   getRunReport(params: { readonly run: number }): RunReport;
+  getLeaderChanges(params: {
+    readonly run: number;
+    readonly start: number;
+    readonly count: number;
+  }): readonly LeaderChangeRow[];
+  getHistoryReport(params: { readonly history: number }): HistoryReport;
+  getHistoryExcerpt(params: { readonly history: number; readonly query: ExcerptQuery }): HistoryExcerpt;
   /** Reads lines from the file again. There are fewer than `count` at the end of the file. */
-  getLines(params: LinePosition & { readonly count: number }): readonly SourceLine[];
+  getLines(params: LineRange): readonly SourceLine[];
+  /** Maps each line in the range that has an observation in the run to its last one. */
+  findObservations(params: LineRange & { readonly run: number }): ReadonlyMap<number, number>;
 }
 
-/** A line of a log file. Control characters are escaped, and a very long line is shortened. */
+export interface LineRange extends LinePosition {
+  readonly count: number;
+}
+
+/** `progress` goes from 0 to 1. */
+export type ReadingStep =
+  | { readonly type: 'reading'; readonly progress: number }
+  | { readonly type: 'failed'; readonly problem: string }
+  | { readonly type: 'done'; readonly overview: LogOverview };
+
+/** If there are no parts, nothing was recognized. */
+export interface LogOverview {
+  readonly files: readonly { readonly name: string; readonly lineCount: number }[];
+  readonly runCount: number;
+  /** The runs and then the client histories. Of thousands of runs, this lists the first ones and those with a violation. */
+  readonly parts: readonly LogPart[];
+  readonly notes: readonly InputNote[];
+  readonly omittedNotes: number;
+}
+
+export interface LogPart {
+  readonly type: 'run' | 'history';
+  readonly index: number;
+  /** The name of a run's test, or of a history's file. */
+  readonly title: string | null;
+  readonly hasViolation: boolean;
+}
+
+/** A line of a log file. A very long line is shortened in the middle. */
 export interface SourceLine extends LinePosition {
   readonly text: string;
+}
+
+export interface QuotedEvidence extends Evidence {
+  /** The line's text in pieces. The pieces at odd positions are the fields that matter. */
+  readonly pieces: readonly string[];
+}
+
+export interface QuotedFinding extends Finding {
+  readonly evidence: readonly QuotedEvidence[];
 }
 
 export interface RunReport extends CheckResults {
@@ -21,4 +75,27 @@ export interface RunReport extends CheckResults {
   readonly format: LogFormat;
   readonly servers: readonly ObservedServer[];
   readonly observationCount: number;
+  readonly findings: readonly QuotedFinding[];
+  readonly hasClock: boolean;
+  readonly clockNotes: readonly string[];
+  readonly leaderChangeCount: number;
+  /** The observation of the first leader change, or 0 if there is none. */
+  readonly firstLeaderObservation: number;
+  /** A lower bound in milliseconds, or null if the log has no clock. */
+  readonly timeWithoutLeader: number | null;
+}
+
+export interface LeaderChangeRow extends LeaderChange {
+  /** The labels of the new leader, and of the servers whose votes for it are in the log. */
+  readonly leader: string;
+  readonly voters: readonly string[];
+}
+
+export interface HistoryReport {
+  readonly history: number;
+  readonly file: number;
+  readonly summary: HistoryCheckSummary;
+  readonly excerpt: HistoryExcerpt;
+  /** The value of every key before the first operation. */
+  readonly initialValue: RegisterValue;
 }

@@ -8,6 +8,7 @@ export const pages: Readonly<Record<Exclude<State['page'], 'run'>, LazyComponent
   learn: Learn,
   savedScenarios: Learn,
   teach: lazyComponent(async () => (await import('../../views/teach/Teach.tsx')).Teach),
+  yourRaft: lazyComponent(async () => (await import('../../views/your-raft/YourRaft.tsx')).YourRaft),
   editor: lazyComponent(async () => (await import('../../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
   practice: lazyComponent(async () => (await import('../../views/practice/Practice.tsx')).Practice),
   help: lazyComponent(async () => (await import('../help/HelpWithShortcuts.tsx')).HelpWithShortcuts),

@@ -6,6 +6,7 @@ export const pageText = {
     learn: 'Learn',
     practice: 'Practice',
     teach: 'Teach',
+    yourRaft: 'Your Raft',
     help: 'Help',
     savedScenarios: 'Saved scenarios',
   },

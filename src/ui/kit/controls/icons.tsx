@@ -128,6 +128,7 @@ export const Keyboard = () => <LineIcon path="M1 3.5h14v9H1zM4 6.5h.1M6.7 6.5h.1
 export const Info = () => <LineIcon path={`${CIRCLE}M8 7.5v4M8 4.7v.1`} />;
 export const List = () => <LineIcon path="M2 3.5h12M2 8h12M2 12.5h8" />;
 export const Screen = () => <LineIcon path="M1.5 2h13v9h-13zM8 11v3.5M5 14.5h6" />;
+export const Document = () => <LineIcon path="M3 1.5h6.5L13 5v9.5H3zM9.5 1.5V5H13M5.8 8.5h4.4M5.8 11.3h4.4" />;
 export const Pentagon = () => <LineIcon path="M8 1.7l6.3 4.7-2.4 7.4H4.1L1.7 6.4z" />;
 export const Shapes = () => (
   <LineIcon path="M7.2 4.6a2.7 2.7 0 11-5.4 0 2.7 2.7 0 015.4 0zM11 7.5l3.7 3.7-3.7 3.7-3.7-3.7z" />

@@ -1,5 +1,19 @@
 /** The store of the Your Raft page. This module loads with the page, and keeps its state while another page is open. */
+import { actions } from '../index.ts';
 import { startLogViewerWorker } from '../workers.ts';
 import { createYourRaftStore } from './your-raft.ts';
 
 export const { useYourRaft, yourRaftActions, queryLog } = createYourRaftStore(startLogViewerWorker);
+
+/** Opens the user's own files, so the URL stops naming a sample. */
+export function openLogFiles(files: readonly File[]): void {
+  yourRaftActions.open(files.length > 0 ? files : [new File([], 'Empty folder')]);
+  actions.setPage('yourRaft');
+}
+
+export const openLogText = (text: string): void => openLogFiles([new File([text], 'Pasted text')]);
+
+export function closeLog(): void {
+  yourRaftActions.close();
+  actions.setPage('yourRaft');
+}

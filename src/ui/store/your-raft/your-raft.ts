@@ -1,36 +1,67 @@
 /** The log that the Your Raft page shows, and the client of the worker that reads it. Nothing here is stored. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type { Finding } from '../../../log-analysis/checks/types.ts';
+import { LOG_SAMPLES, type LogSample } from '../../../content/your-raft/samples.ts';
+import type { ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
 import type { LinePosition } from '../../../log-analysis/observation.ts';
-import type { LogViewerApi, RunReport } from '../../../workers/log-viewer/protocol.ts';
+import type {
+  HistoryReport,
+  LogOverview,
+  LogPart,
+  LogViewerApi,
+  QuotedFinding,
+  RunReport,
+} from '../../../workers/log-viewer/protocol.ts';
 import { connectWorkerOnDemand, type RpcClient } from '../../../workers/rpc/client.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
+import { type LogProblem, logProblems } from './problems.ts';
 
 export interface YourRaftState {
   readonly fileNames: readonly string[];
-  /** The run that the page shows. */
+  /** The id of the open sample, or '' if the files are the user's own. */
+  readonly sampleId: string;
+  /** From 0 to 1 while the files are being read, and otherwise null. */
+  readonly progress: number | null;
+  readonly problem: LogProblem | null;
+  /** Null unless a log is open. Then exactly one of `report` and `history` is set. */
+  readonly overview: LogOverview | null;
   readonly report: RunReport | null;
+  readonly history: HistoryReport | null;
   /** One of the report's findings, or null while the page shows the leader changes. */
-  readonly finding: Finding | null;
+  readonly finding: QuotedFinding | null;
   /** A position in the run's display order. */
   readonly selectedObservation: number;
   /** The line at which the log file viewer opened, or null while it is closed. */
   readonly viewedLine: LinePosition | null;
 }
 
+export interface YourRaftActions {
+  /** Replaces the open log, and cancels any reading. */
+  open(files: readonly File[]): void;
+  /** Opens the sample with this id. Any other id closes the open sample, but not the user's own log. */
+  showSample(id: string): void;
+  close(): void;
+  showPart(part: LogPart): void;
+  showFinding(finding: QuotedFinding | null): void;
+  showHistoryExcerpt(query: ExcerptQuery): void;
+  selectObservation(observation: number): void;
+  /** Opens the log file viewer at a line. Null closes it. */
+  viewLine(position: LinePosition | null): void;
+}
+
 export interface YourRaftStore {
   readonly useYourRaft: UseBoundStore<StoreApi<YourRaftState>>;
   readonly queryLog: RpcClient<LogViewerApi>['request'];
-  readonly yourRaftActions: {
-    selectObservation(observation: number): void;
-    /** Opens the log file viewer at a line. Null closes it. */
-    viewLine(position: LinePosition | null): void;
-  };
+  readonly yourRaftActions: YourRaftActions;
 }
 
 const NO_LOG_STATE: YourRaftState = {
   fileNames: [],
+  sampleId: '',
+  progress: null,
+  problem: null,
+  overview: null,
   report: null,
+  history: null,
   finding: null,
   selectedObservation: 0,
   viewedLine: null,
@@ -38,12 +69,91 @@ const NO_LOG_STATE: YourRaftState = {
 
 export function createYourRaftStore(startWorker: () => WorkerLike): YourRaftStore {
   const useYourRaft = create<YourRaftState>()(() => NO_LOG_STATE);
-  const { setState } = useYourRaft;
-  const client = connectWorkerOnDemand<LogViewerApi>(startWorker);
+  const { getState, setState } = useYourRaft;
+  const client = connectWorkerOnDemand<LogViewerApi>(startWorker, () => fail(logProblems.crashed('')));
+  let latestPart: LogPart | null = null;
+
+  /** Closing the worker makes every pending request resolve with null, which ends the work that waits for it. */
+  function reset(changes: Partial<YourRaftState> = {}): void {
+    client.close();
+    setState({ ...NO_LOG_STATE, ...changes });
+  }
+
+  const fail = (problem: LogProblem): void => reset({ problem, sampleId: getState().sampleId });
+
+  const queryLog: YourRaftStore['queryLog'] = async (request) => {
+    // A view may still ask about a log that has just been closed.
+    if (getState().fileNames.length === 0) return null;
+    const reply = await client.request(request);
+    if (reply?.error) fail(logProblems.crashed(reply.error.message));
+    return reply;
+  };
+
+  async function read(files: readonly File[], sampleId: string): Promise<void> {
+    reset({ fileNames: files.map(({ name }) => name), sampleId, progress: 0 });
+    let step = (await queryLog({ type: 'startReading', files }))?.value;
+    while (step?.type === 'reading') {
+      setState({ progress: step.progress });
+      step = (await queryLog({ type: 'continueReading' }))?.value;
+    }
+    if (step === undefined) return;
+    if (step.type === 'failed') return fail(logProblems.unreadable(step.problem));
+    const { overview } = step;
+    const firstPart = overview.parts.find(({ hasViolation }) => hasViolation) ?? overview.parts[0];
+    if (firstPart === undefined) return fail(logProblems.nothingRecognized(overview));
+    await showPart(firstPart, { overview, fileNames: overview.files.map(({ name }) => name), progress: null });
+  }
+
+  async function openSample({ id, title, loadFiles }: LogSample): Promise<void> {
+    reset({ fileNames: [title], sampleId: id, progress: 0 });
+    const files = await loadFiles().catch(() => null);
+    if (getState().sampleId !== id) return;
+    if (files === null) return fail(logProblems.sampleUnavailable);
+    await read(
+      Object.entries(files).map(([name, text]) => new File([text], name)),
+      id,
+    );
+  }
+
+  async function showPart(part: LogPart, changes: Partial<YourRaftState> = {}): Promise<void> {
+    latestPart = part;
+    if (part.type === 'history') {
+      const history = (await queryLog({ type: 'getHistoryReport', history: part.index }))?.value;
+      if (history && latestPart === part) setState({ ...changes, history, report: null, finding: null });
+      return;
+    }
+    const report = (await queryLog({ type: 'getRunReport', run: part.index }))?.value;
+    if (!report || latestPart !== part) return;
+    const finding = report.findings.find(({ isProven }) => isProven) ?? null;
+    const selectedObservation = finding?.evidence.at(-1)?.observation ?? report.firstLeaderObservation;
+    setState({ ...changes, report, history: null, finding, selectedObservation });
+  }
+
+  async function showHistoryExcerpt(query: ExcerptQuery): Promise<void> {
+    const history = getState().history!;
+    const excerpt = (await queryLog({ type: 'getHistoryExcerpt', history: history.history, query }))?.value;
+    if (excerpt && getState().history?.history === history.history) setState({ history: { ...history, excerpt } });
+  }
+
   return {
     useYourRaft,
-    queryLog: client.request,
+    queryLog,
     yourRaftActions: {
+      open: (files) => void read(files, ''),
+      showSample(id) {
+        const sample = LOG_SAMPLES.find((candidate) => candidate.id === id);
+        if ((sample?.id ?? '') === getState().sampleId) return;
+        if (sample) void openSample(sample);
+        else reset();
+      },
+      close: () => reset(),
+      showPart: (part) => void showPart(part),
+      showFinding: (finding) =>
+        setState({
+          finding,
+          selectedObservation: finding?.evidence.at(-1)?.observation ?? getState().selectedObservation,
+        }),
+      showHistoryExcerpt: (query) => void showHistoryExcerpt(query),
       selectObservation: (selectedObservation) => setState({ selectedObservation }),
       viewLine: (viewedLine) => setState({ viewedLine }),
     },

@@ -10,6 +10,7 @@ const PAGE_ICONS = {
   learn: <icons.Book />,
   practice: <icons.CheckCircle />,
   teach: <icons.Screen />,
+  yourRaft: <icons.Document />,
 };
 
 /** The links to the main pages on a phone. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { actions, type State, useStore } from '../../store/index.ts';
 
-type NavigationItem = 'run' | 'learn' | 'practice' | 'teach' | 'help';
+type NavigationItem = 'run' | 'learn' | 'practice' | 'teach' | 'yourRaft' | 'help';
 
 const ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
   run: 'run',
@@ -16,6 +16,7 @@ const ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
   modelChecker: 'practice',
   game: 'practice',
   teach: 'teach',
+  yourRaft: 'yourRaft',
   help: 'help',
 };
 

@@ -1,2 +1,2 @@
 /** The pages in the main navigation, in order. 'run' is the Playground. */
-export const MAIN_PAGES = ['run', 'learn', 'practice', 'teach'] as const;
+export const MAIN_PAGES = ['run', 'learn', 'practice', 'teach', 'yourRaft'] as const;

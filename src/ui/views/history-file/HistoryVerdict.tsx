@@ -11,7 +11,8 @@ interface VerdictProps {
   readonly isEmpty: boolean;
   /** The value that keys are assumed to have before their first write, or null for no value. */
   readonly initialValue: string | null;
-  readonly onCheckWithInitialValue: (initial: string) => void;
+  /** Omit this if the history has already been checked with the likely initial value. */
+  readonly onCheckWithInitialValue?: (initial: string) => void;
 }
 
 export function HistoryVerdict({
@@ -42,7 +43,7 @@ export function HistoryVerdict({
             ...(initialValue === null ? [] : [historyFileText.initialValue(initialValue)]),
           ].join(' ')}
         </p>
-        {suggestedInitial !== null && (
+        {suggestedInitial !== null && onCheckWithInitialValue && (
           <Button onClick={() => onCheckWithInitialValue(suggestedInitial)}>
             {historyFileText.checkWithInitialValue(suggestedInitial)}
           </Button>

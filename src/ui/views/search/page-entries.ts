@@ -64,6 +64,12 @@ const PAGES: readonly SearchablePage[] = [
     title: 'Teach',
     description: 'Find lesson plans, instructor notes and handouts for teachers, and present them to a class.',
   },
+  {
+    page: 'yourRaft',
+    title: 'Your Raft',
+    description:
+      'Open a log file from your own implementation, a course lab, etcd, Consul or Nomad, and debug it on a timeline.',
+  },
   { page: 'help', title: 'Help', description: 'Open the legend, the glossary, the keyboard shortcuts or the manual.' },
   {
     page: 'help',

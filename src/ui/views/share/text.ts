@@ -1,4 +1,5 @@
 /** The text of the share dialog and the QR code dialog. */
+import { writePageLink } from '../../../formats/link/page-paths.ts';
 import { formatCount } from '../../../narration/core/numbers.ts';
 import type { LinkStart, ShareLink } from '../../store/index.ts';
 import type { ExportScope } from '../../components/image-export/regions.ts';
@@ -39,6 +40,8 @@ export const shareText = {
     const length = countText(url.length, 'character', 'characters');
     if (opensAt === 'page') {
       if (isTooLong) return `At ${length}, this link is too long for some chat apps.`;
+      if (hash === writePageLink('yourRaft'))
+        return 'The link opens this page without your log, which never leaves your browser. To share a log, send the file.';
       // Only a log puzzle and a model checker query add parameters to a page's link.
       const contents = hash.includes('?query=') ? ' with this search' : hash.includes('?') ? ' with these logs' : '';
       return `The link opens this page${contents} (${length}). ${NO_UPLOAD}`;

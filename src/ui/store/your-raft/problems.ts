@@ -1,0 +1,30 @@
+/** The reasons why the Your Raft page cannot show a log. */
+import type { LogOverview } from '../../../workers/log-viewer/protocol.ts';
+
+export interface LogProblem {
+  readonly title: string;
+  readonly details: readonly string[];
+}
+
+const MAX_NOTES = 5;
+
+export const logProblems = {
+  unreadable: (reason: string): LogProblem => ({ title: 'The log could not be opened', details: [reason] }),
+  nothingRecognized: ({ files, notes }: LogOverview): LogProblem => ({
+    title: 'Nothing in this log was recognized',
+    details: [
+      ...notes
+        .slice(0, MAX_NOTES)
+        .map(({ file, line, text }) => `${files[file]!.name}${line > 0 ? `, line ${line}` : ''}: ${text}`),
+      'This page reads state lines, client histories, and the logs of etcd, Consul, Nomad and Vault. For your own implementation, add the code below and run it again.',
+    ],
+  }),
+  crashed: (reason: string): LogProblem => ({
+    title: 'Reading the log stopped unexpectedly',
+    details: [`Open the log again, or use the “raftarium log” command. ${reason}`],
+  }),
+  sampleUnavailable: {
+    title: 'The sample could not be loaded',
+    details: ['Check your connection and reload the page.'],
+  },
+} as const;

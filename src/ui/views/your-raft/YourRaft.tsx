@@ -1,0 +1,25 @@
+import { type ReactNode, useEffect } from 'react';
+import { Page } from '../../components/page/Page.tsx';
+import { pageText } from '../../components/page/text.ts';
+import { useStore } from '../../store/index.ts';
+import { useYourRaft, yourRaftActions } from '../../store/your-raft/index.ts';
+import { ResultView } from './result/ResultView.tsx';
+import { StartView } from './start/StartView.tsx';
+import { useDroppedAndPastedLogs } from './use-dropped-and-pasted-logs.ts';
+import styles from './YourRaft.module.css';
+
+/** The page that draws and checks the log of any Raft implementation. The URL's section names a sample. */
+export function YourRaft(): ReactNode {
+  const overview = useYourRaft((state) => state.overview);
+  const isEmpty = useYourRaft((state) => state.fileNames.length === 0);
+  const section = useStore((state) => state.pageSection);
+  useEffect(() => yourRaftActions.showSample(section), [section]);
+  const isDraggingFiles = useDroppedAndPastedLogs();
+  return (
+    // The button that closes a log or cancels reading disappears. The key makes the page take the focus again.
+    <Page key={String(isEmpty)} className={styles.page} title={pageText.names.yourRaft}>
+      {overview ? <ResultView overview={overview} /> : <StartView />}
+      {isDraggingFiles && <p className={styles.dropHint}>Drop the files to open them</p>}
+    </Page>
+  );
+}

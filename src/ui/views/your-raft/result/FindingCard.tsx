@@ -1,0 +1,116 @@
+import type { MouseEvent, ReactNode } from 'react';
+import { writeLessonLink } from '../../../../formats/link/readable/writer.ts';
+import type { QuotedEvidence, QuotedFinding, RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import { buttonClassName } from '../../../kit/controls/index.ts';
+import { actions } from '../../../store/index.ts';
+import { yourRaftActions } from '../../../store/your-raft/index.ts';
+import { countLabel } from '../text.ts';
+import { LineLink, LineLinks } from './LineLink.tsx';
+import { Pager } from './Pager.tsx';
+import styles from './FindingCard.module.css';
+import resultStyles from './ResultView.module.css';
+
+interface Props {
+  readonly report: RunReport;
+  readonly finding: QuotedFinding;
+}
+
+/** A violation or a warning, with the lines that show it, its likely cause and its lesson. */
+export function FindingCard({ report: { findings, omittedFindings, format }, finding }: Props): ReactNode {
+  const { check, isProven, headline, label, section, statement, evidence, cause, advice, lesson } = finding;
+  const index = findings.indexOf(finding);
+  const sameKind = findings.filter((other) => other.isProven === isProven);
+  const position = sameKind.length > 1 ? ` ${sameKind.indexOf(finding) + 1} of ${sameKind.length}` : '';
+  // For two leaders in state lines, the highlighted fields already say what each line shows.
+  const hasCaptions = check !== 'electionSafety' || format !== 'stateLines';
+  return (
+    <section className={resultStyles.card} data-tone={isProven ? 'violation' : 'warning'} aria-label="Finding">
+      <div className={resultStyles.banner}>
+        <h2 aria-live="polite">{headline}</h2>
+        <p>
+          {isProven ? 'Violation' : 'Warning'}
+          {position} · {label}
+          {section !== '' && ` (${section})`}
+        </p>
+        <Pager
+          noun="finding"
+          start={index}
+          pageSize={1}
+          total={findings.length}
+          onChange={(start) => yourRaftActions.showFinding(findings[start]!)}
+        />
+      </div>
+      <div className={styles.body}>
+        <p>
+          {statement} {introduceEvidence(finding)}
+        </p>
+        {evidence.length > 0 && (
+          <ul className={styles.quotes}>
+            {evidence.map((item, i) => (
+              <Quote key={i} evidence={item} hasCaption={hasCaptions} />
+            ))}
+          </ul>
+        )}
+        {cause && (
+          <p>
+            <b>Likely cause:</b> {cause.text}
+            <LineLinks lines={cause.evidence} />
+          </p>
+        )}
+        <div className={styles.advice}>
+          <p>{advice}</p>
+          {lesson !== '' && <LessonLink lesson={lesson} />}
+        </div>
+        {index === findings.length - 1 && omittedFindings > 0 && (
+          <p>The list leaves out {countLabel(omittedFindings, 'more finding')}.</p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function introduceEvidence({ isProven, evidence }: QuotedFinding): string {
+  if (!isProven) return 'The log suggests a problem, but does not prove a violation:';
+  if (evidence.length === 0) return '';
+  return evidence.length === 1 ? 'This line shows the violation:' : 'These lines show the violation:';
+}
+
+function Quote(props: { readonly evidence: QuotedEvidence; readonly hasCaption: boolean }): ReactNode {
+  const { evidence, hasCaption } = props;
+  return (
+    <li>
+      <LineLink line={evidence} className={styles.badge} />
+      <div>
+        {hasCaption && <p>{evidence.text}</p>}
+        <code>{evidence.pieces.map((piece, i) => (i % 2 === 1 ? <mark key={i}>{piece}</mark> : piece))}</code>
+      </div>
+    </li>
+  );
+}
+
+/** By lesson id. The lessons' own titles are not loaded on this page. */
+const LESSON_TOPICS: Readonly<Record<string, string>> = {
+  'one-leader-per-term': 'terms and votes',
+  'deposed-leader': 'deposed leaders',
+  'figure-7': 'log repair',
+  'figure-8': 'Figure 8',
+  'the-whole-log': 'the election restriction',
+  'log-replication': 'log replication',
+  'lost-promises': 'persistence',
+  'commit-index': 'commitIndex',
+  'two-majorities': 'disjoint majorities',
+};
+
+function LessonLink({ lesson }: { readonly lesson: string }): ReactNode {
+  const open = (event: MouseEvent): void => {
+    // With a modifier key, the browser opens the link in a new tab or window.
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    void actions.openLesson(lesson);
+  };
+  return (
+    <a className={buttonClassName()} href={writeLessonLink(lesson, '')} onClick={open}>
+      Open the lesson on {LESSON_TOPICS[lesson] ?? 'this rule'}
+    </a>
+  );
+}

@@ -1,0 +1,85 @@
+import { type ReactNode, useCallback, useState } from 'react';
+import { LEADERLESS_TIME_EXPLANATION } from '../../../../log-analysis/timeline/leaders.ts';
+import { formatCount } from '../../../../narration/core/numbers.ts';
+import type { LeaderChangeRow, RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import { useAsyncResult } from '../../../components/page/use-async-result.ts';
+import { TermBullet } from '../../../kit/glyphs/index.ts';
+import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
+import { countLabel, formatLogTime } from '../text.ts';
+import { LineLinks } from './LineLink.tsx';
+import { Pager } from './Pager.tsx';
+import styles from './LeaderChangesCard.module.css';
+import resultStyles from './ResultView.module.css';
+
+const PAGE_SIZE = 100;
+
+/** Each leader of a run with the logged cause of the change, and the time without a leader. */
+export function LeaderChangesCard({ report }: { readonly report: RunReport }): ReactNode {
+  const { run, findings, hasClock, leaderChangeCount: total, timeWithoutLeader } = report;
+  const [start, setStart] = useState(0);
+  const [reply] = useAsyncResult(
+    useCallback(() => queryLog({ type: 'getLeaderChanges', run, start, count: PAGE_SIZE }), [run, start]),
+  );
+  const isSafe = !findings.some(({ isProven }) => isProven);
+  const facts = [
+    total > PAGE_SIZE
+      ? `Leaders ${formatCount(start + 1)}–${formatCount(Math.min(total, start + PAGE_SIZE))} of ${formatCount(total)}`
+      : `${countLabel(total, 'leader')} elected`,
+    timeWithoutLeader !== null &&
+      timeWithoutLeader > 0 &&
+      `At least ${formatLogTime(timeWithoutLeader)} without a leader`,
+  ];
+  return (
+    <section className={resultStyles.card} data-tone={isSafe ? 'safe' : undefined} aria-label="Leader changes">
+      <div className={resultStyles.banner}>
+        <h2>{isSafe ? 'No violation found in this run' : 'Leader changes'}</h2>
+        <p>{facts.filter(Boolean).join(' · ')}</p>
+        <Pager noun="leader changes" start={start} pageSize={PAGE_SIZE} total={total} onChange={setStart} />
+      </div>
+      <div key={start} className={styles.scroller}>
+        {total === 0 ? (
+          <p>No line in this run shows a leader.</p>
+        ) : (
+          <table>
+            <thead>
+              <tr>
+                {hasClock && <th scope="col">Time</th>}
+                <th scope="col">Term</th>
+                <th scope="col">Leader</th>
+                <th scope="col">Logged cause</th>
+                <th scope="col">Logged votes</th>
+              </tr>
+            </thead>
+            <tbody>
+              {reply?.value?.map((change) => (
+                <Row key={change.observation} change={change} hasClock={hasClock} />
+              ))}
+            </tbody>
+          </table>
+        )}
+        {facts[1] && <p>Time without a leader: {LEADERLESS_TIME_EXPLANATION}</p>}
+      </div>
+    </section>
+  );
+}
+
+function Row({ change, hasClock }: { readonly change: LeaderChangeRow; readonly hasClock: boolean }): ReactNode {
+  const { time, term, leader, isReportedByOthers, cause, voters, observation } = change;
+  const isSelected = useYourRaft((state) => state.selectedObservation === observation);
+  return (
+    <tr data-selected={isSelected}>
+      {hasClock && <td className={styles.time}>{formatLogTime(time)}</td>}
+      <td className={styles.term}>{term === null ? 'Unknown' : <TermBullet term={term} label={`Term ${term}`} />}</td>
+      <td className={styles.leader}>
+        <b>{leader}</b>
+        {isReportedByOthers && ', according to another server'}
+        <LineLinks lines={[change]} />
+      </td>
+      <td className={styles.cause}>
+        {cause.text}
+        <LineLinks lines={cause.lines} />
+      </td>
+      <td className={styles.votes}>{voters.join(', ') || 'None'}</td>
+    </tr>
+  );
+}

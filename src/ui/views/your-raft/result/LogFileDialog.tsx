@@ -1,0 +1,138 @@
+import { type ReactNode, useCallback, useState } from 'react';
+import type { LinePosition } from '../../../../log-analysis/observation.ts';
+import { formatCount } from '../../../../narration/core/numbers.ts';
+import type { LogOverview, SourceLine } from '../../../../workers/log-viewer/protocol.ts';
+import { useAsyncResult } from '../../../components/page/use-async-result.ts';
+import { Button, Dialog } from '../../../kit/controls/index.ts';
+import { queryLog, useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
+import { Pager } from './Pager.tsx';
+import styles from './LogFileDialog.module.css';
+import resultStyles from './ResultView.module.css';
+
+interface Props {
+  readonly files: LogOverview['files'];
+  readonly position: LinePosition;
+}
+
+/** `target` is the highlighted line, and `start` is the number of lines before the first one that is shown. */
+interface FilePage {
+  readonly file: number;
+  readonly start: number;
+  readonly target: number | null;
+}
+
+const PAGE_SIZE = 200;
+
+const pageAround = ({ file, line }: LinePosition): FilePage => ({
+  file,
+  start: Math.max(0, line - PAGE_SIZE / 2),
+  target: line,
+});
+
+const close = (): void => yourRaftActions.viewLine(null);
+
+/** Shows the text of a log file one page at a time, including the lines that the analysis ignored. */
+export function LogFileDialog({ files, position }: Props): ReactNode {
+  const [page, setPage] = useState(pageAround(position));
+  const { file, start } = page;
+  const { name, lineCount } = files[file]!;
+  const goToLine = (form: FormData): void => setPage(pageAround({ file, line: Number(form.get('line')) }));
+  return (
+    <Dialog title={files.length > 1 ? 'Log files' : name} closeLabel="Close" onClose={close} className={styles.dialog}>
+      <div className={styles.toolbar}>
+        {files.length > 1 && (
+          <select
+            className={resultStyles.select}
+            aria-label="File"
+            value={file}
+            onChange={({ currentTarget }) => setPage({ file: Number(currentTarget.value), start: 0, target: null })}
+          >
+            {files.map((option, i) => (
+              <option key={i} value={i}>
+                {option.name}
+              </option>
+            ))}
+          </select>
+        )}
+        <form action={goToLine}>
+          <input name="line" type="number" aria-label="Line number" min={1} max={lineCount} required />
+          <Button type="submit">Go to line</Button>
+        </form>
+        <p role="status">
+          {lineCount === 0
+            ? 'The file has no text.'
+            : `Lines ${formatCount(start + 1)}–${formatCount(Math.min(lineCount, start + PAGE_SIZE))} of ${formatCount(lineCount)}`}
+        </p>
+        <Pager
+          noun="lines"
+          start={start}
+          pageSize={PAGE_SIZE}
+          total={lineCount}
+          onChange={(newStart) => setPage({ file, start: newStart, target: null })}
+        />
+      </div>
+      <Lines key={JSON.stringify(page)} page={page} />
+      <p className={styles.hint}>Select an underlined line number to show its event on the timeline.</p>
+    </Dialog>
+  );
+}
+
+function Lines({ page: { file, start, target } }: { readonly page: FilePage }): ReactNode {
+  const run = useYourRaft((state) => state.report?.run);
+  const load = useCallback(() => {
+    const range = { file, line: start + 1, count: PAGE_SIZE };
+    return Promise.all([
+      queryLog({ type: 'getLines', ...range }),
+      run === undefined ? null : queryLog({ type: 'findObservations', run, ...range }),
+    ]);
+  }, [file, start, run]);
+  const [lines, observations] = useAsyncResult(load)[0] ?? [];
+  return (
+    <div className={styles.lines} role="region" aria-label="Text of the file" tabIndex={0}>
+      <ol>
+        {lines?.value?.map((source) => (
+          <Line
+            key={source.line}
+            source={source}
+            isTarget={source.line === target}
+            observation={observations?.value?.get(source.line)}
+          />
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+interface LineProps {
+  readonly source: SourceLine;
+  readonly isTarget: boolean;
+  readonly observation: number | undefined;
+}
+
+function Line({ source: { line, text }, isTarget, observation }: LineProps): ReactNode {
+  return (
+    <li ref={isTarget ? reveal : null} aria-current={isTarget} tabIndex={isTarget ? -1 : undefined}>
+      {observation === undefined ? (
+        <span>{line}</span>
+      ) : (
+        <button
+          type="button"
+          className={resultStyles.link}
+          aria-label={`Show line ${line} on the timeline`}
+          onClick={() => {
+            yourRaftActions.selectObservation(observation);
+            close();
+          }}
+        >
+          {line}
+        </button>
+      )}
+      <code>{text}</code>
+    </li>
+  );
+}
+
+function reveal(line: HTMLElement | null): void {
+  line?.focus({ preventScroll: true });
+  line?.scrollIntoView({ block: 'center' });
+}

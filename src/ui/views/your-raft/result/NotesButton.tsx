@@ -1,0 +1,50 @@
+import { type ReactNode, useState } from 'react';
+import type { LogOverview } from '../../../../workers/log-viewer/protocol.ts';
+import { Button, Dialog, icons } from '../../../kit/controls/index.ts';
+import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
+import { countLabel, lineLabel } from '../text.ts';
+import styles from './NotesButton.module.css';
+import resultStyles from './ResultView.module.css';
+
+interface Props {
+  readonly overview: LogOverview;
+  readonly clockNotes: readonly string[];
+}
+
+/** Opens the remarks about the input, such as skipped lines and corrected clocks. */
+export function NotesButton({ overview: { notes, omittedNotes }, clockNotes }: Props): ReactNode {
+  const fileNames = useYourRaft((state) => state.fileNames);
+  const [isOpen, setIsOpen] = useState(false);
+  const count = clockNotes.length + notes.length + omittedNotes;
+  if (count === 0) return null;
+  return (
+    <>
+      <Button onClick={() => setIsOpen(true)}>
+        <icons.Info />
+        {countLabel(count, 'note')}
+      </Button>
+      {isOpen && (
+        <Dialog title="Notes about this log" closeLabel="Close" onClose={() => setIsOpen(false)}>
+          <ul className={styles.notes}>
+            {clockNotes.map((note) => (
+              <li key={note}>{note}</li>
+            ))}
+            {notes.map((note, i) => (
+              <li key={i}>
+                {note.line === 0 ? (
+                  <b>{fileNames[note.file]}</b>
+                ) : (
+                  <button type="button" className={resultStyles.link} onClick={() => yourRaftActions.viewLine(note)}>
+                    {lineLabel(note, fileNames)}
+                  </button>
+                )}
+                {note.count > 1 && ` and ${countLabel(note.count - 1, 'other line')}`}: {note.text}
+              </li>
+            ))}
+            {omittedNotes > 0 && <li>The list leaves out {countLabel(omittedNotes, 'more note')}.</li>}
+          </ul>
+        </Dialog>
+      )}
+    </>
+  );
+}

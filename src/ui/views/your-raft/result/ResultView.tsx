@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import type { LogOverview } from '../../../../workers/log-viewer/protocol.ts';
+import { useYourRaft } from '../../../store/your-raft/index.ts';
+import { RunPanel } from '../run/RunPanel.tsx';
+import { FindingCard } from './FindingCard.tsx';
+import { HistoryCard } from './HistoryCard.tsx';
+import { LeaderChangesCard } from './LeaderChangesCard.tsx';
+import { LogFileDialog } from './LogFileDialog.tsx';
+import { ResultHeader } from './ResultHeader.tsx';
+import { VerdictsCard } from './VerdictsCard.tsx';
+import styles from './ResultView.module.css';
+
+/** The page while a log is open: one of its runs, or one of its client histories. */
+export function ResultView({ overview }: { readonly overview: LogOverview }): ReactNode {
+  const report = useYourRaft((state) => state.report);
+  const history = useYourRaft((state) => state.history);
+  const finding = useYourRaft((state) => state.finding);
+  const viewedLine = useYourRaft((state) => state.viewedLine);
+  return (
+    <>
+      <ResultHeader overview={overview} />
+      {report && (
+        <div key={report.run} className={styles.run}>
+          {finding ? <FindingCard report={report} finding={finding} /> : <LeaderChangesCard report={report} />}
+          <VerdictsCard report={report} />
+          <RunPanel report={report} />
+        </div>
+      )}
+      {history && <HistoryCard key={history.history} report={history} />}
+      {viewedLine && <LogFileDialog files={overview.files} position={viewedLine} />}
+    </>
+  );
+}

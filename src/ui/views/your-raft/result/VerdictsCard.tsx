@@ -1,0 +1,104 @@
+import { type ReactNode, useState } from 'react';
+import type { CheckVerdict } from '../../../../log-analysis/checks/types.ts';
+import type { LogFormat } from '../../../../log-analysis/observation.ts';
+import { formatList } from '../../../../narration/index.ts';
+import type { QuotedFinding, RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import { Dialog, tabPanelProps, Tabs } from '../../../kit/controls/index.ts';
+import { yourRaftActions } from '../../../store/your-raft/index.ts';
+import { StateLineGuide } from '../start/StateLineGuide.tsx';
+import resultStyles from './ResultView.module.css';
+import styles from './VerdictsCard.module.css';
+
+const VERDICTS: Readonly<Record<CheckVerdict['verdict'], { readonly text: string; readonly symbol: string }>> = {
+  violated: { text: 'Violated', symbol: 'M6.5 6.5l7 7M13.5 6.5l-7 7' },
+  noViolationFound: { text: 'No violation found', symbol: 'M5.5 10.5l3 3 6-7' },
+  cannotBeChecked: { text: 'Cannot be checked from this log', symbol: 'M6 10h8' },
+};
+
+/** The verdict on each safety property, and on each rule that implementations often break. */
+export function VerdictsCard({ report: { verdicts, findings, format } }: { readonly report: RunReport }): ReactNode {
+  const properties = verdicts.filter(({ isSafetyProperty }) => isSafetyProperty);
+  const rules = verdicts.filter(({ isSafetyProperty }) => !isSafetyProperty);
+  const brokenRuleCount = rules.filter(isViolated).length;
+  const [tab, setTab] = useState(brokenRuleCount > 0 && !properties.some(isViolated) ? 'rules' : 'properties');
+  const shownVerdicts = tab === 'rules' ? rules : properties;
+  return (
+    <section className={resultStyles.card} aria-label="Verdicts">
+      <Tabs
+        label="Checks"
+        idPrefix="verdicts"
+        className={styles.tabs}
+        tabs={[
+          { id: 'properties', label: 'Safety properties (Figure 3)' },
+          { id: 'rules', label: brokenRuleCount > 0 ? `Rules (${brokenRuleCount} violated)` : 'Rules' },
+        ]}
+        value={tab}
+        onChange={setTab}
+      />
+      <div {...tabPanelProps('verdicts', tab)} className={styles.panel}>
+        <ul>
+          {shownVerdicts.map((verdict) => (
+            <Row
+              key={verdict.check}
+              verdict={verdict}
+              finding={findings.find(({ check, isProven }) => isProven && check === verdict.check)}
+            />
+          ))}
+        </ul>
+        <MissingFields fields={[...new Set(shownVerdicts.flatMap(({ missing }) => missing))]} format={format} />
+      </div>
+    </section>
+  );
+}
+
+const isViolated = ({ verdict }: CheckVerdict): boolean => verdict === 'violated';
+
+function Row(props: { readonly verdict: CheckVerdict; readonly finding: QuotedFinding | undefined }): ReactNode {
+  const { finding } = props;
+  const { label, verdict, missing } = props.verdict;
+  const { text, symbol } = VERDICTS[verdict];
+  return (
+    <li data-verdict={verdict} title={missing.length > 0 ? `Needs ${formatList(missing, 'and')}` : undefined}>
+      <svg width="20" height="20" aria-hidden="true">
+        <circle cx="10" cy="10" r="9" />
+        <path d={symbol} />
+      </svg>
+      <b>{label}</b>
+      {finding ? (
+        <button type="button" aria-label={`${text}: ${label}`} onClick={() => yourRaftActions.showFinding(finding)}>
+          {text}
+        </button>
+      ) : (
+        <span>{text}</span>
+      )}
+    </li>
+  );
+}
+
+function MissingFields(props: { readonly fields: readonly string[]; readonly format: LogFormat }): ReactNode {
+  const { fields, format } = props;
+  const [isGuideOpen, setIsGuideOpen] = useState(false);
+  if (fields.length === 0) return null;
+  if (format !== 'stateLines') return <p>This log does not show {formatList(fields, 'or')}.</p>;
+  return (
+    <>
+      <p>
+        To check the rest,{' '}
+        <button type="button" className={resultStyles.link} onClick={() => setIsGuideOpen(true)}>
+          add {formatList(fields, 'and')} to your state line
+        </button>
+        .
+      </p>
+      {isGuideOpen && (
+        <Dialog
+          title="Print one line per state change"
+          closeLabel="Close"
+          className={resultStyles.wideDialog}
+          onClose={() => setIsGuideOpen(false)}
+        >
+          <StateLineGuide />
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,58 @@
+/** Turns an analysis into the bounded reports that the page shows. */
+import type { AnalyzedRun, LogAnalysis } from '../../log-analysis/analysis.ts';
+import { createServerLabeler } from '../../log-analysis/server-label.ts';
+import type { LeaderChangeRow, LogOverview, LogPart, RunReport } from './protocol.ts';
+import { quoteEvidence } from './source-lines.ts';
+
+const MAX_LISTED_RUNS = 1000;
+const MAX_NOTES = 100;
+
+export function summarizeLog({ files, runs, histories, notes }: LogAnalysis): LogOverview {
+  const runParts = runs.map(({ run: { title }, checks }, index): LogPart => {
+    return { type: 'run', index, title, hasViolation: checks.findings.some(({ isProven }) => isProven) };
+  });
+  const laterViolations = runParts.slice(MAX_LISTED_RUNS).filter(({ hasViolation }) => hasViolation);
+  const historyParts = histories.map(({ file, verdict }, index): LogPart => {
+    return { type: 'history', index, title: files[file]!.name, hasViolation: verdict.kind === 'notLinearizable' };
+  });
+  return {
+    files,
+    runCount: runs.length,
+    parts: [...runParts.slice(0, MAX_LISTED_RUNS), ...laterViolations.slice(0, MAX_LISTED_RUNS), ...historyParts],
+    notes: notes.slice(0, MAX_NOTES),
+    omittedNotes: Math.max(0, notes.length - MAX_NOTES),
+  };
+}
+
+export async function reportRun(analysis: LogAnalysis, index: number): Promise<RunReport> {
+  const { run, checks, leaders } = analysis.runs[index]!;
+  const findings = [];
+  // The lines are read one at a time, because neighbors share the slice of the file that was read last.
+  for (const finding of checks.findings) {
+    const evidence = [];
+    for (const item of finding.evidence) evidence.push(await quoteEvidence(analysis, item));
+    findings.push({ ...finding, evidence });
+  }
+  return {
+    ...checks,
+    findings,
+    run: index,
+    format: run.format,
+    servers: run.servers,
+    observationCount: run.observations.length,
+    hasClock: run.hasClock,
+    clockNotes: run.clockNotes,
+    leaderChangeCount: leaders.changes.length,
+    firstLeaderObservation: leaders.changes[0]?.observation ?? 0,
+    timeWithoutLeader: leaders.timeWithoutLeader,
+  };
+}
+
+export function listLeaderChanges({ run, leaders }: AnalyzedRun, start: number, count: number): LeaderChangeRow[] {
+  const label = createServerLabeler(run.servers);
+  return leaders.changes.slice(start, start + count).map((change) => {
+    const votes = (change.term !== null && leaders.votesByTerm.get(change.term)) || [];
+    const voters = votes.filter(({ candidate }) => candidate === change.server).map(({ voter }) => label(voter));
+    return { ...change, leader: label(change.server), voters };
+  });
+}

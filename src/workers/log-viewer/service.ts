@@ -1,0 +1,50 @@
+/** The methods of the worker that reads log files. */
+import type { LogAnalysis } from '../../log-analysis/analysis.ts';
+import { type CheckedHistory, prepareHistory } from '../history-check/checked-history.ts';
+import { createRpcHandler } from '../rpc/server.ts';
+import type { RpcCall } from '../rpc/types.ts';
+import type { LogViewerApi, ReadingStep } from './protocol.ts';
+import { readFiles } from './reading.ts';
+import { listLeaderChanges, reportRun } from './reports.ts';
+import { readSourceLines, replaceControls } from './source-lines.ts';
+
+export function createLogViewerService(): RpcCall<LogViewerApi> {
+  let steps: AsyncGenerator<ReadingStep, ReadingStep>;
+  let analysis: LogAnalysis;
+  const checkedHistories: CheckedHistory[] = [];
+
+  const continueReading = async (): Promise<ReadingStep> => (await steps.next()).value;
+
+  function getCheckedHistory(index: number): CheckedHistory {
+    const { history, verdict, initialValue } = analysis.histories[index]!;
+    return (checkedHistories[index] ??= prepareHistory(history, verdict, initialValue));
+  }
+
+  const handle = createRpcHandler<LogViewerApi>({
+    startReading({ files }) {
+      steps = readFiles(files, (result) => (analysis = result));
+      return continueReading();
+    },
+    continueReading,
+    getRunReport: ({ run }) => reportRun(analysis, run),
+    getLeaderChanges: ({ run, start, count }) => listLeaderChanges(analysis.runs[run]!, start, count),
+    getHistoryReport({ history }) {
+      const { file, initialValue } = analysis.histories[history]!;
+      const { summary, firstExcerpt } = getCheckedHistory(history);
+      return { history, file, summary, excerpt: firstExcerpt, initialValue };
+    },
+    getHistoryExcerpt: ({ history, query }) => getCheckedHistory(history).getExcerpt(query),
+    getLines: (range) => readSourceLines(analysis, range),
+    findObservations({ run, file, line: firstLine, count }) {
+      const observationsByLine = new Map<number, number>();
+      analysis.runs[run]!.run.observations.forEach((observation, index) => {
+        const { line } = observation;
+        if (observation.file === file && line >= firstLine && line < firstLine + count)
+          observationsByLine.set(line, index);
+      });
+      return observationsByLine;
+    },
+  });
+  // Any text in a reply may come from the log.
+  return async (request) => replaceControls(await handle(request));
+}

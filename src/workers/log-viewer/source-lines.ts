@@ -1,0 +1,66 @@
+/** Prepares the text of a log for the page, whatever its length and its characters. */
+import type { LogAnalysis } from '../../log-analysis/analysis.ts';
+import type { Evidence, StateField } from '../../log-analysis/checks/types.ts';
+import { UnreadableInputError } from '../../log-analysis/input/log-input.ts';
+import type { LineRange, QuotedEvidence, SourceLine } from './protocol.ts';
+
+const MAX_LINE_LENGTH = 2000;
+const MAX_QUOTE_LENGTH = 400;
+
+export async function readSourceLines(analysis: LogAnalysis, range: LineRange): Promise<SourceLine[]> {
+  const { file, line } = range;
+  const texts = await readTexts(analysis, range);
+  return texts.map((text, offset) => ({ file, line: line + offset, text: shorten(text, MAX_LINE_LENGTH) }));
+}
+
+export async function quoteEvidence(analysis: LogAnalysis, evidence: Evidence): Promise<QuotedEvidence> {
+  const [text = ''] = await readTexts(analysis, { ...evidence, count: 1 });
+  const pieces = splitAtFields(text, evidence.fields);
+  return { ...evidence, pieces: pieces.map((piece) => shorten(piece, MAX_QUOTE_LENGTH)) };
+}
+
+/** If the file has changed since it was analyzed, the only line is the error message. */
+async function readTexts(analysis: LogAnalysis, { file, line, count }: LineRange): Promise<string[]> {
+  try {
+    return await analysis.readLines(file, line, count);
+  } catch (error) {
+    if (error instanceof UnreadableInputError) return [error.message];
+    throw error;
+  }
+}
+
+/** Keeps both ends, because the end of a Raft log matters most. */
+const shorten = (text: string, maxLength: number): string =>
+  text.length <= maxLength ? text : `${text.slice(0, maxLength / 2)} … ${text.slice(-maxLength / 2)}`;
+
+/** A key and its value, which is a list or a single word or string. The quotes may be single or escaped. */
+const FIELD = /\\?["'](\w{1,30})\\?["'] ?: ?(?:\[[^\]]*\]?|[^,}]*)/g;
+const MAX_FIELDS = 20;
+
+/** Returns the text in pieces, with the given fields at the odd positions. Adjacent fields form one piece. */
+function splitAtFields(text: string, fields: readonly StateField[]): string[] {
+  const pieces: string[] = [];
+  let end = 0;
+  let count = 0;
+  for (const match of text.matchAll(FIELD)) {
+    if (++count > MAX_FIELDS) break;
+    const name = match[1]!;
+    if (!fields.some((field) => field === name)) continue;
+    const gap = text.slice(end, match.index);
+    if (pieces.length > 0 && gap.trim() === ',') pieces.push(pieces.pop()! + gap + match[0]);
+    else pieces.push(gap, match[0]);
+    end = match.index + match[0].length;
+  }
+  return [...pieces, text.slice(end)];
+}
+
+/** Characters that are invisible or that reorder the text around them. */
+const CONTROLS = /[^\P{Cc}\t\n]|\p{Bidi_Control}/gu;
+
+/** Copies plain data, and replaces the control characters in every string with a visible symbol. */
+export function replaceControls<Value>(value: Value): Value {
+  if (typeof value === 'string') return value.replace(CONTROLS, '\ufffd') as Value;
+  if (Array.isArray(value)) return value.map(replaceControls) as Value;
+  if (value?.constructor !== Object) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, replaceControls(item)])) as Value;
+}
