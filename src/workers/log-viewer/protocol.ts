@@ -9,8 +9,9 @@ import type { CheckResults, Evidence, Finding } from '../../log-analysis/checks/
 import type { InputNote, LinePosition, LogFormat, ObservedServer } from '../../log-analysis/observation.ts';
 import type { LeaderChange } from '../../log-analysis/timeline/types.ts';
 import type { HistoryCheckSummary } from '../history-check/protocol.ts';
+import type { RunQueryApi } from './queries/types.ts';
 
-export interface LogViewerApi {
+export interface LogViewerApi extends RunQueryApi {
   /** A worker reads one set of files. Call `continueReading` until a step is not `reading`. */
   startReading(params: { readonly files: readonly File[] }): ReadingStep;
   continueReading(): ReadingStep;

@@ -4,6 +4,7 @@ import { type CheckedHistory, prepareHistory } from '../history-check/checked-hi
 import { createRpcHandler } from '../rpc/server.ts';
 import type { RpcCall } from '../rpc/types.ts';
 import type { LogViewerApi, ReadingStep } from './protocol.ts';
+import { createRunQueries } from './queries/run-queries.ts';
 import { readFiles } from './reading.ts';
 import { listLeaderChanges, reportRun } from './reports.ts';
 import { readSourceLines, replaceControls } from './source-lines.ts';
@@ -21,6 +22,7 @@ export function createLogViewerService(): RpcCall<LogViewerApi> {
   }
 
   const handle = createRpcHandler<LogViewerApi>({
+    ...createRunQueries((run) => analysis.runs[run]!),
     startReading({ files }) {
       steps = readFiles(files, (result) => (analysis = result));
       return continueReading();

@@ -30,7 +30,7 @@ async function readTexts(analysis: LogAnalysis, { file, line, count }: LineRange
 }
 
 /** Keeps both ends, because the end of a Raft log matters most. */
-const shorten = (text: string, maxLength: number): string =>
+export const shorten = (text: string, maxLength: number): string =>
   text.length <= maxLength ? text : `${text.slice(0, maxLength / 2)} … ${text.slice(-maxLength / 2)}`;
 
 /** A key and its value, which is a list or a single word or string. The quotes may be single or escaped. */

@@ -1,7 +1,91 @@
-import type { ReactNode } from 'react';
+import { type CSSProperties, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
+import { useIsNarrowWindow, useWindowValue } from '../../../hooks/use-screen.ts';
+import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
+import { MessageList } from './MessageList.tsx';
+import { type PanelLayout, panelLayout, type ServerView } from './panel-layout.ts';
+import { RunControls } from './RunControls.tsx';
+import styles from './RunPanel.module.css';
+import { ServerPane } from './ServerPane.tsx';
+import { runText } from './text.ts';
+import { TimelinePane } from './TimelinePane.tsx';
+import { useLatestReply } from './use-latest-reply.ts';
+import { useStepping } from './use-stepping.ts';
 
 /** The timeline of one run, the servers' logs at the selected line, and the controls that step through the run. */
 export function RunPanel({ report }: { readonly report: RunReport }): ReactNode {
-  return <section>{report.observationCount}</section>;
+  const { run } = report;
+  const outline = useLatestReply(useCallback(() => queryLog({ type: 'getRunOutline', run }), [run]));
+  return (
+    <section className={styles.panel} aria-label={runText.panel}>
+      {outline && <OutlinedRun report={report} outline={outline} />}
+    </section>
+  );
+}
+
+interface RunProps {
+  readonly report: RunReport;
+  readonly outline: RunOutline;
+}
+
+function OutlinedRun({ report, outline }: RunProps): ReactNode {
+  const { run } = report;
+  const observation = useYourRaft((state) => state.selectedObservation);
+  const [view, setView] = useState<ServerView>(outline.features.has('logs') ? 'terms' : 'state');
+  const windowHeight = useWindowValue(() => window.innerHeight, 900);
+  const layout = panelLayout(outline, view, windowHeight, useIsNarrowWindow());
+  const { entryCount } = layout;
+  /** The user's choice of log entries lasts until another event is selected. */
+  const [page, setPage] = useState({ observation: -1, firstIndex: 1 });
+  const firstIndex = page.observation === observation ? page.firstIndex : null;
+  const moment = useLatestReply(
+    useCallback(
+      () => queryLog({ type: 'getRunMoment', run, observation, entryCount, firstIndex }),
+      [run, observation, entryCount, firstIndex],
+    ),
+  );
+  return (
+    moment && (
+      <RunAtMoment {...{ report, outline, layout, moment }}>
+        <ServerPane
+          {...{ outline, layout, moment, view }}
+          onViewChange={setView}
+          onFirstIndexChange={(index) => setPage({ observation, firstIndex: index })}
+        />
+      </RunAtMoment>
+    )
+  );
+}
+
+interface RunAtMomentProps extends RunProps {
+  readonly layout: PanelLayout;
+  readonly moment: RunMoment;
+  /** The pane next to the timeline. */
+  readonly children: ReactNode;
+}
+
+function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentProps): ReactNode {
+  const stepping = useStepping(report.observationCount, moment);
+  const { rowHeight, serverPaneWidth } = layout;
+  const { row } = moment.mark;
+  const panes = useRef<HTMLDivElement>(null);
+  // The rows of a large cluster scroll. `scrollIntoView` would also scroll the page.
+  useEffect(() => {
+    const element = panes.current!;
+    const rowTop = row * rowHeight;
+    if (rowTop < element.scrollTop || rowTop > element.scrollTop + element.clientHeight / 2)
+      element.scrollTop = rowTop - element.clientHeight / 4;
+  }, [row, rowHeight]);
+  const sizes = { '--row-height': `${rowHeight}px`, '--server-pane-width': `${serverPaneWidth}px` } as CSSProperties;
+  return (
+    <>
+      <div ref={panes} className={styles.panes} style={sizes}>
+        <TimelinePane {...{ report, outline, layout, moment, stepping }} />
+        {children}
+      </div>
+      <RunControls {...{ outline, moment, stepping }} />
+      {outline.features.has('messages') && <MessageList moment={moment} onSelect={stepping.select} />}
+    </>
+  );
 }

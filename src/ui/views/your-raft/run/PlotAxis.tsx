@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react';
+import { spansOverlap } from '../../../geometry/observed-run/spans.ts';
+import type { PlotLayout } from './plot-layout.ts';
+import styles from './PlotRows.module.css';
+
+const FLAG_HEIGHT = 19;
+
+/** The labels above the timeline: round times, and a flag for each line that the finding quotes. */
+export function PlotAxis({ plot, height }: { readonly plot: PlotLayout; readonly height: number }): ReactNode {
+  const { ticks, flags, width, finding } = plot;
+  const labeledTicks = ticks.filter(
+    (tick) => tick.left >= -20 && tick.right <= width + 8 && !flags.some((flag) => spansOverlap(flag, tick)),
+  );
+  return (
+    <svg width={width} height={height}>
+      {labeledTicks.map(({ x, label }) => (
+        <text key={label} className={styles.tickLabel} x={x} y={height - 9}>
+          {label}
+        </text>
+      ))}
+      {flags.map(({ x, left, right, text }) => (
+        <g key={left} className={styles.flag} data-warning={finding?.isProven ? undefined : ''}>
+          <path d={`M${Math.max(left + 3, Math.min(right - 3, x))},${FLAG_HEIGHT - 1}L${x},${height}`} />
+          <rect x={left} width={right - left} height={FLAG_HEIGHT} rx={3} />
+          <text x={(left + right) / 2} y={14}>
+            {text}
+          </text>
+        </g>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react';
+import type { RunFeature } from '../../../../workers/log-viewer/queries/types.ts';
+import { LostMessageMarks, PartitionBands } from '../../../components/timeline/shapes.tsx';
+import { crossesPath } from '../../../geometry/paths.ts';
+import { RoleShape } from '../../../kit/glyphs/index.ts';
+import { MarkShape } from './MarkShape.tsx';
+import plotStyles from './PlotRows.module.css';
+import { runText } from './text.ts';
+import styles from './TimelinePane.module.css';
+
+const markOfKind = (kind: 'start' | 'stop' | 'crash') => <MarkShape kind={kind} role={null} term={null} />;
+const roleShape = (role: 'follower' | 'candidate' | 'leader') => (
+  <RoleShape role={role} status="up" term={1} radius={8} />
+);
+
+/** Each symbol is centered on (0, 0), and is 20 units wide. */
+const SYMBOLS = {
+  follower: roleShape('follower'),
+  candidate: roleShape('candidate'),
+  leader: roleShape('leader'),
+  start: markOfKind('start'),
+  stop: markOfKind('stop'),
+  crash: markOfKind('crash'),
+  silence: <path className={plotStyles.unknownRole} d="M-10,0H10" strokeWidth={2} strokeDasharray="2 4" />,
+  leaderless: <rect className={plotStyles.leaderless} x={-10} y={-10} width={20} height={20} />,
+  partition: (
+    <g transform="translate(-10)">
+      <PartitionBands bands={[{ at: 0, until: 20, y: 0 }]} from={0} to={20} scale={1} rowHeight={40} />
+    </g>
+  ),
+  loss: <LostMessageMarks path={crossesPath([{ x: 0, y: 0 }], 5)} />,
+} as const;
+
+/** Explains the three roles, and those of the other symbols that the run has. */
+export function PlotLegend({ features }: { readonly features: ReadonlySet<RunFeature> }): ReactNode {
+  const optional = (['start', 'stop', 'crash', 'silence', 'leaderless', 'partition', 'loss'] as const).filter((item) =>
+    features.has(item),
+  );
+  return (
+    <ul className={styles.legend} aria-hidden="true">
+      {(['follower', 'candidate', 'leader', ...optional] as const).map((item) => (
+        <li key={item}>
+          <svg width={16} height={16} viewBox="-10 -10 20 20">
+            {SYMBOLS[item]}
+          </svg>
+          {runText.legend[item]}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react';
+import { useYourRaft } from '../../../store/your-raft/index.ts';
+import styles from './RunPanel.module.css';
+
+interface Props {
+  readonly row: number;
+  /** The whole label, and the form of it that fits. */
+  readonly label: string;
+  readonly name: string;
+}
+
+/** A server's name. It is red if a proven finding is about the server. */
+export function ServerName({ row, label, name }: Props): ReactNode {
+  const isFlagged = useYourRaft(
+    ({ finding, report }) => finding?.isProven === true && finding.servers.includes(report?.servers[row]?.key ?? ''),
+  );
+  return (
+    <bdi className={styles.name} data-flagged={isFlagged || undefined} title={name === label ? undefined : label}>
+      {name}
+    </bdi>
+  );
+}

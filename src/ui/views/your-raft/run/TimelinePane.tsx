@@ -1,0 +1,179 @@
+import { type KeyboardEvent, type ReactNode, useCallback, useId, useMemo, useRef } from 'react';
+import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
+import { useAxisPointer } from '../../../components/time-axis/use-axis-pointer.ts';
+import { useAxisWheel } from '../../../components/time-axis/use-axis-wheel.ts';
+import { plotScale } from '../../../geometry/observed-run/viewport.ts';
+import { useWidth } from '../../../hooks/use-size.ts';
+import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
+import { RoleGlyph } from '../../../kit/glyphs/index.ts';
+import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
+import type { PanelLayout } from './panel-layout.ts';
+import { layOutPlot, observationAt } from './plot-layout.ts';
+import { PlotAxis } from './PlotAxis.tsx';
+import { PlotLegend } from './PlotLegend.tsx';
+import { PlotRows } from './PlotRows.tsx';
+import panelStyles from './RunPanel.module.css';
+import { ServerName } from './ServerName.tsx';
+import { runText } from './text.ts';
+import styles from './TimelinePane.module.css';
+import { useLatestReply } from './use-latest-reply.ts';
+import type { Stepping } from './use-stepping.ts';
+import { useViewport, type ViewportControl } from './use-viewport.ts';
+
+interface Props {
+  readonly report: RunReport;
+  readonly outline: RunOutline;
+  readonly layout: PanelLayout;
+  readonly moment: RunMoment;
+  readonly stepping: Stepping;
+}
+
+/** Lengths are in pixels. */
+const ROLE_GLYPH_WIDTH = 30;
+const AXIS_HEIGHT = 24;
+const MIN_PLOT_WIDTH = 120;
+const DRAG_THRESHOLD = 4;
+const ZOOM_STEP = 2.5;
+
+/** Each server's roles and terms over time. For the keyboard and screen readers, it is a slider through the events. */
+export function TimelinePane({ report, outline, layout, moment, stepping }: Props): ReactNode {
+  const { run, observationCount } = report;
+  const { names, nameWidth, rowHeight } = layout;
+  const finding = useYourRaft((state) => state.finding);
+  const control = useViewport(outline, observationCount, moment.mark);
+  const { axis, viewport, pan, zoom } = control;
+  const element = useRef<HTMLDivElement>(null);
+  const gutterWidth = ROLE_GLYPH_WIDTH + nameWidth;
+  const width = Math.max(MIN_PLOT_WIDTH, useWidth(element, 900) - gutterWidth);
+  const scale = useMemo(() => plotScale(viewport, width), [viewport, width]);
+  const timeline = useLatestReply(
+    useCallback(() => {
+      const pinned = [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map(
+        (line) => line.observation,
+      );
+      const [from, to] = [scale.positionAt(0), scale.positionAt(width)];
+      return queryLog({ type: 'getRunTimeline', run, axis, from, to, width, pinned });
+    }, [run, axis, scale, width, finding]),
+  );
+  const plot = useMemo(
+    () =>
+      layOutPlot(timeline?.axis === axis ? timeline : null, {
+        axis,
+        viewport,
+        scale,
+        width,
+        rowHeight,
+        rowCount: names.length,
+        finding,
+      }),
+    [timeline, axis, viewport, scale, width, rowHeight, names.length, finding],
+  );
+
+  const pointer = useAxisPointer({
+    gutterWidth,
+    startsDrag: (distanceX, distanceY) => distanceX >= DRAG_THRESHOLD && distanceX >= distanceY,
+    onDrag: (x, previousX) => pan((previousX - x) / scale.pixelsPerUnit),
+    onPinch: ({ previousDistance, distance, midpointX }) =>
+      zoom(Math.max(1, previousDistance) / Math.max(1, distance), scale.positionAt(midpointX)),
+    onTap: ({ x, y }) => x >= 0 && stepping.select(observationAt(plot, { x, y: y - AXIS_HEIGHT })),
+  });
+  useAxisWheel(element, {
+    gutterWidth,
+    onZoom: (delta, x) => zoom(2 ** Math.max(-1, Math.min(1, delta / 60)), scale.positionAt(x)),
+    onPan: (pixels) => pan(pixels / scale.pixelsPerUnit),
+    scrollsRows: ({ deltaX, deltaY, shiftKey }) => !shiftKey && Math.abs(deltaY) > Math.abs(deltaX),
+  });
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey) return;
+    if (event.key === '+' || event.key === '=') zoom(1 / ZOOM_STEP);
+    else if (event.key === '-') zoom(ZOOM_STEP);
+    else if (event.key === ' ') stepping.togglePlay();
+    else return stepping.onKeyDown(event);
+    event.preventDefault();
+  }
+
+  const helpId = useId();
+  const remarks = [
+    timeline?.messages === null && runText.tooManyMessages,
+    report.servers.length > names.length && runText.moreServers(names.length, report.servers.length),
+  ].filter(Boolean);
+  return (
+    <div className={panelStyles.pane}>
+      <div className={panelStyles.header}>
+        <h2>{runText.timeline}</h2>
+        <PlotLegend features={outline.features} />
+        <ViewportTools control={control} hasClock={outline.duration > 0} />
+        <p id={helpId} hidden>
+          {runText.sliderHelp}
+        </p>
+      </div>
+      <div
+        ref={element}
+        className={styles.plot}
+        style={{ gridTemplateColumns: `${gutterWidth}px minmax(0, 1fr)` }}
+        role="slider"
+        tabIndex={0}
+        aria-label={runText.slider}
+        aria-describedby={helpId}
+        aria-valuemin={1}
+        aria-valuemax={observationCount}
+        aria-valuenow={moment.mark.observation + 1}
+        aria-valuetext={runText.eventPosition(moment.mark.observation, observationCount)}
+        onKeyDown={onKeyDown}
+        onDoubleClick={(event) => zoom(1 / ZOOM_STEP ** 2, scale.positionAt(pointer.positionOf(event).x))}
+        {...pointer.handlers}
+      >
+        <div className={styles.axis} aria-hidden="true">
+          <PlotAxis plot={plot} height={AXIS_HEIGHT} />
+        </div>
+        <div aria-hidden="true">
+          {moment.servers.map(({ role, term, status }, row) => (
+            <div key={row} className={styles.rowHeader} data-status={status}>
+              {role === null && status !== 'down' ? (
+                <span>?</span>
+              ) : (
+                <RoleGlyph
+                  role={role ?? 'follower'}
+                  term={term ?? 0}
+                  status={status === 'down' ? 'down' : 'up'}
+                  size={22}
+                />
+              )}
+              <ServerName row={row} label={outline.serverLabels[row]!} name={names[row]!} />
+            </div>
+          ))}
+        </div>
+        <PlotRows plot={plot} selected={moment.mark} />
+        {remarks.length > 0 && <p className={styles.remark}>{remarks.join(' ')}</p>}
+      </div>
+    </div>
+  );
+}
+
+function ViewportTools({ control, hasClock }: { readonly control: ViewportControl; readonly hasClock: boolean }) {
+  const { axis, setAxis, zoom, canZoomIn, canZoomOut } = control;
+  return (
+    <div className={panelStyles.tools}>
+      {hasClock && (
+        <label className={panelStyles.option}>
+          <input
+            type="checkbox"
+            checked={axis === 'order'}
+            onChange={() => setAxis(axis === 'time' ? 'order' : 'time')}
+          />
+          {runText.evenSpacing}
+        </label>
+      )}
+      <IconButton label={runText.zoomOut} variant="quiet" unavailable={!canZoomOut} onClick={() => zoom(ZOOM_STEP)}>
+        <icons.Minus />
+      </IconButton>
+      <IconButton label={runText.zoomIn} variant="quiet" unavailable={!canZoomIn} onClick={() => zoom(1 / ZOOM_STEP)}>
+        <icons.Plus />
+      </IconButton>
+      <Button variant="quiet" tooltip={runText.fitTip} unavailable={!canZoomOut} onClick={() => zoom(Infinity)}>
+        {runText.fit}
+      </Button>
+    </div>
+  );
+}

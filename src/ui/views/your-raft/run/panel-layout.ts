@@ -1,0 +1,53 @@
+/** The sizes in the run panel, in pixels. They depend only on the run's outline, so nothing moves while the user steps. */
+import type { RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
+import { textWidth } from '../../../geometry/text-width.ts';
+import { elide } from './text.ts';
+
+/** What the pane next to the timeline shows: the logs with their terms or commands, or each server's variables. */
+export type ServerView = 'terms' | 'commands' | 'state';
+
+export interface PanelLayout {
+  readonly rowHeight: number;
+  /** The servers' labels, shortened to at most two lines of `nameWidth`. */
+  readonly names: readonly string[];
+  readonly nameWidth: number;
+  readonly serverPaneWidth: number;
+  /** The number of log entries that fit in the pane. */
+  readonly entryCount: number;
+}
+
+const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
+const ROW_HEIGHT = { min: 32, max: 56 };
+/** The part of the window's height that the rows may take. */
+const ROWS_SHARE = 0.26;
+const ENTRIES_WIDTH = { wide: 276, narrow: 240 };
+const CELL_WIDTH = { minTerm: 34, maxTerm: 60, command: 92 };
+const DIGIT_WIDTH = 9;
+
+export function panelLayout(
+  { serverLabels, maxTerm, maxIndex, features }: RunOutline,
+  view: ServerView,
+  windowHeight: number,
+  isNarrow: boolean,
+): PanelLayout {
+  const screen = isNarrow ? 'narrow' : 'wide';
+  const names = serverLabels.map((label) => elide(label, Math.floor(MAX_NAME_WIDTH[screen] / 4.6)));
+  const nameWidth = Math.ceil(
+    Math.min(MAX_NAME_WIDTH[screen], Math.max(...names.map((name) => textWidth(name, 14, true) + 4))),
+  );
+  const termWidth = String(maxTerm).length * DIGIT_WIDTH;
+  const numberWidth = Math.max(CELL_WIDTH.minTerm, termWidth + 16, String(maxIndex).length * DIGIT_WIDTH + 4);
+  const cellWidth =
+    view === 'commands'
+      ? Math.max(numberWidth, CELL_WIDTH.command + termWidth - DIGIT_WIDTH)
+      : Math.max(numberWidth, Math.min(CELL_WIDTH.maxTerm, ENTRIES_WIDTH[screen] / maxIndex));
+  const rowHeight = Math.floor((ROWS_SHARE * windowHeight) / names.length);
+  const hasProgress = features.has('commitIndex') && features.has('lastIndex');
+  return {
+    rowHeight: Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, rowHeight)),
+    names,
+    nameWidth,
+    serverPaneWidth: hasProgress ? 440 : 376,
+    entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + 0.01)),
+  };
+}

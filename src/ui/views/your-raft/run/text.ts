@@ -1,0 +1,102 @@
+/** The text of the run panel. */
+import { formatCount } from '../../../../narration/core/numbers.ts';
+import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
+import type { MessageDetail, ServerMoment } from '../../../../workers/log-viewer/queries/types.ts';
+
+const roles = STATE_TEXT.nameParts.role;
+
+/** Shortens text in the middle, because the names of servers often differ only at one end. */
+export function elide(text: string, maxLength: number): string {
+  const characters = [...text];
+  if (characters.length <= maxLength) return text;
+  const half = (maxLength - 1) / 2;
+  return `${characters.slice(0, Math.ceil(half)).join('')}…${characters.slice(-Math.floor(half)).join('')}`;
+}
+
+/** Formats the time since the run's start, such as "3.460 s" or "2 h 5 min". Both arguments are in milliseconds. */
+export function formatElapsed(time: number, precision = 1): string {
+  const rounded = Math.round(time);
+  const decimals = Math.max(0, 3 - Math.floor(Math.log10(precision)));
+  const parts = [
+    [Math.floor(rounded / 86_400_000), 'd'],
+    [Math.floor(rounded / 3_600_000) % 24, 'h'],
+    [Math.floor(rounded / 60_000) % 60, 'min'],
+  ].flatMap(([count, unit]) => (count === 0 ? [] : [`${count} ${unit}`]));
+  const seconds = (rounded % 60_000) / 1000;
+  if (seconds > 0 || parts.length === 0) parts.push(`${seconds.toFixed(decimals)} s`);
+  return parts.join(' ');
+}
+
+export const runText = {
+  panel: 'Run',
+  timeline: 'Roles and terms',
+  slider: 'Selected event',
+  sliderHelp:
+    'Left and Right step through the events, Page Up and Page Down skip routine events, and plus and minus zoom.',
+  eventNumber: (number: number) => `event ${formatCount(number)}`,
+  eventPosition: (observation: number, count: number) =>
+    `Event ${formatCount(observation + 1)} of ${formatCount(count)}`,
+  evenSpacing: 'Space events evenly',
+  zoomIn: 'Zoom in',
+  zoomOut: 'Zoom out',
+  fit: 'Fit',
+  fitTip: 'Show the whole run',
+  tooManyMessages: 'Zoom in to see messages.',
+  moreServers: (shown: number, total: number) => `Only ${shown} of ${formatCount(total)} servers are drawn.`,
+  flag: (line: number) => `Line ${line}`,
+  legend: {
+    ...roles,
+    start: 'start',
+    stop: 'shutdown',
+    crash: 'crash',
+    silence: 'silent',
+    leaderless: 'no leader',
+    partition: 'partition',
+    loss: 'lost',
+  },
+
+  play: 'Play',
+  pause: 'Pause',
+  previous: 'Previous',
+  next: 'Next',
+  skipRoutine: 'Skip routine events',
+  showLogFile: 'Show log file',
+  sourceLine: 'Source line',
+  noCommitIndex: 'This log doesn’t say which entries are committed.',
+  commitIndexKey: 'Filled entries are at or below the server’s commitIndex.',
+
+  view: 'Show',
+  views: { terms: 'Terms', commands: 'Commands', state: 'State' },
+  logsAt: (line: number) => `Raft logs at line ${line}`,
+  stateAt: (line: number) => `State at line ${line}`,
+  index: 'Index',
+  server: 'Server',
+  earlierEntries: 'Earlier entries',
+  laterEntries: 'Later entries',
+  snapshot: 'snapshot',
+  snapshotThrough: (index: number) => `Snapshot through index ${index}`,
+  entry: (term: number, command: string | null, isCommitted: boolean) =>
+    `Term ${term}${command ? `, command ${command}` : ''}${isCommitted ? ', committed' : ''}`,
+  noEntry: 'no entry',
+  unknown: 'unknown',
+  notLogged: 'not logged yet',
+  logEnd: (lastIndex: number) => (lastIndex === 0 ? 'empty' : `ends at ${lastIndex}`),
+  columns: { role: 'Role', term: 'Term', vote: 'Voted for', commitIndex: 'commitIndex', lastIndex: 'Last index' },
+  role: ({ role, status }: ServerMoment) =>
+    status === 'down' ? 'down' : role === null ? null : status === 'silent' ? `was ${roles[role]}` : roles[role],
+  vote({ vote, term }: ServerMoment): string | null {
+    if (vote === null) return null;
+    if (vote.candidate === null) return 'nobody';
+    return vote.term === term || vote.term === null ? vote.candidate : `${vote.candidate} in term ${vote.term}`;
+  },
+
+  messages: 'Messages of the selected event',
+  noMessages: 'This event receives and sends no messages.',
+  message: ({ direction, type, peer }: MessageDetail) =>
+    direction === 'sent' ? `Sends ${type} to ${peer}` : `Receives ${type} from ${peer}`,
+  otherEnd: ({ direction }: MessageDetail, line: number) =>
+    `${direction === 'sent' ? 'Received' : 'Sent'} at line ${line}`,
+  missingEnd: ({ direction, loss }: MessageDetail) =>
+    loss === null ? `Not ${direction === 'sent' ? 'received' : 'sent'} in this log` : `Lost: ${loss}`,
+  moreMessages: (count: number) => `${formatCount(count)} more in the source line`,
+} as const;

@@ -1,0 +1,70 @@
+import { type KeyboardEvent, useEffect, useState } from 'react';
+import type { RunMoment } from '../../../../workers/log-viewer/queries/types.ts';
+import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
+
+/** During playback, each event stays selected for this many milliseconds. */
+const STEP_DURATION = 700;
+
+export interface Stepping {
+  readonly isPlaying: boolean;
+  readonly skipsRoutine: boolean;
+  /** The observations that Previous and Next select, or null at an end of the run. */
+  readonly previous: number | null;
+  readonly next: number | null;
+  /** Pauses and selects an observation. */
+  readonly select: (observation: number | null) => void;
+  readonly togglePlay: () => void;
+  readonly setSkipsRoutine: (skipsRoutine: boolean) => void;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}
+
+/** Moves the selection through a run of `count` observations. */
+export function useStepping(count: number, moment: RunMoment): Stepping {
+  const selected = useYourRaft((state) => state.selectedObservation);
+  const [skipsRoutine, setSkipsRoutine] = useState(false);
+  const [isPlaying, setIsPlaying] = useState(false);
+  const previous = skipsRoutine ? moment.previousKeyEvent : selected > 0 ? selected - 1 : null;
+  const next = skipsRoutine ? moment.nextKeyEvent : selected < count - 1 ? selected + 1 : null;
+  const isCurrent = moment.mark.observation === selected;
+  if (isPlaying && isCurrent && next === null) setIsPlaying(false);
+
+  useEffect(() => {
+    if (!isPlaying || !isCurrent || next === null) return undefined;
+    const timer = setTimeout(() => yourRaftActions.selectObservation(next), STEP_DURATION);
+    // Selecting a line anywhere else on the page, or opening the file, pauses playback.
+    const unsubscribe = useYourRaft.subscribe(({ selectedObservation }) => {
+      if (selectedObservation !== next) setIsPlaying(false);
+    });
+    return () => {
+      clearTimeout(timer);
+      unsubscribe();
+    };
+  }, [isPlaying, isCurrent, next]);
+
+  function select(observation: number | null): void {
+    setIsPlaying(false);
+    if (observation !== null) yourRaftActions.selectObservation(observation);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const target = {
+      ArrowLeft: previous,
+      ArrowRight: next,
+      PageDown: moment.previousKeyEvent,
+      PageUp: moment.nextKeyEvent,
+      Home: 0,
+      End: count - 1,
+    }[event.key];
+    if (target === undefined) return;
+    event.preventDefault();
+    select(target);
+  }
+
+  function togglePlay(): void {
+    if (!isPlaying) yourRaftActions.selectObservation(next ?? 0);
+    setIsPlaying(!isPlaying);
+  }
+
+  return { isPlaying, skipsRoutine, previous, next, select, togglePlay, setSkipsRoutine, onKeyDown };
+}

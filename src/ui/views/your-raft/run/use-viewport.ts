@@ -1,0 +1,63 @@
+import { useState } from 'react';
+import type { EventMark, RunAxis, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
+import {
+  isInViewport,
+  panViewport,
+  type Viewport,
+  viewportAround,
+  type ViewportLimits,
+  zoomViewport,
+} from '../../../geometry/observed-run/viewport.ts';
+
+/** The shortest visible range: in milliseconds, or in events. */
+const MIN_SPAN: Readonly<Record<RunAxis, number>> = { time: 5, order: 4 };
+/** A run with messages opens with about this many events in view, so that the arrows can be told apart. */
+const EVENTS_WITH_MESSAGES = 100;
+
+export const positionOfMark = ({ time, observation }: EventMark, axis: RunAxis): number =>
+  axis === 'time' ? time : observation;
+
+export interface ViewportControl {
+  readonly axis: RunAxis;
+  readonly viewport: Viewport;
+  readonly canZoomIn: boolean;
+  readonly canZoomOut: boolean;
+  readonly setAxis: (axis: RunAxis) => void;
+  readonly pan: (offset: number) => void;
+  /** A factor above 1 zooms out. Without an anchor, the selected event stays in place if it is visible. */
+  readonly zoom: (factor: number, anchor?: number) => void;
+}
+
+/** The visible part of a run of `count` observations. It moves to show each newly selected event. */
+export function useViewport({ duration, features }: RunOutline, count: number, selected: EventMark): ViewportControl {
+  const limitsOf = (axis: RunAxis): ViewportLimits => ({
+    extent: axis === 'time' ? duration : count - 1,
+    minSpan: MIN_SPAN[axis],
+  });
+  function initialState(axis: RunAxis) {
+    const share = features.has('messages') ? EVENTS_WITH_MESSAGES / count : 1;
+    const viewport = viewportAround(positionOfMark(selected, axis), share * limitsOf(axis).extent, limitsOf(axis));
+    return { axis, viewport, revealed: selected.observation };
+  }
+  const [state, setState] = useState(() => initialState(duration > 0 ? 'time' : 'order'));
+  const { axis, viewport } = state;
+  const limits = limitsOf(axis);
+  const position = positionOfMark(selected, axis);
+  const isSelectionVisible = isInViewport(viewport, position);
+  if (state.revealed !== selected.observation) {
+    const revealing = isSelectionVisible ? viewport : viewportAround(position, viewport.span, limits);
+    setState({ axis, viewport: revealing, revealed: selected.observation });
+  }
+  const update = (change: (current: Viewport) => Viewport) =>
+    setState((current) => ({ ...current, viewport: change(current.viewport) }));
+  return {
+    axis,
+    viewport,
+    canZoomIn: viewport.span > limits.minSpan,
+    canZoomOut: viewport.span < limits.extent,
+    setAxis: (newAxis) => setState(initialState(newAxis)),
+    pan: (offset) => update((current) => panViewport(current, offset, limits)),
+    zoom: (factor, anchor = isSelectionVisible ? position : viewport.from + viewport.span / 2) =>
+      update((current) => zoomViewport(current, factor, anchor, limits)),
+  };
+}

@@ -1,0 +1,25 @@
+/** Describes an observation as a mark on its server's row. */
+import type { ServerKey } from '../../../log-analysis/observation.ts';
+import { changeAt, type RunIndex } from './run-index.ts';
+import { type EventMark, MARK_KINDS } from './types.ts';
+
+export function markOf(index: RunIndex, observation: number): EventMark {
+  const { run, tracks, rowOf, ranks } = index;
+  const row = rowOf(run.observations[observation]!.server);
+  const { role, term } = changeAt(tracks[row]!.roles, observation)!;
+  const kind = MARK_KINDS[ranks[observation]!]!;
+  return { observation, row, time: run.times[observation]!, kind, role, term, label: voteLabel(index, observation) };
+}
+
+function voteLabel({ run, tracks, rowOf, labelOf }: RunIndex, observation: number): string {
+  const { server, event } = run.observations[observation]!;
+  const votesFor = (candidate: ServerKey) => (candidate === server ? '' : `votes for ${labelOf(candidate)}`);
+  if (event?.type === 'vote') {
+    if (event.isPreVote || event.decision === 'ignored') return '';
+    const isGranted = event.decision === 'granted';
+    if (event.voter !== server) return `${isGranted ? 'vote from' : 'rejected by'} ${labelOf(event.voter)}`;
+    return isGranted ? votesFor(event.candidate) : `rejects ${labelOf(event.candidate)}`;
+  }
+  const vote = changeAt(tracks[rowOf(server)]!.votes, observation);
+  return vote?.observation === observation && vote.candidate !== null ? votesFor(vote.candidate) : '';
+}

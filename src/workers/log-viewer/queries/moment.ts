@@ -1,0 +1,106 @@
+/** Collects what the log has said about each server, up to one observation. */
+import type { Observation, ObservedLog } from '../../../log-analysis/observation.ts';
+import { commandIn, lastIndexOf, termIn } from '../../../log-analysis/observed-log.ts';
+import type { Index } from '../../../raft/core/types.ts';
+import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
+import { shorten } from '../source-lines.ts';
+import { markOf } from './marks.ts';
+import { messagesAt } from './messages.ts';
+import { changeAt, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';
+import { MAX_ROWS, type MomentQuery, type RunMoment, type ServerMoment } from './types.ts';
+
+const MAX_COMMAND_LENGTH = 100;
+
+export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, 'sentence'> {
+  const { observation, entryCount } = query;
+  const { run, ranks, labelOf, features } = index;
+  const { file, line } = run.observations[observation]!;
+  const mark = markOf(index, observation);
+  const tracks = index.tracks.slice(0, MAX_ROWS);
+
+  /** Returns a field from the server's latest line that has it. A restart makes the earlier values unknown. */
+  function latest<Field extends 'log' | 'commitIndex' | 'lastIndex'>(
+    { observations }: ServerTrack,
+    field: Field,
+    until = observation,
+  ): NonNullable<Observation[Field]> | null {
+    for (let i = countWhile(observations, (candidate) => candidate <= until) - 1; i >= 0; i--) {
+      const { [field]: value, event } = run.observations[observations[i]!]!;
+      if (value !== undefined) return value;
+      if (event?.type === 'start') break;
+    }
+    return null;
+  }
+
+  const logs = tracks.map((track) => (features.has('logs') ? latest(track, 'log') : null));
+  const knownLogs = logs.filter((log) => log !== null);
+  const lastIndex = Math.max(0, ...knownLogs.map(lastIndexOf));
+  const ownLog = logs[mark.row];
+  const previousLog = ownLog && latest(tracks[mark.row]!, 'log', observation - 1);
+  const focusIndex = (previousLog && firstRemovedIndex(previousLog, ownLog)) ?? firstConflictIndex(knownLogs);
+  const wantedIndex = query.firstIndex ?? (focusIndex ?? Infinity) - Math.floor((entryCount - 1) / 2);
+  const firstIndex = Math.max(1, Math.min(wantedIndex, lastIndex - entryCount + 1));
+
+  function serverMoment(track: ServerTrack, row: number): ServerMoment {
+    const { role, term, status } = changeAt(track.roles, observation)!;
+    const vote = changeAt(track.votes, observation);
+    const log = logs[row];
+    const isVoteCurrent = vote && (term === null ? vote.candidate !== null : vote.term === term);
+    return {
+      role,
+      term,
+      // A silence starts only after the server's last line.
+      status: status === 'silent' && row === mark.row ? 'up' : status,
+      vote: isVoteCurrent ? { candidate: vote.candidate && labelOf(vote.candidate), term: vote.term } : null,
+      commitIndex: features.has('commitIndex') ? latest(track, 'commitIndex') : null,
+      lastIndex: log ? lastIndexOf(log) : features.has('lastIndex') ? latest(track, 'lastIndex') : null,
+      log: log ? { snapshotIndex: log.snapshotIndex, entries: entriesOf(log, firstIndex, entryCount) } : null,
+    };
+  }
+
+  function nearestKeyEvent(step: 1 | -1): number | null {
+    let i = observation + step;
+    while (ranks[i] === ROUTINE_RANK) i += step;
+    return i >= 0 && i < ranks.length ? i : null;
+  }
+
+  return {
+    mark,
+    position: { file, line },
+    previousKeyEvent: nearestKeyEvent(-1),
+    nextKeyEvent: nearestKeyEvent(1),
+    servers: tracks.map(serverMoment),
+    firstIndex,
+    lastIndex,
+    ...messagesAt(index, observation),
+  };
+}
+
+function entriesOf(log: ObservedLog, firstIndex: Index, count: number): NonNullable<ServerMoment['log']>['entries'] {
+  return Array.from({ length: count }, (_, i) => firstIndex + i)
+    .filter((index) => index > log.snapshotIndex && index <= lastIndexOf(log))
+    .map((index) => {
+      const command = commandIn(log, index);
+      return { index, term: termIn(log, index)!, command: command && shorten(command, MAX_COMMAND_LENGTH) };
+    });
+}
+
+/** Returns the lowest index at which two of the logs have different entries, or null if there is none. */
+function firstConflictIndex(logs: readonly ObservedLog[]): Index | null {
+  const conflicts = logs.flatMap((log, i) => logs.slice(0, i).flatMap((other) => conflictBetween(log, other) ?? []));
+  return conflicts.length === 0 ? null : Math.min(...conflicts);
+}
+
+/** By Log Matching, logs that agree on their last common entry agree on all, so only conflicting logs are searched. */
+function conflictBetween(a: ObservedLog, b: ObservedLog): Index | null {
+  const differsAt = (index: Index) =>
+    termIn(a, index) !== termIn(b, index) || commandIn(a, index) !== commandIn(b, index);
+  const first = Math.max(a.snapshotIndex, b.snapshotIndex) + 1;
+  const last = Math.min(lastIndexOf(a), lastIndexOf(b));
+  if (first > last || !differsAt(last)) return null;
+  return partitionPoint(first, last, (index) => !differsAt(index));
+}
+
+function firstRemovedIndex(before: ObservedLog, after: ObservedLog): Index | null {
+  return conflictBetween(before, after) ?? (lastIndexOf(after) < lastIndexOf(before) ? lastIndexOf(after) + 1 : null);
+}

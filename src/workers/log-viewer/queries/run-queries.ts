@@ -1,0 +1,37 @@
+/** The worker's methods for the run panel. */
+import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
+import { createObservationDescriber } from '../../../log-analysis/timeline/describe.ts';
+import type { RpcMethods } from '../../rpc/server.ts';
+import { shorten } from '../source-lines.ts';
+import { momentAt } from './moment.ts';
+import { indexRun, type RunIndex } from './run-index.ts';
+import { summarizeRange } from './timeline.ts';
+import { MAX_ROWS, type RunQueryApi } from './types.ts';
+
+const MAX_SENTENCE_LENGTH = 400;
+
+export function createRunQueries(getRun: (run: number) => AnalyzedRun): RpcMethods<RunQueryApi> {
+  /** Only the run that the page shows stays indexed. */
+  let open: { readonly index: RunIndex; readonly describe: (observation: number) => string } | null = null;
+  function openRun(position: number): NonNullable<typeof open> {
+    const { run } = getRun(position);
+    if (open?.index.run !== run) open = { index: indexRun(run), describe: createObservationDescriber(run) };
+    return open;
+  }
+
+  return {
+    getRunOutline(params) {
+      const { run, labelOf, maxTerm, maxIndex, features } = openRun(params.run).index;
+      const serverLabels = run.servers.slice(0, MAX_ROWS).map(({ key }) => labelOf(key));
+      const duration = run.hasClock ? (run.times.at(-1) ?? 0) : 0;
+      const leaderless = getRun(params.run).leaders.leaderlessPeriods.length > 0 ? (['leaderless'] as const) : [];
+      return { serverLabels, duration, maxTerm, maxIndex, features: new Set([...features, ...leaderless]) };
+    },
+    getRunTimeline: ({ run, ...query }) =>
+      summarizeRange(openRun(run).index, getRun(run).leaders.leaderlessPeriods, query),
+    getRunMoment({ run, ...query }) {
+      const { index, describe } = openRun(run);
+      return { ...momentAt(index, query), sentence: shorten(describe(query.observation), MAX_SENTENCE_LENGTH) };
+    },
+  };
+}

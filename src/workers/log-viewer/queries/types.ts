@@ -1,0 +1,156 @@
+/**
+ * The queries behind the panel that draws one run of a log. An observation is a position in the run's display order, and
+ * a row is a position in its list of servers. Null always means that the log doesn't say.
+ */
+import type { LinePosition, ObservedMessage } from '../../../log-analysis/observation.ts';
+import type { Index, RoleName, Term } from '../../../raft/core/types.ts';
+
+export interface RunQueryApi {
+  getRunOutline(params: { readonly run: number }): RunOutline;
+  getRunTimeline(params: { readonly run: number } & TimelineQuery): RunTimeline;
+  getRunMoment(params: { readonly run: number } & MomentQuery): RunMoment;
+}
+
+export const MAX_ROWS = 60;
+
+/** What a run has to show, which decides the panel's layout. */
+export interface RunOutline {
+  /** The labels of the servers that have a row, which are the first `MAX_ROWS`. */
+  readonly serverLabels: readonly string[];
+  /** In milliseconds, or 0 if the log has no times. */
+  readonly duration: number;
+  readonly maxTerm: Term;
+  readonly maxIndex: Index;
+  readonly features: ReadonlySet<RunFeature>;
+}
+
+/** A kind of event or state that occurs somewhere in a run. */
+export type RunFeature =
+  | MarkKind
+  | ('logs' | 'commands' | 'commitIndex' | 'lastIndex')
+  | ('silence' | 'leaderless' | 'messages' | 'partition' | 'loss');
+
+/** A position on the `time` axis is in milliseconds. On the `order` axis, it is the observation itself. */
+export type RunAxis = 'time' | 'order';
+
+export interface AxisRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface TimelineQuery extends AxisRange {
+  readonly axis: RunAxis;
+  /** The width of the range in pixels, which limits the level of detail. */
+  readonly width: number;
+  /** Observations whose marks are never left out. */
+  readonly pinned: readonly number[];
+}
+
+export interface RunTimeline {
+  readonly axis: RunAxis;
+  readonly rows: readonly (readonly RolePeriod[])[];
+  /** The pinned marks come first, and then the others by importance. */
+  readonly marks: readonly EventMark[];
+  readonly leaderless: readonly AxisRange[];
+  readonly partitions: readonly (AxisRange & { readonly sides: readonly (readonly number[])[] })[];
+  /** Null if the range has too many messages to draw. */
+  readonly messages: readonly MessageArrow[] | null;
+}
+
+export interface ObservedRole {
+  readonly role: RoleName | null;
+  readonly term: Term | null;
+  /** A server is `down` only if the log says so. It is `silent` if it has no lines although others have moved on. */
+  readonly status: 'up' | 'silent' | 'down';
+}
+
+export interface RolePeriod extends ObservedRole, AxisRange {}
+
+/**
+ * The most important kind comes first. `follower` is a follower's new term or a step down, `progress` is a change to the
+ * log or to commitIndex, and `routine` changes nothing.
+ */
+export const MARK_KINDS = [
+  'leader',
+  'crash',
+  'stop',
+  'start',
+  'candidate',
+  'follower',
+  'vote',
+  'network',
+  'other',
+  'progress',
+  'routine',
+] as const;
+export type MarkKind = (typeof MARK_KINDS)[number];
+
+export interface EventMark extends Omit<ObservedRole, 'status'> {
+  readonly observation: number;
+  readonly row: number;
+  readonly time: number;
+  readonly kind: MarkKind;
+  /** For example, "votes for S1". Only votes have a label. */
+  readonly label: string;
+}
+
+export interface MessageArrow {
+  readonly fromRow: number;
+  readonly toRow: number;
+  readonly sentAt: number;
+  /** Null if the log doesn't show the message arriving. */
+  readonly receivedAt: number | null;
+  readonly isLost: boolean;
+  /** The sender's term. */
+  readonly term: Term | null;
+  /** Whether the events at both ends change nothing, as for most heartbeats. */
+  readonly isRoutine: boolean;
+  readonly sendObservation: number;
+  readonly receiveObservation: number | null;
+}
+
+export interface MomentQuery {
+  readonly observation: number;
+  /** The number of log entries to return for each server. */
+  readonly entryCount: number;
+  /** The index of the first entry, or null for the part of the logs that matters most. */
+  readonly firstIndex: Index | null;
+}
+
+/** One observation, and what the log has said about each server up to there. */
+export interface RunMoment {
+  readonly mark: EventMark;
+  readonly position: LinePosition;
+  readonly sentence: string;
+  /** The nearest observations that are not routine, or null if there is none in that direction. */
+  readonly previousKeyEvent: number | null;
+  readonly nextKeyEvent: number | null;
+  readonly servers: readonly ServerMoment[];
+  /** The index of the first of each server's `entries`, and the highest index in any log. */
+  readonly firstIndex: Index;
+  readonly lastIndex: Index;
+  readonly messages: readonly MessageDetail[];
+  readonly omittedMessages: number;
+}
+
+export interface ServerMoment extends ObservedRole {
+  /** `candidate` is a label, or null if the server has not voted in `term`. */
+  readonly vote: { readonly candidate: string | null; readonly term: Term | null } | null;
+  readonly commitIndex: Index | null;
+  readonly lastIndex: Index | null;
+  readonly log: {
+    readonly snapshotIndex: Index;
+    /** The entries in the requested range that come after the snapshot. */
+    readonly entries: readonly { readonly index: Index; readonly term: Term; readonly command: string | null }[];
+  } | null;
+}
+
+export interface MessageDetail extends Pick<ObservedMessage, 'type' | 'fields'> {
+  readonly direction: 'received' | 'sent';
+  /** The label of the server at the other end. */
+  readonly peer: string;
+  /** The event at the other end, if the log shows it. */
+  readonly otherEnd: { readonly observation: number; readonly line: number } | null;
+  /** Why the message was lost, or null if it is not known to be lost. */
+  readonly loss: string | null;
+}
