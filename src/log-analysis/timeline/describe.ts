@@ -30,7 +30,7 @@ export function createObservationDescriber({ servers, observations }: ObservedRu
     }
     const name = label(now.server);
     const { event } = now;
-    if (event?.type === 'note') return event.text;
+    if (event?.type === 'note' || event?.type === 'network') return event.text;
     if (event?.type === 'vote' && event.voter !== event.candidate) return describeVote(event, label);
     if (event?.type === 'start') return `${name} ${describeEvent(event, now, label)}.`;
     const changes = [...describeRoleChange(now, before, label), ...describeLogChange(now, before)];
@@ -39,6 +39,8 @@ export function createObservationDescriber({ servers, observations }: ObservedRu
       if (event.received) changes.unshift(`receives ${event.received.type} from ${label(event.received.from)}`);
       changes.push(...describeSentMessages(event.sent, label));
     } else if (event && event.type !== 'vote') changes.unshift(describeEvent(event, now, label));
+    if (event?.type === 'messages' && event.trigger)
+      return changes.length > 0 ? `${event.trigger} ${name} ${formatList(changes, 'and')}.` : event.trigger;
     return `${name} ${changes.length > 0 ? formatList(changes, 'and') : describeState(now)}.`;
   };
 }
@@ -120,7 +122,7 @@ function describeSentMessages(sent: readonly ObservedMessage[], label: Labeler):
 }
 
 function describeEvent(
-  event: Exclude<ObservedEvent, { type: 'note' | 'vote' | 'messages' }>,
+  event: Exclude<ObservedEvent, { type: 'note' | 'network' | 'vote' | 'messages' }>,
   { server, term }: Observation,
   label: Labeler,
 ): string {
@@ -130,6 +132,8 @@ function describeEvent(
       return event.isForced ? 'starts with a configuration that an operator forced' : `starts${inTerm(term)}`;
     case 'stop':
       return 'shuts down';
+    case 'crash':
+      return 'crashes';
     case 'panic':
       return `panics with "${event.text}"`;
     case 'timeout':

@@ -1,27 +1,95 @@
-/** Finds a run's leaders, the logged cause of each change, and the periods without a leader. */
-import type { LeaderChange, LeaderSummary, OrderedRun } from './types.ts';
+/** Finds a run's leaders with the logged cause of each change, its votes, and the periods without a leader. */
+import type { Term } from '../../raft/core/types.ts';
+import type { Observation, ServerKey } from '../observation.ts';
+import { createServerLabeler } from '../server-label.ts';
+import { explainLeaderChange, type Leadership } from './change-cause.ts';
+import { findLeaderlessPeriods } from './leaderless.ts';
+import type { GrantedVote, LeaderChange, LeaderSummary, OrderedRun } from './types.ts';
 
 /** Explains `timeWithoutLeader` to the user. */
 export const LEADERLESS_TIME_EXPLANATION =
   'Measured from the line where a leader steps down or its successor times out. A crashed leader logs nothing, so the real time can be longer.';
 
-export function summarizeLeaders({ observations, times }: OrderedRun): LeaderSummary {
-  const changes: LeaderChange[] = [];
-  const seen = new Set<string>();
-  observations.forEach(({ server, term = null, role, file, line }, observation) => {
-    if (role !== 'leader' || seen.has(`${term} ${server}`)) return;
-    seen.add(`${term} ${server}`);
-    const cause = { type: 'notLogged', text: 'The cause is not logged.', lines: [] } as const;
-    changes.push({
+/** Keeps the search for a known vote short if a log has absurdly many servers. */
+const MAX_VOTES_PER_TERM = 200;
+
+export function summarizeLeaders(run: OrderedRun): LeaderSummary {
+  const { observations, times } = run;
+  const label = createServerLabeler(run.servers);
+  const changes = findLeaderships(observations).map((leadership, position, all): LeaderChange => {
+    const { server, term, observation } = leadership;
+    const { file, line, server: witness } = observations[observation]!;
+    const cause = explainLeaderChange(run, all[position - 1] ?? null, leadership, label);
+    return {
       server,
       term,
+      observation,
       file,
       line,
-      observation,
       time: times[observation]!,
-      isReportedByOthers: false,
+      isReportedByOthers: witness !== server,
       cause,
-    });
+    };
   });
-  return { changes, votesByTerm: new Map(), leaderlessPeriods: [], timeWithoutLeader: null };
+  const leaderlessPeriods = findLeaderlessPeriods(run, changes);
+  const timeWithoutLeader = run.hasClock
+    ? leaderlessPeriods.reduce((sum, { start, end }) => sum + end - start, 0)
+    : null;
+  return { changes, votesByTerm: collectVotes(observations), leaderlessPeriods, timeWithoutLeader };
+}
+
+function findLeaderships(observations: readonly Observation[]): Leadership[] {
+  const own: Leadership[] = [];
+  const termsLed = new Map<ServerKey, Set<Term | null>>();
+  const leading = new Set<ServerKey>();
+  function addTerm(server: ServerKey, term: Term | null): boolean {
+    const terms = termsLed.get(server) ?? new Set();
+    termsLed.set(server, terms);
+    return terms.size < terms.add(term).size;
+  }
+  observations.forEach(({ server, role, term = null, event }, observation) => {
+    if (event?.type === 'start' || (role && role !== 'leader')) leading.delete(server);
+    if (role !== 'leader') return;
+    const isNewTerm = addTerm(server, term);
+    if (term === null ? !leading.has(server) : isNewTerm) own.push({ server, term, observation });
+    leading.add(server);
+  });
+
+  const logsItself = new Set(termsLed.keys());
+  const beliefs = new Map<ServerKey, ServerKey>();
+  const leaderships: Leadership[] = [];
+  let nextOwn = 0;
+  observations.forEach(({ server, term = null, event }, observation) => {
+    if (own[nextOwn]?.observation === observation) leaderships.push(own[nextOwn++]!);
+    else if (event?.type === 'leaderKnown') {
+      const { leader } = event;
+      // Without a term, a report can be a late one about an earlier leadership, so the leader's own log takes precedence.
+      const isNew =
+        term === null
+          ? !logsItself.has(leader) && leader !== beliefs.get(server) && leader !== leaderships.at(-1)?.server
+          : addTerm(leader, term);
+      if (isNew) leaderships.push({ server: leader, term, observation });
+      beliefs.set(server, leader);
+    }
+  });
+  return leaderships;
+}
+
+function collectVotes(observations: readonly Observation[]): Map<Term, GrantedVote[]> {
+  const votesByTerm = new Map<Term, GrantedVote[]>();
+  function add(term: Term, voter: ServerKey, candidate: ServerKey, observation: number): void {
+    const votes = votesByTerm.get(term);
+    if (!votes) votesByTerm.set(term, [{ voter, candidate, observation }]);
+    else if (
+      votes.length < MAX_VOTES_PER_TERM &&
+      !votes.some((vote) => vote.voter === voter && vote.candidate === candidate)
+    )
+      votes.push({ voter, candidate, observation });
+  }
+  observations.forEach(({ server, term, votedFor, event }, observation) => {
+    if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote)
+      add(event.term, event.voter, event.candidate, observation);
+    else if (term !== undefined && typeof votedFor === 'string') add(term, server, votedFor, observation);
+  });
+  return votesByTerm;
 }

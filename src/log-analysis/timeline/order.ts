@@ -1,12 +1,140 @@
-/** Puts a run's observations in the order in which they are shown. */
-import type { ObservedRun } from '../observation.ts';
+/**
+ * Puts a run's observations in the order in which they are shown. Each server's own order always holds. Between servers,
+ * a cause precedes its effect, the corrected clocks decide next, and terms decide between equal times.
+ */
+import { pluralize } from '../../sim/util/english.ts';
+import { hasFullDate } from '../input/timestamps.ts';
+import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
+import { lastIndexOf } from '../observed-log.ts';
+import { createServerLabeler } from '../server-label.ts';
+import { type Causes, findCauses, NO_CAUSE } from './causality.ts';
+import { alignClocks, followLineOrder, isCalendarTime, JITTER, readLocalTimes } from './clocks.ts';
 import type { OrderedRun } from './types.ts';
 
+/** Bounds the recursion if a log has absurdly many servers. */
+const MAX_WAITING_SERVERS = 100;
+
 export function orderRun(run: ObservedRun): OrderedRun {
-  const start = run.observations.find(({ time }) => time !== null)?.time ?? null;
-  let latest = 0;
-  const times = Float64Array.from(run.observations, ({ time }, index) =>
-    start === null ? index : (latest = Math.max(latest, (time ?? start) - start)),
+  const { observations } = run;
+  const local = readLocalTimes(observations);
+  const causes = hasOneFileInTimeOrder(run) ? null : findCauses(observations);
+  if (causes === null || isWrittenInOrder(observations, causes)) {
+    return withTimes(run, local.clocks.length > 0 ? followLineOrder(observations, local) : null, []);
+  }
+  const aligned = local.clockOf.includes(-1) ? null : alignClocks(local, causes);
+  const { order, times } = mergeServers(observations, aligned?.times ?? new Float64Array(observations.length), causes);
+  const label = createServerLabeler(run.servers);
+  const notes = [...(aligned?.shifts ?? [])]
+    .filter(([, shift]) => Math.abs(shift) >= 1000)
+    .map(
+      ([server, shift]) =>
+        `The clock of ${label(server)} seems to be ${shift < 0 ? 'ahead' : 'behind'}, so its times are shown ` +
+        `${formatShift(Math.abs(shift))} ${shift < 0 ? 'earlier' : 'later'}.`,
+    );
+  return withTimes({ ...run, observations: order.map((index) => observations[index]!) }, aligned && times, notes);
+}
+
+function formatShift(milliseconds: number): string {
+  const seconds = Math.round(milliseconds / 1000);
+  if (seconds < 120) return pluralize(seconds, 'second', 'seconds');
+  return seconds % 3600 === 0 ? pluralize(seconds / 3600, 'hour', 'hours') : `${Math.round(seconds / 60)} minutes`;
+}
+
+function withTimes(run: ObservedRun, clockTimes: Float64Array | null, clockNotes: readonly string[]): OrderedRun {
+  if (clockTimes === null) {
+    const times = new Float64Array(run.observations.length).map((_, index) => index);
+    return { ...run, times, hasClock: false, wallClockStart: null, clockNotes };
+  }
+  const first = clockTimes[0]!;
+  // If the log itself counts from the run's start, the page shows the same times as the lines.
+  const start = first >= 0 && !isCalendarTime(first) && first <= Math.max(1000, clockTimes.at(-1)! - first) ? 0 : first;
+  const times = clockTimes.map((time) => time - start);
+  return { ...run, times, hasClock: true, wallClockStart: hasFullDate(start) ? start : null, clockNotes };
+}
+
+const isOneFileInLineOrder = (observations: readonly Observation[]): boolean =>
+  observations.every(
+    ({ file, line }, index) => index === 0 || (file === observations[0]!.file && line >= observations[index - 1]!.line),
   );
-  return { ...run, times, hasClock: start !== null, wallClockStart: null, clockNotes: [] };
+
+const hasOneFileInTimeOrder = ({ format, observations }: ObservedRun): boolean =>
+  format === 'recording' ||
+  (isOneFileInLineOrder(observations) &&
+    observations.every(({ time }, index) => time !== null && (index === 0 || time >= observations[index - 1]!.time!)));
+
+/** Tells a file that all servers wrote to from one that was put together afterward, as by `cat` or `docker compose logs`. */
+function isWrittenInOrder(observations: readonly Observation[], { causeOf }: Causes): boolean {
+  if (!isOneFileInLineOrder(observations)) return false;
+  const servers = new Set<ServerKey>();
+  let [blocks, effects, earlyEffects, latest] = [0, 0, 0, -Infinity];
+  for (const [index, { server, time }] of observations.entries()) {
+    if (time !== null && isCalendarTime(time) && time < latest - JITTER) return false;
+    latest = Math.max(latest, time ?? latest);
+    if (index === 0 || server !== observations[index - 1]!.server) blocks++;
+    servers.add(server);
+    if (causeOf[index] !== NO_CAUSE) effects++;
+    if (causeOf[index]! > index) earlyEffects++;
+  }
+  const hasOneBlockPerServer = blocks === servers.size && blocks < observations.length;
+  return !hasOneBlockPerServer && earlyEffects * 4 <= effects;
+}
+
+/** Orders the lines within one term: candidacies, the other servers' first lines, the win, and then the growth of the logs. */
+function stageOf(
+  { role, event, log, lastIndex = 0, commitIndex = 0 }: Observation,
+  isNewTerm: boolean,
+  isNewRole: boolean,
+): number {
+  if (role === 'candidate') return 0;
+  if (role === 'leader' && isNewRole) return 2;
+  if (isNewTerm || (event?.type === 'vote' && !event.isPreVote)) return 1;
+  return 3 + (log ? lastIndexOf(log) : lastIndex) + commitIndex + (role === 'leader' ? 0 : 0.5);
+}
+
+function mergeServers(
+  observations: readonly Observation[],
+  clockTimes: Float64Array,
+  { causeOf }: Causes,
+): { order: number[]; times: Float64Array } {
+  const count = observations.length;
+  // Terms and stages never decrease within a server, so that sorting keeps each server's order.
+  const terms = new Float64Array(count);
+  const stages = new Float64Array(count);
+  const nextOfServer = new Int32Array(count).fill(count);
+  const latest = new Map<ServerKey, number>();
+  const firstUnplaced = new Map<ServerKey, number>();
+  observations.forEach((observation, index) => {
+    const { server, role } = observation;
+    const previous = latest.get(server);
+    latest.set(server, index);
+    if (previous === undefined) firstUnplaced.set(server, index);
+    else nextOfServer[previous] = index;
+    terms[index] = Math.max(observation.term ?? 0, previous === undefined ? 0 : terms[previous]!);
+    const isNewTerm = previous === undefined || terms[index] !== terms[previous];
+    const stage = stageOf(observation, isNewTerm, isNewTerm || role !== observations[previous]!.role);
+    stages[index] = isNewTerm ? stage : Math.max(stage, stages[previous]!);
+  });
+  const sorted = observations.map((_, index) => index);
+  sorted.sort((a, b) => clockTimes[a]! - clockTimes[b]! || terms[a]! - terms[b]! || stages[a]! - stages[b]! || a - b);
+
+  const order: number[] = [];
+  const times = new Float64Array(count);
+  // A cause on a server that is itself waiting would be a cycle, which only a wrong log has, so it is ignored.
+  const waiting = new Set<ServerKey>();
+  function placeThrough(last: number, time: number): void {
+    const { server } = observations[last]!;
+    for (let index = firstUnplaced.get(server)!; index <= last; index = nextOfServer[index]!) {
+      const cause = causeOf[index]!;
+      if (cause !== NO_CAUSE && !waiting.has(observations[cause]!.server) && waiting.size < MAX_WAITING_SERVERS) {
+        waiting.add(server);
+        placeThrough(cause, time);
+        waiting.delete(server);
+      }
+      times[order.length] = time;
+      order.push(index);
+      firstUnplaced.set(server, nextOfServer[index]!);
+    }
+  }
+  for (const index of sorted) placeThrough(index, clockTimes[index]!);
+  return { order, times };
 }

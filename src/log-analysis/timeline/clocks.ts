@@ -1,0 +1,186 @@
+/** Puts the times of all servers on one clock. A time is changed only if the log shows that the clocks disagree. */
+import type { Observation, ServerKey } from '../observation.ts';
+import { type Causes, NO_CAUSE } from './causality.ts';
+
+/** Lines can be this many milliseconds out of order on one clock, because a thread takes its time before it prints. */
+export const JITTER = 50;
+const SECOND = 1000;
+const MINUTE = 60 * SECOND;
+/** A slow disk or network can explain a shorter delay between sending and receiving. */
+const MAX_DELIVERY_TIME = 10 * SECOND;
+const TIME_ZONE_STEP = 15 * MINUTE;
+const MAX_ALIGNMENT_ROUNDS = 100;
+
+/** Smaller times count from the start of a process or of a day. */
+export const isCalendarTime = (time: number): boolean => time >= Date.UTC(1971, 0);
+
+/** A stretch of one server's log in which its time doesn't go back. */
+interface Clock {
+  readonly server: ServerKey;
+  /** The server's preceding clock, or -1. */
+  readonly previous: number;
+  readonly first: number;
+  last: number;
+  hasFractions: boolean;
+}
+
+export interface LocalTimes {
+  readonly clocks: readonly Clock[];
+  /** By observation: its position in `clocks`, or -1 if the server prints no times. */
+  readonly clockOf: Int32Array;
+  /** By observation: its time on that clock. A line without a time gets the time of the server's nearest earlier line. */
+  readonly times: Float64Array;
+}
+
+/** How much too early a correct time can look. */
+const toleranceOf = ({ hasFractions, first }: Clock): number =>
+  !hasFractions && isCalendarTime(first) ? SECOND : JITTER;
+
+export function readLocalTimes(observations: readonly Observation[]): LocalTimes {
+  const clocks: Clock[] = [];
+  const current = new Map<ServerKey, number>();
+  function startClock(server: ServerKey, time: number): number {
+    clocks.push({ server, previous: current.get(server) ?? -1, first: time, last: time, hasFractions: false });
+    current.set(server, clocks.length - 1);
+    return clocks.length - 1;
+  }
+  for (const { server, time } of observations) if (time !== null && !current.has(server)) startClock(server, time);
+
+  const clockOf = new Int32Array(observations.length);
+  const times = new Float64Array(observations.length);
+  observations.forEach(({ server, time }, index) => {
+    let id = current.get(server) ?? -1;
+    if (time !== null) {
+      if (time < clocks[id]!.last - (isCalendarTime(time) ? SECOND : JITTER)) id = startClock(server, time);
+      const clock = clocks[id]!;
+      clock.last = Math.max(clock.last, time);
+      clock.hasFractions ||= time % SECOND !== 0;
+    }
+    clockOf[index] = id;
+    times[index] = id < 0 ? 0 : clocks[id]!.last;
+  });
+  return { clocks, clockOf, times };
+}
+
+/** What the log shows about `offset[to] - offset[from]`. */
+interface ClockPair {
+  readonly from: number;
+  readonly to: number;
+  minimum: number;
+  /** One estimate for each message that was delivered. */
+  readonly estimates: number[];
+}
+
+function compareClocks({ clocks, clockOf, times }: LocalTimes, { causeOf, isDelivery }: Causes): ClockPair[] {
+  const pairs = new Map<number, ClockPair>();
+  function addBound(from: number, to: number, minimum: number): ClockPair {
+    const key = from * clocks.length + to;
+    let pair = pairs.get(key);
+    if (!pair) pairs.set(key, (pair = { from, to, minimum, estimates: [] }));
+    pair.minimum = Math.max(pair.minimum, minimum);
+    return pair;
+  }
+  clocks.forEach(({ previous, first }, id) => {
+    if (previous >= 0) addBound(previous, id, clocks[previous]!.last - first);
+  });
+  causeOf.forEach((cause, index) => {
+    if (cause === NO_CAUSE) return;
+    const difference = times[cause]! - times[index]!;
+    const pair = addBound(clockOf[cause]!, clockOf[index]!, difference);
+    if (isDelivery[index]) pair.estimates.push(difference);
+  });
+  return [...pairs.values()];
+}
+
+const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
+
+/** Rounds to a difference between time zones, if there is one at most `below` lower or `above` higher. */
+function roundToTimeZone(offset: number, below: number, above: number): number {
+  const zone = Math.round(offset / TIME_ZONE_STEP) * TIME_ZONE_STEP;
+  return zone >= offset - below && zone <= offset + above ? zone : offset;
+}
+
+/** Removes large differences, by assuming that most messages are delivered promptly. */
+function estimateOffsets(clocks: readonly Clock[], pairs: readonly ClockPair[]): number[] {
+  const neighbors = clocks.map((): [clock: number, difference: number][] => []);
+  for (const { from, to, estimates } of pairs.toSorted((a, b) => b.estimates.length - a.estimates.length)) {
+    if (estimates.length === 0) break;
+    const difference = roundToTimeZone(median(estimates), MAX_DELIVERY_TIME, MAX_DELIVERY_TIME);
+    neighbors[from]!.push([to, difference]);
+    neighbors[to]!.push([from, -difference]);
+  }
+  const offsets = clocks.map(() => NaN);
+  clocks.forEach(({ previous, first }, root) => {
+    if (!Number.isNaN(offsets[root])) return;
+    offsets[root] = previous < 0 ? 0 : offsets[previous]! + clocks[previous]!.last - first;
+    const queue = [root];
+    for (const from of queue) {
+      for (const [to, difference] of neighbors[from]!) {
+        if (!Number.isNaN(offsets[to])) continue;
+        offsets[to] = offsets[from]! + difference;
+        queue.push(to);
+      }
+    }
+  });
+  return offsets;
+}
+
+/** Moves clocks forward until no effect precedes its cause. Returns null if constant offsets cannot achieve that. */
+function satisfyCauses(
+  clocks: readonly Clock[],
+  pairs: readonly ClockPair[],
+  estimates: readonly number[],
+  maxRounding: number,
+): number[] | null {
+  const offsets = [...estimates];
+  for (let round = 0; round < MAX_ALIGNMENT_ROUNDS; round++) {
+    let hasChanged = false;
+    for (const { from, to, minimum } of pairs) {
+      if (offsets[to]! - offsets[from]! >= minimum - toleranceOf(clocks[to]!)) continue;
+      offsets[to] = offsets[from]! + roundToTimeZone(minimum, 0, maxRounding);
+      hasChanged = true;
+    }
+    if (!hasChanged) return offsets;
+  }
+  return null;
+}
+
+export interface AlignedTimes {
+  /** By observation. They never decrease within one server. */
+  readonly times: Float64Array;
+  /** The milliseconds that were added to each server's first times. Most servers have 0. */
+  readonly shifts: ReadonlyMap<ServerKey, number>;
+}
+
+/** Every server must have a clock. */
+export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
+  const { clocks, clockOf } = local;
+  const pairs = compareClocks(local, causes);
+  const estimates = estimateOffsets(clocks, pairs);
+  const offsets =
+    satisfyCauses(clocks, pairs, estimates, MINUTE) ?? satisfyCauses(clocks, pairs, estimates, 0) ?? estimates;
+
+  // Each server's first clock precedes all later ones in the list.
+  const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous < 0);
+  const reference = median(firstOffsets);
+  const shifts = new Map(firstOffsets.map((offset, id) => [clocks[id]!.server, offset - reference]));
+  clocks.forEach(({ previous, first }, id) => {
+    if (previous >= 0) offsets[id] = Math.max(offsets[id]!, offsets[previous]! + clocks[previous]!.last - first);
+  });
+  return { times: local.times.map((time, index) => time + (offsets[clockOf[index]!]! - reference)), shifts };
+}
+
+/** For lines whose order is already right: moves a clock forward whenever it would otherwise go back. */
+export function followLineOrder(
+  observations: readonly Observation[],
+  { clocks, clockOf, times }: LocalTimes,
+): Float64Array {
+  const offsets = new Float64Array(clocks.length);
+  let latest = observations.find(({ time }) => time !== null)!.time!;
+  return times.map((time, index) => {
+    if (observations[index]!.time === null) return latest;
+    const id = clockOf[index]!;
+    if (time + offsets[id]! < latest - toleranceOf(clocks[id]!)) offsets[id] = latest - time;
+    return (latest = Math.max(latest, time + offsets[id]!));
+  });
+}

@@ -1,0 +1,79 @@
+/** Finds the periods without a leader. It counts only the time that lines show, so the result is a lower bound. */
+import type { Observation, ServerKey } from '../observation.ts';
+import type { LeaderChange, LeaderlessPeriod, OrderedRun } from './types.ts';
+
+const isGone = ({ event }: Observation): boolean =>
+  event?.type === 'stop' || event?.type === 'crash' || event?.type === 'panic';
+
+const isLeaderless = ({ role, event }: Observation): boolean =>
+  role === 'candidate' || role === 'preCandidate' || event?.type === 'timeout';
+
+/** What the lines from one leader change to the next show. */
+interface LeaderLoss {
+  /** When the leader's own log shows that it no longer leads. */
+  readonly stepDown: number;
+  /** For each server that is still looking for a leader, when it began. */
+  readonly searches: ReadonlyMap<ServerKey, number>;
+}
+
+function findLeaderLoss(
+  { observations, times }: OrderedRun,
+  leader: LeaderChange | undefined,
+  end: number,
+): LeaderLoss {
+  let stepDown = Infinity;
+  const searches = new Map<ServerKey, number>();
+  for (let index = leader ? leader.observation + 1 : 0; index < end; index++) {
+    const observation = observations[index]!;
+    const { server, role, term, event } = observation;
+    if (server === leader?.server && (isGone(observation) || event?.type === 'start' || (role && role !== 'leader')))
+      stepDown = Math.min(stepDown, times[index]!);
+    const isLaterTerm = term !== undefined && term > (leader?.term ?? Infinity);
+    if (isLeaderless(observation) && role !== 'leader') {
+      if (!searches.has(server)) searches.set(server, times[index]!);
+    } else if (isGone(observation) || event?.type === 'leaderKnown' || (role === 'follower' && !isLaterTerm)) {
+      searches.delete(server);
+    }
+  }
+  return { stepDown, searches };
+}
+
+/** Leaves out each leader whose term had already ended when it won. */
+function withoutStaleLeaders(changes: readonly LeaderChange[]): LeaderChange[] {
+  let highestTerm = -1;
+  return changes.filter(({ term, cause }) => {
+    if (term !== null && term < highestTerm && cause.type !== 'forcedRestart') return false;
+    highestTerm = term ?? highestTerm;
+    return true;
+  });
+}
+
+export function findLeaderlessPeriods(run: OrderedRun, allChanges: readonly LeaderChange[]): LeaderlessPeriod[] {
+  const { observations, times, servers } = run;
+  const changes = withoutStaleLeaders(allChanges);
+  const loggingServers = new Set<ServerKey>();
+  for (const { server } of observations) loggingServers.add(server);
+  // A server without a log may have been leader in between.
+  const hasAllLogs = loggingServers.size >= servers.length;
+  const periods: LeaderlessPeriod[] = [];
+
+  changes.forEach((next, position) => {
+    const leader = changes[position - 1];
+    const { stepDown, searches } = findLeaderLoss(run, leader, next.observation);
+    const isNextTerm = next.term !== null && leader?.term === next.term - 1;
+    const start = Math.min(
+      next.cause.type === 'firstElection' ? times[0]! : Infinity,
+      hasAllLogs || isNextTerm ? stepDown : Infinity,
+      searches.get(observations[next.observation]!.server) ?? Infinity,
+    );
+    if (start < next.time) periods.push({ start, end: next.time, isOpen: false });
+  });
+
+  const { stepDown, searches } = findLeaderLoss(run, changes.at(-1), observations.length);
+  // A few servers without a leader may only be partitioned from a working majority.
+  const searchOfHalf = [...searches.values()][Math.ceil(servers.length / 2) - 1] ?? Infinity;
+  const start = Math.min(hasAllLogs ? stepDown : Infinity, searchOfHalf);
+  const end = times.at(-1) ?? 0;
+  if (start < end) periods.push({ start, end, isOpen: true });
+  return periods;
+}
