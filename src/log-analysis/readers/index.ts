@@ -1,11 +1,13 @@
 import type { FormatReader } from '../observation.ts';
+import { createEtcdReader } from './etcd/reader.ts';
+import { createEtcdTraceReader } from './etcd-trace/reader.ts';
 import { createRecordingReader } from './recording/reader.ts';
 
 /** A line goes to one reader after the other, until a reader accepts it. The more specific formats come first. */
 export const READER_FACTORIES: readonly ((fileNames: readonly string[]) => FormatReader)[] = [
   createRecordingReader,
-  // etcd trace
+  createEtcdTraceReader,
   // state lines
-  // etcd
+  createEtcdReader,
   // hashicorp
 ];

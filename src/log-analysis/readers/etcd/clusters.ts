@@ -1,0 +1,142 @@
+/**
+ * Decides which incarnations belong to the same cluster. A rebuilt cluster has the same ids as the old one, and clocks
+ * can be skewed, so the main evidence is whether the logs agree on leaders and votes.
+ */
+import type { ServerKey } from '../../observation.ts';
+import { addResult, type ElectionResults, type Incarnation, isSameCluster } from './incarnations.ts';
+
+interface Cluster {
+  readonly members: Incarnation[];
+  readonly servers: Set<ServerKey>;
+  readonly elections: ElectionResults;
+  clusterId: string | null;
+  bootstrapCount: number;
+}
+
+interface Pair {
+  readonly a: Incarnation;
+  readonly b: Incarnation;
+  /** Whether both servers have the same number of incarnations, and these two have the same position. */
+  readonly isAligned: boolean;
+  /** The milliseconds between the two, 0 if they overlap, or null without clocks. */
+  readonly gap: number | null;
+  readonly agreements: number;
+}
+
+/** These limits keep the number of pairs linear in a log with thousands of clusters. */
+const MAX_PEERS_COMPARED = 8;
+const MAX_ORDINAL_DISTANCE = 2;
+/** Excerpts of logs that are at most this far apart, in milliseconds, count as simultaneous. */
+const MAX_EXCERPT_GAP = 60_000;
+
+/** Takes the incarnations of related servers, one list for each server. Returns the incarnations of each cluster. */
+export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]): Incarnation[][] {
+  const all = servers.flat();
+  const clusters = new Map(all.map((incarnation) => [incarnation, createCluster(incarnation)]));
+  function mergeIf(a: Incarnation, b: Incarnation, isAllowed: (x: Cluster, y: Cluster) => boolean): void {
+    const [x, y] = [clusters.get(a)!, clusters.get(b)!];
+    if (x === y || (x.clusterId !== null && y.clusterId !== null && !isSameCluster(x.clusterId, y.clusterId))) return;
+    if (!isAllowed(x, y)) return;
+    const [large, small] = x.members.length >= y.members.length ? [x, y] : [y, x];
+    for (const member of small.members) {
+      large.members.push(member);
+      large.servers.add(member.server);
+      clusters.set(member, large);
+    }
+    for (const [key, winner] of small.elections) addResult(large.elections, key, winner);
+    large.clusterId ??= small.clusterId;
+    large.bootstrapCount += small.bootstrapCount;
+  }
+
+  const pairs = findPairs(servers);
+  for (const { a, b } of pairs) mergeIf(a, b, (x, y) => !shareServer(x, y) && agree(x, y));
+  // Logs that contradict each other show a violation only if they surely come from the same cluster.
+  if (!all.some(({ isUnexplained }) => isUnexplained)) {
+    for (const pair of pairs) {
+      if (pair.isAligned && isSimultaneous(pair)) mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y));
+    }
+  }
+  for (const incarnations of servers) {
+    incarnations.forEach((later, ordinal) => {
+      const earlier = incarnations[ordinal - 1];
+      if (earlier !== undefined) mergeIf(earlier, later, (x, y) => isLostDisk(earlier, later, x, y));
+    });
+  }
+  return Array.from(new Set(clusters.values()), ({ members }) => members.sort((a, b) => a.ordinal - b.ordinal));
+}
+
+const createCluster = (incarnation: Incarnation): Cluster => ({
+  members: [incarnation],
+  servers: new Set([incarnation.server]),
+  elections: new Map(incarnation.elections),
+  clusterId: incarnation.clusterId,
+  bootstrapCount: Number(incarnation.isBootstrap),
+});
+
+const shareServer = (x: Cluster, y: Cluster): boolean => y.members.some(({ server }) => x.servers.has(server));
+
+const agree = (x: Cluster, y: Cluster): boolean => countAgreements(x.elections, y.elections) >= 0;
+
+/** Returns -1 if the results contradict each other. */
+function countAgreements(a: ElectionResults, b: ElectionResults): number {
+  if (a.size > b.size) return countAgreements(b, a);
+  let count = 0;
+  for (const [key, winner] of a) {
+    const other = b.get(key) ?? null;
+    if (winner === null || other === null) continue;
+    if (winner !== other) return -1;
+    count++;
+  }
+  return count;
+}
+
+function isSimultaneous({ a, b, gap }: Pair): boolean {
+  if (gap === null) return a.entries[0]!.file === b.entries[0]!.file;
+  return gap <= (a.isBootstrap && b.isBootstrap ? 0 : MAX_EXCERPT_GAP);
+}
+
+/** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */
+function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, after: Cluster): boolean {
+  const restarted = after.members.filter(({ server }) => before.servers.has(server));
+  if (restarted.some(({ isUnexplained }) => isUnexplained)) return false;
+  const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
+  if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agree(before, after)) return true;
+  if (earlier.span === null || later.span === null) return false;
+  const [stopTime, startTime] = [earlier.span[1], later.span[0]];
+  const survivors = [...before.members, ...after.members].filter(
+    ({ siblingCount, span }) => siblingCount === 1 && span !== null && span[0] <= stopTime && span[1] >= startTime,
+  );
+  return survivors.length > restarted.length;
+}
+
+/** Returns the pairs of incarnations that may be from the same cluster, with the most likely first. */
+function findPairs(servers: readonly (readonly Incarnation[])[]): Pair[] {
+  const pairs: Pair[] = [];
+  servers.forEach((own, position) => {
+    for (const other of servers.slice(position + 1, position + 1 + MAX_PEERS_COMPARED)) {
+      const [fewer, more] = own.length <= other.length ? [own, other] : [other, own];
+      let nearest = 0;
+      for (const a of fewer) {
+        while (nearest + 1 < more.length && (more[nearest]!.span?.[1] ?? 0) < (a.span?.[0] ?? 0)) nearest++;
+        const around = (center: number): readonly Incarnation[] =>
+          more.slice(Math.max(0, center - MAX_ORDINAL_DISTANCE), center + MAX_ORDINAL_DISTANCE + 1);
+        for (const b of new Set([...around(a.ordinal), ...around(nearest)])) pairs.push(createPair(a, b));
+      }
+    }
+  });
+  return pairs.sort(
+    (p, q) =>
+      Number(q.isAligned) - Number(p.isAligned) ||
+      Number(q.gap === 0) - Number(p.gap === 0) ||
+      q.agreements - p.agreements ||
+      (p.gap ?? 0) - (q.gap ?? 0),
+  );
+}
+
+const createPair = (a: Incarnation, b: Incarnation): Pair => ({
+  a,
+  b,
+  isAligned: a.siblingCount === b.siblingCount && a.ordinal === b.ordinal,
+  gap: a.span && b.span && Math.max(0, a.span[0] - b.span[1], b.span[0] - a.span[1]),
+  agreements: countAgreements(a.elections, b.elections),
+});

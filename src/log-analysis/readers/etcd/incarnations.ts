@@ -1,0 +1,150 @@
+/**
+ * Splits a server's history into incarnations. An incarnation lasts as long as the server keeps its data directory, so
+ * a new one begins after a lost disk, a restore from a snapshot, or a rebuild of the cluster with the same ids.
+ */
+import type { Term } from '../../../raft/core/types.ts';
+import type { LinePosition, ServerKey } from '../../observation.ts';
+import type { EtcdEntry } from './entry.ts';
+
+export interface Incarnation {
+  readonly server: ServerKey;
+  readonly entries: readonly EtcdEntry[];
+  /** The position among the server's incarnations, and their number. */
+  readonly ordinal: number;
+  readonly siblingCount: number;
+  readonly clusterId: string | null;
+  /** Whether the server founded a cluster, instead of joining one or continuing from its disk. */
+  readonly isBootstrap: boolean;
+  /** Whether the term fell without a logged start, which means that lines are missing. */
+  readonly isUnexplained: boolean;
+  /** Whether the server found a cluster that had continued from the server's previous incarnation. */
+  readonly hasRejoined: boolean;
+  /** The times of the first and the last entry, or null without a clock. */
+  readonly span: readonly [start: number, end: number] | null;
+  readonly elections: ElectionResults;
+}
+
+/**
+ * The leader of each term, and each server's vote in each term. The value is null if there are two answers. Logs of the
+ * same cluster agree on these.
+ */
+export type ElectionResults = Map<Term | string, ServerKey | null>;
+
+export function addResult(results: ElectionResults, key: Term | string, winner: ServerKey | null): void {
+  results.set(key, results.has(key) && results.get(key) !== winner ? null : winner);
+}
+
+const leaderIn = ({ server, role, event }: EtcdEntry): ServerKey | null =>
+  event?.type === 'leaderKnown' ? event.leader : role === 'leader' ? server : null;
+
+/** A cluster is founded, or restored from a snapshot, in term 1. */
+const BOOTSTRAP_TERM = 1;
+
+interface Segment {
+  readonly entries: EtcdEntry[];
+  readonly isUnexplained: boolean;
+  clusterId: string | null;
+  /** The latest term, and the latest term that had a leader. */
+  term: Term;
+  leaderTerm: Term;
+}
+
+/** Adds the position of each line whose term was cut off to `cutOffLines`, and leaves the line out. */
+export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: LinePosition[]): Incarnation[] {
+  const segments: Segment[] = [];
+  const begin = (isUnexplained: boolean): Segment => {
+    segments.push({ entries: [], isUnexplained, clusterId: null, term: 0, leaderTerm: 0 });
+    return segments.at(-1)!;
+  };
+  let segment = begin(false);
+  let previous: EtcdEntry | undefined;
+  /** The position of the next entry that has a term. */
+  let upcoming = 0;
+  entries.forEach((entry, position) => {
+    while (upcoming <= position || (upcoming < entries.length && entries[upcoming]!.term === undefined)) upcoming++;
+    const nextTerm = entries[upcoming]?.term;
+    const { term, event, clusterId } = entry;
+    if (event?.type === 'start') {
+      const startTerm = term ?? nextTerm ?? segment.term;
+      if (isNewDataDirectory(segment, startTerm, clusterId)) {
+        const preamble = takePreamble(segment.entries);
+        segment = begin(false);
+        for (const earlier of preamble) segment.entries.push(earlier);
+      }
+      segment.clusterId = clusterId ?? segment.clusterId;
+      segment.term = startTerm;
+    } else if (term !== undefined && term < segment.term) {
+      const isOutlier = (nextTerm ?? Infinity) >= segment.term;
+      const expected = [segment.term, segment.term + 1, nextTerm];
+      if (isOutlier && expected.some((full) => String(full).startsWith(String(term)))) {
+        cutOffLines.push(entry);
+        return;
+      }
+      // Two leader lines in a row mean that the log was filtered, so it doesn't show restarts.
+      const isFiltered = previous?.role === 'leader' && entry.role === 'leader';
+      if (!isOutlier || isFiltered || previous?.file !== entry.file) segment = begin(true);
+    }
+    segment.entries.push(entry);
+    if (term === undefined) return;
+    previous = entry;
+    segment.term = Math.max(segment.term, term);
+    if (leaderIn(entry) !== null) segment.leaderTerm = term;
+  });
+  return segments.map((_, ordinal) => summarize(segments, ordinal));
+}
+
+/** A crash can undo terms that were not on disk yet, so a slightly lower term is not enough. */
+function isNewDataDirectory(segment: Segment, startTerm: Term, clusterId: string | undefined): boolean {
+  if (clusterId !== undefined && segment.clusterId !== null && !isSameCluster(clusterId, segment.clusterId))
+    return true;
+  return startTerm < segment.leaderTerm || (startTerm === 0 && segment.term > 0);
+}
+
+/** A cluster id at the end of a line may be cut off. */
+export const isSameCluster = (a: string, b: string): boolean => a.startsWith(b) || b.startsWith(a);
+
+/** Removes the entries that a process logs before its start: its name and its configuration. */
+function takePreamble(entries: EtcdEntry[]): EtcdEntry[] {
+  const isPreamble = ({ term, peer, event }: EtcdEntry): boolean =>
+    term === undefined && peer === undefined && (event === undefined || event.type === 'configuration');
+  const last = entries.findLastIndex((entry) => !isPreamble(entry));
+  // The previous process can end with such entries too, so the preamble starts at the last name.
+  const first = entries.findLastIndex((entry, i) => i > last && entry.name !== undefined);
+  return first < 0 ? [] : entries.splice(first);
+}
+
+function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
+  const { entries, clusterId, isUnexplained, leaderTerm } = segments[ordinal]!;
+  const { server } = entries[0]!;
+  const oldLeaderTerm = segments[ordinal - 1]?.leaderTerm ?? 0;
+  const elections: ElectionResults = new Map();
+  let [start, end] = [Infinity, -Infinity];
+  let [isForced, hasPanicked, hasRepeatedElection] = [false, false, false];
+  for (const entry of entries) {
+    const { time, term, event } = entry;
+    if (time !== null) [start, end] = [Math.min(start, time), Math.max(end, time)];
+    hasPanicked ||= event?.type === 'panic' && event.text.startsWith('tocommit');
+    // After a forced restart, servers of the same cluster can disagree.
+    isForced ||= event?.type === 'start' && event.isForced === true;
+    if (isForced || term === undefined) continue;
+    const leader = leaderIn(entry);
+    if (leader !== null) addResult(elections, term, leader);
+    if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote) {
+      addResult(elections, `${event.term} ${event.voter}`, event.candidate);
+      hasRepeatedElection ||= event.term <= oldLeaderTerm;
+    }
+  }
+  const firstTerm = entries.find(({ term }) => term !== undefined && term > 0)?.term;
+  return {
+    server,
+    entries,
+    ordinal,
+    siblingCount: segments.length,
+    clusterId,
+    isBootstrap: firstTerm === BOOTSTRAP_TERM,
+    isUnexplained,
+    hasRejoined: hasPanicked || (leaderTerm > 0 && leaderTerm >= oldLeaderTerm && !hasRepeatedElection),
+    span: start <= end ? [start, end] : null,
+    elections,
+  };
+}

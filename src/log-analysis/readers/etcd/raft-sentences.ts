@@ -1,0 +1,185 @@
+/**
+ * The sentences that etcd's Raft library logs, from etcd 2.0 on. Each one follows the id of the server that logged it.
+ * The library logs a change before the application writes it to disk.
+ */
+import type { RoleName } from '../../../raft/core/types.ts';
+import type { ServerKey, VoteEvent } from '../../observation.ts';
+import type { EtcdFacts } from './entry.ts';
+
+/** Returns a shared copy of a string, because a slice of a line would keep the whole chunk of input in memory. */
+export type Interner = (text: string) => string;
+
+export interface RaftSentence {
+  readonly server: ServerKey;
+  readonly facts: EtcdFacts;
+  /** The sentence's position in the line. */
+  readonly start: number;
+  readonly end: number;
+  /** False if other programs print the same words, such as "2 became leader at term 3". */
+  readonly isDistinctive: boolean;
+}
+
+const ID = '([0-9a-f]{1,16})';
+/** The lookahead rejects a number that runs into the next line's timestamp, which happens when a line is cut off. */
+const NUMBER = String.raw`(\d{1,15})(?![\w/-]|[:.]\d)`;
+const LOG_END = String.raw`logterm: ${NUMBER}, index: ${NUMBER}`;
+const ID_LIST = String.raw`\(([\d ]*)\)`;
+
+type SentenceParser = (match: RegExpExecArray, server: ServerKey, intern: Interner) => EtcdFacts;
+
+const sentence = (pattern: string, parse: SentenceParser): readonly [RegExp, SentenceParser] => [
+  new RegExp(` ${pattern}`, 'y'),
+  parse,
+];
+
+const inTerm = (term: string | undefined, facts: EtcdFacts): EtcdFacts => ({
+  term: Number(term),
+  mayBeUnsaved: true,
+  ...facts,
+});
+
+const voteEvent = (
+  voter: ServerKey,
+  candidate: ServerKey,
+  term: string | undefined,
+  decision: VoteEvent['decision'],
+  isPreVote: boolean,
+): VoteEvent => ({ type: 'vote', voter, candidate, term: Number(term), decision, isPreVote });
+
+/** Configurations list ids in decimal, while all other sentences use hexadecimal. */
+const toHexIds = (list: string, intern: Interner): ServerKey[] =>
+  (list.match(/\d{1,20}/g) ?? []).map((id) => intern(BigInt(id).toString(16)));
+
+const ROLES: Readonly<Record<string, RoleName>> = {
+  follower: 'follower',
+  'pre-candidate': 'preCandidate',
+  candidate: 'candidate',
+  leader: 'leader',
+};
+
+const COMMON_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
+  sentence(`became (follower|pre-candidate|candidate|leader) at term ${NUMBER}`, ([, role, term], server) =>
+    role === 'candidate'
+      ? inTerm(term, { role, votedFor: server, event: voteEvent(server, server, term, 'granted', false) })
+      : inTerm(term, { role: ROLES[role!] }),
+  ),
+  sentence(`is starting a new election at term ${NUMBER}`, ([, term]) => inTerm(term, { event: { type: 'timeout' } })),
+];
+
+const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
+  sentence(String.raw`\[${LOG_END}\] sent \w+ request to ${ID} `, ([, , , peer], _, intern) => ({
+    peer: intern(peer!),
+  })),
+  sentence(
+    String.raw`\[${LOG_END}, vote: \w+\] (cast|voted|rejected|ignored) (?:(MsgPreVote|MsgVote|vote) )?(?:for|from) ${ID} \[${LOG_END}\] at term ${NUMBER}`,
+    ([, ownTerm, ownIndex, verb, message, id, lastTerm, lastIndex, term], server, intern) => {
+      const peer = intern(id!);
+      const decision = verb === 'rejected' ? 'rejected' : verb === 'ignored' ? 'ignored' : 'granted';
+      const isPreVote = message === 'MsgPreVote';
+      return inTerm(term, {
+        peer,
+        votedFor: decision === 'granted' && !isPreVote ? peer : undefined,
+        lastIndex: Number(ownIndex),
+        event: {
+          ...voteEvent(server, peer, term, decision, isPreVote),
+          voterLog: { index: Number(ownIndex), term: Number(ownTerm) },
+          candidateLog: { index: Number(lastIndex), term: Number(lastTerm) },
+        },
+      });
+    },
+  ),
+  sentence(
+    `received (MsgPreVoteResp|MsgVoteResp|vote) (rejection )?from ${ID} at term ${NUMBER}`,
+    ([, message, rejection, id, term], server, intern) => {
+      const peer = intern(id!);
+      if (peer === server) return { peer };
+      const decision = rejection === undefined ? 'granted' : 'rejected';
+      return inTerm(term, { peer, event: voteEvent(peer, server, term, decision, message === 'MsgPreVoteResp') });
+    },
+  ),
+  sentence(String.raw`\[term: \d+\] received an? \w+ message with higher term from ${ID} `, ([, peer], _, intern) => ({
+    peer: intern(peer!),
+  })),
+  sentence(
+    String.raw`\[term: ${NUMBER}\] ignored a MsgVote message with lower term from ${ID} \[term: ${NUMBER}\]`,
+    ([, term, id, oldTerm], server, intern) => {
+      const peer = intern(id!);
+      return inTerm(term, { peer, event: voteEvent(server, peer, oldTerm, 'ignored', false) });
+    },
+  ),
+  sentence(
+    String.raw`(?<=raft\.node: \w+ )(?:elected leader|changed leader from \w+ to) ${ID} at term ${NUMBER}`,
+    ([, id, term], server, intern) => {
+      const leader = intern(id!);
+      return inTerm(term, { peer: leader === server ? undefined : leader, event: { type: 'leaderKnown', leader } });
+    },
+  ),
+  sentence(String.raw`(?<=raft\.node: \w+ )lost leader ${ID} `, ([, id], server, intern) => ({
+    peer: id === server ? undefined : intern(id!),
+  })),
+  sentence(
+    String.raw`(?<=newRaft \w+ )\[peers: \[[\w,]*\], term: ${NUMBER}, commit: ${NUMBER}, (?:applied: \d+, )?lastindex: ${NUMBER}`,
+    ([, term, commit, lastIndex]) => ({
+      term: Number(term),
+      role: 'follower',
+      commitIndex: Number(commit),
+      lastIndex: Number(lastIndex),
+      event: { type: 'start' },
+    }),
+  ),
+  sentence(
+    `switched to configuration voters=${ID_LIST}(?:&&${ID_LIST})?(?: learners=${ID_LIST})?`,
+    ([, incoming, outgoing = '', learners = ''], _, intern) => {
+      const voters = [...new Set(toHexIds(`${incoming} ${outgoing}`, intern))];
+      return voters.length === 0
+        ? {}
+        : { event: { type: 'configuration', voters, learners: toHexIds(learners, intern) } };
+    },
+  ),
+  sentence('stepped down to follower since quorum is not active', () => ({ event: { type: 'quorumLost' } })),
+  sentence(String.raw`\[term ${NUMBER}\] starts to transfer leadership to ${ID}`, ([, term, id], _, intern) => {
+    const peer = intern(id!);
+    return inTerm(term, { peer, event: { type: 'transferStarted', target: peer } });
+  }),
+  sentence(String.raw`\[term ${NUMBER}\] received MsgTimeoutNow from ${ID} `, ([, term, id], _, intern) => {
+    const peer = intern(id!);
+    return inTerm(term, { peer, event: { type: 'transferReceived', from: peer } });
+  }),
+  sentence(String.raw`\[commit: \d+\] restored snapshot \[index: ${NUMBER},`, ([, index]) => ({
+    event: { type: 'snapshot', index: Number(index), isFromLeader: true },
+  })),
+];
+
+const SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [...COMMON_SENTENCES, ...DISTINCTIVE_SENTENCES];
+
+/** Matches the first words of every sentence, so that one scan rejects all other lines. */
+const OPENING =
+  / (?:became [fpcl]|is starting a new|\[(?:logterm|term|peers|commit)|received (?:Msg|vote)|(?:elected|changed|lost) leader|switched to conf|stepped down to)/g;
+const PRECEDING_ID = new RegExp(String.raw`(?<=(?:^|[^\w.-]|\\[nt])${ID})`, 'y');
+/** etcd's ids are random 64-bit numbers, and a lab's ids are short. */
+export const MIN_RANDOM_ID_LENGTH = 12;
+
+/** Returns the first sentence at or after the position `from`, or null. */
+export function findRaftSentence(text: string, from: number, intern: Interner): RaftSentence | null {
+  OPENING.lastIndex = from;
+  for (let opening = OPENING.exec(text); opening !== null; opening = OPENING.exec(text)) {
+    PRECEDING_ID.lastIndex = opening.index;
+    const id = PRECEDING_ID.exec(text)?.[1];
+    if (id === undefined) continue;
+    for (let i = 0; i < SENTENCES.length; i++) {
+      const [pattern, parse] = SENTENCES[i]!;
+      pattern.lastIndex = opening.index;
+      const match = pattern.exec(text);
+      if (match === null) continue;
+      const server = intern(id);
+      return {
+        server,
+        facts: parse(match, server, intern),
+        start: opening.index - id.length,
+        end: pattern.lastIndex,
+        isDistinctive: i >= COMMON_SENTENCES.length || id.length >= MIN_RANDOM_ID_LENGTH,
+      };
+    }
+  }
+  return null;
+}

@@ -1,0 +1,151 @@
+/** Reads the logs of etcd, and of other programs that use its Raft library. */
+import { getOrCreate } from '../../../linearizability/collections.ts';
+import type { FormatReader, ServerKey } from '../../observation.ts';
+import type { EtcdEntry, ServerLog } from './entry.ts';
+import { condenseEntries } from './condense.ts';
+import { findOrigin, findRaftGroup, findRecordTime, splitRecords } from './line-prefix.ts';
+import { findRaftSentence, type Interner, MIN_RANDOM_ID_LENGTH } from './raft-sentences.ts';
+import { splitIntoRuns } from './runs.ts';
+import { findServerMessage } from './server-messages.ts';
+
+/** The lines of one file that have the same prefix. Some lines don't name their server, and the origin decides it. */
+interface Origin {
+  readonly logs: Set<ServerLog>;
+  /** The log of the server that the latest line named. */
+  latest: ServerLog | null;
+  /** Whether lines of different servers alternate, so that a line without an id could be from any of them. */
+  isInterleaved: boolean;
+  /** The lines without an id since the latest line with one. */
+  waiting: { readonly entry: Omit<EtcdEntry, 'server'>; readonly isPreamble: boolean }[];
+  /** The entries whose server was inferred. */
+  readonly inferred: EtcdEntry[];
+}
+
+interface FileState {
+  /** Whether the file has a line that only etcd's library prints. */
+  isRecognized: boolean;
+  readonly logs: Map<string, ServerLog>;
+  readonly origins: Map<string, Origin>;
+  readonly namesByUrl: Map<string, string>;
+  readonly idsByUrl: Map<string, ServerKey>;
+}
+
+export function createEtcdReader(fileNames: readonly string[]): FormatReader {
+  const files = fileNames.map((): FileState => ({
+    isRecognized: false,
+    logs: new Map(),
+    origins: new Map(),
+    namesByUrl: new Map(),
+    idsByUrl: new Map(),
+  }));
+  const strings = new Map<string, string>();
+  const intern: Interner = (text) => {
+    let copy = strings.get(text);
+    if (copy === undefined) strings.set((copy = [...text].join('')), copy);
+    return copy;
+  };
+
+  const originOf = (state: FileState, text: string): Origin =>
+    getOrCreate(state.origins, intern(findOrigin(text)), () => ({
+      logs: new Set(),
+      latest: null,
+      isInterleaved: false,
+      waiting: [],
+      inferred: [],
+    }));
+
+  function add(state: FileState, text: string, group: string, entry: EtcdEntry): void {
+    const { server } = entry;
+    const key = group === '' ? server : `${group} ${server}`;
+    const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [] }));
+    switchServer(originOf(state, text), log, entry.event?.type === 'start');
+    log.entries.push(entry);
+  }
+
+  function readRecord(record: string, text: string, file: number, line: number): boolean {
+    const state = files[file]!;
+    let end = 0;
+    for (let found; (found = findRaftSentence(record, end, intern)) !== null; end = found.end) {
+      const prefix = record.slice(end, found.start);
+      const time = findRecordTime(end === 0 ? record : prefix, prefix);
+      add(state, text, intern(findRaftGroup(prefix)), { server: found.server, file, line, time, ...found.facts });
+      state.isRecognized ||= found.isDistinctive;
+    }
+    if (end > 0) return state.isRecognized;
+
+    const message = findServerMessage(record, intern);
+    if (message === null) return false;
+    const { server, facts, isPreamble = false, namesByUrl, idsByUrl } = message;
+    for (const [url, name] of namesByUrl ?? []) state.namesByUrl.set(url, name);
+    for (const [url, id] of idsByUrl ?? []) state.idsByUrl.set(url, id);
+    const entry = { file, line, time: findRecordTime(record, record.slice(0, message.start)), ...facts };
+    if (server === null) originOf(state, text).waiting.push({ entry, isPreamble });
+    else add(state, text, '', { server, ...entry });
+    return state.isRecognized;
+  }
+
+  return {
+    readLine(text, file, line) {
+      let isRecognized = false;
+      for (const record of splitRecords(text)) isRecognized = readRecord(record, text, file, line) || isRecognized;
+      return isRecognized;
+    },
+    finish() {
+      const recognized = files.filter(({ isRecognized }) => isRecognized);
+      const logs = withoutCutOffIds(recognized.flatMap(finishFile));
+      return splitIntoRuns('etcd', logs, namesFromUrls(recognized), condenseEntries);
+    },
+  };
+}
+
+/**
+ * Assigns the waiting lines when a line names its server. In concatenated files, the lines between two servers belong to
+ * the first server only if the second one's log begins with its start.
+ */
+function switchServer(origin: Origin, next: ServerLog | null, isStart: boolean): void {
+  const previous = origin.latest ?? next;
+  for (const { entry, isPreamble } of origin.waiting) {
+    const log = isPreamble ? next : previous === next || isStart ? previous : null;
+    if (log === null) continue;
+    const inferred = { server: log.server, ...entry };
+    log.entries.push(inferred);
+    origin.inferred.push(inferred);
+  }
+  origin.waiting.length = 0;
+  if (next === null || next === origin.latest) return;
+  origin.isInterleaved ||= origin.logs.has(next) && !isStart;
+  origin.logs.add(next);
+  origin.latest = next;
+}
+
+function finishFile({ logs, origins }: FileState): ServerLog[] {
+  for (const origin of origins.values()) switchServer(origin, null, true);
+  const unreliable = new Set(
+    [...origins.values()].flatMap(({ isInterleaved, inferred }) => (isInterleaved ? inferred : [])),
+  );
+  return Array.from(logs.values(), (log) => ({
+    ...log,
+    entries: log.entries.filter((entry) => !unreliable.has(entry)),
+  }));
+}
+
+/** A line that lost its beginning can start in the middle of an id, and would otherwise add a server. */
+function withoutCutOffIds(logs: readonly ServerLog[]): ServerLog[] {
+  const suffixes = new Set<string>();
+  for (const { server } of logs) {
+    if (server.length >= MIN_RANDOM_ID_LENGTH) for (let i = 1; i < server.length; i++) suffixes.add(server.slice(i));
+  }
+  return logs.filter(({ server }) => !suffixes.has(server));
+}
+
+/** Names the members whose own logs are missing, by matching `--initial-cluster` with the members' peer URLs. */
+function namesFromUrls(files: readonly FileState[]): Map<ServerKey, string> {
+  const names = new Map<ServerKey, string>();
+  for (const { namesByUrl, idsByUrl } of files) {
+    for (const [url, id] of idsByUrl) {
+      const name = namesByUrl.get(url);
+      if (name !== undefined) names.set(id, name);
+    }
+  }
+  return names;
+}

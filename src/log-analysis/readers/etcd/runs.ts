@@ -1,0 +1,119 @@
+/** Turns the servers' logs into runs, one for each cluster. */
+import { getOrCreate } from '../../../linearizability/collections.ts';
+import type { InputNote, LinePosition, LogFormat, ObservedRun, ObservedServer, ServerKey } from '../../observation.ts';
+import { groupIntoClusters } from './clusters.ts';
+import { type EtcdEntry, isObservation, peersIn, type ServerLog } from './entry.ts';
+import { type Incarnation, splitIncarnations } from './incarnations.ts';
+import { joinFiles } from './server-history.ts';
+
+/** `knownNames` applies to servers that don't log a name. `prepare` gets each server's entries in their true order. */
+export function splitIntoRuns(
+  format: LogFormat,
+  logs: readonly ServerLog[],
+  knownNames: ReadonlyMap<ServerKey, string> = new Map(),
+  prepare: (entries: EtcdEntry[]) => EtcdEntry[] = (entries) => entries,
+): { runs: ObservedRun[]; notes: InputNote[] } {
+  const groups = new Map<string, Map<ServerKey, EtcdEntry[][]>>();
+  for (const { group, server, entries } of logs) {
+    const servers = getOrCreate(groups, group, () => new Map<ServerKey, EtcdEntry[][]>());
+    getOrCreate(servers, server, () => []).push(entries);
+  }
+  const cutOffLines: LinePosition[] = [];
+  const notes: InputNote[] = [];
+  const runs: ObservedRun[] = [];
+  for (const [group, servers] of groups) {
+    const histories = Array.from(servers.values(), (files) =>
+      splitIncarnations(prepare(joinFiles(files)), cutOffLines),
+    );
+    for (const related of findRelatedServers(histories)) {
+      const clusters = groupIntoClusters(related);
+      for (const members of clusters) {
+        const observations = collectObservations(members);
+        const title = group === '' ? null : `Raft group ${group}`;
+        if (observations.length > 0)
+          runs.push({ format, title, servers: listServers(members, knownNames), observations });
+      }
+      if (clusters.length > 1 && related.every(({ length }) => length === 1))
+        notes.push(...noteAbout([clusters[1]![0]!.entries[0]!], SEPARATE_RUNS));
+    }
+    const unexplained = histories.flat().flatMap(({ isUnexplained, entries }) => (isUnexplained ? [entries[0]!] : []));
+    notes.push(...noteAbout(unexplained, 'The term falls without a logged restart, so a new run begins here.'));
+  }
+  notes.push(
+    ...noteAbout(cutOffLines, 'The term at the end of this line seems to be cut off, so the line was ignored.'),
+  );
+  return { runs: sortRuns(runs), notes };
+}
+
+const SEPARATE_RUNS =
+  'This server’s log differs from the others in its cluster id, or in its leaders and times, so it is in a separate run.';
+
+const noteAbout = (lines: readonly LinePosition[], text: string): InputNote[] =>
+  lines.slice(0, 1).map(({ file, line }) => ({ file, line, text, count: lines.length }));
+
+/** Groups the servers that mention each other, the same peer or the same cluster id. */
+function findRelatedServers(histories: readonly Incarnation[][]): Incarnation[][][] {
+  const idsOf = new Map(histories.map((history) => [history, mentionedIds(history)]));
+  const mentions = new Map<string, Incarnation[][]>();
+  for (const [history, ids] of idsOf) for (const id of ids) getOrCreate(mentions, id, () => []).push(history);
+  const remaining = new Set(histories);
+  return histories.flatMap((first) => {
+    const related = remaining.delete(first) ? [first] : [];
+    for (const history of related) {
+      for (const id of idsOf.get(history)!) {
+        for (const other of mentions.get(id) ?? []) if (remaining.delete(other)) related.push(other);
+        mentions.delete(id);
+      }
+    }
+    return related.length > 0 ? [related] : [];
+  });
+}
+
+function mentionedIds(history: readonly Incarnation[]): Set<string> {
+  const ids = new Set<string>();
+  for (const { entries, clusterId } of history) {
+    if (clusterId !== null) ids.add(`cluster ${clusterId}`);
+    for (const entry of entries) for (const peer of peersIn(entry)) ids.add(peer);
+  }
+  // A filtered log may show nothing about membership. All such servers count as related.
+  if (ids.size === 0) ids.add('');
+  return ids.add(history[0]!.server);
+}
+
+/** Restores the file's order if all lines come from one file that lists the oldest line first. */
+function collectObservations(members: readonly Incarnation[]): EtcdEntry[] {
+  const observations = members.flatMap(({ entries }) => entries.filter(isObservation));
+  const lastLines = new Map<ServerKey, number>();
+  for (const { server, file, line } of observations) {
+    if (file !== observations[0]!.file || line < (lastLines.get(server) ?? 0)) return observations;
+    lastLines.set(server, line);
+  }
+  return observations.sort((a, b) => a.line - b.line);
+}
+
+function listServers(members: readonly Incarnation[], knownNames: ReadonlyMap<ServerKey, string>): ObservedServer[] {
+  const names = new Map<ServerKey, string>();
+  const mention = (key: ServerKey): string => getOrCreate(names, key, () => knownNames.get(key) ?? key);
+  for (const { server, entries } of members) {
+    mention(server);
+    for (const entry of entries) {
+      peersIn(entry).forEach(mention);
+      if (entry.name !== undefined) names.set(server, entry.name);
+    }
+  }
+  // A replaced member can have the name of the old one.
+  const counts = new Map<string, number>();
+  for (const name of names.values()) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return Array.from(names, ([key, name]) => ({ key, name: counts.get(name) === 1 ? name : `${name} (${key})` })).sort(
+    (a, b) => NAME_ORDER.compare(a.name, b.name),
+  );
+}
+
+const NAME_ORDER = new Intl.Collator('en', { numeric: true });
+
+function sortRuns(runs: ObservedRun[]): ObservedRun[] {
+  const hasTimes = runs.every(({ observations }) => observations[0]!.time !== null);
+  return runs.sort(({ observations: [a] }, { observations: [b] }) => {
+    return (hasTimes ? a!.time! - b!.time! : 0) || a!.file - b!.file || a!.line - b!.line;
+  });
+}
