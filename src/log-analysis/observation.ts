@@ -137,6 +137,8 @@ export interface ObservedRun {
   readonly observations: readonly Observation[];
   /** In a recording, the check that failed in the simulator. */
   readonly failure?: RecordedFailure;
+  /** In a recording, the faults and client requests that lead to the failure, as sentences that start with their times. */
+  readonly faults?: readonly string[];
 }
 
 /** A remark about the input, such as a state line that was cut off. */

@@ -77,6 +77,9 @@ export interface RunReport extends CheckResults {
   readonly servers: readonly ObservedServer[];
   readonly observationCount: number;
   readonly findings: readonly QuotedFinding[];
+  /** In a recording, the first of the faults that lead to the failure. */
+  readonly faults: readonly string[];
+  readonly faultCount: number;
   readonly hasClock: boolean;
   readonly clockNotes: readonly string[];
   readonly leaderChangeCount: number;

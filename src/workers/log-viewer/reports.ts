@@ -5,6 +5,7 @@ import type { LeaderChangeRow, LogOverview, LogPart, RunReport } from './protoco
 import { quoteEvidence } from './source-lines.ts';
 
 const MAX_LISTED_RUNS = 1000;
+const MAX_FAULTS = 100;
 const MAX_NOTES = 100;
 
 export function summarizeLog({ files, runs, histories, notes }: LogAnalysis): LogOverview {
@@ -40,6 +41,8 @@ export async function reportRun(analysis: LogAnalysis, index: number): Promise<R
     format: run.format,
     servers: run.servers,
     observationCount: run.observations.length,
+    faults: run.faults?.slice(0, MAX_FAULTS) ?? [],
+    faultCount: run.faults?.length ?? 0,
     hasClock: run.hasClock,
     clockNotes: run.clockNotes,
     leaderChangeCount: leaders.changes.length,

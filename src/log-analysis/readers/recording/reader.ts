@@ -58,9 +58,9 @@ export function createRecordingReader(): FormatReader {
   };
 }
 
-function toRun({ header: { suite, test, failure }, observer, firstLine, lastLine }: Recording): ObservedRun {
+function toRun({ header: { suite, test, failure, faults }, observer, firstLine, lastLine }: Recording): ObservedRun {
   const evidence = failure.evidence
     .map(({ line, text }) => ({ line: line + firstLine - 1, text }))
     .filter(({ line }) => line <= lastLine);
-  return { ...observer.toRun(`${suite}: ${test}`), failure: { ...failure, evidence } };
+  return { ...observer.toRun(`${suite}: ${test}`), failure: { ...failure, evidence }, faults };
 }

@@ -16,7 +16,7 @@ export const logProblems = {
       ...notes
         .slice(0, MAX_NOTES)
         .map(({ file, line, text }) => `${files[file]!.name}${line > 0 ? `, line ${line}` : ''}: ${text}`),
-      'This page reads state lines, client histories, and the logs of etcd, Consul, Nomad and Vault. For your own implementation, add the code below and run it again.',
+      'This page reads state lines, client histories, and the logs of etcd, Consul, Nomad and Vault. For your own implementation, print state lines with the code on this page.',
     ],
   }),
   crashed: (reason: string): LogProblem => ({

@@ -16,7 +16,7 @@ export function AppBar({ showsNavigation }: { readonly showsNavigation: boolean 
     <header className={styles.bar}>
       <p className={styles.product}>
         <Logo />
-        {appBarText.productName}
+        <span className={showsNavigation ? styles.nameBesideNavigation : undefined}>{appBarText.productName}</span>
       </p>
       {showsNavigation && (
         <nav className={styles.navigation} aria-label={appBarText.navigation}>

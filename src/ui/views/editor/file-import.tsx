@@ -15,10 +15,9 @@ export function watchFileDrops(): () => void {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
   };
   const onDrop = (event: DragEvent) => {
-    const file = event.dataTransfer?.files[0];
-    if (!file) return;
+    if (!event.dataTransfer?.files.length) return;
     event.preventDefault();
-    void openFile(file);
+    void openFiles([...event.dataTransfer.files]);
   };
   window.addEventListener('dragover', onDragOver);
   window.addEventListener('drop', onDrop);
@@ -28,12 +27,12 @@ export function watchFileDrops(): () => void {
   };
 }
 
-/** A history is checked in its dialog. Any other file goes to the editor, which also reports unreadable files. */
-async function openFile(file: File): Promise<void> {
-  const isHistory = await import('../../store/history-check/index.ts')
-    .then(({ openIfHistory }) => openIfHistory(file))
+/** Any file that is not a history or a log goes to the editor, which also reports unreadable files. */
+async function openFiles(files: readonly File[]): Promise<void> {
+  const isOpened = await import('./histories-and-logs.ts')
+    .then(({ openHistoryOrLog }) => openHistoryOrLog(files))
     .catch(() => false);
-  if (!isHistory) openFileInEditor(file);
+  if (!isOpened) openFileInEditor(files[0]!);
 }
 
 /** Passes a file to the editor, and opens the editor first if necessary. */
@@ -69,7 +68,7 @@ export function FileButton({ label }: { readonly label: string }) {
         aria-label={label}
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
-          if (file) void openFile(file);
+          if (file) void openFiles([file]);
           // Reset the input so that choosing the same file again fires another change event.
           currentTarget.value = '';
         }}

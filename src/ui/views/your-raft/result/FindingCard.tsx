@@ -10,13 +10,17 @@ import { Pager } from './Pager.tsx';
 import styles from './FindingCard.module.css';
 import resultStyles from './ResultView.module.css';
 
+/** A longer list starts collapsed, so that the timeline stays in view. */
+const MAX_OPEN_FAULTS = 6;
+
 interface Props {
   readonly report: RunReport;
   readonly finding: QuotedFinding;
 }
 
 /** A violation or a warning, with the lines that show it, its likely cause and its lesson. */
-export function FindingCard({ report: { findings, omittedFindings, format }, finding }: Props): ReactNode {
+export function FindingCard({ report, finding }: Props): ReactNode {
+  const { findings, omittedFindings, format } = report;
   const { check, isProven, headline, label, section, statement, evidence, cause, advice, lesson } = finding;
   const index = findings.indexOf(finding);
   const sameKind = findings.filter((other) => other.isProven === isProven);
@@ -47,7 +51,7 @@ export function FindingCard({ report: { findings, omittedFindings, format }, fin
         {evidence.length > 0 && (
           <ul className={styles.quotes}>
             {evidence.map((item, i) => (
-              <Quote key={i} evidence={item} hasCaption={hasCaptions} />
+              <Quote key={i} evidence={item} hasCaption={hasCaptions} hasText={format !== 'recording'} />
             ))}
           </ul>
         )}
@@ -57,6 +61,7 @@ export function FindingCard({ report: { findings, omittedFindings, format }, fin
             <LineLinks lines={cause.evidence} />
           </p>
         )}
+        {index === 0 && report.faultCount > 0 && <FaultList report={report} />}
         <div className={styles.advice}>
           <p>{advice}</p>
           {lesson !== '' && <LessonLink lesson={lesson} />}
@@ -75,16 +80,38 @@ function introduceEvidence({ isProven, evidence }: QuotedFinding): string {
   return evidence.length === 1 ? 'This line shows the violation:' : 'These lines show the violation:';
 }
 
-function Quote(props: { readonly evidence: QuotedEvidence; readonly hasCaption: boolean }): ReactNode {
-  const { evidence, hasCaption } = props;
+interface QuoteProps {
+  readonly evidence: QuotedEvidence;
+  readonly hasCaption: boolean;
+  /** False for a recording, whose lines the user didn't write and doesn't know. */
+  readonly hasText: boolean;
+}
+
+function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {
   return (
     <li>
-      <LineLink line={evidence} className={styles.badge} />
+      <LineLink line={evidence} className={styles.badge} isCapitalized />
       <div>
         {hasCaption && <p>{evidence.text}</p>}
-        <code>{evidence.pieces.map((piece, i) => (i % 2 === 1 ? <mark key={i}>{piece}</mark> : piece))}</code>
+        {hasText && (
+          <code>{evidence.pieces.map((piece, i) => (i % 2 === 1 ? <mark key={i}>{piece}</mark> : piece))}</code>
+        )}
       </div>
     </li>
+  );
+}
+
+function FaultList({ report: { faults, faultCount } }: { readonly report: RunReport }): ReactNode {
+  return (
+    <details className={styles.faults} open={faultCount <= MAX_OPEN_FAULTS}>
+      <summary>Faults and client requests in this run ({faultCount})</summary>
+      <ol>
+        {faults.map((fault, i) => (
+          <li key={i}>{fault}</li>
+        ))}
+        {faultCount > faults.length && <li>The list leaves out {faultCount - faults.length} more.</li>}
+      </ol>
+    </details>
   );
 }
 
@@ -94,6 +121,7 @@ const LESSON_TOPICS: Readonly<Record<string, string>> = {
   'deposed-leader': 'deposed leaders',
   'figure-7': 'log repair',
   'figure-8': 'Figure 8',
+  'figure-8-rule': 'the commit rule',
   'the-whole-log': 'the election restriction',
   'log-replication': 'log replication',
   'lost-promises': 'persistence',

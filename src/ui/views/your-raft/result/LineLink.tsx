@@ -7,10 +7,11 @@ import styles from './ResultView.module.css';
 interface Props {
   readonly line: ObservedLine;
   readonly className?: string | undefined;
+  readonly isCapitalized?: boolean;
 }
 
 /** Names a line of the log, and selects its event on the timeline. */
-export function LineLink({ line, className = styles.link }: Props): ReactNode {
+export function LineLink({ line, className = styles.link, isCapitalized = false }: Props): ReactNode {
   const label = useYourRaft(({ fileNames }) => lineLabel(line, fileNames));
   const isSelected = useYourRaft(({ selectedObservation }) => selectedObservation === line.observation);
   return (
@@ -20,7 +21,7 @@ export function LineLink({ line, className = styles.link }: Props): ReactNode {
       aria-current={isSelected}
       onClick={() => yourRaftActions.selectObservation(line.observation)}
     >
-      {label}
+      {isCapitalized ? label.replace(/^line /, 'Line ') : label}
     </button>
   );
 }

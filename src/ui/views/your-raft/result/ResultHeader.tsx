@@ -27,6 +27,7 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
   const lineCount = overview.files.reduce((sum, file) => sum + file.lineCount, 0);
   const facts = [
     report && FORMAT_NAMES[report.format],
+    report && overview.parts.length === 1 && overview.parts[0]!.title,
     report && countLabel(report.servers.length, 'server'),
     countLabel(lineCount, 'line'),
   ];
@@ -42,10 +43,10 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
       <PartPicker overview={overview} />
       {report && report.findings.length > 0 && <CardPicker report={report} />}
       <NotesButton overview={overview} clockNotes={report?.clockNotes ?? []} />
-      <div className={styles.end}>
+      <div className={styles.spareWidth}>
         <PrivacyNote className={styles.privacy} />
-        <Button onClick={closeLog}>Open another log</Button>
       </div>
+      <Button onClick={closeLog}>Open another log</Button>
     </div>
   );
 }
@@ -54,7 +55,7 @@ function PartPicker({ overview: { parts, runCount } }: { readonly overview: LogO
   const shownPart = useYourRaft(({ report, history }) =>
     parts.findIndex(({ type, index }) => index === (type === 'run' ? report?.run : history?.history)),
   );
-  if (parts.length === 1) return parts[0]!.type === 'run' && parts[0]!.title && <b>{parts[0]!.title}</b>;
+  if (parts.length === 1) return null;
   const labelOf = ({ type, index, title, hasViolation }: LogPart): string => {
     const name = type === 'run' ? `Run ${index + 1} of ${runCount}` : 'Client history';
     return `${name}${title === null ? '' : `: ${title}`}${hasViolation ? ' (violation)' : ''}`;

@@ -1,0 +1,29 @@
+/** Recognizes the files that are not scenarios. This module is loaded when a file is dropped or opened. */
+import { looksLikeHistory } from '../../../formats/history-file/syntax.ts';
+import { isRecordingHeader } from '../../../formats/lockstep/recording.ts';
+import { detectEncoding } from '../../../formats/scenario/file/encoding.ts';
+import { historyActions } from '../../store/history-check/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { openLogFiles } from '../../store/your-raft/index.ts';
+
+const HEAD_BYTES = 65_536;
+const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
+
+/** Opens a history in its dialog, or logs in Your Raft. The first file decides. Returns false if it is neither. */
+export async function openHistoryOrLog(files: readonly File[]): Promise<boolean> {
+  const file = files[0]!;
+  const firstBytes = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
+  const head = new TextDecoder(detectEncoding(firstBytes)).decode(firstBytes);
+  const isLog =
+    isRecordingHeader(head) ||
+    head.includes('RAFT {') ||
+    (LOG_FILE_NAME.test(file.name) && !looksLikeHistory('', head));
+  if (!isLog && looksLikeHistory(file.name, head)) {
+    void historyActions.check(file);
+    actions.openDialog('historyFile');
+    return true;
+  }
+  if (useStore.getState().dialog === 'historyFile') actions.openDialog('none');
+  if (isLog) openLogFiles(files);
+  return isLog;
+}
