@@ -7,6 +7,7 @@ import { UsageError } from './options.ts';
 import { runCommand, runHelp } from './commands/run.ts';
 import { searchCommand, searchHelp } from './commands/search/search.ts';
 import { swarmCommand, swarmHelp } from './commands/swarm/swarm.ts';
+import { testCommand, testHelp } from './commands/test/test.ts';
 import { escapingTerminal, type Terminal } from './terminal.ts';
 
 const COMMANDS = {
@@ -16,6 +17,7 @@ const COMMANDS = {
   history: { run: historyCommand, help: historyHelp },
   search: { run: searchCommand, help: searchHelp },
   log: { run: logCommand, help: logHelp },
+  test: { run: testCommand, help: testHelp },
 } as const;
 
 const HELP = `Simulate and check Raft clusters from the command line.
@@ -33,6 +35,7 @@ Commands:
   history   Check a client history for linearizability
   search    Use the model checker to find out whether something can happen
   log       Read the logs of a Raft cluster and check its safety
+  test      Test your own implementation of Raft in the simulator
 
 Options:
   --host [<address>]   Serve the web app on this address, or on all interfaces
@@ -56,7 +59,9 @@ const HELP_FLAGS: readonly string[] = ['--help', '-h'];
 /** Runs a command and returns its exit code. */
 export async function runCli(args: readonly string[], output: Terminal): Promise<number> {
   const terminal = escapingTerminal(output);
-  const wantsHelp = args.find((arg) => HELP_FLAGS.includes(arg)) !== undefined || args[0] === 'help';
+  // The arguments after “--” belong to the program that `test` runs.
+  const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  const wantsHelp = ownArgs.some((arg) => HELP_FLAGS.includes(arg)) || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
   const command = isCommand(name) ? COMMANDS[name] : undefined;
   if (wantsHelp || name === undefined) {

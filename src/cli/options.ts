@@ -24,6 +24,8 @@ export class UsageError extends Error {
 /** The base URL of printed links, unless `--page` overrides it. */
 export const DEFAULT_PAGE_URL = 'http://localhost:5173/';
 
+export const LAST_SEED = 0xffff_ffff;
+
 export interface ParsedArguments {
   readonly positionals: readonly string[];
   /** The value of each option by name. Undefined if the option was not given. */
@@ -102,6 +104,13 @@ export function readNumber(option: string, text: string, min: number, max: numbe
   const number = /^\d{1,15}$/.test(text) ? Number(text) : NaN;
   if (number >= min && number <= max) return number;
   throw new UsageError(`${option} must be a whole number from ${min} to ${max}, not “${text}”.`);
+}
+
+/** Parses one of the allowed words, in any letter case. */
+export function readChoice<Value extends string>(option: string, text: string, allowed: readonly Value[]): Value {
+  const match = allowed.find((candidate) => candidate.toLowerCase() === text.trim().toLowerCase());
+  if (match === undefined) throw new UsageError(unknownNameMessage(`${option}: Unknown value`, text, allowed));
+  return match;
 }
 
 const UNITS: Readonly<Record<string, Micros>> = { ms: MS, s: SECOND, min: MINUTE, h: HOUR };

@@ -1,7 +1,6 @@
 /** `swarm`: checks random runs with random faults, and prints a link to each failure. */
 import { writeRunLink } from '../../../formats/link/index.ts';
 import { CLIENT_MUTANTS } from '../../../raft/mutants/clients.ts';
-import { unknownNameMessage } from '../../../formats/scenario/values/suggestions.ts';
 import {
   simulateClientRun,
   type ClientRunOptions,
@@ -18,6 +17,8 @@ import { optionsFlagHelp } from '../../option-help.ts';
 import {
   UsageError,
   DEFAULT_PAGE_URL,
+  LAST_SEED,
+  readChoice,
   readNumber,
   readOptions,
   readRange,
@@ -76,7 +77,6 @@ Exit codes:
   1   At least one run failed
   2   Invalid input`;
 
-const LAST_SEED = 0xffff_ffff;
 const MAX_FAILURES = 5;
 const MAX_LISTED_ACTIONS = 20;
 const MILLISECONDS_PER_MINUTE = 60_000;
@@ -110,7 +110,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   const clients = clientOptions(values);
   const hasClients =
     Object.keys(clients).length > 0 || options.extraDisabledRules?.some((id) => id in CLIENT_MUTANTS) === true;
-  const onlyKind = values['only'] === undefined ? undefined : oneOf('--only', values['only'], KINDS);
+  const onlyKind = values['only'] === undefined ? undefined : readChoice('--only', values['only'], KINDS);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
   const startTime = performance.now();
   let [runs, events, failures] = [0, 0, 0];
@@ -140,20 +140,14 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
 }
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
-  const readModes = reads?.split(',').map((mode) => oneOf('--reads', mode, [...READ_MODE_IDS, 'safe'] as const));
+  const readModes = reads?.split(',').map((mode) => readChoice('--reads', mode, [...READ_MODE_IDS, 'safe'] as const));
   return {
     ...(readModes === undefined
       ? {}
       : { readModes: readModes.flatMap((mode) => (mode === 'safe' ? SAFE_READ_MODES : mode)) }),
-    ...(retries === undefined ? {} : { retryPolicy: oneOf('--retries', retries, RETRY_POLICIES) }),
-    ...(clocks === undefined ? {} : { allowsClockFaults: oneOf('--clocks', clocks, ['good', 'bad']) === 'bad' }),
+    ...(retries === undefined ? {} : { retryPolicy: readChoice('--retries', retries, RETRY_POLICIES) }),
+    ...(clocks === undefined ? {} : { allowsClockFaults: readChoice('--clocks', clocks, ['good', 'bad']) === 'bad' }),
   };
-}
-
-function oneOf<Value extends string>(option: string, text: string, allowed: readonly Value[]): Value {
-  const match = allowed.find((candidate) => candidate.toLowerCase() === text.trim().toLowerCase());
-  if (match === undefined) throw new UsageError(unknownNameMessage(`${option}: Unknown value`, text, allowed));
-  return match;
 }
 
 function progressText(seeds: number, totalSeeds: number, minutes: number, startTime: number): string {

@@ -1,0 +1,40 @@
+/** Reads and saves the recordings of failed runs. */
+import { writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { isRecordingHeader, parseRecordingHeader, type RecordingHeader } from '../../../formats/lockstep/recording.ts';
+import { parseRun } from '../../../sim/index.ts';
+import { errorLine } from '../../escape-controls.mjs';
+import { readTextFile, resolveUserPath, statUserPath } from '../../input.ts';
+import { UsageError } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+
+export async function readRecordingHeader(name: string): Promise<RecordingHeader> {
+  const [firstLine = ''] = (await readTextFile(name)).split('\n', 1);
+  const parsed = parseRecordingHeader(firstLine);
+  if (!parsed.ok) throw new UsageError(`${name}: ${parsed.problem}`);
+  const parsedRun = parseRun(parsed.header.run);
+  if (!parsedRun.ok) throw new UsageError(`${name}: ${parsedRun.problem}`);
+  return { ...parsed.header, run: parsedRun.run };
+}
+
+/** Runs before the tests, so that a wrong name costs neither the time of a run nor one of the user's files. */
+export async function requireReplaceable(name: string): Promise<void> {
+  const path = resolveUserPath(name);
+  if (statUserPath(dirname(path))?.isDirectory() !== true)
+    throw new UsageError(`Cannot save a recording as ${name}, because the directory does not exist.`);
+  const stats = statUserPath(path);
+  if (stats === undefined || (stats.size === 0 && !stats.isDirectory())) return;
+  if (!isRecordingHeader(await readTextFile(name).catch(() => '')))
+    throw new UsageError(`${name} already exists and is not a recording. Use --out to choose another name.`);
+}
+
+/** Returns whether the file was written. An error is only a warning, because the failure must still be reported. */
+export function saveRecording(name: string, recording: string, terminal: Terminal): boolean {
+  try {
+    writeFileSync(resolveUserPath(name), recording);
+    return true;
+  } catch (error) {
+    terminal.err(`Warning: Cannot save the recording: ${errorLine(error)}`);
+    return false;
+  }
+}

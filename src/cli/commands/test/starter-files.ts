@@ -1,0 +1,37 @@
+/** `test --starter`: writes a file that contains the I/O loop of a server. */
+import { writeFileSync } from 'node:fs';
+import { errorLine } from '../../escape-controls.mjs';
+import { resolveUserPath, statUserPath } from '../../input.ts';
+import { readChoice, UsageError } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import goSource from './starters/raft.go?raw';
+import pythonSource from './starters/raft.py?raw';
+import typescriptSource from './starters/raft.ts?raw';
+
+const STARTERS = {
+  python: { source: pythonSource, fileName: 'raft.py', runner: process.platform === 'win32' ? 'python' : 'python3' },
+  go: { source: goSource, fileName: 'raft.go', runner: 'go run' },
+  typescript: {
+    source: typescriptSource,
+    fileName: 'raft.ts',
+    runner: Reflect.get(process.features, 'typescript') ? 'node' : 'npx --yes tsx',
+  },
+};
+
+const LANGUAGES = Object.keys(STARTERS) as (keyof typeof STARTERS)[];
+
+export function writeStarter(language: string, outName: string | undefined, terminal: Terminal): void {
+  const { source, fileName, runner } = STARTERS[readChoice('--starter', language, LANGUAGES)];
+  const name = outName ?? fileName;
+  const path = resolveUserPath(name);
+  // The shell creates an empty file for “--starter python > raft.py”.
+  if ((statUserPath(path)?.size ?? 0) > 0)
+    throw new UsageError(`${name} already exists. Use --out to choose another name.`);
+  try {
+    writeFileSync(path, source);
+  } catch (error) {
+    throw new UsageError(`Cannot write ${name}: ${errorLine(error)}`);
+  }
+  terminal.err(`Wrote ${name}. Fill in its four handlers, and test it with:`);
+  terminal.err(`  raftarium test -- ${runner} ${name}`);
+}

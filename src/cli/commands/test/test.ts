@@ -1,0 +1,160 @@
+/** `test`: runs an implementation of Raft in the simulator, with one process for each server. */
+import { pluralize } from '../../../sim/util/english.ts';
+import { MS } from '../../../sim/util/time.ts';
+import {
+  replayRecording,
+  runSuites,
+  SUITE_IDS,
+  type SuiteOptions,
+  type TestFailure,
+} from '../../../test-harness/index.ts';
+import { resolveUserPath } from '../../input.ts';
+import {
+  DEFAULT_PAGE_URL,
+  LAST_SEED,
+  type ParsedArguments,
+  readChoice,
+  readDuration,
+  readOptions,
+  readRange,
+  UsageError,
+} from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { describeFailure, describeProcess, traceFailure } from './failure-report.ts';
+import { ProcessCluster, STARTUP_TIMEOUTS } from './processes/process-cluster.ts';
+import { readRecordingHeader, requireReplaceable, saveRecording } from './recording-files.ts';
+import { writeStarter } from './starter-files.ts';
+
+const DEFAULT_TIMEOUT = '5s';
+const FAILURE_FILE = 'raftarium-failure.jsonl';
+/** A replay can fail earlier than its recording did, so it must not replace that recording. */
+const REPLAY_FILE = 'raftarium-replay.jsonl';
+
+export const testHelp = `Test your own implementation of Raft in the simulator.
+
+Usage: raftarium test [options] -- <program> [<arguments>]
+       raftarium test --starter <language>
+
+Starts the program once for each server. The simulator writes one line of JSON to a
+server's standard input, and the server answers with one line. The first failure is
+shrunk to a few faults, and saved as a recording that the web app can open.
+The manual page "Testing your implementation" describes the protocol.
+
+Options:
+  --starter <language>   Write a file with the I/O loop: python, go or typescript
+  --suite <list>         Run only these suites: ${SUITE_IDS.join(', ')}
+  --seeds <from-to>      Use this range of seeds in the random suite
+  --replay <file>        Run only the faults of this recording, to test a fix
+  --out <file>           Name the recording (default: ${FAILURE_FILE}) or the starter
+  --timeout <time>       Wait this long for an answer (default: ${DEFAULT_TIMEOUT}), and ${STARTUP_TIMEOUTS} times as long
+                         for the first answer of a process
+  --verbose              Print the inputs, outputs and standard error of a failed run
+  --json                 Print the result as JSON
+  --page <url>           Set the base URL of links (default: ${DEFAULT_PAGE_URL})
+  -h, --help             Print help
+
+Examples:
+  raftarium test --starter python
+  raftarium test --suite election -- python3 raft.py
+  raftarium test --replay ${FAILURE_FILE} --verbose -- python3 raft.py
+
+Exit codes:
+  0   All tests passed
+  1   A test failed, or a server crashed, hung or printed an invalid line
+  2   Invalid input, or the program could not be started`;
+
+type PassedTest = Parameters<NonNullable<SuiteOptions['onPass']>>[0];
+
+export async function testCommand(args: readonly string[], terminal: Terminal): Promise<number> {
+  const optionNames = ['starter', 'suite', 'seeds', 'replay', 'out', 'timeout', 'page'];
+  const parsedArguments = readOptions(args, optionNames, terminal, ['verbose', 'json']);
+  const { positionals: command, values, flags } = parsedArguments;
+  if (values['starter'] !== undefined) {
+    if (command.length > 0)
+      throw new UsageError('--starter only writes a file. Test the program with a second command.');
+    writeStarter(values['starter'], values['out'], terminal);
+    return 0;
+  }
+  if (args.includes('--') && args.length - args.indexOf('--') - 1 < command.length)
+    throw new UsageError(`Unexpected argument “${command[0]}” before “--”.`);
+  if (command.length === 0 || command[0] === '')
+    throw new UsageError([
+      'Specify the program to test after “--”, as in “raftarium test -- python3 raft.py”.',
+      'To get a file to start from, run “raftarium test --starter python”.',
+    ]);
+  const timeoutMs = readDuration('--timeout', values['timeout'] ?? DEFAULT_TIMEOUT) / MS;
+  if (timeoutMs === 0) throw new UsageError('--timeout must be longer than 0s.');
+  const selection = readSelection(values);
+  const replayedHeader = values['replay'] === undefined ? null : await readRecordingHeader(values['replay']);
+  const fileName = values['out'] ?? (replayedHeader === null ? FAILURE_FILE : REPLAY_FILE);
+  await requireReplaceable(fileName);
+
+  const passedTests: PassedTest[] = [];
+  const onPass = (result: PassedTest): void => {
+    passedTests.push(result);
+    if (!flags.has('json'))
+      terminal.out(`ok ${result.suite}: ${result.test} (${pluralize(result.runs, 'run', 'runs')})`);
+  };
+  const onRun: SuiteOptions['onRun'] = ({ suite, test, seed }) => terminal.progress(`${suite}: ${test}, seed ${seed}`);
+  const onShrink = (): void => terminal.progress('A test failed. Shrinking the run…');
+  const onWait = (server: number): void => terminal.progress(`Waiting for S${server} to print and flush a line…`);
+  const cluster = new ProcessCluster({ command, folder: resolveUserPath('.'), timeoutMs, onWait });
+  try {
+    const failure =
+      replayedHeader === null
+        ? runSuites(cluster, { ...selection, onRun, onPass, onShrink })
+        : replayRecording(cluster, replayedHeader);
+    terminal.progress('');
+    const failureJson = failure === null ? null : reportFailure(failure, cluster, fileName, parsedArguments, terminal);
+    if (flags.has('json')) terminal.out(JSON.stringify({ passed: passedTests, failure: failureJson }));
+    else if (failure === null)
+      terminal.out(replayedHeader === null ? describeSuccess(passedTests) : 'The recorded run now passes.');
+    return failure === null ? 0 : 1;
+  } finally {
+    cluster.close();
+  }
+}
+
+function readSelection({ suite, seeds, replay }: ParsedArguments['values']): Pick<SuiteOptions, 'suites' | 'seeds'> {
+  if (replay !== undefined && (suite ?? seeds) !== undefined)
+    throw new UsageError('--replay runs only the recorded run, so it cannot be combined with --suite or --seeds.');
+  const suites = suite?.split(',').map((name) => readChoice('--suite', name, SUITE_IDS)) ?? SUITE_IDS;
+  if (seeds === undefined) return { suites };
+  if (!suites.includes('random')) throw new UsageError('--seeds applies only to the random suite.');
+  const [from, to] = readRange('--seeds', seeds, LAST_SEED);
+  return { suites, seeds: { from, to } };
+}
+
+function describeSuccess(tests: readonly PassedTest[]): string {
+  const runs = tests.reduce((sum, test) => sum + test.runs, 0);
+  const steps = tests.reduce((sum, test) => sum + test.steps, 0);
+  return `Passed ${pluralize(tests.length, 'test', 'tests')} (${pluralize(runs, 'run', 'runs')}, ${steps} inputs).`;
+}
+
+/** Saves the recording, prints the failure to standard error, and returns it as data for `--json`. */
+function reportFailure(
+  failure: TestFailure,
+  cluster: ProcessCluster,
+  fileName: string,
+  { values, flags }: ParsedArguments,
+  terminal: Terminal,
+): object {
+  const { suite, test, run, faults, failure: finding } = failure.header;
+  const details = describeProcess(failure, cluster);
+  if (flags.has('verbose')) for (const line of traceFailure(failure, cluster)) terminal.err(line);
+  // A program that never answered, because of a syntax error for example, has no run that is worth saving.
+  const processError = !cluster.hasAnswered
+    ? [finding.headline, ...details]
+    : failure.error === null
+      ? cluster.findExtraOutput()
+      : null;
+  if (processError !== null) {
+    const [headline, ...errorDetails] = processError;
+    for (const line of [`FAILED: ${headline}`, ...errorDetails.map((detail) => `  ${detail}`)]) terminal.err(line);
+    return { suite, test, check: 'serverError', headline, details: errorDetails, recording: null };
+  }
+  const recording = saveRecording(fileName, failure.recording, terminal) ? fileName : null;
+  for (const line of describeFailure(failure, details, recording, values['page'] ?? DEFAULT_PAGE_URL))
+    terminal.err(line);
+  return { suite, test, seed: run.seed, ...finding, details, faults, recording };
+}
