@@ -1,6 +1,6 @@
 /** Text that several parts of the Your Raft page share. */
 import type { LinePosition } from '../../../log-analysis/observation.ts';
-import { formatClock, formatCount } from '../../../narration/core/numbers.ts';
+import { formatCount } from '../../../narration/core/numbers.ts';
 import { plural } from '../../../narration/index.ts';
 
 /** "line 217", or "infra1.log:217" if there are several files. */
@@ -14,11 +14,19 @@ export const filesLabel = (fileNames: readonly string[]): string =>
 export const countLabel = (count: number, noun: string): string =>
   `${formatCount(count)} ${plural(count, noun, `${noun}s`)}`;
 
-/** Formats milliseconds since the start of a run, which can be months long: "3.460 s", "12 min 3 s" or "50 h 12 min". */
-export function formatLogTime(time: number): string {
-  if (time < 600_000) return `${formatClock(Math.round(time * 1000))} s`;
-  const minutes = Math.floor(time / 60_000);
-  return minutes < 60
-    ? `${minutes} min ${Math.floor(time / 1000) % 60} s`
-    : `${formatCount(Math.floor(minutes / 60))} h ${minutes % 60} min`;
+/**
+ * Formats milliseconds since the start of a run, which can be months long: "3.460 s", "12 min 3 s" or "2 d 5 h". It
+ * rounds down to `precision` milliseconds.
+ */
+export function formatLogTime(time: number, precision = time < 600_000 ? 1 : 1000): string {
+  const rounded = Math.floor(time / precision) * precision;
+  const parts = [
+    [Math.floor(rounded / 86_400_000), 'd'],
+    [Math.floor(rounded / 3_600_000) % 24, 'h'],
+    [Math.floor(rounded / 60_000) % 60, 'min'],
+  ].flatMap(([count, unit]) => (count === 0 ? [] : [`${count} ${unit}`]));
+  const seconds = (rounded % 60_000) / 1000;
+  const decimals = Math.max(0, 3 - Math.floor(Math.log10(precision)));
+  if (seconds > 0 || parts.length === 0) parts.push(`${seconds.toFixed(decimals)} s`);
+  return parts.join(' ');
 }

@@ -7,7 +7,7 @@ import { distance, pointBetween } from '../../../geometry/plane.ts';
 import { termBulletHalfWidth, TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import { MARK_RADIUS, MarkShape } from './MarkShape.tsx';
-import { type PlacedArrow, type PlotLayout, rowY } from './plot-layout.ts';
+import { markY, type PlacedArrow, type PlotLayout, rowY } from './plot-layout.ts';
 import styles from './PlotRows.module.css';
 import { positionOfMark } from './use-viewport.ts';
 
@@ -36,7 +36,7 @@ export function PlotRows({ plot, selected }: LayerProps & { readonly selected: E
         <Arrows arrows={selectedArrows} />
       </g>
       <Symbols plot={plot} />
-      <circle className={styles.selection} cx={x} cy={rowY(selected.row, rowHeight)} r={SELECTION_RADIUS} />
+      <circle className={styles.selection} cx={x} cy={markY(selected, rowHeight)} r={SELECTION_RADIUS} />
     </svg>
   );
 }

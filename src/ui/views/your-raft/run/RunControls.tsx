@@ -1,12 +1,11 @@
-import { type ReactNode, useCallback } from 'react';
+import type { ReactNode } from 'react';
 import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
-import { Button, cx, icons } from '../../../kit/controls/index.ts';
-import { queryLog, useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
-import { lineLabel } from '../text.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
+import { formatLogTime, lineLabel } from '../text.ts';
 import styles from './RunControls.module.css';
 import panelStyles from './RunPanel.module.css';
-import { formatElapsed, runText } from './text.ts';
-import { useLatestReply } from './use-latest-reply.ts';
+import { runText } from './text.ts';
 import type { Stepping } from './use-stepping.ts';
 
 interface Props {
@@ -15,48 +14,38 @@ interface Props {
   readonly stepping: Stepping;
 }
 
-/** The buttons that step through the run, and the selected event as a sentence and as its source line. */
+/** The buttons that step through the run, and the selected event as a sentence. */
 export function RunControls({ outline: { duration, features }, moment, stepping }: Props): ReactNode {
   const { isPlaying, skipsRoutine, previous, next, select } = stepping;
   const { position, mark, sentence } = moment;
-  const { file, line } = position;
   const fileNames = useYourRaft((state) => state.fileNames);
-  const lines = useLatestReply(useCallback(() => queryLog({ type: 'getLines', file, line, count: 1 }), [file, line]));
   const place = lineLabel(position, fileNames);
   return (
-    <>
-      <div className={styles.controls}>
-        <div className={styles.buttons} onKeyDown={stepping.onKeyDown}>
-          <Button variant="primary" className={styles.play} onClick={stepping.togglePlay}>
-            {isPlaying ? <icons.Pause /> : <icons.Play />}
-            {isPlaying ? runText.pause : runText.play}
-          </Button>
-          <Button unavailable={previous === null} onClick={() => select(previous)}>
-            <icons.ChevronLeft />
-            {runText.previous}
-          </Button>
-          <Button unavailable={next === null} onClick={() => select(next)}>
-            {runText.next}
-            <icons.ChevronRight />
-          </Button>
-        </div>
-        <p className={styles.sentence} aria-live={isPlaying ? 'off' : 'polite'} aria-atomic="true">
-          <b>{duration > 0 ? `${formatElapsed(mark.time)}, ${place}` : place}:</b> {sentence}
-        </p>
-        {features.has('routine') && (
-          <label className={panelStyles.option}>
-            <input type="checkbox" checked={skipsRoutine} onChange={() => stepping.setSkipsRoutine(!skipsRoutine)} />
-            {runText.skipRoutine}
-          </label>
-        )}
-        <Button onClick={() => yourRaftActions.viewLine(position)}>{runText.showLogFile}</Button>
+    <div className={styles.controls}>
+      <div className={styles.buttons} onKeyDown={stepping.onKeyDown}>
+        <Button variant="primary" className={styles.play} onClick={stepping.togglePlay}>
+          {isPlaying ? <icons.Pause /> : <icons.Play />}
+          {isPlaying ? runText.pause : runText.play}
+        </Button>
+        <Button unavailable={previous === null} onClick={() => select(previous)}>
+          <icons.ChevronLeft />
+          {runText.previous}
+        </Button>
+        <Button unavailable={next === null} onClick={() => select(next)}>
+          {runText.next}
+          <icons.ChevronRight />
+        </Button>
       </div>
-      <div className={styles.source}>
-        <code className={cx('mono', styles.sourceLine)} role="group" aria-label={runText.sourceLine} tabIndex={0}>
-          {lines?.[0]?.text}
-        </code>
-        {features.has('logs') && <p>{features.has('commitIndex') ? runText.commitIndexKey : runText.noCommitIndex}</p>}
-      </div>
-    </>
+      <p className={styles.sentence} aria-live={isPlaying ? 'off' : 'polite'} aria-atomic="true">
+        <b>{duration > 0 ? `${formatLogTime(mark.time)}, ${place}` : place}:</b> {sentence}
+      </p>
+      {features.has('routine') && (
+        <label className={panelStyles.option}>
+          <input type="checkbox" checked={skipsRoutine} onChange={() => stepping.setSkipsRoutine(!skipsRoutine)} />
+          {runText.skipRoutine}
+        </label>
+      )}
+      <Button onClick={() => yourRaftActions.viewLine(position)}>{runText.showLogFile}</Button>
+    </div>
   );
 }

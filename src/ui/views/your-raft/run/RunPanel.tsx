@@ -8,6 +8,7 @@ import { type PanelLayout, panelLayout, type ServerView } from './panel-layout.t
 import { RunControls } from './RunControls.tsx';
 import styles from './RunPanel.module.css';
 import { ServerPane } from './ServerPane.tsx';
+import { SourceLine } from './SourceLine.tsx';
 import { runText } from './text.ts';
 import { TimelinePane } from './TimelinePane.tsx';
 import { useLatestReply } from './use-latest-reply.ts';
@@ -86,6 +87,7 @@ function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentP
       </div>
       <RunControls {...{ outline, moment, stepping }} />
       {outline.features.has('messages') && <MessageList moment={moment} onSelect={stepping.select} />}
+      <SourceLine position={moment.position} features={outline.features} />
     </>
   );
 }

@@ -9,7 +9,7 @@ import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
 import type { PanelLayout } from './panel-layout.ts';
-import { layOutPlot, observationAt } from './plot-layout.ts';
+import { citedObservations, layOutPlot, observationAt } from './plot-layout.ts';
 import { PlotAxis } from './PlotAxis.tsx';
 import { PlotLegend } from './PlotLegend.tsx';
 import { PlotRows } from './PlotRows.tsx';
@@ -49,9 +49,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   const scale = useMemo(() => plotScale(viewport, width), [viewport, width]);
   const timeline = useLatestReply(
     useCallback(() => {
-      const pinned = [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map(
-        (line) => line.observation,
-      );
+      const pinned = citedObservations(finding);
       const [from, to] = [scale.positionAt(0), scale.positionAt(width)];
       return queryLog({ type: 'getRunTimeline', run, axis, from, to, width, pinned });
     }, [run, axis, scale, width, finding]),

@@ -17,9 +17,10 @@ export interface PanelLayout {
 }
 
 const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
-const ROW_HEIGHT = { min: 32, max: 56 };
-/** The part of the window's height that the rows may take. */
-const ROWS_SHARE = 0.26;
+const ROW_HEIGHT = { min: 34, max: 64 };
+/** The panel gets about this part of the window's height, and needs some of it for everything but the rows. */
+const PANEL_SHARE = 0.67;
+const OTHER_HEIGHT = { plain: 270, withMessages: 370 };
 const ENTRIES_WIDTH = { wide: 276, narrow: 240 };
 const CELL_WIDTH = { minTerm: 34, maxTerm: 60, command: 92 };
 const DIGIT_WIDTH = 9;
@@ -41,7 +42,8 @@ export function panelLayout(
     view === 'commands'
       ? Math.max(numberWidth, CELL_WIDTH.command + termWidth - DIGIT_WIDTH)
       : Math.max(numberWidth, Math.min(CELL_WIDTH.maxTerm, ENTRIES_WIDTH[screen] / maxIndex));
-  const rowHeight = Math.floor((ROWS_SHARE * windowHeight) / names.length);
+  const otherHeight = OTHER_HEIGHT[features.has('messages') ? 'withMessages' : 'plain'];
+  const rowHeight = isNarrow ? 0 : Math.floor((PANEL_SHARE * windowHeight - otherHeight) / names.length);
   const hasProgress = features.has('commitIndex') && features.has('lastIndex');
   return {
     rowHeight: Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, rowHeight)),

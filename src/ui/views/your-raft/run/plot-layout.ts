@@ -8,8 +8,9 @@ import type { PlotScale, Viewport } from '../../../geometry/observed-run/viewpor
 import { type Box, distance, type Point } from '../../../geometry/plane.ts';
 import { type LabelPosition, placeDiagramLabels } from '../../../geometry/spacetime/labels.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
+import { formatLogTime } from '../text.ts';
 import { MARK_RADIUS, markExtent } from './MarkShape.tsx';
-import { elide, formatElapsed, runText } from './text.ts';
+import { elide, runText } from './text.ts';
 import { positionOfMark } from './use-viewport.ts';
 
 interface PlotFrame {
@@ -47,13 +48,23 @@ export interface PlotLayout extends PlotFrame {
 
 const MAX_LABELS = 60;
 const MAX_LABEL_LENGTH = 32;
+const LABEL_HEIGHT = 20;
 /** Symbols may overlap by this much on each side, because their numbers stay legible. */
 const SYMBOL_OVERLAP = 2;
 /** A message that doesn't arrive ends this far to the right, at this fraction of the way to its receiver's row. */
 const UNDELIVERED = { width: 10, fraction: 0.6 };
 const HIT_RADIUS = 12;
+const NETWORK_MARK_Y = 7;
 
 export const rowY = (row: number, rowHeight: number): number => (row + 0.5) * rowHeight;
+
+/** A change to the network belongs to no server, so its mark is at the top edge. */
+export const markY = ({ kind, row }: EventMark, rowHeight: number): number =>
+  kind === 'network' ? NETWORK_MARK_Y : rowY(row, rowHeight);
+
+/** Returns the observations that a finding mentions. */
+export const citedObservations = (finding: Finding | null): number[] =>
+  [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map(({ observation }) => observation);
 
 export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): PlotLayout {
   const { axis, scale, width, rowHeight, finding } = frame;
@@ -63,7 +74,7 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
     return {
       mark,
       x,
-      y: rowY(mark.row, rowHeight),
+      y: markY(mark, rowHeight),
       left: x + left + SYMBOL_OVERLAP,
       right: x + right - SYMBOL_OVERLAP,
     };
@@ -86,7 +97,7 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
     ticks: placeTicks(frame),
     marks,
     symbols,
-    labels: placeLabels(marks, symbols, frame),
+    labels: placeLabels(marks, symbols, timeline?.messages?.length !== 0, frame),
     flags: spreadFlags(
       flags.sort((a, b) => a.x - b.x),
       width,
@@ -101,7 +112,7 @@ function placeTicks({ axis, viewport, scale, width }: PlotFrame): PlotLayout['ti
   const shifted = { ...viewport, from: viewport.from + offset };
   const ticks =
     axis === 'time'
-      ? axisTicks(shifted, scale.pixelsPerUnit, durationStep, formatElapsed)
+      ? axisTicks(shifted, scale.pixelsPerUnit, durationStep, formatLogTime)
       : axisTicks(shifted, scale.pixelsPerUnit, countStep, runText.eventNumber);
   return ticks
     .map(({ position, label }) => {
@@ -115,34 +126,27 @@ function placeTicks({ axis, viewport, scale, width }: PlotFrame): PlotLayout['ti
 function placeLabels(
   marks: readonly PlacedMark[],
   symbols: readonly PlacedMark[],
+  hasArrows: boolean,
   { width, finding }: PlotFrame,
 ): PlotLayout['labels'] {
-  const cited = new Set(
-    [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map((line) => line.observation),
-  );
-  const labeled = marks.filter(({ mark }) => mark.label !== '').slice(0, MAX_LABELS);
-  const boxOf = (left: number, right: number, y: number, halfHeight: number): Box => ({
-    left,
-    right,
-    top: y - halfHeight,
-    bottom: y + halfHeight,
+  const cited = new Set(citedObservations(finding));
+  // Arrows already show where the votes go, and would cross the labels.
+  const labeled = marks.filter(({ mark }) => mark.label !== '' && (!hasArrows || cited.has(mark.observation)));
+  const occupiedBoxes = symbols.map(({ left, right, x, y }): Box => {
+    const halfHeight = Math.min(MARK_RADIUS, x - left);
+    return { left, right, top: y - halfHeight, bottom: y + halfHeight };
   });
-  const occupiedBoxes = symbols.map(({ left, right, y, mark }) =>
-    boxOf(left, right, y, Math.min(MARK_RADIUS, -markExtent(mark).left)),
-  );
-  return labeled.flatMap(({ mark, x, y }) => {
+  return labeled.slice(0, MAX_LABELS).flatMap(({ mark, x, y, right }) => {
     const text = elide(mark.label, MAX_LABEL_LENGTH);
+    const request = { at: { x, y }, text, shapeRadius: right - x + 1, slope: 0, verticalClearance: 1 } as const;
     // A label stays above its own row, because a label between two rows could belong to either.
-    const frame = { left: 0, right: width, top: y - 20, bottom: y };
-    const [position] = placeDiagramLabels(
-      [{ at: { x, y }, text, shapeRadius: MARK_RADIUS - 3, slope: 0, verticalClearance: 1 }],
-      {
-        fontSize: LABEL_FONT_SIZE,
-        occupiedBoxes,
-        lifelines: [],
-        frame,
-      },
-    );
+    const frame = { left: 0, right: width, top: y - LABEL_HEIGHT, bottom: y };
+    const [position] = placeDiagramLabels([request], {
+      fontSize: LABEL_FONT_SIZE,
+      occupiedBoxes,
+      lifelines: [],
+      frame,
+    });
     return position ? [{ ...position, text, isCited: cited.has(mark.observation) }] : [];
   });
 }

@@ -13,20 +13,6 @@ export function elide(text: string, maxLength: number): string {
   return `${characters.slice(0, Math.ceil(half)).join('')}…${characters.slice(-Math.floor(half)).join('')}`;
 }
 
-/** Formats the time since the run's start, such as "3.460 s" or "2 h 5 min". Both arguments are in milliseconds. */
-export function formatElapsed(time: number, precision = 1): string {
-  const rounded = Math.round(time);
-  const decimals = Math.max(0, 3 - Math.floor(Math.log10(precision)));
-  const parts = [
-    [Math.floor(rounded / 86_400_000), 'd'],
-    [Math.floor(rounded / 3_600_000) % 24, 'h'],
-    [Math.floor(rounded / 60_000) % 60, 'min'],
-  ].flatMap(([count, unit]) => (count === 0 ? [] : [`${count} ${unit}`]));
-  const seconds = (rounded % 60_000) / 1000;
-  if (seconds > 0 || parts.length === 0) parts.push(`${seconds.toFixed(decimals)} s`);
-  return parts.join(' ');
-}
-
 export const runText = {
   panel: 'Run',
   timeline: 'Roles and terms',

@@ -1,0 +1,147 @@
+import { describe, expect, test } from 'vitest';
+import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
+import type { LogFormat, Observation, ObservedLog, ObservedMessage } from '../../../log-analysis/observation.ts';
+import { createRunQueries } from './run-queries.ts';
+import type { RunMoment, RunTimeline, TimelineQuery } from './types.ts';
+
+type Line = Omit<Observation, 'file' | 'line' | 'time'>;
+
+/** The lines are 10 ms apart, and the servers are "0", "1" and "2". */
+function open(lines: readonly Line[], format: LogFormat = 'stateLines') {
+  const observations = lines.map((line, i) => ({ ...line, file: 0, line: i + 1, time: 10 * i }));
+  const analyzed: AnalyzedRun = {
+    run: {
+      format,
+      title: null,
+      servers: ['0', '1', '2'].map((key) => ({ key, name: key })),
+      observations,
+      times: Float64Array.from(observations, ({ time }) => time),
+      hasClock: true,
+      wallClockStart: null,
+      clockNotes: [],
+    },
+    checks: { verdicts: [], findings: [], omittedFindings: 0 },
+    leaders: { changes: [], votesByTerm: new Map(), leaderlessPeriods: [], timeWithoutLeader: 0 },
+  };
+  const queries = createRunQueries(() => analyzed);
+  const wholeRun = { run: 0, axis: 'order', from: 0, to: lines.length, width: 800, pinned: [] } as const;
+  return {
+    timeline: (query: Partial<TimelineQuery> = {}) => queries.getRunTimeline({ ...wholeRun, ...query }) as RunTimeline,
+    moment: (observation: number, firstIndex: number | null = null) =>
+      queries.getRunMoment({ run: 0, observation, entryCount: 3, firstIndex }) as RunMoment,
+  };
+}
+
+const periodsOf = ({ rows }: RunTimeline, row: number) =>
+  rows[row]!.filter(({ from, to }) => to > from).map(({ from, status, role, term }) => [from, status, role, term]);
+
+const logOf = (terms: number[], snapshotIndex = 0): ObservedLog => ({
+  snapshotIndex,
+  snapshotTerm: null,
+  length: terms.length,
+  terms,
+  commands: null,
+});
+
+describe('the timeline', () => {
+  test('draws a leader that stops printing as silent once another term starts, and never as down', () => {
+    const { timeline } = open([
+      { server: '0', role: 'leader', term: 1 },
+      { server: '1', role: 'follower', term: 1 },
+      { server: '1', role: 'candidate', term: 2 },
+      { server: '0', term: 1, event: { type: 'start' } },
+      { server: '0', event: { type: 'stop' } },
+    ]);
+    expect(periodsOf(timeline(), 0)).toEqual([
+      [0, 'up', 'leader', 1],
+      [2, 'silent', 'leader', 1],
+      [3, 'up', 'follower', 1],
+      [4, 'down', 'follower', 1],
+    ]);
+    expect(periodsOf(timeline(), 2)).toEqual([[0, 'silent', null, null]]);
+  });
+
+  test('does not carry a term into a role that is logged without one', () => {
+    const { timeline } = open([
+      { server: '0', role: 'leader', term: 4 },
+      { server: '0', role: 'follower' },
+    ]);
+    expect(periodsOf(timeline(), 0)[1]).toEqual([1, 'up', 'follower', null]);
+  });
+
+  test('is bounded for a long run, and keeps a brief leader and the pinned lines', () => {
+    const lines = Array.from({ length: 20_000 }, (_, i): Line => {
+      return { server: String(i % 3), term: i, role: i === 9000 ? 'leader' : 'candidate' };
+    });
+    const { rows, marks } = open(lines).timeline({ width: 200, pinned: [77] });
+    expect(rows.flat().length + marks.length).toBeLessThan(400);
+    expect(rows[0]).toContainEqual(expect.objectContaining({ role: 'leader', term: 9000 }));
+    expect(marks.slice(0, 2).map(({ observation }) => observation)).toEqual([77, 9000]);
+  });
+
+  test('tells delivered, duplicated, lost and undelivered messages apart', () => {
+    const message = (id: number, loss?: string): ObservedMessage => ({
+      id,
+      from: '0',
+      to: '1',
+      type: 'Ping',
+      fields: [],
+      loss,
+    });
+    const receipt: Line = { server: '1', event: { type: 'messages', received: message(1), sent: [] } };
+    const sent = [message(1), message(2, 'dropped'), message(3)];
+    const { timeline, moment } = open([
+      { server: '0', event: { type: 'messages', received: null, sent } },
+      receipt,
+      receipt,
+    ]);
+    expect(timeline().messages!.map(({ receivedAt, isLost }) => [receivedAt, isLost])).toEqual([
+      [null, true],
+      [null, false],
+      [1, false],
+      [2, false],
+    ]);
+    expect(moment(0).messages.map(({ otherEnd, loss }) => otherEnd?.line ?? loss)).toEqual([2, 'dropped', null]);
+  });
+});
+
+describe('a moment', () => {
+  test('shows a vote that the candidate logged in the voter’s row, but no pre-vote', () => {
+    const vote = { type: 'vote', candidate: '0', term: 2, decision: 'granted' } as const;
+    const { moment } = open(
+      [
+        { server: '0', event: { ...vote, voter: '1', isPreVote: false } },
+        { server: '0', event: { ...vote, voter: '2', isPreVote: true } },
+      ],
+      'hashicorp',
+    );
+    expect(moment(0).mark.label).toBe('vote from S1');
+    expect(moment(1).servers.map((server) => server.vote)).toEqual([null, { candidate: 'S0', term: 2 }, null]);
+  });
+
+  test('forgets a vote in a new term, and commitIndex in a restart', () => {
+    const { moment } = open([
+      { server: '0', role: 'follower', term: 1, votedFor: '1', commitIndex: 5 },
+      { server: '0', role: 'follower', term: 2 },
+      { server: '0', event: { type: 'start' } },
+    ]);
+    expect(moment(1).servers[0]).toMatchObject({ vote: null, commitIndex: 5 });
+    expect(moment(2).servers[0]).toMatchObject({ commitIndex: null });
+  });
+
+  test('shows the end of long logs, unless they conflict or the line removes entries', () => {
+    const { moment } = open([
+      { server: '0', log: logOf([1, 1, 1, 1, 1, 1, 1, 1]) },
+      { server: '1', log: logOf([1, 1, 2, 2], 2) },
+      { server: '0', log: logOf([1, 1, 1]) },
+    ]);
+    expect([0, 1, 2].map((observation) => moment(observation).firstIndex)).toEqual([6, 4, 3]);
+    expect(moment(1, 1).servers[1]!.log).toEqual({ snapshotIndex: 2, entries: [{ index: 3, term: 1, command: null }] });
+  });
+
+  test('finds the nearest events that change something', () => {
+    const { moment } = open([1, 1, 1, 2].map((term) => ({ server: '0', role: 'follower', term })));
+    expect(moment(1)).toMatchObject({ previousKeyEvent: 0, nextKeyEvent: 3 });
+    expect(moment(3)).toMatchObject({ previousKeyEvent: 0, nextKeyEvent: null });
+  });
+});
