@@ -1,0 +1,51 @@
+/** Corrects the fields whose meaning depends on an implementation's conventions, which a single line doesn't show. */
+import type { ServerKey } from '../../observation.ts';
+import { lastIndexOf } from '../../observed-log.ts';
+import type { StateLine } from './state-line.ts';
+
+/** Makes each vote in a run name a server the way that the server names itself, or nobody. */
+export function resolveVotes(lines: readonly StateLine[]): void {
+  const servers = new Set<ServerKey>();
+  const ownVotes = new Map<ServerKey, ServerKey>();
+  let hasVoteForNobody = false;
+  for (const { server, role, votedFor } of lines) {
+    servers.add(server);
+    hasVoteForNobody ||= votedFor === null;
+    if (typeof votedFor === 'string' && (role === 'leader' || role === 'candidate') && !ownVotes.has(votedFor))
+      ownVotes.set(votedFor, server);
+  }
+  // Candidates vote for themselves. If none seems to, votes use other names, such as 1 for the server "S1".
+  const usesOtherNames = ownVotes.size > 0 && !lines.some(({ server, votedFor }) => votedFor === server);
+  const canTranslate = [...ownVotes.keys()].every((name) => !servers.has(name));
+
+  for (const line of lines) {
+    const { votedFor, term } = line;
+    if (typeof votedFor !== 'string') continue;
+    if (term === 0) line.votedFor = null;
+    else if (usesOtherNames) line.votedFor = canTranslate ? ownVotes.get(votedFor) : undefined;
+    // If another value means nobody, 0 may be a server whose lines are missing.
+    else if (votedFor === '0' && !servers.has('0')) line.votedFor = hasVoteForNobody ? undefined : null;
+  }
+}
+
+/** Whether commitIndex ever points at the end of a log as it would if indexes started at 1. */
+export const commitsLastIndex = (lines: readonly StateLine[]): boolean =>
+  lines.some(({ commitIndex = 0, log }) => commitIndex > 0 && log?.snapshotIndex === 0 && commitIndex === lastIndexOf(log));
+
+/** Converts indexes that start at 0 to the paper's, which start at 1. */
+export function shiftIndexes(lines: readonly StateLine[]): void {
+  // A snapshotIndex of 0 could mean one entry or none, so the position of a compacted log is unknown.
+  const hasSnapshots = lines.some(({ log }) => log !== undefined && log.snapshotIndex > 0);
+  for (const line of lines) {
+    if (line.commitIndex !== undefined) line.commitIndex++;
+    if (line.lastApplied !== undefined) line.lastApplied++;
+    if (hasSnapshots) line.log = undefined;
+  }
+}
+
+export function clampIndexes(lines: readonly StateLine[]): void {
+  for (const line of lines) {
+    if (line.commitIndex! < 0) line.commitIndex = 0;
+    if (line.lastApplied! < 0) line.lastApplied = 0;
+  }
+}

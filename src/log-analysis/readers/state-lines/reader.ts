@@ -1,0 +1,185 @@
+/** Reads the state lines that people print from their own implementation: `RAFT {"server":0,"term":3,"role":"leader"}`. */
+import { findTimestamp } from '../../input/timestamps.ts';
+import type { FormatReader, InputNote, ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
+import { clampIndexes, commitsLastIndex, resolveVotes, shiftIndexes } from './conventions.ts';
+import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from './fields.ts';
+import { createLogReader } from './printed-log.ts';
+import { parsePrintedObject, type PrintedValue } from './printed-object.ts';
+import { findRuns } from './runs/find-runs.ts';
+import type { LineSource, RunLines } from './runs/split-source.ts';
+import type { AddNote, StateLine } from './state-line.ts';
+import { findTestMarker, type TestMarker } from './test-markers.ts';
+
+const NOTES = {
+  malformed: 'This state line is cut off, mixed with other output, or not one JSON object on one line. It was skipped.',
+  noServer: 'This state line has no "server", so it was skipped.',
+  noTerm: 'This state line has no "term" that is a whole number, so it was skipped.',
+  noRole: 'This state line has no "role" that is "follower", "candidate" or "leader", so it was skipped.',
+  numericRole:
+    'This state line was skipped, because its role is a number, and implementations number the roles differently. Print "follower", "candidate" or "leader".',
+  malformedLog:
+    'The "log" of this state line was ignored. It must list the terms of the entries after the snapshot, such as [1,1,2].',
+  parallelTests:
+    'This state line was skipped, because several tests were running in parallel. Add a "run" field with the name of the test.',
+};
+
+/** The word and the opening brace. The group is the backslash of a line that a JSON logger has escaped. */
+const LINE_START = /raft[\]:=]{0,2}[ \t]{0,8}\{(?= ?(\\)?)/gi;
+const MAX_ESCAPE_LEVELS = 3;
+
+/** The lines that have the same "run" and "group" fields. */
+interface NamedLines {
+  readonly sources: LineSource[];
+  readonly lastLogs: Map<ServerKey, ObservedLog>;
+}
+
+export function createStateLineReader(fileNames: readonly string[]): FormatReader {
+  const notes = new Map<string, InputNote>();
+  const strings = new Map<string, string>();
+  const serverKeys = new Map<PrintedValue | undefined, ServerKey | null | undefined>();
+  const serverNames = new Map<ServerKey, string>();
+  const linesByName = new Map<string | null, NamedLines>();
+  const readFields = createFieldReader();
+  const logReader = createLogReader(intern);
+  const pausedTests = new Set<string | null>();
+  const parallelTests = new Set<string | null>();
+  let currentFile = -1;
+  let hasNegativeCommitIndex = false;
+
+  const addNote: AddNote = (text, file, line) => {
+    const note = notes.get(text) ?? { text, file, line, count: 0 };
+    notes.set(text, { ...note, count: note.count + 1 });
+  };
+
+  /** Returns a copy of the text, because a slice would keep its whole chunk of the input in memory. */
+  function intern(text: string): string {
+    let copy = strings.get(text);
+    if (copy === undefined) strings.set((copy = JSON.parse(JSON.stringify(text)) as string), copy);
+    return copy;
+  }
+
+  function toServerKey(value: PrintedValue | undefined): ServerKey | null | undefined {
+    if (serverKeys.has(value)) return serverKeys.get(value);
+    const name = toServerName(value);
+    if (name === undefined) return undefined;
+    const key = name === null ? null : intern(name.toLowerCase());
+    if (key !== null && !serverNames.has(key)) serverNames.set(key, intern(name!));
+    serverKeys.set(typeof value === 'string' ? intern(value) : value, key);
+    return key;
+  }
+
+  function linesNamed(name: string | null, file: number): NamedLines {
+    if (!linesByName.has(name)) linesByName.set(name && intern(name), { sources: [], lastLogs: new Map() });
+    const named = linesByName.get(name)!;
+    if (named.sources.at(-1)?.file !== file) named.sources.push({ file, lines: [], markers: [] });
+    return named;
+  }
+
+  function addMarker({ kind, title }: TestMarker, file: number): void {
+    const name = title && intern(title);
+    if (kind === 'pause') pausedTests.add(name);
+    else if (kind === 'end') parallelTests.delete(name);
+    else if (kind === 'resume' && pausedTests.delete(name)) parallelTests.add(name);
+    else if (kind === 'resume') return;
+    const source = linesNamed(null, file).sources.at(-1)!;
+    source.markers.push({ kind, title: name, position: source.lines.length });
+  }
+
+  /** Returns the reason if the line can't be used. `prefix` is the text before the state line. */
+  function addState(fields: Fields, prefix: string, file: number, line: number): string | null {
+    const server = toServerKey(fields.server);
+    const term = toInteger(fields.term);
+    const role = toRole(fields.role);
+    if (typeof server !== 'string') return NOTES.noServer;
+    if (term === undefined || term < -1) return NOTES.noTerm;
+    if (role === undefined) return toInteger(fields.role) === undefined ? NOTES.noRole : NOTES.numericRole;
+    const name = runNameOf(fields);
+    if (name === null && parallelTests.size > 1) return NOTES.parallelTests;
+
+    const { sources, lastLogs } = linesNamed(name, file);
+    const time = toTime(fields.time) ?? (prefix === '' ? null : findTimestamp(prefix));
+    const votedFor = toServerKey(fields.votedFor);
+    const commitIndex = toInteger(fields.commitIndex);
+    const lastApplied = toInteger(fields.lastApplied);
+    hasNegativeCommitIndex ||= commitIndex === -1;
+
+    const hasLog = fields.log !== undefined && (fields.log !== null || (commitIndex ?? 0) <= 0);
+    const log = hasLog ? logReader.read(fields, lastLogs.get(server)) : undefined;
+    if (log !== undefined) lastLogs.set(server, log);
+    else if (hasLog) addNote(NOTES.malformedLog, file, line);
+
+    // There can be millions of lines, so a line has only the properties that it needs.
+    const state: StateLine =
+      votedFor === undefined && commitIndex === undefined && log === undefined
+        ? { file, line, server, time, term: Math.max(0, term), role }
+        : { file, line, server, time, term: Math.max(0, term), role, votedFor, commitIndex, log };
+    if (lastApplied !== undefined) state.lastApplied = lastApplied;
+    if (fields.persisted === false || fields.persisted === 'false') state.mayBeUnsaved = true;
+    sources.at(-1)!.lines.push(state);
+    return null;
+  }
+
+  function readStates(text: string, file: number, line: number, escapeLevel: number): boolean {
+    let hasStateLine = false;
+    let end = 0;
+    LINE_START.lastIndex = 0;
+    for (let match = LINE_START.exec(text); match !== null; match = LINE_START.exec(text)) {
+      if (match[1] !== undefined && escapeLevel < MAX_ESCAPE_LEVELS) {
+        const unescaped = text.slice(end).replaceAll(/\\(["\\])/g, '$1');
+        return readStates(unescaped, file, line, escapeLevel + 1) || hasStateLine;
+      }
+      const start = LINE_START.lastIndex - 1;
+      // `Raft { id: 1 }` is how languages print any struct named Raft, so without quotes the word must be in capitals.
+      const isCertain = match[0].startsWith('RAFT');
+      if (!isCertain && !/["']/.test(text.slice(start, start + 3))) continue;
+      const parsed = parsePrintedObject(text, start);
+      const fields = parsed && readFields(parsed.object);
+      const problem = fields === null ? NOTES.malformed : addState(fields, text.slice(end, match.index), file, line);
+      if (problem !== null && !isCertain && fields?.role === undefined) continue;
+      if (problem !== null) addNote(problem, file, line);
+      hasStateLine = true;
+      LINE_START.lastIndex = end = parsed?.end ?? start;
+    }
+    return hasStateLine;
+  }
+
+  function toObservedRun({ title, lines }: RunLines): ObservedRun {
+    resolveVotes(lines);
+    const keys = new Set<ServerKey>();
+    for (const { server, votedFor } of lines) keys.add(server).add(votedFor ?? server);
+    const servers = [...keys].map((key) => ({ key, name: serverNames.get(key)! }));
+    servers.sort((a, b) => a.key.length - b.key.length || (a.key < b.key ? -1 : 1));
+    return { format: 'stateLines', title, servers, observations: lines };
+  }
+
+  return {
+    readLine(text, file, line) {
+      if (file !== currentFile) parallelTests.clear();
+      currentFile = file;
+      // Some test runners don't end their line, so a state line can follow the marker.
+      const marker = text.startsWith('RAFT') ? null : findTestMarker(text);
+      if (marker !== null) addMarker(marker, file);
+      return readStates(text, file, line, 0);
+    },
+    finish() {
+      const sources = [...linesByName.values()].flatMap((named) => named.sources);
+      const startsAtZero =
+        logReader.startsAtZero ||
+        (hasNegativeCommitIndex && !logReader.hasPlaceholder && !sources.some(({ lines }) => commitsLastIndex(lines)));
+      for (const { lines } of sources) (startsAtZero ? shiftIndexes : clampIndexes)(lines);
+      const runs = [...linesByName]
+        .flatMap(([name, named]) =>
+          findRuns(named.sources, fileNames, addNote).map(({ title, lines }) => ({ title: name ?? title, lines })),
+        )
+        .toSorted(({ lines: [a] }, { lines: [b] }) => a!.file - b!.file || a!.line - b!.line);
+      return { runs: runs.map(toObservedRun), notes: [...notes.values()] };
+    },
+  };
+}
+
+function runNameOf({ run, group }: Fields): string | null {
+  const isName = (value: PrintedValue | undefined): value is string | number =>
+    typeof value === 'number' || (typeof value === 'string' && value !== '');
+  if (!isName(group)) return isName(run) ? String(run) : null;
+  return isName(run) ? `${run}, group ${group}` : `Group ${group}`;
+}

@@ -1,0 +1,74 @@
+/** Finds the runs in all files. A file can hold a whole cluster or one server, and one test or many. */
+import type { ServerKey } from '../../../observation.ts';
+import type { AddNote, StateLine } from '../state-line.ts';
+import { joinServerFiles } from './server-files.ts';
+import { type LineSource, type RunLines, splitSource } from './split-source.ts';
+
+interface Part extends LineSource {
+  readonly servers: ReadonlySet<ServerKey>;
+}
+
+export function findRuns(sources: readonly LineSource[], fileNames: readonly string[], addNote: AddNote): RunLines[] {
+  const parts = sources
+    .filter(({ lines }) => lines.length > 0)
+    .flatMap(splitConcatenatedFiles)
+    .map((source) => ({ ...source, servers: serversOf(source.lines) }));
+  return groupByCluster(parts, fileNames).flatMap((group) =>
+    group.length === 1 ? splitSource(group[0]!, false, addNote) : joinServerFiles(group, addNote),
+  );
+}
+
+function serversOf(lines: readonly StateLine[]): Set<ServerKey> {
+  const servers = new Set<ServerKey>();
+  for (const { server } of lines) servers.add(server);
+  return servers;
+}
+
+/** Undoes `cat server*.log`, after which each server's lines form one block. */
+function splitConcatenatedFiles(source: LineSource): LineSource[] {
+  const { file, lines, markers } = source;
+  if (markers.length > 0) return [source];
+  const starts = new Map<ServerKey, number>();
+  for (let position = 0; position < lines.length; position++) {
+    const { server } = lines[position]!;
+    if (server === lines[position - 1]?.server) continue;
+    if (starts.has(server)) return [source];
+    starts.set(server, position);
+  }
+  return [...starts.values()].map((start, i, all) => ({ file, lines: lines.slice(start, all[i + 1]), markers }));
+}
+
+/** Returns groups of parts that together show one cluster. No server is in two parts of a group. */
+function groupByCluster(parts: readonly Part[], fileNames: readonly string[]): Part[][] {
+  const wholeClusters = new Set(parts.filter(isWholeCluster));
+  if (wholeClusters.size < 2 && !sharesServers(parts)) return parts.length === 0 ? [] : [[...parts]];
+
+  // Files such as test1/server0.log and test1/server1.log have the same name apart from their server.
+  const partsPerFile = new Map<number, number>();
+  for (const { file } of parts) partsPerFile.set(file, (partsPerFile.get(file) ?? 0) + 1);
+  const groups = new Map<string | number, Part[]>();
+  for (const part of parts) {
+    const isServerFile = part.servers.size === 1 && partsPerFile.get(part.file) === 1;
+    const key = isServerFile ? removeServerName(fileNames[part.file]!, part.lines[0]!.server) : part.file;
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(part);
+  }
+  return [...groups.values()].flatMap((group) => (sharesServers(group) ? group.map((part) => [part]) : [group]));
+}
+
+const isWholeCluster = ({ servers, lines }: Part): boolean =>
+  servers.size > 1 && lines.every(({ votedFor }) => typeof votedFor !== 'string' || servers.has(votedFor));
+
+function sharesServers(parts: readonly Part[]): boolean {
+  const servers = parts.flatMap((part) => [...part.servers]);
+  return new Set(servers).size < servers.length;
+}
+
+/** Returns the whole file name if it doesn't contain the server's name or number exactly once. */
+function removeServerName(fileName: string, server: ServerKey): string {
+  const name = fileName.toLowerCase();
+  const baseStart = Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1;
+  const number = /\d{1,20}$/.exec(server.slice(-20))?.[0];
+  const pieces = name.slice(baseStart).split(number === undefined ? server : new RegExp(`(?<!\\d)${number}(?!\\d)`));
+  return name.slice(0, baseStart) + (pieces.length === 2 ? pieces.join('*') : name.slice(baseStart));
+}

@@ -1,0 +1,75 @@
+/**
+ * Decides whether a server that starts over belongs to a new cluster, or has lost its state while its cluster continues.
+ * Merging two clusters would show violations that never happened, so a tie counts as a new cluster.
+ */
+import type { ServerKey } from '../../../observation.ts';
+import type { StateLine } from '../state-line.ts';
+import {
+  campaignsAgain,
+  clockWentBack,
+  findRestartSign,
+  isBeforeLoading,
+  isEarlyState,
+  keepsLog,
+  MAX_LOOKAHEAD,
+} from './restart-signs.ts';
+
+type Behavior = 'startsOver' | 'continues' | 'unclear' | 'joins';
+
+/**
+ * Looks at what each server does in `lines` from `start` to `end`. `lastLines` has each server's last line before
+ * `start`. The line at `start` has a restart sign, or is the first line of its server.
+ */
+export function startsNewCluster(
+  lastLines: ReadonlyMap<ServerKey, StateLine>,
+  lines: readonly StateLine[],
+  start: number,
+  end: number,
+): boolean {
+  const first = lines[start]!;
+  const beforeFirst = lastLines.get(first.server);
+  const firstSign = beforeFirst && findRestartSign(beforeFirst, first);
+  const hasClockRestarted = beforeFirst !== undefined && clockWentBack(beforeFirst, first);
+  const behaviors = new Map<ServerKey, Behavior>();
+  const latestLines = new Map<ServerKey, StateLine>();
+  let hasMoreThanChangedVotes = false;
+  let hasJoinerCampaigned = false;
+  let newTerm = 0;
+
+  for (let position = start; position < Math.min(end, start + MAX_LOOKAHEAD); position++) {
+    const line = lines[position]!;
+    const old = lastLines.get(line.server);
+    const previous = latestLines.get(line.server) ?? old;
+    const sign = previous === undefined ? null : findRestartSign(previous, line);
+    if (sign !== null && isBeforeLoading(previous!, lines, position)) continue;
+    let behavior = behaviors.get(line.server);
+    // A second sign, or a sign after the new cluster is past its first term, belongs to a later event.
+    if (sign !== null && behavior !== undefined && (behavior === 'startsOver' || behavior === 'joins' || newTerm > 1)) {
+      if (sign === 'clear') break;
+    } else if (sign !== null) {
+      behavior = 'startsOver';
+      hasMoreThanChangedVotes ||= sign !== 'sameTerm' || campaignsAgain(previous!, line);
+    } else if (old === undefined) behavior ??= line.term === 0 ? 'joins' : 'unclear';
+    else behavior ??= judgeWithoutSign(old, line, hasClockRestarted);
+
+    behaviors.set(line.server, behavior!);
+    latestLines.set(line.server, line);
+    if (behavior === 'startsOver' || behavior === 'joins') newTerm = Math.max(newTerm, line.term);
+    hasJoinerCampaigned ||= behavior === 'joins' && line.role !== 'follower';
+  }
+
+  const count = (wanted: Behavior): number => [...behaviors.values()].filter((other) => other === wanted).length;
+  const [startingOver, continuing, joining] = [count('startsOver'), count('continues'), count('joins')];
+  if (startingOver === 0)
+    return joining > 1 && hasJoinerCampaigned && ![...behaviors.keys()].some((server) => lastLines.has(server));
+  if (startingOver > 1) return hasMoreThanChangedVotes && startingOver >= continuing;
+  if (continuing > 0) return continuing < joining;
+  return firstSign === 'clear' || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
+}
+
+function judgeWithoutSign(old: StateLine, line: StateLine, hasClockRestarted: boolean): Behavior {
+  if (hasClockRestarted && clockWentBack(old, line)) return 'unclear';
+  if (old.term === 0 || !keepsLog(old, line)) return 'unclear';
+  const keepsLeading = line.role === 'leader' && line.term === old.term;
+  return hasClockRestarted || keepsLeading || !isEarlyState(line) ? 'continues' : 'unclear';
+}

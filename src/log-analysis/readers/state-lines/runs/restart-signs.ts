@@ -1,0 +1,74 @@
+/** Compares two lines of one server, for signs that the later line is from a new cluster that uses the same names. */
+import { lastIndexOf, termIn } from '../../../observed-log.ts';
+import type { StateLine } from '../state-line.ts';
+
+/** How far to look for a server's next line. */
+export const MAX_LOOKAHEAD = 500;
+
+/** A server reads its disk within this many milliseconds after it starts. */
+const MAX_LOADING_TIME = 20;
+
+export const logEndOf = ({ log }: StateLine): number => (log === undefined ? 0 : lastIndexOf(log));
+
+/** Whether the line could be one of the first of a cluster. */
+export const isEarlyState = (line: StateLine): boolean =>
+  line.term <= 1 && logEndOf(line) === 0 && (line.commitIndex ?? 0) === 0;
+
+export const clockWentBack = (earlier: StateLine, later: StateLine): boolean =>
+  earlier.time !== null && later.time !== null && later.time < earlier.time;
+
+/** Whether the later log still has the last entry of the earlier one, as far as the lines show. */
+export function keepsLog(earlier: StateLine, later: StateLine): boolean {
+  if (earlier.log === undefined || later.log === undefined) return true;
+  const end = lastIndexOf(earlier.log);
+  return end <= later.log.snapshotIndex || termIn(later.log, end) === termIn(earlier.log, end);
+}
+
+/**
+ * Returns how clearly the later line starts over. Each sign can also come from a bug, so the other servers decide.
+ *
+ * - `clear`: the server is back in its initial state, or its clock has restarted along with its state.
+ * - `likely`: its term fell or its log is gone.
+ * - `sameTerm`: it takes part in the election of term 1 for a second time.
+ */
+export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' | 'likely' | 'sameTerm' | null {
+  const termFell = later.term < earlier.term;
+  const isLogKept = keepsLog(earlier, later);
+  if (clockWentBack(earlier, later)) {
+    const isFromDisk = !termFell && isLogKept && (!isEarlyState(later) || isSameFollower(earlier, later));
+    if (!isFromDisk && (termFell || later.term <= 1 || later.time! < earlier.time! / 2)) return 'clear';
+  }
+  if (termFell) {
+    if (isLogKept && logEndOf(earlier) > 0 && logEndOf(later) > 0 && later.term > 1) return null;
+    return later.term === 0 || !isLogKept || (later.term === 1 && later.role !== 'follower') ? 'clear' : 'likely';
+  }
+  const isLogGone = !isLogKept && logEndOf(later) === 0;
+  if (isLogGone && later.term === 1 && later.role !== 'follower') return 'clear';
+  if (isLogGone && (later.term === 1 || later.term > earlier.term)) return 'likely';
+  if (later.term !== 1 || earlier.term !== 1 || logEndOf(later) > 0) return null;
+  const changedVote = typeof earlier.votedFor === 'string' && later.votedFor !== earlier.votedFor;
+  return changedVote || campaignsAgain(earlier, later) ? 'sameTerm' : null;
+}
+
+const isSameFollower = (earlier: StateLine, later: StateLine): boolean =>
+  later.term === 1 && earlier.term === 1 && later.role === 'follower' && later.votedFor === earlier.votedFor;
+
+/** A server becomes a candidate only by entering a new term. */
+export const campaignsAgain = (earlier: StateLine, later: StateLine): boolean =>
+  later.term === earlier.term &&
+  ((later.role === 'candidate' && earlier.role !== 'candidate') ||
+    (later.role === 'leader' && earlier.role === 'follower'));
+
+/** Whether the line at `position` shows the initial values of a restarted server that has not read its disk yet. */
+export function isBeforeLoading(earlier: StateLine, lines: readonly StateLine[], position: number): boolean {
+  const line = lines[position]!;
+  if (line.term > 0 || isEarlyState(earlier)) return false;
+  const end = Math.min(lines.length, position + MAX_LOOKAHEAD);
+  for (let i = position + 1; i < end; i++) {
+    const next = lines[i]!;
+    if (next.server !== line.server) continue;
+    const isImmediate = (next.time ?? 0) - (line.time ?? 0) <= MAX_LOADING_TIME;
+    return isImmediate && next.term === earlier.term && next.role === 'follower' && keepsLog(earlier, next);
+  }
+  return false;
+}

@@ -1,0 +1,86 @@
+/**
+ * Joins files that each show different servers of a cluster. If the files hold several runs, their parts must be paired
+ * without trusting the clocks. Parts that can't be paired with certainty stay separate runs.
+ */
+import type { AddNote, StateLine } from '../state-line.ts';
+import { clockWentBack, isEarlyState } from './restart-signs.ts';
+import { type LineSource, type RunLines, type SourceRun, splitSource } from './split-source.ts';
+
+/** The servers of one test start within this many milliseconds. */
+const MAX_START_DELAY = 100;
+
+const UNPAIRED_NOTE =
+  'The files hold different numbers of runs, and it is unclear which belong together, so some servers were checked by themselves. Add a "run" field with a name for each test.';
+
+/** The runs in one file. */
+type FileRuns = readonly SourceRun[];
+
+export function joinServerFiles(sources: readonly LineSource[], addNote: AddNote): RunLines[] {
+  const files = sources.map((source) => splitSource(source, true, addNote));
+  if (!files.every((runs) => runs.some(({ title }) => title !== null))) return pairRuns(files, addNote);
+  const filesByTitle = new Map<string | null, Map<FileRuns, SourceRun[]>>();
+  for (const file of files) {
+    for (const run of file) {
+      if (!filesByTitle.has(run.title)) filesByTitle.set(run.title, new Map());
+      const runsByFile = filesByTitle.get(run.title)!;
+      if (!runsByFile.has(file)) runsByFile.set(file, []);
+      runsByFile.get(file)!.push(run);
+    }
+  }
+  return [...filesByTitle.values()].flatMap((runsByFile) => pairRuns([...runsByFile.values()], addNote));
+}
+
+function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
+  const mostRuns = files.reduce((most, runs) => (runs.length > most.length ? runs : most));
+  const complete = files.filter((runs) => runs.length === mostRuns.length);
+  const incomplete = files.filter((runs) => runs.length < mostRuns.length);
+
+  if (incomplete.length > 0 && !files.some((runs) => runs.slice(1).some(({ isAfterMarker }) => isAfterMarker))) {
+    if (complete.length === 1 && incomplete.every(({ length }) => length === 1) && hasLostState(mostRuns))
+      return [joinRuns(files.flat())];
+    if (files.every((runs) => sharesClock(runs, mostRuns))) {
+      const { title, lines } = joinRuns(files.flat());
+      const byTime = lines.toSorted((a, b) => a.time! - b.time!);
+      const source = { file: lines[0]!.file, lines: byTime, markers: [] };
+      return splitSource(source, false, addNote).map((run) => ({ title, lines: run.lines }));
+    }
+  }
+  for (const [firstRun] of incomplete) addNote(UNPAIRED_NOTE, firstRun!.lines[0]!.file, firstRun!.lines[0]!.line);
+  return [...mostRuns.map((_, i) => joinRuns(complete.map((runs) => runs[i]!))), ...incomplete.flat()];
+}
+
+const joinRuns = (runs: readonly RunLines[]): RunLines => ({
+  title: runs.find(({ title }) => title !== null)?.title ?? null,
+  lines: runs.flatMap(({ lines }) => lines),
+});
+
+/**
+ * If only one file starts over, its server has lost its state, unless it ran a test as a cluster of its own. Such a
+ * server wins every election immediately, and never follows another server into a new term.
+ */
+const hasLostState = (runs: FileRuns): boolean =>
+  runs.every(({ lines }, i) => {
+    const isAlone = lines.some(({ role }) => role === 'leader') && !lines.some(followsAnotherServer);
+    const next = runs[i + 1]?.lines;
+    return !isAlone || (next === undefined ? !isEarlyState(lines[0]!) : rejoins(lines.at(-1)!, next));
+  });
+
+const followsAnotherServer = (line: StateLine, position: number, lines: readonly StateLine[]): boolean =>
+  line.role === 'follower' && line.term > (lines[position - 1]?.term ?? 0);
+
+/** Whether the server's next term is not the first term of a new cluster. */
+const rejoins = (last: StateLine, next: readonly StateLine[]): boolean =>
+  (next.find(({ term }) => term > 0)?.term ?? 0) >= Math.max(2, last.term);
+
+/** Whether the file's clock never goes back, and most of its runs start when a run of the reference file starts. */
+function sharesClock(runs: FileRuns, reference: FileRuns): boolean {
+  const lines = runs.flatMap((run) => run.lines);
+  if (lines.some((line, i) => line.time === null || (i > 0 && clockWentBack(lines[i - 1]!, line)))) return false;
+  const referenceStarts = reference.map((run) => run.lines[0]!.time ?? 0);
+  let position = 0;
+  const matches = runs.filter(({ lines: [first] }) => {
+    while (referenceStarts[position]! < first!.time! - MAX_START_DELAY) position++;
+    return referenceStarts[position]! <= first!.time! + MAX_START_DELAY;
+  });
+  return matches.length * 2 >= runs.length;
+}

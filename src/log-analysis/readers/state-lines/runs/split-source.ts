@@ -1,0 +1,124 @@
+/** Splits the state lines of one file into runs, at test markers and wherever the cluster starts over. */
+import type { AddNote, StateLine } from '../state-line.ts';
+import type { TestMarker } from '../test-markers.ts';
+import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
+import { startsNewCluster } from './new-cluster.ts';
+import { findRestartSign, isBeforeLoading, logEndOf } from './restart-signs.ts';
+
+export interface LineSource {
+  readonly file: number;
+  readonly lines: StateLine[];
+  /** `position` is the number of state lines before the marker. */
+  readonly markers: (TestMarker & { readonly position: number })[];
+}
+
+export interface RunLines {
+  readonly title: string | null;
+  readonly lines: readonly StateLine[];
+}
+
+export interface SourceRun extends RunLines {
+  /** Whether a test marker separates the run from the previous one. */
+  readonly isAfterMarker: boolean;
+}
+
+interface OpenRun extends SourceRun, RunProgress {
+  title: string | null;
+  lines: StateLine[];
+  hasEnded: boolean;
+}
+
+const LATE_LINE_NOTE =
+  'This state line seems to come from a server of an earlier test, so it was skipped. Don’t print after a server is killed.';
+const RESTART_NOTE =
+  'The servers start over here in the middle of a test, so the rest was read as a separate run. If the test only restarted them, they did not persist their state.';
+
+/** Beyond this many servers, a new name is no longer taken as a possible start of a cluster. */
+const MAX_CLUSTER_SIZE = 100;
+
+const openRun = (title: string | null, isAfterMarker: boolean): OpenRun => ({
+  title,
+  isAfterMarker,
+  lines: [],
+  hasEnded: false,
+  lastLines: new Map(),
+  highestTerm: 0,
+  highestIndex: 0,
+});
+
+/** With `splitsAtEverySign`, the file is one of several, and the caller compares the result with the other files. */
+export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: boolean, addNote: AddNote): SourceRun[] {
+  const runs: SourceRun[] = [];
+  const lateLines = createLateLineFilter(lines);
+  let run = openRun(null, false);
+
+  function addLine(line: StateLine): void {
+    run.lines.push(line);
+    if (line.mayBeUnsaved !== true || !run.lastLines.has(line.server)) run.lastLines.set(line.server, line);
+    run.highestTerm = Math.max(run.highestTerm, line.term);
+    run.highestIndex = Math.max(run.highestIndex, logEndOf(line));
+  }
+
+  /** With `movesInitialLines`, the lines of term 0 at the end of the run count as the first of the next run. */
+  function startRun(title: string | null, isAfterMarker: boolean, movesInitialLines: boolean): void {
+    const canMove = movesInitialLines && run.highestTerm > 0;
+    const movedLines = canMove ? run.lines.splice(run.lines.findLastIndex(({ term }) => term > 0) + 1) : [];
+    if (run.lines.length > 0) {
+      runs.push({ title: run.title, lines: run.lines, isAfterMarker: run.isAfterMarker });
+      lateLines.addFinishedRun(run);
+    }
+    run = openRun(title, isAfterMarker);
+    movedLines.forEach(addLine);
+  }
+
+  function applyMarker({ kind, title }: TestMarker): void {
+    if (kind === 'start' || kind === 'resume') startRun(title, true, false);
+    else if (kind === 'description' && (run.highestTerm > 0 || run.hasEnded)) startRun(title, true, true);
+    else if (kind === 'description') run.title ??= title;
+    else if (kind === 'end') {
+      // Without `-v`, go test prints a test's name only at its end.
+      if (!run.hasEnded) run.title ??= title;
+      run.hasEnded = true;
+    }
+  }
+
+  function isStartOfCluster(position: number, end: number): boolean {
+    const line = lines[position]!;
+    const earlier = run.lastLines.get(line.server);
+    if (earlier === undefined) {
+      const mayBeNewCluster = line.term === 0 && run.highestTerm > 0 && run.lastLines.size < MAX_CLUSTER_SIZE;
+      return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
+    }
+    if (findRestartSign(earlier, line) === null || isBeforeLoading(earlier, lines, position)) return false;
+    return splitsAtEverySign || startsNewCluster(run.lastLines, lines, position, end);
+  }
+
+  function readLines(start: number, end: number): void {
+    for (let position = start; position < end; position++) {
+      const line = lines[position]!;
+      if (run.hasEnded) {
+        const earlier = run.lastLines.get(line.server);
+        if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true, false);
+      }
+      if (lateLines.isLate(run, position, end)) {
+        addNote(LATE_LINE_NOTE, line.file, line.line);
+        continue;
+      }
+      if (isStartOfCluster(position, end)) {
+        if (run.title !== null && !splitsAtEverySign) addNote(RESTART_NOTE, line.file, line.line);
+        startRun(run.title, false, !splitsAtEverySign);
+      }
+      addLine(line);
+    }
+  }
+
+  let position = 0;
+  for (const marker of markers) {
+    readLines(position, marker.position);
+    position = marker.position;
+    applyMarker(marker);
+  }
+  readLines(position, lines.length);
+  startRun(null, false, false);
+  return runs;
+}
