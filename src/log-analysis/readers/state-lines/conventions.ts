@@ -30,7 +30,9 @@ export function resolveVotes(lines: readonly StateLine[]): void {
 
 /** Whether commitIndex ever points at the end of a log as it would if indexes started at 1. */
 export const commitsLastIndex = (lines: readonly StateLine[]): boolean =>
-  lines.some(({ commitIndex = 0, log }) => commitIndex > 0 && log?.snapshotIndex === 0 && commitIndex === lastIndexOf(log));
+  lines.some(
+    ({ commitIndex = 0, log }) => commitIndex > 0 && log?.snapshotIndex === 0 && commitIndex === lastIndexOf(log),
+  );
 
 /** Converts indexes that start at 0 to the paper's, which start at 1. */
 export function shiftIndexes(lines: readonly StateLine[]): void {

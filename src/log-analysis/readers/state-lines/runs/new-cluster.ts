@@ -50,7 +50,7 @@ export function startsNewCluster(
       behavior = 'startsOver';
       hasMoreThanChangedVotes ||= sign !== 'sameTerm' || campaignsAgain(previous!, line);
     } else if (old === undefined) behavior ??= line.term === 0 ? 'joins' : 'unclear';
-    else behavior ??= judgeWithoutSign(old, line, hasClockRestarted);
+    else behavior ??= judgeWithoutSign(old, line, first, hasClockRestarted);
 
     behaviors.set(line.server, behavior!);
     latestLines.set(line.server, line);
@@ -67,7 +67,9 @@ export function startsNewCluster(
   return firstSign === 'clear' || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
 }
 
-function judgeWithoutSign(old: StateLine, line: StateLine, hasClockRestarted: boolean): Behavior {
+function judgeWithoutSign(old: StateLine, line: StateLine, first: StateLine, hasClockRestarted: boolean): Behavior {
+  const repeatsFirstElection = first.role === 'candidate' && first.term === 1 && line.term === 1;
+  if (repeatsFirstElection && old.role === 'leader' && line.role === 'follower') return 'startsOver';
   if (hasClockRestarted && clockWentBack(old, line)) return 'unclear';
   if (old.term === 0 || !keepsLog(old, line)) return 'unclear';
   const keepsLeading = line.role === 'leader' && line.term === old.term;
