@@ -1,9 +1,8 @@
 /** Detects a server whose output depends on more than its inputs, by comparing two trials of the same plan. */
 import type { RecordedEvent } from '../formats/lockstep/recording.ts';
 import { deepEqual } from '../sim/util/append-only-list.ts';
-import { MS } from '../sim/util/time.ts';
 import { failedCheck } from './simulation/failures.ts';
-import type { Trial } from './trial.ts';
+import { endWithFailure, type Trial } from './trial.ts';
 
 /** A difference in `persist` matters only if it changes a later output. */
 const COMPARED_FIELDS = ['state', 'send', 'setTimers', 'clearTimers', 'apply'] as const;
@@ -20,8 +19,7 @@ export function findNondeterminism(first: Trial, second: Trial): Trial | null {
     const { failure } = failedCheck('determinism', `S${event.server} gave different outputs for the same inputs`, [
       [position, difference],
     ]);
-    const commands = second.commands.filter(({ at }) => at <= Math.round(event.time * MS));
-    return { ...second, events: second.events.slice(0, position + 1), commands, failure, error: null };
+    return endWithFailure(second, failure);
   }
   return null;
 }

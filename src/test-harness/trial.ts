@@ -26,6 +26,8 @@ export interface Trial extends TrialPlan {
   readonly commands: readonly RunCommand[];
   readonly failure: RecordedFailure | null;
   readonly error: ServerFailure | null;
+  /** False if the trial failed before its faults ended. */
+  readonly needsProgressCheck: boolean;
   /** The number of inputs that the servers received, including any after the failure. */
   readonly stepCount: number;
 }
@@ -81,25 +83,38 @@ function runTrial(
     } else if (thrown instanceof FailedCheck) ({ failure } = thrown);
     else throw thrown;
   }
-  const { run, faultsEndAt } = plan ?? { run: world.run, faultsEndAt: world.now + TIME_AFTER_FAILURE };
-  const stepCount = events.filter(({ type }) => type === 'step').length;
+  const trial: Trial = {
+    ...(plan ?? {
+      run: { ...world.run, commands: world.run.commands.slice(0, world.nextCommandIndex) },
+      faultsEndAt: world.now + TIME_AFTER_FAILURE,
+    }),
+    events,
+    commands,
+    failure,
+    error,
+    needsProgressCheck: plan !== null,
+    stepCount: events.filter(({ type }) => type === 'step').length,
+  };
   // The earlier failure is closer to the bug: a second vote in a term comes before the second leader.
   const brokenRule = findBrokenRule(events);
   const isRuleFirst = brokenRule !== null && (failure === null || lastLineOf(brokenRule) < lastLineOf(failure));
-  if (!isRuleFirst) {
-    const executedCommands = run.commands.slice(0, world.nextCommandIndex);
-    return { run: { ...run, commands: executedCommands }, faultsEndAt, events, commands, failure, error, stepCount };
-  }
-  const keptEvents = events.slice(0, lastLineOf(brokenRule) - FIRST_EVENT_LINE + 1);
-  const failedAt = Math.round(keptEvents.at(-1)!.time * MS);
+  return isRuleFirst ? endWithFailure(trial, brokenRule) : trial;
+}
+
+/** Removes everything after the failure's last line from the trial. */
+export function endWithFailure(trial: Trial, failure: RecordedFailure): Trial {
+  const events = trial.events.slice(0, lastLineOf(failure) - FIRST_EVENT_LINE + 1);
+  const failedAt = Math.round(events.at(-1)!.time * MS);
+  const isBeforeFailure = ({ at }: RunCommand) => at <= failedAt;
   return {
-    run: { ...run, commands: run.commands.filter(({ at }) => at <= failedAt) },
-    faultsEndAt: Math.min(faultsEndAt, failedAt + TIME_AFTER_FAILURE),
-    events: keptEvents,
-    commands: commands.filter(({ at }) => at <= failedAt),
-    failure: brokenRule,
+    run: { ...trial.run, commands: trial.run.commands.filter(isBeforeFailure) },
+    faultsEndAt: Math.min(trial.faultsEndAt, failedAt + TIME_AFTER_FAILURE),
+    events,
+    commands: trial.commands.filter(isBeforeFailure),
+    failure,
     error: null,
-    stepCount,
+    needsProgressCheck: failedAt >= trial.faultsEndAt,
+    stepCount: trial.stepCount,
   };
 }
 

@@ -133,9 +133,12 @@ export function failedCheck(
   return new FailedCheck({ check, ...HARNESS_CHECKS[check], headline, evidence: toLines(evidence) });
 }
 
-export function failedSafetyCheck(violation: Violation, evidence: readonly EventEvidence[]): FailedCheck {
+/** `earlierPosition` is that of the step that the violation contradicts, or equals `position` if there is none. */
+export function failedSafetyCheck(violation: Violation, position: number, earlierPosition: number): FailedCheck {
   const { check } = violation;
-  const { label, section, statement, headline } = checkOf(check);
+  const { label, section, statement, headline, sentence } = checkOf(check);
+  const evidence: EventEvidence[] = [[position, sentence(violation)]];
+  if (earlierPosition < position) evidence.push([earlierPosition, describeEarlierStep(violation)]);
   const { advice, lesson } = SIMULATOR_CHECKS[check];
   return new FailedCheck({
     check,
@@ -147,6 +150,13 @@ export function failedSafetyCheck(violation: Violation, evidence: readonly Event
     headline: headline(violation),
     evidence: toLines(evidence),
   });
+}
+
+function describeEarlierStep({ check, servers: [server, otherServer], index, term, facts }: Violation): string {
+  if (check === 'electionSafety' || facts['afterElection'] === 1) return `S${server} becomes leader in term ${term}.`;
+  if (check === 'stateMachineSafety') return `S${otherServer} applies its entry ${index}.`;
+  if (check === 'leaderAppendOnly' || check === 'logMatching') return `The original entry ${index} is created.`;
+  return `A majority now has entry ${index}, so it is committed.`;
 }
 
 const toLines = (evidence: readonly EventEvidence[]): RecordedFailure['evidence'] =>

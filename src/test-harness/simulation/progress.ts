@@ -3,7 +3,7 @@
  * stays valid when the shrinker removes some of them.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
-import { DEFAULT_SETTINGS, type Micros, partitionSides, type SimNode, type World } from '../../sim/index.ts';
+import { DEFAULT_SETTINGS, partitionSides, type SimNode, type World } from '../../sim/index.ts';
 import { readKey } from '../../sim/state/state-machine.ts';
 import { isCut, nodeOf } from '../../sim/state/world.ts';
 import { pluralize, serverNames } from '../../sim/util/english.ts';
@@ -20,8 +20,6 @@ const STABLE_TIME_WITHOUT_COMMANDS = 1200 * MS;
 
 /** A leader may lower nextIndex by one for each heartbeat, and then send one entry for each heartbeat. */
 const TIME_PER_ENTRY = 4 * DEFAULT_SETTINGS.heartbeatInterval;
-
-const PROBE_KEY = 'last';
 
 export function checkProgress(simulation: Simulation, sendsCommands: boolean): void {
   const { world } = simulation;
@@ -61,9 +59,10 @@ function checkGroup(simulation: Simulation, group: readonly SimNode[], sendsComm
     const leader = agreedLeader(group)!;
     const term = termOf(leader);
     const isDeposed = () => agreedLeader(group) !== leader || termOf(leader) !== term;
-    const stableUntil: Micros = world.now + (sendsCommands ? STABLE_TIME : STABLE_TIME_WITHOUT_COMMANDS);
+    if (simulation.runUntil(world.now + (sendsCommands ? STABLE_TIME : STABLE_TIME_WITHOUT_COMMANDS), isDeposed))
+      continue;
     if (sendsCommands) checkCommit(simulation, group, leader, isDeposed);
-    if (!simulation.runUntil(Math.max(world.now, stableUntil), isDeposed)) return;
+    if (!isDeposed()) return;
   }
   const outcome = hasElected ? 'did not keep a leader' : 'did not agree on a leader';
   throw failedCheck(
@@ -82,15 +81,17 @@ function checkCommit(
 ): void {
   const { world } = simulation;
   const value = String(world.clients.nextOperationId);
-  const hasApplied = ({ stateMachine }: SimNode) => readKey(stateMachine, PROBE_KEY).result === value;
+  // The key is new, because the command of an earlier check may still arrive.
+  const key = `y${value}`;
+  const hasApplied = ({ stateMachine }: SimNode) => readKey(stateMachine, key).result === value;
   const longestLog = Math.max(...group.map(({ server }) => server.persistent.log.length));
-  simulation.execute('write', { op: 'set', key: PROBE_KEY, value, target: leader.id });
+  simulation.execute('write', { op: 'set', key, value, target: leader.id });
   const deadline = world.now + 2 * SECOND + longestLog * TIME_PER_ENTRY;
   if (simulation.runUntil(deadline, () => isDeposed() || group.every(hasApplied))) return;
   const laggingNodes = group.filter((node) => !hasApplied(node));
   throw failedCheck(
     'commitProgress',
-    `${serverNames(laggingNodes.map(({ id }) => id))} never applied ${PROBE_KEY}=${value}, which a client sent to the leader S${leader.id}`,
+    `${serverNames(laggingNodes.map(({ id }) => id))} never applied ${key}=${value}, which a client sent to the leader S${leader.id}`,
     group.filter((node) => node === leader || !hasApplied(node)).map((node) => describeLog(simulation, node)),
   );
 }

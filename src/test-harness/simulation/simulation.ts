@@ -16,11 +16,10 @@ import {
   type Run,
   type RunCommand,
   toArray,
-  violationSentence,
   type World,
 } from '../../sim/index.ts';
 import { ExternalServers, messageNumberOf } from './external-servers.ts';
-import { type EventEvidence, failedCheck, failedSafetyCheck } from './failures.ts';
+import { failedCheck, failedSafetyCheck } from './failures.ts';
 import { describeNetworkChange } from './network-text.ts';
 
 /**
@@ -98,10 +97,7 @@ export class Simulation {
 
   #failSafetyCheck(position: number): never {
     const violation = mainViolation(toArray(this.world.violations))!;
-    const evidence: EventEvidence[] = [[position, violationSentence(violation)]];
-    const earlierPosition = this.stepPositions.get(violation.conflictingEvent) ?? position;
-    if (earlierPosition < position) evidence.push([earlierPosition, 'The violation contradicts this earlier step.']);
-    throw failedSafetyCheck(violation, evidence);
+    throw failedSafetyCheck(violation, position, this.stepPositions.get(violation.conflictingEvent) ?? position);
   }
 
   #limitMessages(position: number): void {

@@ -111,7 +111,7 @@ export function checkRestart(
   const { id, persistent: restored } = after;
   const lostState = (what: string, earlierText: string, laterText: string) =>
     failedCheck('persistence', `S${id} lost ${what} in a restart`, [
-      [requiredPosition, `S${id} acts on ${earlierText}.`],
+      [requiredPosition, `By this step, S${id} must have persisted ${earlierText}.`],
       [position, `S${id} restarts ${laterText}.`],
     ]);
   const { currentTerm: term, votedFor } = required;
@@ -123,7 +123,7 @@ export function checkRestart(
   if (lostEntry !== undefined)
     throw lostState(
       `entry ${lostEntry.index}`,
-      `a log with entry ${lostEntry.index} of term ${lostEntry.term}`,
+      `entry ${lostEntry.index} of term ${lostEntry.term}`,
       'without that entry',
     );
 }

@@ -64,6 +64,20 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
     },
   },
   {
+    name: 'only the deposed leader can win the next election',
+    sizes: [3],
+    script: (driver) => {
+      const leader = driver.awaitLeader();
+      const [follower, laggard] = driver.others(leader);
+      driver.partition(laggard!);
+      driver.replicate(leader);
+      // By now, an election timer that the leader did not clear has expired.
+      driver.wait(250);
+      driver.timeOut(laggard!);
+      driver.partition(follower!);
+    },
+  },
+  {
     name: 'no commit without a majority',
     sizes: [4, 5],
     script: (driver) => {

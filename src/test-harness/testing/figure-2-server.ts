@@ -33,6 +33,7 @@ export type Bug =
   | 'matchIndexFromOwnLog'
   | 'commitsPastNewEntries'
   | 'leaderNeverStepsDown'
+  | 'deposedLeaderHasNoTimer'
   | 'heartbeatsStop'
   | 'heartbeatKeepsElectionTimer'
   | 'neverBacktracks'
@@ -47,6 +48,9 @@ export type Variation =
   | 'votesByMessage'
   | 'leaderPersistsAtCommit'
   | 'lowersCommitIndex'
+  | 'recordsLeaderAsVote'
+  | 'newTermResetsTimer'
+  | 'backtracksOnEveryRejection'
   | 'skipsNoopInApply';
 
 type Entry = LockstepState['log'][number];
@@ -170,7 +174,8 @@ class Figure2Server {
 
   receive(from: number, message: Message): void {
     if (message.term > this.term && !(this.role === 'leader' && this.has('leaderNeverStepsDown'))) {
-      if (this.role === 'leader') this.timers.push('election');
+      if (this.role === 'leader' ? !this.has('deposedLeaderHasNoTimer') : this.has('newTermResetsTimer'))
+        this.timers.push('election');
       this.term = message.term;
       this.votedFor = null;
       this.role = 'follower';
@@ -244,6 +249,7 @@ class Figure2Server {
     const reject = () => this.send(from, 'AppendEntriesReply', { success: false, prevLogIndex });
     if (term !== this.term && !this.has('acceptsOldTerm')) return reject();
     if (this.role !== 'follower' && this.has('stepDownClearsVote')) this.votedFor = null;
+    if (this.has('recordsLeaderAsVote')) this.votedFor = from;
     this.role = 'follower';
     if (!this.has('heartbeatKeepsElectionTimer')) this.timers.push('election');
     if (prevLogIndex > this.log.length) return reject();
@@ -267,6 +273,7 @@ class Figure2Server {
       this.nextIndex[from] = Math.min(this.matchIndex[from], this.log.length) + 1;
       this.advanceCommitIndex();
     } else if (this.has('neverBacktracks')) return;
+    else if (this.has('backtracksOnEveryRejection')) this.nextIndex[from] = Math.max(1, this.nextIndex[from]! - 1);
     else if (prevLogIndex === this.nextIndex[from]! - 1) this.nextIndex[from] = Math.max(1, prevLogIndex);
     const isBehind = this.nextIndex[from]! <= this.log.length && !this.has('replicatesOnlyWithHeartbeats');
     if (isBehind || this.has('answersEveryReply')) this.sendEntries(from);
