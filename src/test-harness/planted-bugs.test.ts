@@ -39,7 +39,7 @@ const BUGS: readonly (readonly [Bug, SuiteId, check: string, ...Variation[]])[] 
   ['keepsMatchIndex', 'replication', 'commitRule'],
   ['matchIndexFromOwnLog', 'replication', 'commitRule'],
   ['alwaysTruncates', 'replication', 'deleteOnlyConflicts'],
-  ['acceptsOldTerm', 'replication', 'deleteOnlyConflicts'],
+  ['acceptsOldTerm', 'replication', 'committedEntriesRemain'],
   ['neverTruncates', 'replication', 'stateMachineSafety'],
   ['ignoresPrevLogTerm', 'replication', 'stateMachineSafety'],
   ['commitsPastNewEntries', 'replication', 'stateMachineSafety', 'emptyHeartbeats'],
