@@ -5,10 +5,10 @@
 import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
 
 export function hasUndeclaredSnapshots(observations: readonly Observation[]): boolean {
+  if (observations.some(({ log }) => log !== undefined && log.snapshotIndex > 0)) return false;
   const earlierLines = new Map<ServerKey, { log: ObservedLog; commitIndex: number; hasShrunk: boolean }>();
   for (const { server, role, log, commitIndex } of observations) {
     if (log === undefined || commitIndex === undefined) continue;
-    if (log.snapshotIndex > 0) return false;
     const earlier = earlierLines.get(server);
     const hasShrunk = earlier !== undefined && (earlier.hasShrunk || log.length < earlier.log.length);
     if (commitIndex > log.length) {
