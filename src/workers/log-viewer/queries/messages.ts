@@ -22,7 +22,7 @@ export function arrowsBetween(
   positionOf: (observation: number) => number,
 ): MessageArrow[] | null {
   const arrows: MessageArrow[] = [];
-  function add({ id, from, to, loss }: ObservedMessage, receipt: number | undefined): void {
+  function add({ id, from, to, type, loss }: ObservedMessage, receipt: number | undefined): void {
     const send = sends.get(id);
     const [fromRow, toRow] = [rowOf(from), rowOf(to)];
     if (send === undefined || fromRow < 0 || toRow < 0 || fromRow === toRow) return;
@@ -33,7 +33,7 @@ export function arrowsBetween(
       receivedAt: receipt === undefined ? null : positionOf(receipt),
       isLost: receipt === undefined && loss !== undefined,
       term: changeAt(tracks[fromRow]!.roles, send)!.term,
-      isRoutine: ranks[send] === ROUTINE_RANK && ranks[receipt ?? send] === ROUTINE_RANK,
+      isRoutine: !/vote/i.test(type) && ranks[send] === ROUTINE_RANK && ranks[receipt ?? send] === ROUTINE_RANK,
       sendObservation: send,
       receiveObservation: receipt ?? null,
     });

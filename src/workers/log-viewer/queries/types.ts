@@ -103,7 +103,7 @@ export interface MessageArrow {
   readonly isLost: boolean;
   /** The sender's term. */
   readonly term: Term | null;
-  /** Whether the events at both ends change nothing, as for most heartbeats. */
+  /** Whether the message is not part of an election and changes nothing at either end, like most heartbeats. */
   readonly isRoutine: boolean;
   readonly sendObservation: number;
   readonly receiveObservation: number | null;

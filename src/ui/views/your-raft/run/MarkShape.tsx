@@ -9,57 +9,44 @@ type Mark = Pick<EventMark, 'kind' | 'role' | 'term'>;
 export const MARK_RADIUS = 10;
 const ROLE_RADIUS = 11.5;
 const DOT_RADIUS = 5;
+const HALF_WIDTHS: Readonly<Record<Exclude<Mark['kind'], 'follower'>, number>> = {
+  leader: ROLE_RADIUS,
+  candidate: ROLE_RADIUS + 1,
+  crash: MARK_RADIUS,
+  stop: 8,
+  start: MARK_RADIUS,
+  network: 7,
+  vote: DOT_RADIUS + 2,
+  other: DOT_RADIUS + 1,
+  progress: 0,
+  routine: 0,
+};
 /** A higher term doesn't fit inside a crown or a diamond. */
 const MAX_INSIDE_TERM = 99;
 
-/** Returns the x of the bullet that follows a mark's shape, or null if the mark needs none. */
-function trailingBulletX({ kind, term }: Mark): number | null {
-  const isNeeded =
-    kind === 'start' ? term !== 0 : (kind === 'leader' || kind === 'candidate') && (term ?? 0) > MAX_INSIDE_TERM;
-  return isNeeded && term !== null ? MARK_RADIUS + termBulletHalfWidth(term, MARK_RADIUS, 0) : null;
-}
+/** Whether the mark's symbol has the number of its term in it. */
+export const showsTerm = ({ kind, term }: Mark): boolean =>
+  term !== null && (kind === 'follower' || ((kind === 'leader' || kind === 'candidate') && term <= MAX_INSIDE_TERM));
 
-/** Returns how far a mark's symbol extends from its center, which is not at all if it has none. */
-export function markExtent(mark: Mark): { readonly left: number; readonly right: number } {
-  const { kind, term } = mark;
-  const halfWidth = {
-    leader: ROLE_RADIUS,
-    candidate: ROLE_RADIUS,
-    // Every server starts as a follower in term 0, which needs no symbol.
-    follower: term === 0 ? 0 : termBulletHalfWidth(term ?? 0, MARK_RADIUS, 0),
-    crash: MARK_RADIUS,
-    stop: MARK_RADIUS,
-    start: MARK_RADIUS,
-    network: MARK_RADIUS,
-    vote: DOT_RADIUS,
-    other: DOT_RADIUS,
-    progress: 0,
-    routine: 0,
-  }[kind];
-  const bulletX = trailingBulletX(mark);
-  return { left: -halfWidth, right: bulletX === null ? halfWidth : 2 * bulletX - MARK_RADIUS };
+/** Returns half the width of a mark's symbol, or 0 if it has none. */
+export function markHalfWidth({ kind, term }: Mark): number {
+  // Every server starts as a follower in term 0, which needs no symbol.
+  if (kind === 'follower') return term === 0 ? 0 : termBulletHalfWidth(term ?? 0, MARK_RADIUS, 0);
+  return HALF_WIDTHS[kind];
 }
 
 /** Draws the symbol of an event, centered on (0, 0). An unknown term has no color and no number. */
 export function MarkShape(mark: Mark): ReactNode {
-  const bulletX = trailingBulletX(mark);
-  return (
-    <g data-term={termColorSlot(mark.term ?? 0)}>
-      <Shape {...mark} />
-      {bulletX !== null && <TermBulletShape term={mark.term!} radius={MARK_RADIUS} x={bulletX} rimCount={0} />}
-    </g>
-  );
-}
-
-function Shape({ kind, role, term }: Mark): ReactNode {
+  const { kind, role, term } = mark;
+  const colorSlot = termColorSlot(term ?? 0);
   switch (kind) {
     case 'leader':
     case 'candidate':
       return (
         <>
           <RoleShape role={role ?? kind} status="up" term={term ?? 0} radius={ROLE_RADIUS} />
-          {term !== null && term <= MAX_INSIDE_TERM && (
-            <text className={styles.term} data-role={role} y={kind === 'leader' ? 8.5 : 4.5}>
+          {showsTerm(mark) && (
+            <text className={styles.term} data-term={colorSlot} data-role={role} y={kind === 'leader' ? 8.5 : 4.5}>
               {term}
             </text>
           )}
@@ -77,7 +64,7 @@ function Shape({ kind, role, term }: Mark): ReactNode {
     case 'network':
       return <FaultShape kind="command" unit={7} />;
     case 'vote':
-      return <circle className={styles.vote} r={DOT_RADIUS} />;
+      return <circle className={styles.vote} data-term={colorSlot} r={DOT_RADIUS} />;
     case 'other':
       return <circle className={styles.otherEvent} r={DOT_RADIUS - 1.5} />;
     case 'progress':

@@ -17,8 +17,13 @@ export function MessageList({ moment: { messages, omittedMessages }, onSelect }:
     onSelect(observation);
   }
   return (
-    <ul ref={list} className={styles.messages} aria-label={runText.messages} tabIndex={0}>
-      {messages.length === 0 && <li>{runText.noMessages}</li>}
+    <ul
+      ref={list}
+      className={styles.messages}
+      aria-label={runText.messages}
+      tabIndex={0}
+      hidden={messages.length === 0}
+    >
       {messages.map((message, i) => {
         const { fields, otherEnd } = message;
         return (

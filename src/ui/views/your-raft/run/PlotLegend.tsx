@@ -5,10 +5,11 @@ import { crossesPath } from '../../../geometry/paths.ts';
 import { RoleShape } from '../../../kit/glyphs/index.ts';
 import { MarkShape } from './MarkShape.tsx';
 import plotStyles from './PlotRows.module.css';
+import { LeaderlessBand } from './PlotRows.tsx';
 import { runText } from './text.ts';
 import styles from './TimelinePane.module.css';
 
-const markOfKind = (kind: 'start' | 'stop' | 'crash') => <MarkShape kind={kind} role={null} term={null} />;
+const markOfKind = (kind: 'start' | 'stop' | 'crash' | 'other') => <MarkShape kind={kind} role={null} term={null} />;
 const roleShape = (role: 'follower' | 'candidate' | 'leader') => (
   <RoleShape role={role} status="up" term={1} radius={8} />
 );
@@ -21,8 +22,13 @@ const SYMBOLS = {
   start: markOfKind('start'),
   stop: markOfKind('stop'),
   crash: markOfKind('crash'),
+  other: markOfKind('other'),
   silence: <path className={plotStyles.unknownRole} d="M-10,0H10" strokeWidth={2} strokeDasharray="2 4" />,
-  leaderless: <rect className={plotStyles.leaderless} x={-10} y={-10} width={20} height={20} />,
+  leaderless: (
+    <g transform="translate(0 -10)">
+      <LeaderlessBand x={-10} width={20} height={20} />
+    </g>
+  ),
   partition: (
     <g transform="translate(-10)">
       <PartitionBands bands={[{ at: 0, until: 20, y: 0 }]} from={0} to={20} scale={1} rowHeight={40} />
@@ -33,8 +39,8 @@ const SYMBOLS = {
 
 /** Explains the three roles, and those of the other symbols that the run has. */
 export function PlotLegend({ features }: { readonly features: ReadonlySet<RunFeature> }): ReactNode {
-  const optional = (['start', 'stop', 'crash', 'silence', 'leaderless', 'partition', 'loss'] as const).filter((item) =>
-    features.has(item),
+  const optional = (['start', 'stop', 'crash', 'other', 'silence', 'leaderless', 'partition', 'loss'] as const).filter(
+    (item) => features.has(item),
   );
   return (
     <ul className={styles.legend} aria-hidden="true">

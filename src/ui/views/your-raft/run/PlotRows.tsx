@@ -4,7 +4,7 @@ import type { EventMark, RolePeriod } from '../../../../workers/log-viewer/queri
 import { Lifeline, LostMessageMarks, PartitionBands } from '../../../components/timeline/shapes.tsx';
 import { crossesPath, horizontalLinesPath, segmentsPath } from '../../../geometry/paths.ts';
 import { distance, pointBetween } from '../../../geometry/plane.ts';
-import { termBulletHalfWidth, TermBulletShape } from '../../../kit/glyphs/index.ts';
+import { TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import { MARK_RADIUS, MarkShape } from './MarkShape.tsx';
 import { markY, type PlacedArrow, type PlotLayout, rowY } from './plot-layout.ts';
@@ -61,13 +61,7 @@ const Background = memo(function Background({ plot }: LayerProps) {
         <rect className={styles.afterViolation} x={violation.x} width={width - violation.x} height={height} />
       )}
       {timeline?.leaderless.map(({ from, to }) => (
-        <rect
-          key={from}
-          className={styles.leaderless}
-          x={xOf(from)}
-          width={Math.max(2, xOf(to) - xOf(from))}
-          height={height}
-        />
+        <LeaderlessBand key={from} x={xOf(from)} width={xOf(to) - xOf(from)} height={height} />
       ))}
       <path className={styles.grid} d={ticks.map(({ x }) => `M${x},0V${height}`).join('')} />
       <PartitionBands bands={bands} from={0} to={width} scale={1} rowHeight={0} />
@@ -79,6 +73,17 @@ const Background = memo(function Background({ plot }: LayerProps) {
     </>
   );
 });
+
+/** The dark edge tells a very short period from a grid line. */
+export function LeaderlessBand({ x, width, height }: Readonly<Record<'x' | 'width' | 'height', number>>): ReactNode {
+  const span = { x, width: Math.max(3, width) };
+  return (
+    <g className={styles.leaderless}>
+      <rect {...span} height={height} opacity={0.12} />
+      <rect {...span} y={height - 3} height={3} />
+    </g>
+  );
+}
 
 const Lifelines = memo(function Lifelines({ plot }: LayerProps) {
   const { timeline, scale, rowHeight, marks, arrows } = plot;
@@ -104,20 +109,12 @@ const Lifelines = memo(function Lifelines({ plot }: LayerProps) {
 });
 
 const Symbols = memo(function Symbols({ plot }: LayerProps) {
-  const { timeline, scale, rowHeight, symbols, labels } = plot;
+  const { termBullets, symbols, labels } = plot;
   return (
     <>
-      {timeline?.rows.map((periods, row) => {
-        // A term that started to the left of the plot still needs its number.
-        const period = periods.find(({ to }) => scale.xOf(to) > 0);
-        if (!period?.term || period.status !== 'up' || scale.xOf(period.from) > 1) return null;
-        const x = termBulletHalfWidth(period.term, MARK_RADIUS, 0);
-        const isCovered = symbols.some(({ mark, left }) => mark.row === row && left < 2 * x);
-        const y = rowY(row, rowHeight);
-        return (
-          !isCovered && <TermBulletShape key={row} term={period.term} radius={MARK_RADIUS} {...{ x, y }} rimCount={0} />
-        );
-      })}
+      {termBullets.map(({ term, x, y }) => (
+        <TermBulletShape key={`${x} ${y}`} {...{ term, x, y }} radius={MARK_RADIUS} rimCount={0} />
+      ))}
       {symbols.map(({ mark: { observation, kind, role, term }, x, y }) => (
         <g key={observation} transform={`translate(${x} ${y})`}>
           <MarkShape {...{ kind, role, term }} />

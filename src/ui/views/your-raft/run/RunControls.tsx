@@ -37,7 +37,7 @@ export function RunControls({ outline: { duration, features }, moment, stepping 
         </Button>
       </div>
       <p className={styles.sentence} aria-live={isPlaying ? 'off' : 'polite'} aria-atomic="true">
-        <b>{duration > 0 ? `${formatLogTime(mark.time)}, ${place}` : place}:</b> {sentence}
+        <b>{duration > 0 ? `${formatLogTime(mark.time)}, ${place}` : place.replace(/^line /, 'Line ')}:</b> {sentence}
       </p>
       {features.has('routine') && (
         <label className={panelStyles.option}>

@@ -3,12 +3,11 @@ import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { useIsNarrowWindow, useWindowValue } from '../../../hooks/use-screen.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
-import { MessageList } from './MessageList.tsx';
+import { EventDetails } from './EventDetails.tsx';
 import { type PanelLayout, panelLayout, type ServerView } from './panel-layout.ts';
 import { RunControls } from './RunControls.tsx';
 import styles from './RunPanel.module.css';
 import { ServerPane } from './ServerPane.tsx';
-import { SourceLine } from './SourceLine.tsx';
 import { runText } from './text.ts';
 import { TimelinePane } from './TimelinePane.tsx';
 import { useLatestReply } from './use-latest-reply.ts';
@@ -69,15 +68,17 @@ interface RunAtMomentProps extends RunProps {
 function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentProps): ReactNode {
   const stepping = useStepping(report.observationCount, moment);
   const { rowHeight, serverPaneWidth } = layout;
-  const { row } = moment.mark;
+  const rowsBelow = moment.servers.length - 1 - moment.mark.row;
   const panes = useRef<HTMLDivElement>(null);
   // The rows of a large cluster scroll. `scrollIntoView` would also scroll the page.
   useEffect(() => {
     const element = panes.current!;
-    const rowTop = row * rowHeight;
-    if (rowTop < element.scrollTop || rowTop > element.scrollTop + element.clientHeight / 2)
-      element.scrollTop = rowTop - element.clientHeight / 4;
-  }, [row, rowHeight]);
+    const { scrollTop, scrollHeight, clientHeight } = element;
+    const rowBottom = scrollHeight - rowsBelow * rowHeight;
+    // The row above the selected one may be covered by the axis.
+    if (rowBottom - 2 * rowHeight < scrollTop || rowBottom > scrollTop + clientHeight)
+      element.scrollTop = rowBottom - clientHeight / 2;
+  }, [rowsBelow, rowHeight]);
   const sizes = { '--row-height': `${rowHeight}px`, '--server-pane-width': `${serverPaneWidth}px` } as CSSProperties;
   return (
     <>
@@ -86,8 +87,7 @@ function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentP
         {children}
       </div>
       <RunControls {...{ outline, moment, stepping }} />
-      {outline.features.has('messages') && <MessageList moment={moment} onSelect={stepping.select} />}
-      <SourceLine position={moment.position} features={outline.features} />
+      <EventDetails moment={moment} features={outline.features} onSelect={stepping.select} />
     </>
   );
 }

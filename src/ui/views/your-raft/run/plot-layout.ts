@@ -1,15 +1,22 @@
 /** Places the marks, labels, flags and arrows of a log's timeline. Lengths are in pixels, and y starts at the first row. */
 import { groups, least } from 'd3';
 import type { Finding } from '../../../../log-analysis/checks/types.ts';
-import type { EventMark, MessageArrow, RunAxis, RunTimeline } from '../../../../workers/log-viewer/queries/types.ts';
+import type {
+  EventMark,
+  MessageArrow,
+  RolePeriod,
+  RunAxis,
+  RunTimeline,
+} from '../../../../workers/log-viewer/queries/types.ts';
 import { dropOverlappingSpans, type Span, spreadFlags } from '../../../geometry/observed-run/spans.ts';
 import { axisTicks, countStep, durationStep, LABEL_FONT_SIZE } from '../../../geometry/observed-run/ticks.ts';
 import type { PlotScale, Viewport } from '../../../geometry/observed-run/viewport.ts';
 import { type Box, distance, type Point } from '../../../geometry/plane.ts';
 import { type LabelPosition, placeDiagramLabels } from '../../../geometry/spacetime/labels.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
+import { termBulletHalfWidth } from '../../../kit/glyphs/index.ts';
 import { formatLogTime } from '../text.ts';
-import { MARK_RADIUS, markExtent } from './MarkShape.tsx';
+import { MARK_RADIUS, markHalfWidth, showsTerm } from './MarkShape.tsx';
 import { elide, runText } from './text.ts';
 import { positionOfMark } from './use-viewport.ts';
 
@@ -27,6 +34,8 @@ export interface PlacedMark extends Point, Span {
   readonly mark: EventMark;
 }
 
+type TermBullet = Point & Span & { readonly term: number };
+
 export interface PlacedArrow {
   readonly message: MessageArrow;
   readonly start: Point;
@@ -40,6 +49,8 @@ export interface PlotLayout extends PlotFrame {
   /** Every mark has a tick on its row, but only the most important of those that overlap has a symbol. */
   readonly marks: readonly PlacedMark[];
   readonly symbols: readonly PlacedMark[];
+  /** The numbers of the terms whose own symbol is hidden, out of view or too small for a number. */
+  readonly termBullets: readonly TermBullet[];
   readonly labels: readonly (LabelPosition & { readonly text: string; readonly isCited: boolean })[];
   /** The lines that the finding quotes. */
   readonly flags: readonly (Point & Span & { readonly text: string; readonly observation: number })[];
@@ -70,20 +81,22 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
   const { axis, scale, width, rowHeight, finding } = frame;
   const marks = (timeline?.marks ?? []).map((mark): PlacedMark => {
     const x = scale.xOf(positionOfMark(mark, axis));
-    const { left, right } = markExtent(mark);
-    return {
-      mark,
-      x,
-      y: markY(mark, rowHeight),
-      left: x + left + SYMBOL_OVERLAP,
-      right: x + right - SYMBOL_OVERLAP,
-    };
+    const halfWidth = markHalfWidth(mark) - SYMBOL_OVERLAP;
+    return { mark, x, y: markY(mark, rowHeight), left: x - halfWidth, right: x + halfWidth };
   });
-  const isWhole = ({ left, right }: Span) => left >= 0 && right <= width;
+  /** Moves a symbol at the edge into the plot, because a clipped number would read as a different number. */
+  function keepWhole(placed: PlacedMark): PlacedMark {
+    const { x, left, right } = placed;
+    const shift = Math.max(0, SYMBOL_OVERLAP - left) + Math.min(0, width - SYMBOL_OVERLAP - right);
+    return { ...placed, x: x + shift, left: left + shift, right: right + shift };
+  }
   const symbols = groups(
-    marks.filter((mark) => mark.right > mark.left && isWhole(mark)),
+    marks.filter(({ x, left }) => left < x && x >= 0 && x <= width).map(keepWhole),
     ({ y }) => y,
   ).flatMap(([, rowMarks]) => dropOverlappingSpans(rowMarks));
+  const termBullets = (timeline?.rows ?? []).flatMap((periods, row) =>
+    placeTermBullets(periods, rowY(row, rowHeight), symbols, frame),
+  );
   const flags = (finding?.evidence ?? []).flatMap(({ observation, line }) => {
     const placed = marks.find(({ mark, x }) => mark.observation === observation && x >= 0 && x <= width);
     const text = runText.flag(line);
@@ -97,7 +110,8 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
     ticks: placeTicks(frame),
     marks,
     symbols,
-    labels: placeLabels(marks, symbols, timeline?.messages?.length !== 0, frame),
+    termBullets,
+    labels: placeLabels(marks, [...symbols, ...termBullets], timeline, frame),
     flags: spreadFlags(
       flags.sort((a, b) => a.x - b.x),
       width,
@@ -123,13 +137,42 @@ function placeTicks({ axis, viewport, scale, width }: PlotFrame): PlotLayout['ti
     .filter(({ x }) => x <= width);
 }
 
+/** Puts a term's number in the first free place of its part of a row, so that no term is shown by color alone. */
+function placeTermBullets(
+  periods: readonly RolePeriod[],
+  y: number,
+  allSymbols: readonly PlacedMark[],
+  { scale, width }: PlotFrame,
+): TermBullet[] {
+  const symbols = allSymbols.filter((symbol) => symbol.y === y).sort((a, b) => a.x - b.x);
+  const bullets: TermBullet[] = [];
+  let numberedTerm: number | null = null;
+  for (const { from, to, term, status } of periods) {
+    const [start, end] = [Math.max(0, scale.xOf(from)), Math.min(width, scale.xOf(to))];
+    if (!term || term === numberedTerm || status !== 'up' || end <= 0) continue;
+    const bulletWidth = 2 * termBulletHalfWidth(term, MARK_RADIUS, 0);
+    let left = start;
+    for (const symbol of symbols) {
+      const isInTheWay = symbol.right + SYMBOL_OVERLAP > left && symbol.left < left + bulletWidth + SYMBOL_OVERLAP;
+      if (!isInTheWay) continue;
+      if (symbol.mark.term === term && showsTerm(symbol.mark)) numberedTerm = term;
+      left = symbol.right + SYMBOL_OVERLAP;
+    }
+    if (term === numberedTerm || left + bulletWidth > end) continue;
+    bullets.push({ term, x: left + bulletWidth / 2, y, left, right: left + bulletWidth });
+    numberedTerm = term;
+  }
+  return bullets;
+}
+
 function placeLabels(
   marks: readonly PlacedMark[],
-  symbols: readonly PlacedMark[],
-  hasArrows: boolean,
-  { width, finding }: PlotFrame,
+  symbols: readonly (Point & Span)[],
+  timeline: RunTimeline | null,
+  { scale, width, finding }: PlotFrame,
 ): PlotLayout['labels'] {
   const cited = new Set(citedObservations(finding));
+  const hasArrows = timeline?.messages?.length !== 0;
   // Arrows already show where the votes go, and would cross the labels.
   const labeled = marks.filter(({ mark }) => mark.label !== '' && (!hasArrows || cited.has(mark.observation)));
   const occupiedBoxes = symbols.map(({ left, right, x, y }): Box => {
@@ -138,16 +181,21 @@ function placeLabels(
   });
   return labeled.slice(0, MAX_LABELS).flatMap(({ mark, x, y, right }) => {
     const text = elide(mark.label, MAX_LABEL_LENGTH);
+    const isCited = cited.has(mark.observation);
+    // Only a label that the finding needs may cover a leader's bar.
+    const lifelines = (isCited ? [] : timeline!.rows[mark.row]!)
+      .filter(({ role, status }) => role === 'leader' && status === 'up')
+      .map(({ from, to }): Box => ({ left: scale.xOf(from), right: scale.xOf(to), top: y - MARK_RADIUS, bottom: y }));
     const request = { at: { x, y }, text, shapeRadius: right - x + 1, slope: 0, verticalClearance: 1 } as const;
     // A label stays above its own row, because a label between two rows could belong to either.
     const frame = { left: 0, right: width, top: y - LABEL_HEIGHT, bottom: y };
     const [position] = placeDiagramLabels([request], {
       fontSize: LABEL_FONT_SIZE,
       occupiedBoxes,
-      lifelines: [],
+      lifelines,
       frame,
     });
-    return position ? [{ ...position, text, isCited: cited.has(mark.observation) }] : [];
+    return position ? [{ ...position, text, isCited }] : [];
   });
 }
 

@@ -35,6 +35,7 @@ export const runText = {
     start: 'start',
     stop: 'shutdown',
     crash: 'crash',
+    other: 'other event',
     silence: 'silent',
     leaderless: 'no leader',
     partition: 'partition',
@@ -51,7 +52,7 @@ export const runText = {
   noCommitIndex: 'This log doesn’t say which entries are committed.',
   commitIndexKey: 'Filled entries are at or below the server’s commitIndex.',
 
-  view: 'Show',
+  view: 'Table contents',
   views: { terms: 'Terms', commands: 'Commands', state: 'State' },
   logsAt: (line: number) => `Raft logs at line ${line}`,
   stateAt: (line: number) => `State at line ${line}`,
@@ -77,7 +78,6 @@ export const runText = {
   },
 
   messages: 'Messages of the selected event',
-  noMessages: 'This event receives and sends no messages.',
   message: ({ direction, type, peer }: MessageDetail) =>
     direction === 'sent' ? `Sends ${type} to ${peer}` : `Receives ${type} from ${peer}`,
   otherEnd: ({ direction }: MessageDetail, line: number) =>

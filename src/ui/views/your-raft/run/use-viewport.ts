@@ -30,10 +30,11 @@ export interface ViewportControl {
 
 /** The visible part of a run of `count` observations. It moves to show each newly selected event. */
 export function useViewport({ duration, features }: RunOutline, count: number, selected: EventMark): ViewportControl {
-  const limitsOf = (axis: RunAxis): ViewportLimits => ({
-    extent: axis === 'time' ? duration : count - 1,
-    minSpan: MIN_SPAN[axis],
-  });
+  function limitsOf(axis: RunAxis): ViewportLimits {
+    // A single event still needs an axis with a length.
+    const extent = axis === 'time' ? duration : Math.max(0.5, count - 1);
+    return { extent, minSpan: Math.min(extent, MIN_SPAN[axis]) };
+  }
   function initialState(axis: RunAxis) {
     const share = features.has('messages') ? EVENTS_WITH_MESSAGES / count : 1;
     const viewport = viewportAround(positionOfMark(selected, axis), share * limitsOf(axis).extent, limitsOf(axis));
