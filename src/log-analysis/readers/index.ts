@@ -1,6 +1,7 @@
 import type { FormatReader } from '../observation.ts';
 import { createEtcdReader } from './etcd/reader.ts';
 import { createEtcdTraceReader } from './etcd-trace/reader.ts';
+import { createHashicorpReader } from './hashicorp/reader.ts';
 import { createRecordingReader } from './recording/reader.ts';
 import { createStateLineReader } from './state-lines/reader.ts';
 
@@ -10,5 +11,5 @@ export const READER_FACTORIES: readonly ((fileNames: readonly string[]) => Forma
   createEtcdTraceReader,
   createStateLineReader,
   createEtcdReader,
-  // hashicorp
+  createHashicorpReader,
 ];

@@ -1,6 +1,8 @@
 /** Explains a leader change from the lines since the previous one. It names a cause only if a line shows it. */
+import { addToGroup, firstWhere } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { ObservedEvent, ObservedRun, ServerKey } from '../observation.ts';
+import { createServerLabeler } from '../server-label.ts';
 import type { LeaderChangeCause } from './types.ts';
 
 export interface Leadership {
@@ -15,7 +17,6 @@ const LATE_TRANSFER_LINES = 12;
 
 /** The lines that can explain a change, as positions in the run's observations. */
 interface Clues {
-  forcedStart?: number;
   transferSent?: number;
   transferReceived?: number;
   /** The first line that ends the previous leadership. */
@@ -40,8 +41,7 @@ function collectClues({ observations }: ObservedRun, previous: Leadership | null
     const isWinner = server === next.server;
     if (isWinner && term !== undefined) clues.firstTerm ??= term;
     if (!event) continue;
-    if (event.type === 'start' && event.isForced && isWinner) clues.forcedStart = index;
-    else if (event.type === 'transferReceived' && isWinner) clues.transferReceived = index;
+    if (event.type === 'transferReceived' && isWinner) clues.transferReceived = index;
     else if (event.type === 'transferStarted' && (event.target ?? next.server) === next.server) {
       // A transfer that was logged late belongs to the previous change.
       if (!isWinner && (previous === null || server === previous.server)) clues.transferSent = index;
@@ -82,8 +82,49 @@ const DEPARTURES: Readonly<Partial<Record<ObservedEvent['type'], readonly [Leade
   start: ['restart', 'restarted'],
 };
 
-/** Reads only the lines between the two leaderships and a few more, so explaining all changes takes linear time. */
-export function explainLeaderChange(
+/** Returns a function that reads only the lines between two leaderships and a few more, so all changes take linear time. */
+export function createChangeExplainer(
+  run: ObservedRun,
+): (previous: Leadership | null, next: Leadership) => LeaderChangeCause {
+  const label = createServerLabeler(run.servers);
+  const forcedStarts = new Map<ServerKey, number[]>();
+  run.observations.forEach(({ server, event }, index) => {
+    if (event?.type === 'start' && event.isForced) addToGroup(forcedStarts, server, index);
+  });
+  return (previous, next) => {
+    const starts = forcedStarts.get(next.server) ?? [];
+    const start = starts[firstWhere(starts.length, (index) => starts[index]! > next.observation) - 1];
+    // If several servers were forced, another one may have won in between, but with a term that is not lower.
+    const isRival = (next.term ?? Infinity) <= (previous?.term ?? -1);
+    if (start === undefined || (start < (previous?.observation ?? 0) && !isRival))
+      return explainChange(run, previous, next, label);
+    return toCause(
+      run,
+      'forcedRestart',
+      `An operator restarted ${label(next.server)} with a forced configuration.`,
+      start,
+    );
+  };
+}
+
+function toCause(
+  { observations }: ObservedRun,
+  type: LeaderChangeCause['type'],
+  text: string,
+  ...positions: (number | undefined)[]
+): LeaderChangeCause {
+  const lines = positions
+    .filter((position) => position !== undefined)
+    .sort((a, b) => a - b)
+    .map((observation) => ({
+      observation,
+      file: observations[observation]!.file,
+      line: observations[observation]!.line,
+    }));
+  return { type, text, lines };
+}
+
+function explainChange(
   run: ObservedRun,
   previous: Leadership | null,
   next: Leadership,
@@ -91,28 +132,12 @@ export function explainLeaderChange(
 ): LeaderChangeCause {
   const { observations } = run;
   const clues = collectClues(run, previous, next);
-  function cause(type: LeaderChangeCause['type'], text: string, ...lines: (number | undefined)[]): LeaderChangeCause {
-    const sorted = lines.filter((line) => line !== undefined).sort((a, b) => a - b);
-    return {
-      type,
-      text,
-      lines: sorted.map((observation) => ({
-        observation,
-        file: observations[observation]!.file,
-        line: observations[observation]!.line,
-      })),
-    };
-  }
-  const winner = label(next.server);
-  if (clues.forcedStart !== undefined)
-    return cause('forcedRestart', `An operator restarted ${winner} with a forced configuration.`, clues.forcedStart);
-
   const transfer = clues.transferReceived ?? clues.transferSent;
   if (transfer !== undefined && isTransferElection(run, transfer, clues, next)) {
     const { server, event } = observations[clues.transferSent ?? transfer]!;
     const from = event?.type === 'transferReceived' ? (event.from ?? previous?.server) : server;
-    const text = `${from === undefined ? 'The leader' : label(from)} transferred leadership to ${winner}.`;
-    return cause('transfer', text, clues.transferSent, clues.transferReceived);
+    const text = `${from === undefined ? 'The leader' : label(from)} transferred leadership to ${label(next.server)}.`;
+    return toCause(run, 'transfer', text, clues.transferSent, clues.transferReceived);
   }
 
   const timeout = clues.ownTimeout ?? clues.otherTimeout;
@@ -120,13 +145,13 @@ export function explainLeaderChange(
   const isPredecessor = previous !== null && (clues.lostLeader ?? previous.server) === previous.server;
   if (isPredecessor && clues.departure !== undefined) {
     const [type, text] = DEPARTURES[observations[clues.departure]!.event!.type]!;
-    return cause(type, `${label(previous.server)} ${text}.`, clues.departure, timeout);
+    return toCause(run, type, `${label(previous.server)} ${text}.`, clues.departure, timeout);
   }
   // etcd and hashicorp/raft use term 1 for the initial configuration.
   const firstElectionTerm = run.format === 'stateLines' || run.format === 'recording' ? 1 : 2;
   const isFromStart = Math.min(next.term ?? Infinity, clues.firstTerm ?? Infinity) <= firstElectionTerm;
   if (previous === null && clues.lostLeader === undefined && isFromStart)
-    return cause('firstElection', 'First election.');
+    return toCause(run, 'firstElection', 'First election.');
   if (timeout !== undefined) {
     const { server, event } = observations[timeout]!;
     const lostLeader =
@@ -135,7 +160,7 @@ export function explainLeaderChange(
       lostLeader === undefined
         ? `${label(server)} heard from no leader and timed out.`
         : `${label(server)} stopped hearing from ${label(lostLeader)} and timed out.`;
-    return cause('timeout', text, timeout);
+    return toCause(run, 'timeout', text, timeout);
   }
-  return cause('notLogged', 'The cause is not logged.');
+  return toCause(run, 'notLogged', 'The cause is not logged.');
 }

@@ -1,8 +1,7 @@
 /** Finds a run's leaders with the logged cause of each change, its votes, and the periods without a leader. */
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
-import { createServerLabeler } from '../server-label.ts';
-import { explainLeaderChange, type Leadership } from './change-cause.ts';
+import { createChangeExplainer, type Leadership } from './change-cause.ts';
 import { findLeaderlessPeriods } from './leaderless.ts';
 import type { GrantedVote, LeaderChange, LeaderSummary, OrderedRun } from './types.ts';
 
@@ -15,11 +14,11 @@ const MAX_VOTES_PER_TERM = 200;
 
 export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const { observations, times } = run;
-  const label = createServerLabeler(run.servers);
+  const explainChange = createChangeExplainer(run);
   const changes = findLeaderships(observations).map((leadership, position, all): LeaderChange => {
     const { server, term, observation } = leadership;
     const { file, line, server: witness } = observations[observation]!;
-    const cause = explainLeaderChange(run, all[position - 1] ?? null, leadership, label);
+    const cause = explainChange(all[position - 1] ?? null, leadership);
     return {
       server,
       term,

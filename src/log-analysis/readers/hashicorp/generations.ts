@@ -1,0 +1,188 @@
+/**
+ * Tells a rebuilt cluster from its predecessor, which has the same names and addresses. The library logs no cluster id, so
+ * this goes by empty starts, terms that begin again, server ids and times. In doubt, it separates.
+ */
+import type { ServerKey } from '../../observation.ts';
+import { isUuid } from './identities.ts';
+import type { Life } from './lives.ts';
+
+/** Consecutive lives of one server that use the same disk. */
+export interface Span {
+  readonly server: ServerKey;
+  readonly lives: Life[];
+  readonly previous: Span | null;
+  /** Whether it shows that its server is in a new cluster now. An empty start can also be a replaced disk. */
+  isReborn: boolean;
+}
+
+const MINUTE = 60_000;
+/** The servers of a new cluster start within this time of each other, and excerpts of one incident are this close. */
+const NEARBY = 10 * MINUTE;
+
+const startOf = ({ lives }: Span): number => lives[0]!.start;
+const endOf = ({ lives }: Span): number => lives.at(-1)!.end;
+
+function campaignsBefore(lives: readonly Life[], time: number): boolean {
+  return lives.some(({ events }) => events.some((event) => event.statement.type === 'candidate' && event.time! < time));
+}
+
+/** Orders a server's lives, which may come from rotated files, and removes the lines that two files share. */
+function orderLives(lives: readonly Life[]): Life[] {
+  if (lives.some(({ start }) => Number.isNaN(start))) return [...lives];
+  let latest: Life | undefined;
+  return lives
+    .toSorted((a, b) => a.start - b.start)
+    .filter((life) => {
+      const earlier = latest;
+      const first = life.events.find(({ time }) => time !== null);
+      const isCopy =
+        earlier !== undefined &&
+        life.start < earlier.end &&
+        earlier.events.some(({ time, statement }) => time === first?.time && statement.type === first.statement.type);
+      if (isCopy) {
+        const lastTime = earlier.events.at(-1)!.time!;
+        earlier.events = earlier.events.concat(life.events.filter(({ time }) => time! > lastTime));
+        earlier.end = Math.max(earlier.end, life.end);
+        earlier.nextTerm = Math.max(earlier.nextTerm, life.nextTerm);
+      } else latest = life;
+      return !isCopy;
+    });
+}
+
+function divideIntoSpans(server: ServerKey, lives: readonly Life[]): Span[] {
+  const spans: Span[] = [];
+  let nextTerm = 0;
+  let nextTermBefore = 0;
+  let hasState = false;
+  for (const life of orderLives(lives)) {
+    let span = spans.at(-1);
+    if (!span || (life.isEmpty && hasState) || life.firstTerm < nextTerm) {
+      spans.push((span = { server, lives: [], previous: span ?? null, isReborn: false }));
+      [nextTermBefore, nextTerm, hasState] = [nextTerm, 0, false];
+    }
+    span.lives.push(life);
+    span.isReborn ||= span.previous !== null && (life.isFounder || life.firstTerm < nextTermBefore);
+    nextTerm = Math.max(nextTerm, life.nextTerm);
+    // A server can restart many times while it waits for its first peers.
+    hasState ||=
+      !life.isEmpty ||
+      life.isFounder ||
+      life.events.some(({ statement }) => !['start', 'follower', 'stop'].includes(statement.type)) ||
+      life.addedServers.size > 1;
+  }
+  return spans;
+}
+
+/** Divides the log of a server that shows no new start of its own at the times when other servers founded a cluster. */
+function divideAtBirths(span: Span, births: readonly number[]): Span[] {
+  const spans: Span[] = [];
+  let next = 0;
+  for (const life of span.lives) {
+    const startsAfter = (birth: number): boolean =>
+      life.start >= birth ||
+      (life.boot !== null && life.start > birth - MINUTE && life.end > birth && !campaignsBefore([life], birth));
+    const passed = next;
+    while (next < births.length && startsAfter(births[next]!)) next++;
+    if (spans.length === 0 || next > passed) spans.push({ ...span, lives: [], previous: spans.at(-1) ?? null });
+    spans.at(-1)!.lives.push(life);
+  }
+  return spans;
+}
+
+/** Orders the spans so that the founder of each cluster comes before the servers that join it. */
+function orderSpans(chains: readonly (readonly Span[])[]): Span[] {
+  const longest = chains.reduce((a, b) => (b.length > a.length ? b : a));
+  const isRebuild = (_: Span, index: number): boolean => index === 0 || chains.some((chain) => chain[index]!.isReborn);
+  // If every server's log covers every cluster, counting is more reliable than their clocks.
+  if (chains.every(({ length }) => length === longest.length) && longest.every(isRebuild)) {
+    return longest.flatMap((_, index) =>
+      chains
+        .map((chain) => chain[index]!)
+        .sort((a, b) => Number(b.isReborn) - Number(a.isReborn) || startOf(a) - startOf(b)),
+    );
+  }
+  const birthsOf = (chain: readonly Span[]): number[] => chain.filter(({ isReborn }) => isReborn).map(startOf);
+  const births = chains.map(birthsOf).reduce((a, b) => (b.length > a.length ? b : a));
+  const spans = chains
+    .flatMap((chain) => (chain.length === 1 ? divideAtBirths(chain[0]!, births) : chain))
+    .sort((a, b) => startOf(a) - startOf(b));
+  const ranks = new Map<Span, number>();
+  let birth = Infinity;
+  for (const span of spans.toReversed()) {
+    if (span.isReborn) birth = startOf(span);
+    const isNew = span.previous !== null || span.lives[0]!.isEmpty;
+    const waitsForFounder =
+      !span.isReborn &&
+      isNew &&
+      birth - startOf(span) < NEARBY &&
+      endOf(span) > birth &&
+      !campaignsBefore(span.lives, birth);
+    ranks.set(span, waitsForFounder ? birth + 0.001 : startOf(span));
+  }
+  return spans.sort((a, b) => ranks.get(a)! - ranks.get(b)!);
+}
+
+interface Generation {
+  readonly spans: Span[];
+  readonly servers: Set<ServerKey>;
+  readonly uuids: Set<string>;
+  /** The span that won each term, and that received each vote. */
+  readonly claims: Map<string, Span>;
+}
+
+function claimsOf({ lives }: Span): string[] {
+  const claims: string[] = [];
+  let candidacy: number | null = null;
+  for (const { events } of lives) {
+    for (const { statement } of events) {
+      if (statement.type === 'candidate') candidacy = statement.term;
+      const wonTerm =
+        statement.type === 'electionWon'
+          ? (statement.term ?? candidacy)
+          : statement.type === 'leader'
+            ? candidacy
+            : null;
+      if (wonTerm !== null) claims.push(String(wonTerm));
+      if (statement.type === 'vote') claims.push(`${statement.term} ${statement.peer}`);
+    }
+  }
+  return claims;
+}
+
+/** Two servers of one cluster can only disagree about a term if both were running at about the same time. */
+function ranAtDifferentTimes(a: Span, b: Span): boolean {
+  const [earlier, later] = startOf(a) <= startOf(b) ? [a, b] : [b, a];
+  const { isEmpty, isFounder, boot } = later.lives[0]!;
+  return startOf(later) - endOf(earlier) > (isEmpty || (isFounder && boot !== null) ? 0 : NEARBY);
+}
+
+/** A span is only compared with this many of the latest clusters. */
+const MAX_OPEN_GENERATIONS = 8;
+
+/** Returns the spans of each cluster, with each server's spans in order. */
+export function divideIntoGenerations(livesByServer: ReadonlyMap<ServerKey, readonly Life[]>): Span[][] {
+  const generations: Generation[] = [];
+  const positions = new Map<Span | null, number>([[null, 0]]);
+  for (const span of orderSpans(Array.from(livesByServer, ([server, lives]) => divideIntoSpans(server, lives)))) {
+    const claims = claimsOf(span);
+    const uuids = [...new Set(span.lives.flatMap(({ id, addressById }) => [id ?? '', ...addressById.keys()]))].filter(
+      isUuid,
+    );
+    const fits = (generation: Generation): boolean =>
+      !(span.isReborn && generation.servers.has(span.server)) &&
+      !(uuids.length > 1 && generation.uuids.size > 1 && !uuids.some((id) => generation.uuids.has(id))) &&
+      !claims.some((claim) => generation.claims.has(claim) && ranAtDifferentTimes(generation.claims.get(claim)!, span));
+    const oldest = Math.max(positions.get(span.previous) ?? 0, generations.length - MAX_OPEN_GENERATIONS);
+    let position = generations.length - 1;
+    while (position >= oldest && !fits(generations[position]!)) position--;
+    if (position < oldest)
+      position = generations.push({ spans: [], servers: new Set(), uuids: new Set(), claims: new Map() }) - 1;
+    const generation = generations[position]!;
+    positions.set(span, position);
+    generation.spans.push(span);
+    generation.servers.add(span.server);
+    for (const id of uuids) generation.uuids.add(id);
+    for (const claim of claims) generation.claims.set(claim, span);
+  }
+  return generations.map(({ spans }) => spans);
+}

@@ -1,0 +1,216 @@
+/** Divides a source into lives. A life is the part of one process's log that the source has. */
+import { getOrCreate } from '../../../linearizability/collections.ts';
+import type { Term } from '../../../raft/core/types.ts';
+import type { Entry, RaftEvent, ServerReference, Source, Statement } from './statements.ts';
+
+export interface Life {
+  readonly source: Source;
+  events: Entry<RaftEvent>[];
+  /** The first line of the process's start, if the source has one. */
+  boot: Entry | null;
+  /** Whether it started without Raft state, with a configuration from peers.json, or as a founder of a cluster. */
+  isEmpty: boolean;
+  isForced: boolean;
+  isFounder: boolean;
+  /** Whether its lines were picked out of a log in which servers cannot be told apart by their prefixes. */
+  isPartial: boolean;
+  /** Whether the time went back before it, so that it may be from another file that was appended. */
+  readonly followsGap: boolean;
+  /** What the life says about itself. */
+  id: string | null;
+  address: string | null;
+  name: string | null;
+  firstGossipName: string | null;
+  readonly addressById: Map<string, string>;
+  readonly addedServers: Map<string, { readonly name: string; readonly region: string }>;
+  readonly peers: Set<ServerReference>;
+  /** The lowest term for which it campaigned. */
+  firstTerm: Term;
+  /** A later campaign of the same server is for this term or a higher one. */
+  nextTerm: Term;
+  /** In milliseconds, or NaN if the lines have no times. */
+  start: number;
+  end: number;
+}
+
+/** Goroutines print slightly out of order, so the time must go back by more milliseconds than this. */
+const MAX_TIME_DISORDER = 2000;
+
+/** The first election is in term 2, because the initial configuration has term 1. */
+const FIRST_ELECTION_TERM = 2;
+
+const ownAddressIn = (statement: Statement): string | null =>
+  statement.type === 'follower' || statement.type === 'candidate' || statement.type === 'leader'
+    ? statement.address
+    : null;
+
+const campaignTermIn = (statement: Statement): Term | null =>
+  statement.type === 'candidate' ||
+  statement.type === 'electionWon' ||
+  statement.type === 'vote' ||
+  statement.type === 'preVoteWon'
+    ? statement.term
+    : null;
+
+const isStart = ({ type }: Statement): boolean => type === 'boot' || type === 'start';
+
+const goesBack = (time: number | null, latest: number): boolean => time !== null && time < latest - MAX_TIME_DISORDER;
+
+/** Whether the writer's address changes without a restart or a jump back in time in between. */
+function hasInterleavedServers(entries: readonly Entry[]): boolean {
+  let address: string | null = null;
+  let latest = NaN;
+  for (const { statement, time } of entries) {
+    if (isStart(statement) || goesBack(time, latest)) address = null;
+    latest = time ?? latest;
+    const own = ownAddressIn(statement);
+    if (own !== null && address !== null && own !== address) return true;
+    address = own ?? address;
+  }
+  return false;
+}
+
+/** The library prints each of these lines directly before one that has the writer's address. */
+const NEXT_LINE: Readonly<Partial<Record<Statement['type'], Statement['type']>>> = {
+  start: 'follower',
+  quorumLost: 'follower',
+  timeout: 'candidate',
+  electionWon: 'leader',
+};
+
+/** Keeps only the lines whose writer is certain. The names of the servers apply to all writers. */
+function separateServers(entries: readonly Entry[]): Entry[][] {
+  const byAddress = new Map<string, Entry[]>();
+  const names = new Map<string, Entry>();
+  entries.forEach((entry, index) => {
+    if (entry.statement.type === 'serverAdded') names.set(entry.statement.address, entry);
+    const address = ownAddressIn(entry.statement);
+    if (address === null) return;
+    const own = getOrCreate(byAddress, address, () => []);
+    const previous = entries[index - 1];
+    if (previous && NEXT_LINE[previous.statement.type] === entry.statement.type) own.push(previous);
+    own.push(entry);
+  });
+  return Array.from(byAddress, ([address, own]) => {
+    const name = names.get(address);
+    return name ? [...own, { ...name, time: null }] : own;
+  });
+}
+
+function createLife(source: Source, isPartial: boolean, followsGap: boolean): Life {
+  return {
+    source,
+    events: [],
+    boot: null,
+    isEmpty: false,
+    isForced: false,
+    isFounder: false,
+    isPartial,
+    followsGap,
+    id: null,
+    address: null,
+    name: null,
+    firstGossipName: null,
+    addressById: new Map(),
+    addedServers: new Map(),
+    peers: new Set(),
+    firstTerm: Infinity,
+    nextTerm: 0,
+    start: NaN,
+    end: NaN,
+  };
+}
+
+function addEntry(life: Life, entry: Entry): void {
+  const { statement, time } = entry;
+  if (time !== null) {
+    if (Number.isNaN(life.start)) life.start = time;
+    life.end = time;
+  }
+  if (isStart(statement)) life.boot ??= entry;
+  switch (statement.type) {
+    case 'boot':
+      life.id = statement.id ?? life.id;
+      life.name = statement.name ?? life.name;
+      life.isEmpty ||= statement.isEmpty === true;
+      life.isForced ||= statement.isForced === true;
+      return;
+    case 'ownId':
+      life.id = statement.id;
+      return;
+    case 'peer':
+      life.addressById.set(statement.id, statement.address);
+      life.peers.add(statement.address);
+      return;
+    case 'gossipJoin':
+      life.firstGossipName ??= statement.name;
+      return;
+    case 'serverAdded':
+      life.addedServers.set(statement.address, statement);
+      return;
+    case 'bootstrap':
+      life.isFounder = life.isEmpty = true;
+      return;
+    case 'emptyLog':
+      life.isEmpty = true;
+      return;
+    case 'usesPreVote':
+      return;
+    default:
+      addEvent(life, entry as Entry<RaftEvent>);
+  }
+}
+
+function addEvent(life: Life, entry: Entry<RaftEvent>): void {
+  const { statement } = entry;
+  life.events.push(entry);
+  life.address = ownAddressIn(statement) ?? life.address;
+  if (statement.type === 'start') life.isEmpty ||= statement.isEmpty;
+  if ('members' in statement) for (const { id, address } of statement.members) life.addressById.set(id, address);
+  if ('peer' in statement && statement.peer !== null && statement.type !== 'vote') life.peers.add(statement.peer);
+  const term = campaignTermIn(statement);
+  if (term === null) return;
+  life.firstTerm = Math.min(life.firstTerm, term);
+  life.nextTerm = Math.max(life.nextTerm, statement.type === 'electionWon' ? term + 1 : term);
+  life.isFounder ||= term <= FIRST_ELECTION_TERM;
+}
+
+/** Whether a candidate's term is the first digits of a longer one, because the line was cut off. */
+function isCutOff(entries: readonly Entry[], index: number, nextTerm: Term): boolean {
+  const { statement } = entries[index]!;
+  if (statement.type !== 'candidate' || statement.term === null) return false;
+  const later = entries
+    .slice(index + 1, index + 50)
+    .map((entry) => campaignTermIn(entry.statement))
+    .find((term) => term !== null);
+  return String(statement.term).length < String(nextTerm).length && (later ?? nextTerm) >= nextTerm;
+}
+
+function divideIntoLives(source: Source, entries: readonly Entry[], isPartial: boolean): Life[] {
+  const lives = [createLife(source, isPartial, false)];
+  entries.forEach((entry, index) => {
+    let life = lives.at(-1)!;
+    const { statement, time } = entry;
+    if (isCutOff(entries, index, life.nextTerm)) return;
+    const followsGap = goesBack(time, life.end);
+    // The library never lowers a term, so the start of another process is missing before a campaign for a lower one.
+    const lastEvent = life.events.at(-1)?.statement.type;
+    const continuesCampaign =
+      statement.type !== 'candidate' &&
+      (lastEvent === 'candidate' || lastEvent === 'vote' || lastEvent === 'preVoteWon');
+    const hasLowerTerm =
+      (campaignTermIn(statement) ?? Infinity) < life.nextTerm &&
+      !(continuesCampaign && !(time! - life.end > MAX_TIME_DISORDER));
+    if (followsGap || hasLowerTerm || (isStart(statement) && life.events.length > 0)) {
+      // A banner has no time, so it belongs to the lines after it.
+      if (life.events.length > 0 || life.boot === null) lives.push((life = createLife(source, isPartial, followsGap)));
+    }
+    addEntry(life, entry);
+  });
+  return lives.filter(({ events }) => events.length > 0);
+}
+
+export function findLives(source: Source): Life[] {
+  if (!hasInterleavedServers(source.entries)) return divideIntoLives(source, source.entries, false);
+  return separateServers(source.entries).flatMap((entries) => divideIntoLives(source, entries, true));
+}

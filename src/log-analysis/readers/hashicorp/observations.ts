@@ -1,0 +1,255 @@
+/** Turns the events of one cluster into a run. */
+import { getOrCreate } from '../../../linearizability/collections.ts';
+import type { Term } from '../../../raft/core/types.ts';
+import type { Observation, ObservedEvent, ObservedRun, ServerKey } from '../../observation.ts';
+import { createServerLabeler } from '../../server-label.ts';
+import type { Span } from './generations.ts';
+import type { Directory } from './identities.ts';
+import type { Life } from './lives.ts';
+import type { Entry, Member, RaftEvent, ServerReference } from './statements.ts';
+
+export interface ClusterContext {
+  readonly directory: Directory;
+  /** Whether any server uses pre-vote, so that a candidate's term may only be proposed. */
+  readonly usesPreVote: boolean;
+  /** False if a writer has a different key in other servers' lines, where it would look like a leader without a log. */
+  readonly knowsAllWriters: boolean;
+}
+
+type Facts = Pick<Observation, 'term' | 'role' | 'mayBeUnsaved' | 'event'>;
+
+/**
+ * In older versions, a win has no term. Within the shortest usual election timeout, it must belong to the latest
+ * campaign. After that time, the lines of a later campaign could be missing.
+ */
+const SHORTEST_ELECTION_TIMEOUT = 1000;
+
+const label = createServerLabeler([]);
+
+/** Returns null if the lines of the campaign that begins at `index` don't show whether it had a pre-vote. */
+function startsWithPreVote(events: readonly Entry<RaftEvent>[], index: number): boolean | null {
+  for (let next = index + 1; next < events.length; next++) {
+    const { type } = events[next]!.statement;
+    if (type === 'preVoteWon') return true;
+    if (type === 'vote' || type === 'electionWon') return false;
+    if (type === 'candidate' || type === 'follower' || type === 'timeout') break;
+  }
+  return null;
+}
+
+const startEventOf = ({ isForced }: Life): ObservedEvent =>
+  isForced ? { type: 'start', isForced } : { type: 'start' };
+
+/** Collects what the servers of one run have in common. */
+class RunBuilder {
+  readonly observations: Observation[] = [];
+  readonly servers = new Set<ServerKey>();
+  /** The positions of the wins whose term is likely but not certain. */
+  readonly uncertainWins: number[] = [];
+  readonly context: ClusterContext;
+  private readonly voterIds = new Map<string, ServerReference>();
+
+  constructor(context: ClusterContext) {
+    this.context = context;
+  }
+
+  resolve(life: Life, reference: ServerReference): ServerKey {
+    const key = this.context.directory.resolve(life, reference);
+    this.servers.add(key);
+    return key;
+  }
+
+  /** Two ids can resolve to one key if an address was reused, and their votes must not look like one server's. */
+  resolveVoter(life: Life, id: ServerReference, term: Term): ServerKey {
+    const key = this.resolve(life, id);
+    if (getOrCreate(this.voterIds, `${term} ${key}`, () => id) === id) return key;
+    this.servers.add(id);
+    return id;
+  }
+}
+
+/** Follows one server through its events. */
+class ServerObserver {
+  private readonly run: RunBuilder;
+  private readonly server: ServerKey;
+  /** The latest line that shows the term of the campaign in progress. */
+  private campaign: { readonly term: Term; readonly time: number | null } | null = null;
+  private shortestTimeout = SHORTEST_ELECTION_TIMEOUT;
+  private state: 'won' | 'leading' | 'other' = 'other';
+  /** What it has reported since its role changed. The library repeats some lines many times a second. */
+  private readonly reported = new Set<string>();
+
+  constructor(run: RunBuilder, server: ServerKey) {
+    this.run = run;
+    this.server = server;
+  }
+
+  observeLife(life: Life): void {
+    const { boot, events } = life;
+    if (boot !== null) this.endRole();
+    if (boot !== null && events[0]!.statement.type !== 'start')
+      this.add({ ...boot, time: boot.time ?? events[0]!.time }, { event: startEventOf(life) });
+    events.forEach((_, index) => this.observeEvent(life, index));
+    for (const peer of life.peers) this.run.resolve(life, peer);
+  }
+
+  private observeEvent(life: Life, index: number): void {
+    const { run, server } = this;
+    const entry = life.events[index]!;
+    const { statement, time } = entry;
+    switch (statement.type) {
+      case 'start':
+        this.add(entry, { role: 'follower', event: startEventOf(life) });
+        return this.addConfiguration(life, entry, statement.members);
+      case 'follower': {
+        this.endRole();
+        const leader = statement.leader === null ? server : run.resolve(life, statement.leader);
+        return this.add(entry, { role: 'follower', event: this.toLeaderKnown(leader) });
+      }
+      case 'candidate': {
+        const { term } = statement;
+        this.endRole();
+        if (term === null) return this.add(entry, { role: 'candidate' });
+        this.campaign = { term, time };
+        return (startsWithPreVote(life.events, index) ?? run.context.usesPreVote)
+          ? this.add(entry, { role: 'preCandidate', term: Math.max(0, term - 1), mayBeUnsaved: true })
+          : this.add(entry, { role: 'candidate', term, mayBeUnsaved: true });
+      }
+      case 'preVoteWon':
+        this.campaign = { term: statement.term, time };
+        return this.add(entry, { role: 'candidate', term: statement.term, mayBeUnsaved: true });
+      case 'vote': {
+        const { term } = statement;
+        this.campaign = { term, time };
+        const voter = run.resolveVoter(life, statement.peer, term);
+        const event = { type: 'vote', voter, candidate: server, term, decision: 'granted', isPreVote: false } as const;
+        return this.add(entry, { role: 'candidate', term, event });
+      }
+      case 'electionWon':
+        // In a mixed log, the line may be another server's.
+        this.addWin(entry, life.isPartial && statement.term !== this.campaign?.term ? null : statement.term);
+        this.state = 'won';
+        return;
+      case 'leader':
+        if (this.state !== 'won' || this.campaign !== null) this.addWin(entry, null);
+        this.state = 'leading';
+        return;
+      case 'timeout': {
+        const duration = this.timeSinceCampaign(time);
+        if (duration?.isExact) this.shortestTimeout = Math.min(this.shortestTimeout, duration.milliseconds);
+        this.endRole();
+        const lastLeader = statement.peer === null ? server : run.resolve(life, statement.peer);
+        return this.add(entry, {
+          event: lastLeader === server ? { type: 'timeout' } : { type: 'timeout', lastLeader },
+        });
+      }
+      case 'voteRejected': {
+        const request = `${statement.isPreVote ? 'PreVote' : 'RequestVote'} from ${label(run.resolve(life, statement.peer))}`;
+        const text = `${label(server)} rejects ${request}, because ${statement.reason}.`;
+        return this.addOnce(entry, text, { type: 'note', text });
+      }
+      case 'contactLost': {
+        const peer = run.resolve(life, statement.peer);
+        return this.addOnce(entry, peer, { type: 'contactLost', peer });
+      }
+      case 'transfer': {
+        const target = statement.peer === null ? null : run.resolve(life, statement.peer);
+        return this.add(entry, { event: { type: 'transferStarted', target } });
+      }
+      case 'leaderElected': {
+        const event = this.toLeaderKnown(statement.name);
+        return event && this.add(entry, { event });
+      }
+      case 'configuration':
+        return this.addConfiguration(life, entry, statement.members);
+      case 'snapshot':
+        return this.add(entry, { event: { ...statement, isFromLeader: false } });
+      case 'conflict':
+      case 'quorumLost':
+      case 'stop':
+        return this.add(entry, { event: statement });
+    }
+  }
+
+  private add({ file, line, time }: Entry, { term, role, mayBeUnsaved, event }: Facts): void {
+    this.run.observations.push({ file, line, server: this.server, time, term, role, mayBeUnsaved, event });
+  }
+
+  private addOnce(entry: Entry, key: string, event: ObservedEvent): void {
+    if (!this.reported.has(key)) this.add(entry, { event });
+    this.reported.add(key);
+  }
+
+  private endRole(): void {
+    this.campaign = null;
+    this.state = 'other';
+    this.reported.clear();
+  }
+
+  /** The time is not exact if the log has only whole seconds. */
+  private timeSinceCampaign(time: number | null): { milliseconds: number; isExact: boolean } | null {
+    const start = this.campaign?.time ?? null;
+    if (start === null || time === null) return null;
+    return { milliseconds: time - start, isExact: time % 1000 !== 0 || start % 1000 !== 0 };
+  }
+
+  private addWin(entry: Entry, loggedTerm: Term | null): void {
+    const elapsed = this.timeSinceCampaign(entry.time);
+    const isRecent = elapsed === null || elapsed.milliseconds <= (elapsed.isExact ? this.shortestTimeout : 1000);
+    const term = loggedTerm ?? (isRecent ? this.campaign?.term : undefined);
+    // Without a term, only a change of role shows that this is another leadership.
+    if (this.state !== 'other' && term === undefined) this.add(entry, { role: 'candidate' });
+    if (loggedTerm === null && !elapsed?.isExact) this.run.uncertainWins.push(this.run.observations.length);
+    this.endRole();
+    this.add(entry, { role: 'leader', term });
+  }
+
+  private addConfiguration(life: Life, entry: Entry, members: readonly Member[]): void {
+    if (members.length === 0) return;
+    const keysOf = (isVoter: boolean): ServerKey[] =>
+      members
+        .filter((member) => member.isVoter === isVoter)
+        .map(({ id }) => this.run.resolve(life, id))
+        .sort();
+    this.add(entry, { event: { type: 'configuration', voters: keysOf(true), learners: keysOf(false) } });
+  }
+
+  private toLeaderKnown(leader: ServerKey): ObservedEvent | undefined {
+    if (leader === this.server || !this.run.context.knowsAllWriters) return undefined;
+    this.run.servers.add(leader);
+    return { type: 'leaderKnown', leader };
+  }
+}
+
+/** An uncertain term must not make two leaders of one term. */
+function withdrawContestedTerms({ observations, uncertainWins }: RunBuilder): void {
+  if (uncertainWins.length === 0) return;
+  const winCounts = new Map<Term | undefined, number>();
+  for (const { role, term } of observations) if (role === 'leader') winCounts.set(term, (winCounts.get(term) ?? 0) + 1);
+  for (const index of uncertainWins) {
+    const win = observations[index]!;
+    if (winCounts.get(win.term)! > 1) observations[index] = { ...win, term: undefined };
+  }
+}
+
+export function buildRun(spans: readonly Span[], context: ClusterContext): ObservedRun {
+  const builder = new RunBuilder(context);
+  for (const { server, lives } of spans) {
+    builder.servers.add(server);
+    const observer = new ServerObserver(builder, server);
+    for (const life of lives) observer.observeLife(life);
+  }
+  withdrawContestedTerms(builder);
+  const { observations } = builder;
+  const lastLines = new Map<ServerKey, number>();
+  const isInLineOrder = observations.every(({ server, file, line }) => {
+    const isLater = line >= (lastLines.get(server) ?? 0);
+    lastLines.set(server, line);
+    return isLater && file === observations[0]!.file;
+  });
+  if (isInLineOrder) observations.sort((a, b) => a.line - b.line);
+  const servers = [...builder.servers]
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+    .map((key) => ({ key, name: key }));
+  return { format: 'hashicorp', title: null, servers, observations };
+}
