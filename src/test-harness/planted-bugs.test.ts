@@ -33,7 +33,7 @@ const BUGS: readonly (readonly [Bug, SuiteId, check: string, ...Variation[]])[] 
   ['deposedLeaderHasNoTimer', 'replication', 'leaderProgress'],
   ['noElectionRestriction', 'replication', 'electionRestriction'],
   ['comparesLogLengthOnly', 'replication', 'electionRestriction'],
-  ['commitsOldTerm', 'replication', 'commitRule'],
+  ['commitsOldTerm', 'replication', 'commitOnlyCurrentTerm'],
   ['commitsWithoutMajority', 'replication', 'commitRule'],
   ['countsStaleReplies', 'replication', 'commitRule'],
   ['keepsMatchIndex', 'replication', 'commitRule'],

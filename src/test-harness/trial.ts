@@ -95,10 +95,18 @@ function runTrial(
     needsProgressCheck: plan !== null,
     stepCount: events.filter(({ type }) => type === 'step').length,
   };
-  // The earlier failure is closer to the bug: a second vote in a term comes before the second leader.
   const brokenRule = findBrokenRule(events);
-  const isRuleFirst = brokenRule !== null && (failure === null || lastLineOf(brokenRule) < lastLineOf(failure));
-  return isRuleFirst ? endWithFailure(trial, brokenRule) : trial;
+  return brokenRule !== null && isCloserToBug(brokenRule, failure) ? endWithFailure(trial, brokenRule) : trial;
+}
+
+/**
+ * The earlier failure is closer to the bug: a second vote in a term comes before the second leader. The simulator's commit
+ * rule has many possible causes, so a rule that fails in the same step is more specific.
+ */
+function isCloserToBug(brokenRule: RecordedFailure, failure: RecordedFailure | null): boolean {
+  if (failure === null) return true;
+  const lead = lastLineOf(failure) - lastLineOf(brokenRule);
+  return lead > 0 || (lead === 0 && failure.check === 'commitRule');
 }
 
 /** Removes everything after the failure's last line from the trial. */

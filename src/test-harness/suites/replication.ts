@@ -91,6 +91,24 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   { name: 'conflicting entries are replaced', sizes: [5], script: divergeLogs },
   {
+    // A leader that goes back a whole term and limits its requests then resends entries that end before the conflict.
+    name: 'a conflict after many matching entries',
+    sizes: [3],
+    script: (driver) => {
+      const oldLeader = driver.awaitLeader();
+      const others = driver.others(oldLeader);
+      for (let round = 0; round < 6; round++) driver.replicate(oldLeader, 3);
+      driver.partition(oldLeader);
+      driver.write(oldLeader, 2);
+      for (const server of others) {
+        driver.campaign(server);
+        driver.replicate(driver.awaitLeader(others));
+      }
+      driver.heal();
+      driver.wait(200);
+    },
+  },
+  {
     name: 'a longer log from an older term loses the election',
     sizes: [3],
     script: (driver) => {
