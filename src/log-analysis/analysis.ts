@@ -82,7 +82,8 @@ export async function* analyzeLogs(
   }
 
   yield { stage: 'checking', fraction: READING_SHARE };
-  const results = readers.map((reader) => reader.finish());
+  // Emptying the list frees the readers' buffers for the checks.
+  const results = readers.splice(0).map((reader) => reader.finish());
   const runs = yield* analyzeRuns(results.flatMap((result) => result.runs));
   const histories = await analyzeHistories(historyFiles, files, initialValue, notes);
   return {
@@ -97,7 +98,6 @@ export async function* analyzeLogs(
 
 const noteAt = (file: number, line: number, text: string): InputNote => ({ file, line, text, count: 1 });
 
-/** A separate function, so that the result doesn't keep the readers and their buffers in memory. */
 const createLineSource =
   (files: readonly OpenedFile[]): LogAnalysis['readLines'] =>
   async (file, firstLine, count) =>
@@ -138,11 +138,17 @@ function* analyzeRuns(observedRuns: readonly ObservedRun[]): Generator<AnalysisP
   const total = observedRuns.reduce((sum, { observations }) => sum + observations.length, 1);
   const runs: AnalyzedRun[] = [];
   let done = 0;
+  function finishThirdOf({ observations }: ObservedRun): AnalysisProgress {
+    done += observations.length / 3;
+    return { stage: 'checking', fraction: READING_SHARE + ((1 - READING_SHARE) * done) / total };
+  }
   for (const observedRun of observedRuns) {
     const run = orderRun(observedRun);
-    runs.push({ run, checks: checkRun(run), leaders: summarizeLeaders(run) });
-    done += run.observations.length;
-    yield { stage: 'checking', fraction: READING_SHARE + ((1 - READING_SHARE) * done) / total };
+    yield finishThirdOf(run);
+    const checks = checkRun(run);
+    yield finishThirdOf(run);
+    runs.push({ run, checks, leaders: summarizeLeaders(run) });
+    yield finishThirdOf(run);
   }
   return runs;
 }

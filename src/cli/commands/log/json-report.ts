@@ -5,16 +5,15 @@ import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts
 import type { CheckVerdict, Finding } from '../../../log-analysis/checks/types.ts';
 import type { AnalyzedHistory } from '../../../log-analysis/input/histories.ts';
 import type { LinePosition, ServerKey } from '../../../log-analysis/observation.ts';
-import { cite } from './citations.ts';
+import { mapLazily, printJson } from './json-printer.ts';
+import { cite, type ReportContext } from './report-context.ts';
 
-export function createJsonReport(analysis: LogAnalysis, pageUrl: string): object {
-  return {
-    runs: [
-      ...analysis.runs.map((run) => reportRun(analysis, run, pageUrl)),
-      ...analysis.histories.map((history) => reportHistory(analysis, history)),
-    ],
-    notes: analysis.notes.map((note) => ({ line: cite(analysis, note), text: note.text, count: note.count })),
-  };
+export function printJsonReport({ analysis, pageUrl, print }: ReportContext, error: string | undefined): void {
+  const runs = mapLazily([...analysis.runs, ...analysis.histories], (item) =>
+    'run' in item ? reportRun(analysis, item, pageUrl) : reportHistory(analysis, item),
+  );
+  const notes = analysis.notes.map((note) => ({ line: cite(analysis, note), text: note.text, count: note.count }));
+  printJson({ runs, notes, error }, print);
 }
 
 const roundMillis = (time: number): number => Math.round(time * 1000) / 1000;
@@ -32,12 +31,20 @@ function reportRun(analysis: LogAnalysis, { run, checks, leaders }: AnalyzedRun,
     advice,
     lesson: lesson === '' ? null : pageUrl + writeLessonLink(lesson, ''),
   });
+  function* reportVotes(): Generator<object> {
+    for (const [term, votes] of leaders.votesByTerm) {
+      for (const { voter, candidate, observation } of votes) {
+        const line = cite(analysis, run.observations[observation]!);
+        yield { term, voter: nameOf(voter), candidate: nameOf(candidate), line };
+      }
+    }
+  }
   return {
     format: run.format,
     title: run.title,
     servers: run.servers.map(({ name }) => name),
     serverIds: run.servers.map(({ key }) => key),
-    leaders: leaders.changes.map((change) => ({
+    leaders: mapLazily(leaders.changes, (change) => ({
       term: change.term,
       server: nameOf(change.server),
       serverId: change.server,
@@ -50,14 +57,7 @@ function reportRun(analysis: LogAnalysis, { run, checks, leaders }: AnalyzedRun,
     warnings: checks.findings.filter(({ isProven }) => !isProven).map(reportFinding),
     omittedFindings: checks.omittedFindings,
     verdicts: checks.verdicts.map(({ check, verdict, missing }) => ({ property: check, verdict, missing })),
-    votes: [...leaders.votesByTerm].flatMap(([term, votes]) =>
-      votes.map(({ voter, candidate, observation }) => ({
-        term,
-        voter: nameOf(voter),
-        candidate: nameOf(candidate),
-        line: cite(analysis, run.observations[observation]!),
-      })),
-    ),
+    votes: reportVotes(),
     startTime: run.wallClockStart === null ? null : new Date(run.wallClockStart).toISOString(),
     timeWithoutLeader: leaders.timeWithoutLeader && roundMillis(leaders.timeWithoutLeader),
     clockNotes: run.clockNotes,

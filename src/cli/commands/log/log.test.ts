@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { STATE_LINE_EXAMPLE } from '../../../content/your-raft/snippets.ts';
 import { callCli, createTempFolder, type TempFolder } from '../../testing/session.ts';
+import { mapLazily, printJson } from './json-printer.ts';
 
 let folder: TempFolder;
 beforeAll(() => void (folder = createTempFolder()));
@@ -111,4 +112,11 @@ describe('input without Raft lines', () => {
     });
     expect(await callCli('log', '--snippet', 'cobol')).toMatchObject({ code: 2, out: '' });
   });
+});
+
+test('very long JSON is printed in several lines', () => {
+  const items = Array.from({ length: 3 }, (_, id) => ({ id, text: 'x'.repeat(600_000) }));
+  const lines: string[] = [];
+  printJson({ items: mapLazily(items, (item) => item), none: undefined }, (line) => lines.push(line));
+  expect([lines.length, lines.join('') === JSON.stringify({ items })]).toEqual([2, true]);
 });

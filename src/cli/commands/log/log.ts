@@ -7,7 +7,7 @@ import { formatList } from '../../../sim/util/english.ts';
 import { DEFAULT_PAGE_URL, readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 import { openInputs } from './files.ts';
-import { createJsonReport } from './json-report.ts';
+import { printJsonReport } from './json-report.ts';
 import { countViolatedRuns, describeNotes, printReport } from './text-report.ts';
 
 const SNIPPET_LANGUAGES = STATE_LINE_SNIPPETS.map(({ language }) => language);
@@ -69,11 +69,12 @@ async function analyzeAndReport(args: readonly string[], terminal: Terminal): Pr
   const analysis = await analyze(names, values['initial'] ?? null, terminal);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
   const showsAll = flags.has('all');
+  const context = { analysis, pageUrl, showsAll, print: (line: string) => terminal.out(line) };
   const isEmpty = analysis.runs.length + analysis.histories.length === 0;
   const error = findError(analysis, isEmpty);
 
-  if (flags.has('json')) terminal.out(JSON.stringify({ ...createJsonReport(analysis, pageUrl), error }));
-  else if (!isEmpty) await printReport({ analysis, pageUrl, showsAll, print: (line) => terminal.out(line) });
+  if (flags.has('json')) printJsonReport(context, error);
+  else if (!isEmpty) await printReport(context);
   if (!flags.has('json') || error !== undefined)
     for (const line of describeNotes(analysis, showsAll)) terminal.err(line);
   if (error !== undefined) terminal.err(error);

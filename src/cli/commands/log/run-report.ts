@@ -1,20 +1,12 @@
 /** The text report of one run: its leaders, verdicts and findings. */
 import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
-import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
+import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
 import type { CheckVerdict, Evidence, Finding } from '../../../log-analysis/checks/types.ts';
 import { createServerLabeler } from '../../../log-analysis/server-label.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 import { formatCount, formatDuration } from '../../../narration/core/numbers.ts';
 import { formatList, plural } from '../../../sim/util/english.ts';
-import { cite } from './citations.ts';
-
-export interface ReportContext {
-  readonly analysis: LogAnalysis;
-  readonly pageUrl: string;
-  /** Whether to print long lists in full. */
-  readonly showsAll: boolean;
-  print(line: string): void;
-}
+import { cite, type ReportContext } from './report-context.ts';
 
 const MAX_SERVERS = 12;
 const MAX_LEADER_CHANGES = 20;

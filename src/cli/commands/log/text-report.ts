@@ -2,8 +2,8 @@
 import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { LogFormat } from '../../../log-analysis/observation.ts';
 import { describeVerdict } from '../history.ts';
-import { cite } from './citations.ts';
-import { countOf, printRun, type ReportContext } from './run-report.ts';
+import { cite, type ReportContext } from './report-context.ts';
+import { countOf, printRun } from './run-report.ts';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: 'state lines',

@@ -1,5 +1,14 @@
+/** What the text report and the JSON report have in common. */
 import type { LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { LinePosition } from '../../../log-analysis/observation.ts';
+
+export interface ReportContext {
+  readonly analysis: LogAnalysis;
+  readonly pageUrl: string;
+  /** Whether to print long lists in full. */
+  readonly showsAll: boolean;
+  print(line: string): void;
+}
 
 /** Formats a position as `file:line`, which editors turn into a link. Line 0 stands for the whole file. */
 export const cite = ({ files }: LogAnalysis, { file, line }: LinePosition): string =>
