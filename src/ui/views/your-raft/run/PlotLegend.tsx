@@ -9,7 +9,9 @@ import { LeaderlessBand } from './PlotRows.tsx';
 import { runText } from './text.ts';
 import styles from './TimelinePane.module.css';
 
-const markOfKind = (kind: 'start' | 'stop' | 'crash' | 'other') => <MarkShape kind={kind} role={null} term={null} />;
+const markOfKind = (kind: 'start' | 'stop' | 'crash' | 'other' | 'network') => (
+  <MarkShape kind={kind} role={null} term={null} />
+);
 const roleShape = (role: 'follower' | 'candidate' | 'leader') => (
   <RoleShape role={role} status="up" term={1} radius={8} />
 );
@@ -23,6 +25,7 @@ const SYMBOLS = {
   stop: markOfKind('stop'),
   crash: markOfKind('crash'),
   other: markOfKind('other'),
+  network: markOfKind('network'),
   silence: <path className={plotStyles.unknownRole} d="M-10,0H10" strokeWidth={2} strokeDasharray="2 4" />,
   leaderless: (
     <g transform="translate(0 -10)">
@@ -39,9 +42,9 @@ const SYMBOLS = {
 
 /** Explains the three roles, and those of the other symbols that the run has. */
 export function PlotLegend({ features }: { readonly features: ReadonlySet<RunFeature> }): ReactNode {
-  const optional = (['start', 'stop', 'crash', 'other', 'silence', 'leaderless', 'partition', 'loss'] as const).filter(
-    (item) => features.has(item),
-  );
+  const optional = (
+    ['start', 'stop', 'crash', 'other', 'silence', 'leaderless', 'network', 'partition', 'loss'] as const
+  ).filter((item) => features.has(item));
   return (
     <ul className={styles.legend} aria-hidden="true">
       {(['follower', 'candidate', 'leader', ...optional] as const).map((item) => (

@@ -1,6 +1,6 @@
 import { range } from 'd3';
-import { memo, type ReactNode } from 'react';
-import type { EventMark, RolePeriod } from '../../../../workers/log-viewer/queries/types.ts';
+import type { ReactNode } from 'react';
+import type { RolePeriod } from '../../../../workers/log-viewer/queries/types.ts';
 import { Lifeline, LostMessageMarks, PartitionBands } from '../../../components/timeline/shapes.tsx';
 import { crossesPath, horizontalLinesPath, segmentsPath } from '../../../geometry/paths.ts';
 import { distance, pointBetween } from '../../../geometry/plane.ts';
@@ -17,11 +17,11 @@ interface LayerProps {
 
 const LIFELINE_HEIGHTS = { follower: 3, candidate: 7, leader: 15, paused: 0 };
 const TICK_HALF_HEIGHT = 4;
-const SELECTION_RADIUS = 16;
+const SELECTION_RADIUS = 17;
 
-/** The rows of the timeline. Only the selection's layer is drawn again when another event is selected. */
-export function PlotRows({ plot, selected }: LayerProps & { readonly selected: EventMark }): ReactNode {
-  const { axis, scale, width, rowHeight, rowCount, arrows } = plot;
+/** The rows of the timeline, with the selected event and its messages highlighted. */
+export function PlotRows({ plot }: LayerProps): ReactNode {
+  const { axis, scale, width, rowHeight, rowCount, arrows, selected } = plot;
   const height = rowCount * rowHeight;
   const x = scale.xOf(positionOfMark(selected, axis));
   const selectedArrows = arrows.filter(({ message }) =>
@@ -35,13 +35,13 @@ export function PlotRows({ plot, selected }: LayerProps & { readonly selected: E
       <g data-selected="">
         <Arrows arrows={selectedArrows} />
       </g>
-      <Symbols plot={plot} />
       <circle className={styles.selection} cx={x} cy={markY(selected, rowHeight)} r={SELECTION_RADIUS} />
+      <Symbols plot={plot} />
     </svg>
   );
 }
 
-const Background = memo(function Background({ plot }: LayerProps) {
+function Background({ plot }: LayerProps): ReactNode {
   const { timeline, scale, width, rowHeight, rowCount, ticks, flags, finding } = plot;
   const { xOf } = scale;
   const height = rowCount * rowHeight;
@@ -72,7 +72,7 @@ const Background = memo(function Background({ plot }: LayerProps) {
       ))}
     </>
   );
-});
+}
 
 /** The dark edge tells a very short period from a grid line. */
 export function LeaderlessBand({ x, width, height }: Readonly<Record<'x' | 'width' | 'height', number>>): ReactNode {
@@ -85,7 +85,7 @@ export function LeaderlessBand({ x, width, height }: Readonly<Record<'x' | 'widt
   );
 }
 
-const Lifelines = memo(function Lifelines({ plot }: LayerProps) {
+function Lifelines({ plot }: LayerProps): ReactNode {
   const { timeline, scale, rowHeight, marks, arrows } = plot;
   function draw({ from, to, role, term, status }: RolePeriod, y: number, key: number): ReactNode {
     const [x, width] = [scale.xOf(from), (to - from) * scale.pixelsPerUnit];
@@ -106,9 +106,9 @@ const Lifelines = memo(function Lifelines({ plot }: LayerProps) {
       <path className={styles.lineTicks} d={segmentsPath(lineTicks)} />
     </>
   );
-});
+}
 
-const Symbols = memo(function Symbols({ plot }: LayerProps) {
+function Symbols({ plot }: LayerProps): ReactNode {
   const { termBullets, symbols, labels } = plot;
   return (
     <>
@@ -133,7 +133,7 @@ const Symbols = memo(function Symbols({ plot }: LayerProps) {
       ))}
     </>
   );
-});
+}
 
 function Arrows({ arrows }: { readonly arrows: readonly PlacedArrow[] }): ReactNode {
   const lostEnds = arrows.filter(({ message }) => message.isLost).map(({ end }) => end);

@@ -54,19 +54,8 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
       return queryLog({ type: 'getRunTimeline', run, axis, from, to, width, pinned });
     }, [run, axis, scale, width, finding]),
   );
-  const plot = useMemo(
-    () =>
-      layOutPlot(timeline?.axis === axis ? timeline : null, {
-        axis,
-        viewport,
-        scale,
-        width,
-        rowHeight,
-        rowCount: names.length,
-        finding,
-      }),
-    [timeline, axis, viewport, scale, width, rowHeight, names.length, finding],
-  );
+  const frame = { axis, viewport, scale, width, rowHeight, rowCount: names.length, finding, selected: moment.mark };
+  const plot = layOutPlot(timeline?.axis === axis ? timeline : null, frame);
 
   const pointer = useAxisPointer({
     gutterWidth,
@@ -142,7 +131,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
             </div>
           ))}
         </div>
-        <PlotRows plot={plot} selected={moment.mark} />
+        <PlotRows plot={plot} />
         {remarks.length > 0 && <p className={styles.remark}>{remarks.join(' ')}</p>}
       </div>
     </div>

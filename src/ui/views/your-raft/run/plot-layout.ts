@@ -28,6 +28,7 @@ interface PlotFrame {
   readonly rowHeight: number;
   readonly rowCount: number;
   readonly finding: Finding | null;
+  readonly selected: EventMark;
 }
 
 export interface PlacedMark extends Point, Span {
@@ -78,8 +79,11 @@ export const citedObservations = (finding: Finding | null): number[] =>
   [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map(({ observation }) => observation);
 
 export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): PlotLayout {
-  const { axis, scale, width, rowHeight, finding } = frame;
-  const marks = (timeline?.marks ?? []).map((mark): PlacedMark => {
+  const { axis, scale, width, rowHeight, finding, selected } = frame;
+  // The selected event's symbol replaces those that it overlaps, unless it is only a dot.
+  const preferred = markHalfWidth(selected) >= MARK_RADIUS ? [selected] : [];
+  const otherMarks = (timeline?.marks ?? []).filter(({ observation }) => observation !== preferred[0]?.observation);
+  const marks = [...preferred, ...otherMarks].map((mark): PlacedMark => {
     const x = scale.xOf(positionOfMark(mark, axis));
     const halfWidth = markHalfWidth(mark) - SYMBOL_OVERLAP;
     return { mark, x, y: markY(mark, rowHeight), left: x - halfWidth, right: x + halfWidth };
@@ -183,7 +187,7 @@ function placeLabels(
     const text = elide(mark.label, MAX_LABEL_LENGTH);
     const isCited = cited.has(mark.observation);
     // Only a label that the finding needs may cover a leader's bar.
-    const lifelines = (isCited ? [] : timeline!.rows[mark.row]!)
+    const lifelines = (isCited ? [] : (timeline?.rows[mark.row] ?? []))
       .filter(({ role, status }) => role === 'leader' && status === 'up')
       .map(({ from, to }): Box => ({ left: scale.xOf(from), right: scale.xOf(to), top: y - MARK_RADIUS, bottom: y }));
     const request = { at: { x, y }, text, shapeRadius: right - x + 1, slope: 0, verticalClearance: 1 } as const;

@@ -38,6 +38,7 @@ export const runText = {
     other: 'other event',
     silence: 'silent',
     leaderless: 'no leader',
+    network: 'network change',
     partition: 'partition',
     loss: 'lost',
   },

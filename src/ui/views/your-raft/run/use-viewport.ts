@@ -12,7 +12,7 @@ import {
 /** The shortest visible range: in milliseconds, or in events. */
 const MIN_SPAN: Readonly<Record<RunAxis, number>> = { time: 5, order: 4 };
 /** A run with messages opens with about this many events in view, so that the arrows can be told apart. */
-const EVENTS_WITH_MESSAGES = 100;
+const EVENTS_WITH_MESSAGES = 80;
 
 export const positionOfMark = ({ time, observation }: EventMark, axis: RunAxis): number =>
   axis === 'time' ? time : observation;
@@ -40,7 +40,8 @@ export function useViewport({ duration, features }: RunOutline, count: number, s
     const viewport = viewportAround(positionOfMark(selected, axis), share * limitsOf(axis).extent, limitsOf(axis));
     return { axis, viewport, revealed: selected.observation };
   }
-  const [state, setState] = useState(() => initialState(duration > 0 ? 'time' : 'order'));
+  // On a time axis, the messages of an election would be too close together to follow.
+  const [state, setState] = useState(() => initialState(duration > 0 && !features.has('messages') ? 'time' : 'order'));
   const { axis, viewport } = state;
   const limits = limitsOf(axis);
   const position = positionOfMark(selected, axis);
