@@ -129,7 +129,11 @@ export function indexRun(run: OrderedRun): RunIndex {
     if (event?.type === 'network' && event.sides.length > 0) features.add('partition');
     features.add(kind);
   });
-  for (const track of tracks) fallSilent(track, undefined);
+  for (const track of tracks) {
+    const { role, term } = track.roles.at(-1)!;
+    // A follower that doesn't log its term has no reason to print anything in a new one.
+    if (role !== 'follower' || term !== null) fallSilent(track, undefined);
+  }
   const fullLabelOf = createServerLabeler(run.servers);
   const labelOf = (server: ServerKey) => shorten(fullLabelOf(server), MAX_LABEL_LENGTH);
   return { run, tracks, rowOf, labelOf, ranks, features, maxTerm, maxIndex, ...indexNetwork(run, rowOf) };

@@ -100,8 +100,8 @@ function LogCells({ server: { log, commitIndex, lastIndex }, firstIndex, entryCo
         </td>
       )}
       {entries.map(({ index, term, command }) => {
-        const isCommitted = index <= (commitIndex ?? 0);
-        const description = runText.entry(term, command, isCommitted);
+        const isFilled = index <= (commitIndex ?? 0);
+        const description = runText.entry(term, command, isFilled);
         return (
           <td key={index}>
             <EntryBox
@@ -110,7 +110,7 @@ function LogCells({ server: { log, commitIndex, lastIndex }, firstIndex, entryCo
               aria-label={description}
               title={description}
               term={term}
-              state={isCommitted ? 'committed' : undefined}
+              state={isFilled ? 'committed' : undefined}
               command={showsCommands ? elide(command ?? '', MAX_COMMAND_LENGTH) : ''}
             />
           </td>

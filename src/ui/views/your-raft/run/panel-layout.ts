@@ -17,6 +17,7 @@ export interface PanelLayout {
 }
 
 const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
+const MAX_NAME_LENGTH = { wide: 32, narrow: 16 };
 const ROW_HEIGHT = { min: 34, max: 64 };
 /** The panel gets about this part of the window's height, and needs some of it for everything but the rows. */
 const PANEL_SHARE = 0.67;
@@ -32,7 +33,7 @@ export function panelLayout(
   isNarrow: boolean,
 ): PanelLayout {
   const screen = isNarrow ? 'narrow' : 'wide';
-  const names = serverLabels.map((label) => elide(label, Math.floor(MAX_NAME_WIDTH[screen] / 4.6)));
+  const names = shortenNames(serverLabels, MAX_NAME_LENGTH[screen]);
   const nameWidth = Math.ceil(
     Math.min(MAX_NAME_WIDTH[screen], Math.max(...names.map((name) => textWidth(name, 14, true) + 4))),
   );
@@ -49,7 +50,16 @@ export function panelLayout(
     rowHeight: Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, rowHeight)),
     names,
     nameWidth,
-    serverPaneWidth: hasProgress ? 440 : 376,
+    serverPaneWidth: hasProgress ? 452 : 376,
     entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + 0.01)),
   };
+}
+
+/** Long host names often differ in only one place, so the end that all of them share is left out first. */
+function shortenNames(labels: readonly string[], maxLength: number): readonly string[] {
+  const [first = ''] = labels;
+  let sharedEnd = labels.length > 1 ? first : '';
+  while (!labels.every((label) => label.endsWith(sharedEnd))) sharedEnd = sharedEnd.slice(1);
+  const isCut = sharedEnd.length > 1 && labels.some((label) => label.length > maxLength);
+  return labels.map((label) => elide(isCut ? `${label.slice(0, -sharedEnd.length)}…` : label, maxLength));
 }

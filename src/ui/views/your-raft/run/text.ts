@@ -63,15 +63,15 @@ export const runText = {
   laterEntries: 'Later entries',
   snapshot: 'snapshot',
   snapshotThrough: (index: number) => `Snapshot through index ${index}`,
-  entry: (term: number, command: string | null, isCommitted: boolean) =>
-    `Term ${term}${command ? `, command ${command}` : ''}${isCommitted ? ', committed' : ''}`,
+  entry: (term: number, command: string | null, isFilled: boolean) =>
+    `Term ${term}${command ? `, command ${command}` : ''}${isFilled ? ', at or below commitIndex' : ''}`,
   noEntry: 'no entry',
   unknown: 'unknown',
   notLogged: 'not logged yet',
   logEnd: (lastIndex: number) => (lastIndex === 0 ? 'empty' : `ends at ${lastIndex}`),
   columns: { role: 'Role', term: 'Term', vote: 'Voted for', commitIndex: 'commitIndex', lastIndex: 'Last index' },
   role: ({ role, status }: ServerMoment) =>
-    status === 'down' ? 'down' : role === null ? null : status === 'silent' ? `was ${roles[role]}` : roles[role],
+    status === 'down' ? 'down' : role === null ? null : status === 'silent' ? `${roles[role]} (silent)` : roles[role],
   vote({ vote, term }: ServerMoment): string | null {
     if (vote === null) return null;
     if (vote.candidate === null) return 'nobody';
