@@ -16,6 +16,9 @@ import {
 
 type Behavior = 'startsOver' | 'continues' | 'unclear' | 'joins';
 
+/** The old cluster may print this many lines while a new one starts. */
+const MAX_LATE_LINES = 4;
+
 /**
  * Looks at what each server does in `lines` from `start` to `end`. `lastLines` has each server's last line before
  * `start`. The line at `start` has a restart sign, or is the first line of its server.
@@ -34,17 +37,19 @@ export function startsNewCluster(
   const latestLines = new Map<ServerKey, StateLine>();
   let hasMoreThanChangedVotes = false;
   let hasJoinerCampaigned = false;
-  let newTerm = 0;
+  let continuedLineCount = 0;
+  let position = start;
 
-  for (let position = start; position < Math.min(end, start + MAX_LOOKAHEAD); position++) {
+  for (; position < Math.min(end, start + MAX_LOOKAHEAD); position++) {
     const line = lines[position]!;
     const old = lastLines.get(line.server);
     const previous = latestLines.get(line.server) ?? old;
     const sign = previous === undefined ? null : findRestartSign(previous, line);
     if (sign !== null && isBeforeLoading(previous!, lines, position)) continue;
     let behavior = behaviors.get(line.server);
-    // A second sign, or a sign after the new cluster is past its first term, belongs to a later event.
-    if (sign !== null && behavior !== undefined && (behavior === 'startsOver' || behavior === 'joins' || newTerm > 1)) {
+    const isNew = behavior === 'startsOver' || behavior === 'joins';
+    if (sign !== null && (isNew || continuedLineCount > MAX_LATE_LINES)) {
+      // This sign belongs to a later event.
       if (sign === 'clear') break;
     } else if (sign !== null) {
       behavior = 'startsOver';
@@ -54,7 +59,8 @@ export function startsNewCluster(
 
     behaviors.set(line.server, behavior!);
     latestLines.set(line.server, line);
-    if (behavior === 'startsOver' || behavior === 'joins') newTerm = Math.max(newTerm, line.term);
+    if (behavior === 'continues' || (behavior === 'unclear' && beforeFirst === undefined && old !== undefined))
+      continuedLineCount++;
     hasJoinerCampaigned ||= behavior === 'joins' && line.role !== 'follower';
   }
 
@@ -64,7 +70,8 @@ export function startsNewCluster(
     return joining > 1 && hasJoinerCampaigned && ![...behaviors.keys()].some((server) => lastLines.has(server));
   if (startingOver > 1) return hasMoreThanChangedVotes && startingOver >= continuing;
   if (continuing > 0) return continuing < joining;
-  return firstSign === 'clear' || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
+  const goesOnAlone = firstSign === 'likely' && first.role !== 'follower' && position - start > MAX_LATE_LINES;
+  return firstSign === 'clear' || goesOnAlone || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
 }
 
 function judgeWithoutSign(old: StateLine, line: StateLine, first: StateLine, hasClockRestarted: boolean): Behavior {

@@ -1,5 +1,5 @@
 /** Compares two lines of one server, for signs that the later line is from a new cluster that uses the same names. */
-import { lastIndexOf, termIn } from '../../../observed-log.ts';
+import { commandIn, lastIndexOf, termIn } from '../../../observed-log.ts';
 import type { StateLine } from '../state-line.ts';
 
 /** How far to look for a server's next line. */
@@ -21,7 +21,9 @@ export const clockWentBack = (earlier: StateLine, later: StateLine): boolean =>
 export function keepsLog(earlier: StateLine, later: StateLine): boolean {
   if (earlier.log === undefined || later.log === undefined) return true;
   const end = lastIndexOf(earlier.log);
-  return end <= later.log.snapshotIndex || termIn(later.log, end) === termIn(earlier.log, end);
+  if (end <= later.log.snapshotIndex) return true;
+  const command = commandIn(earlier.log, end);
+  return termIn(later.log, end) === termIn(earlier.log, end) && (commandIn(later.log, end) ?? command) === command;
 }
 
 /**
@@ -29,7 +31,7 @@ export function keepsLog(earlier: StateLine, later: StateLine): boolean {
  *
  * - `clear`: the server is back in its initial state, or its clock has restarted along with its state.
  * - `likely`: its term fell or its log is gone.
- * - `sameTerm`: it takes part in the election of term 1 for a second time.
+ * - `sameTerm`: it goes through term 1 for a second time, with another vote, log or role.
  */
 export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' | 'likely' | 'sameTerm' | null {
   const termFell = later.term < earlier.term;
@@ -45,9 +47,9 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   const isLogGone = !isLogKept && logEndOf(later) === 0;
   if (isLogGone && later.term === 1 && later.role !== 'follower') return 'clear';
   if (isLogGone && (later.term === 1 || later.term > earlier.term)) return 'likely';
-  if (later.term !== 1 || earlier.term !== 1 || logEndOf(later) > 0) return null;
+  if (later.term !== 1 || earlier.term !== 1) return null;
   const changedVote = typeof earlier.votedFor === 'string' && later.votedFor !== earlier.votedFor;
-  return changedVote || campaignsAgain(earlier, later) ? 'sameTerm' : null;
+  return changedVote || !isLogKept || campaignsAgain(earlier, later) ? 'sameTerm' : null;
 }
 
 const isSameFollower = (earlier: StateLine, later: StateLine): boolean =>

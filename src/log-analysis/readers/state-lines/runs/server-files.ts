@@ -3,7 +3,7 @@
  * without trusting the clocks. Parts that can't be paired with certainty stay separate runs.
  */
 import type { AddNote, StateLine } from '../state-line.ts';
-import { clockWentBack, isEarlyState } from './restart-signs.ts';
+import { clockWentBack, findRestartSign } from './restart-signs.ts';
 import { type LineSource, type RunLines, type SourceRun, splitSource } from './split-source.ts';
 
 /** The servers of one test start within this many milliseconds. */
@@ -36,8 +36,7 @@ function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
   const incomplete = files.filter((runs) => runs.length < mostRuns.length);
 
   if (incomplete.length > 0 && !files.some((runs) => runs.slice(1).some(({ isAfterMarker }) => isAfterMarker))) {
-    if (complete.length === 1 && incomplete.every(({ length }) => length === 1) && hasLostState(mostRuns))
-      return [joinRuns(files.flat())];
+    if (isOneRun(files)) return [joinRuns(files.flat())];
     if (files.every((runs) => sharesClock(runs, mostRuns))) {
       const { title, lines } = joinRuns(files.flat());
       const byTime = lines.toSorted((a, b) => a.time! - b.time!);
@@ -45,8 +44,12 @@ function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
       return splitSource(source, false, addNote).map((run) => ({ title, lines: run.lines }));
     }
   }
+  // If first lines are missing, a run can go unnoticed, so equal numbers of runs could be a coincidence.
+  const canPair = incomplete.length === 0 || complete.flat().every(({ lines }) => lines[0]!.term === 0);
   for (const [firstRun] of incomplete) addNote(UNPAIRED_NOTE, firstRun!.lines[0]!.file, firstRun!.lines[0]!.line);
-  return [...mostRuns.map((_, i) => joinRuns(complete.map((runs) => runs[i]!))), ...incomplete.flat()];
+  return canPair
+    ? [...mostRuns.map((_, i) => joinRuns(complete.map((runs) => runs[i]!))), ...incomplete.flat()]
+    : files.flat();
 }
 
 const joinRuns = (runs: readonly RunLines[]): RunLines => ({
@@ -54,23 +57,27 @@ const joinRuns = (runs: readonly RunLines[]): RunLines => ({
   lines: runs.flatMap(({ lines }) => lines),
 });
 
-/**
- * If only one file starts over, its server has lost its state, unless it ran a test as a cluster of its own. Such a
- * server wins every election immediately, and never follows another server into a new term.
- */
-const hasLostState = (runs: FileRuns): boolean =>
-  runs.every(({ lines }, i) => {
-    const isAlone = lines.some(({ role }) => role === 'leader') && !lines.some(followsAnotherServer);
-    const next = runs[i + 1]?.lines;
-    return !isAlone || (next === undefined ? !isEarlyState(lines[0]!) : rejoins(lines.at(-1)!, next));
-  });
+/** Whether the servers that start over have only lost their state, while the others continue. */
+function isOneRun(files: readonly FileRuns[]): boolean {
+  const restarting = files.filter((runs) => runs.length > 1);
+  if (restarting.length === files.length) return false;
+  if (restarting.length === 1 && !restarting[0]!.some(isClusterOfOne)) return true;
+  return restarting.every((runs) =>
+    runs.slice(1).every(({ lines }, i) => {
+      const last = runs[i]!.lines.at(-1)!;
+      // A server that rejoins its cluster skips the terms that a new cluster would go through.
+      const rejoins = (lines.find(({ term }) => term > 0)?.term ?? 0) >= Math.max(2, last.term);
+      return rejoins || findRestartSign(last, lines[0]!) !== 'clear';
+    }),
+  );
+}
+
+/** A server that runs a test by itself leads, and never follows another server into a new term. */
+const isClusterOfOne = ({ lines }: RunLines): boolean =>
+  lines.some(({ role }) => role === 'leader') && !lines.some(followsAnotherServer);
 
 const followsAnotherServer = (line: StateLine, position: number, lines: readonly StateLine[]): boolean =>
   line.role === 'follower' && line.term > (lines[position - 1]?.term ?? 0);
-
-/** Whether the server's next term is not the first term of a new cluster. */
-const rejoins = (last: StateLine, next: readonly StateLine[]): boolean =>
-  (next.find(({ term }) => term > 0)?.term ?? 0) >= Math.max(2, last.term);
 
 /** Whether the file's clock never goes back, and most of its runs start when a run of the reference file starts. */
 function sharesClock(runs: FileRuns, reference: FileRuns): boolean {

@@ -100,7 +100,8 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
         const earlier = run.lastLines.get(line.server);
         if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true, false);
       }
-      if (lateLines.isLate(run, position, end)) {
+      // One server's file doesn't show which terms the cluster has reached, so only a marker makes a line suspect there.
+      if ((!splitsAtEverySign || run.isAfterMarker) && lateLines.isLate(run, position, end)) {
         addNote(LATE_LINE_NOTE, line.file, line.line);
         continue;
       }
