@@ -165,7 +165,7 @@ export class ClusterPage {
   }
 
   /** Follows a link of the app bar, or of the bottom navigation on a phone. */
-  async goToPage(name: 'Playground' | 'Learn' | 'Practice' | 'Teach' | 'Help'): Promise<void> {
+  async goToPage(name: 'Playground' | 'Learn' | 'Practice' | 'Teach' | 'Your Raft' | 'Help'): Promise<void> {
     const bars = this.page.getByRole('banner').or(this.page.getByRole('navigation', { name: 'Main' }));
     await bars.getByRole('link', { name, exact: true }).click();
   }

@@ -104,6 +104,14 @@ test('everything works when the server is closed after the first visit', async (
     expect(missingPaths).toEqual([]);
   });
 
+  await test.step('a sample log opens', async () => {
+    await cluster.goToPage('Your Raft');
+    await page.getByRole('link', { name: 'Open Consul' }).click();
+    await expect(page.getByRole('region', { name: 'Leader changes' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(cluster.server(5)).toBeVisible();
+  });
+
   await test.step('the presentation and the notes window open', async () => {
     await new Presentation(page).startPresenting();
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);

@@ -60,6 +60,12 @@ test('the single-file build runs, writes, shows Learn and exports a scenario wit
   await page.keyboard.press('Escape');
   await expect(cluster.server(5)).toBeVisible();
 
+  // So are the worker that reads logs, and the samples.
+  await cluster.goToPage('Your Raft');
+  await page.getByRole('link', { name: 'Open etcd' }).click();
+  await expect(page.getByRole('region', { name: 'Leader changes' })).toContainText('transferred leadership');
+  await page.keyboard.press('Escape');
+
   // A link to a local file is useless to other people, so the run is shared as a scenario file.
   await page.keyboard.press('s');
   const shareDialog = page.getByRole('dialog');

@@ -2,6 +2,7 @@
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import type { Evidence, StateField } from '../../log-analysis/checks/types.ts';
 import { UnreadableInputError } from '../../log-analysis/input/log-input.ts';
+import { fieldNamed } from '../../log-analysis/readers/state-lines/fields.ts';
 import type { LineRange, QuotedEvidence, SourceLine } from './protocol.ts';
 
 const MAX_LINE_LENGTH = 2000;
@@ -44,7 +45,7 @@ function splitAtFields(text: string, fields: readonly StateField[]): string[] {
   let count = 0;
   for (const match of text.matchAll(FIELD)) {
     if (++count > MAX_FIELDS) break;
-    const name = match[1]!;
+    const name = fieldNamed(match[1]!);
     if (!fields.some((field) => field === name)) continue;
     const gap = text.slice(end, match.index);
     if (pieces.length > 0 && gap.trim() === ',') pieces.push(pieces.pop()! + gap + match[0]);

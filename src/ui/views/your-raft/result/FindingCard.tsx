@@ -58,7 +58,9 @@ export function FindingCard({ report, finding }: Props): ReactNode {
         {cause && (
           <p>
             <b>Likely cause:</b> {cause.text}
+            {cause.evidence.length > 0 && ' See'}
             <LineLinks lines={cause.evidence} />
+            {cause.evidence.length > 0 && '.'}
           </p>
         )}
         {index === 0 && report.faultCount > 0 && <FaultList report={report} />}
@@ -90,7 +92,7 @@ interface QuoteProps {
 function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {
   return (
     <li>
-      <LineLink line={evidence} className={styles.badge} isCapitalized />
+      <LineLink line={evidence} className={styles.badge} format={(label) => label.replace(/^line /, 'Line ')} />
       <div>
         {hasCaption && <p>{evidence.text}</p>}
         {hasText && (

@@ -2,11 +2,11 @@ import { type ReactNode, useCallback, useState } from 'react';
 import { LEADERLESS_TIME_EXPLANATION } from '../../../../log-analysis/timeline/leaders.ts';
 import { formatCount } from '../../../../narration/core/numbers.ts';
 import type { LeaderChangeRow, RunReport } from '../../../../workers/log-viewer/protocol.ts';
-import { useAsyncResult } from '../../../components/page/use-async-result.ts';
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
+import { useLatestReply } from '../run/use-latest-reply.ts';
 import { countLabel, formatLogTime } from '../text.ts';
-import { LineLinks } from './LineLink.tsx';
+import { LineLink, LineLinks } from './LineLink.tsx';
 import { Pager } from './Pager.tsx';
 import styles from './LeaderChangesCard.module.css';
 import resultStyles from './ResultView.module.css';
@@ -17,7 +17,7 @@ const PAGE_SIZE = 100;
 export function LeaderChangesCard({ report }: { readonly report: RunReport }): ReactNode {
   const { run, findings, hasClock, leaderChangeCount: total, timeWithoutLeader } = report;
   const [start, setStart] = useState(0);
-  const [reply] = useAsyncResult(
+  const changes = useLatestReply(
     useCallback(() => queryLog({ type: 'getLeaderChanges', run, start, count: PAGE_SIZE }), [run, start]),
   );
   const isSafe = !findings.some(({ isProven }) => isProven);
@@ -51,7 +51,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
               </tr>
             </thead>
             <tbody>
-              {reply?.value?.map((change) => (
+              {changes?.map((change) => (
                 <Row key={change.observation} change={change} hasClock={hasClock} />
               ))}
             </tbody>
@@ -71,9 +71,8 @@ function Row({ change, hasClock }: { readonly change: LeaderChangeRow; readonly 
       {hasClock && <td className={styles.time}>{formatLogTime(time)}</td>}
       <td className={styles.term}>{term === null ? 'Unknown' : <TermBullet term={term} label={`Term ${term}`} />}</td>
       <td className={styles.leader}>
-        <b>{leader}</b>
+        <LineLink line={change} format={() => leader} />
         {isReportedByOthers && ', according to another server'}
-        <LineLinks lines={[change]} />
       </td>
       <td className={styles.cause}>
         {cause.text}

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import type { ObservedLine } from '../../../../log-analysis/timeline/types.ts';
 import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 import { lineLabel } from '../text.ts';
@@ -7,27 +7,27 @@ import styles from './ResultView.module.css';
 interface Props {
   readonly line: ObservedLine;
   readonly className?: string | undefined;
-  readonly isCapitalized?: boolean;
+  /** Turns the line's label, such as "line 217", into the link's text. */
+  readonly format?: (label: string) => string;
 }
 
-/** Names a line of the log, and selects its event on the timeline. */
-export function LineLink({ line, className = styles.link, isCapitalized = false }: Props): ReactNode {
+/** Selects a line's event on the timeline. */
+export function LineLink({ line, className = styles.link, format = (label) => label }: Props): ReactNode {
   const label = useYourRaft(({ fileNames }) => lineLabel(line, fileNames));
   const isSelected = useYourRaft(({ selectedObservation }) => selectedObservation === line.observation);
+  const select = ({ currentTarget }: MouseEvent): void => {
+    yourRaftActions.selectObservation(line.observation);
+    // The timeline follows the cards, so it can be out of view.
+    currentTarget.closest(`.${styles.run}`)?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  };
   return (
-    <button
-      type="button"
-      className={className}
-      aria-current={isSelected}
-      onClick={() => yourRaftActions.selectObservation(line.observation)}
-    >
-      {isCapitalized ? label.replace(/^line /, 'Line ') : label}
+    <button type="button" className={className} aria-current={isSelected} onClick={select}>
+      {format(label)}
     </button>
   );
 }
 
-/** Lists lines in parentheses after a sentence. */
+/** Lists the lines that support the preceding sentence. */
 export function LineLinks({ lines }: { readonly lines: readonly ObservedLine[] }): ReactNode {
-  if (lines.length === 0) return null;
-  return <> ({lines.flatMap((line, i) => [i > 0 && ', ', <LineLink key={i} line={line} />])})</>;
+  return lines.flatMap((line, i) => [i > 0 ? ', ' : ' ', <LineLink key={i} line={line} />]);
 }
