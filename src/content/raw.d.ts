@@ -3,3 +3,7 @@ declare module '*.json?raw' {
   const text: string;
   export { text as default };
 }
+declare module '*.log?raw' {
+  const text: string;
+  export { text as default };
+}

@@ -90,8 +90,10 @@ export interface RunReport extends CheckResults {
 }
 
 export interface LeaderChangeRow extends LeaderChange {
-  /** The labels of the new leader, and of the servers whose votes for it are in the log. */
+  /** The label of the new leader. */
   readonly leader: string;
+  /** The number of its votes that are in the log, and the voters' labels unless there are many. */
+  readonly voteCount: number;
   readonly voters: readonly string[];
 }
 

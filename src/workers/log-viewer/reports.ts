@@ -6,6 +6,7 @@ import { quoteEvidence } from './source-lines.ts';
 
 const MAX_LISTED_RUNS = 1000;
 const MAX_FAULTS = 100;
+const MAX_VOTERS = 5;
 const MAX_NOTES = 100;
 
 export function summarizeLog({ files, runs, histories, notes }: LogAnalysis): LogOverview {
@@ -56,6 +57,11 @@ export function listLeaderChanges({ run, leaders }: AnalyzedRun, start: number, 
   return leaders.changes.slice(start, start + count).map((change) => {
     const votes = (change.term !== null && leaders.votesByTerm.get(change.term)) || [];
     const voters = votes.filter(({ candidate }) => candidate === change.server).map(({ voter }) => label(voter));
-    return { ...change, leader: label(change.server), voters };
+    return {
+      ...change,
+      leader: label(change.server),
+      voteCount: voters.length,
+      voters: voters.length > MAX_VOTERS ? [] : voters,
+    };
   });
 }

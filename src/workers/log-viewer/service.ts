@@ -3,11 +3,12 @@ import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import { type CheckedHistory, prepareHistory } from '../history-check/checked-history.ts';
 import { createRpcHandler } from '../rpc/server.ts';
 import type { RpcCall } from '../rpc/types.ts';
+import { replaceControls } from './display-text.ts';
 import type { LogViewerApi, ReadingStep } from './protocol.ts';
 import { createRunQueries } from './queries/run-queries.ts';
 import { readFiles } from './reading.ts';
 import { listLeaderChanges, reportRun } from './reports.ts';
-import { readSourceLines, replaceControls } from './source-lines.ts';
+import { readSourceLines } from './source-lines.ts';
 
 export function createLogViewerService(): RpcCall<LogViewerApi> {
   let steps: AsyncGenerator<ReadingStep, ReadingStep>;

@@ -1,12 +1,14 @@
-/** Prepares the text of a log for the page, whatever its length and its characters. */
+/** Reads a log's lines again for the page, and marks the fields that a finding depends on. */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import type { Evidence, StateField } from '../../log-analysis/checks/types.ts';
 import { UnreadableInputError } from '../../log-analysis/input/log-input.ts';
 import { fieldNamed } from '../../log-analysis/readers/state-lines/fields.ts';
+import { shorten } from './display-text.ts';
 import type { LineRange, QuotedEvidence, SourceLine } from './protocol.ts';
 
 const MAX_LINE_LENGTH = 2000;
 const MAX_QUOTE_LENGTH = 400;
+const MAX_PIECE_LENGTH = 160;
 
 export async function readSourceLines(analysis: LogAnalysis, range: LineRange): Promise<SourceLine[]> {
   const { file, line } = range;
@@ -17,7 +19,8 @@ export async function readSourceLines(analysis: LogAnalysis, range: LineRange): 
 export async function quoteEvidence(analysis: LogAnalysis, evidence: Evidence): Promise<QuotedEvidence> {
   const [text = ''] = await readTexts(analysis, { ...evidence, count: 1 });
   const pieces = splitAtFields(text, evidence.fields);
-  return { ...evidence, pieces: pieces.map((piece) => shorten(piece, MAX_QUOTE_LENGTH)) };
+  const maxLength = pieces.length === 1 ? MAX_QUOTE_LENGTH : MAX_PIECE_LENGTH;
+  return { ...evidence, pieces: pieces.map((piece) => shorten(piece, maxLength)) };
 }
 
 /** If the file has changed since it was analyzed, the only line is the error message. */
@@ -29,10 +32,6 @@ async function readTexts(analysis: LogAnalysis, { file, line, count }: LineRange
     throw error;
   }
 }
-
-/** Keeps both ends, because the end of a Raft log matters most. */
-export const shorten = (text: string, maxLength: number): string =>
-  text.length <= maxLength ? text : `${text.slice(0, maxLength / 2)} … ${text.slice(-maxLength / 2)}`;
 
 /** A key and its value, which is a list or a single word or string. The quotes may be single or escaped. */
 const FIELD = /\\?["'](\w{1,30})\\?["'] ?: ?(?:\[[^\]]*\]?|[^,}]*)/g;
@@ -53,15 +52,4 @@ function splitAtFields(text: string, fields: readonly StateField[]): string[] {
     end = match.index + match[0].length;
   }
   return [...pieces, text.slice(end)];
-}
-
-/** Characters that are invisible or that reorder the text around them. */
-const CONTROLS = /[^\P{Cc}\t\n]|\p{Bidi_Control}/gu;
-
-/** Copies plain data, and replaces the control characters in every string with a visible symbol. */
-export function replaceControls<Value>(value: Value): Value {
-  if (typeof value === 'string') return value.replace(CONTROLS, '\ufffd') as Value;
-  if (Array.isArray(value)) return value.map(replaceControls) as Value;
-  if (value?.constructor !== Object) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, replaceControls(item)])) as Value;
 }

@@ -1,6 +1,6 @@
 /** The messages of a trace or a recording, as arrows and in detail. */
 import type { ObservedMessage } from '../../../log-analysis/observation.ts';
-import { shorten } from '../source-lines.ts';
+import { shorten } from '../display-text.ts';
 import { changeAt, ROUTINE_RANK, type RunIndex } from './run-index.ts';
 import type { MessageArrow, MessageDetail, RunMoment } from './types.ts';
 

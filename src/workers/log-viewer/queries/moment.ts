@@ -3,7 +3,7 @@ import type { Observation, ObservedLog } from '../../../log-analysis/observation
 import { commandIn, lastIndexOf, termIn } from '../../../log-analysis/observed-log.ts';
 import type { Index } from '../../../raft/core/types.ts';
 import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
-import { shorten } from '../source-lines.ts';
+import { shorten } from '../display-text.ts';
 import { markOf } from './marks.ts';
 import { messagesAt } from './messages.ts';
 import { changeAt, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';

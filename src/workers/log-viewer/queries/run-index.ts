@@ -5,7 +5,7 @@ import { createServerLabeler } from '../../../log-analysis/server-label.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
-import { shorten } from '../source-lines.ts';
+import { shorten } from '../display-text.ts';
 import { MARK_KINDS, type MarkKind, type ObservedRole, type RunFeature } from './types.ts';
 
 export interface RoleChange extends ObservedRole {

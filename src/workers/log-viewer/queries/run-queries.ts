@@ -2,7 +2,7 @@
 import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
 import { createObservationDescriber } from '../../../log-analysis/timeline/describe.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
-import { shorten } from '../source-lines.ts';
+import { shorten } from '../display-text.ts';
 import { momentAt } from './moment.ts';
 import { indexRun, type RunIndex } from './run-index.ts';
 import { summarizeRange } from './timeline.ts';

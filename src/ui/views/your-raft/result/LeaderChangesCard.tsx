@@ -64,7 +64,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
 }
 
 function Row({ change, hasClock }: { readonly change: LeaderChangeRow; readonly hasClock: boolean }): ReactNode {
-  const { time, term, leader, isReportedByOthers, cause, voters, observation } = change;
+  const { time, term, leader, isReportedByOthers, cause, voters, voteCount, observation } = change;
   const isSelected = useYourRaft((state) => state.selectedObservation === observation);
   return (
     <tr data-selected={isSelected}>
@@ -78,7 +78,7 @@ function Row({ change, hasClock }: { readonly change: LeaderChangeRow; readonly 
         {cause.text}
         <LineLinks lines={cause.lines} />
       </td>
-      <td className={styles.votes}>{voters.join(', ') || 'None'}</td>
+      <td className={styles.votes}>{voters.join(', ') || (voteCount > 0 ? countLabel(voteCount, 'vote') : 'None')}</td>
     </tr>
   );
 }

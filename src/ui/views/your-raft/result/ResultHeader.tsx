@@ -34,8 +34,8 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
   return (
     <div className={styles.header}>
       <div className={styles.title}>
-        <icons.Document />
         <h1 ref={heading} tabIndex={-1}>
+          <icons.Document />
           {filesLabel(fileNames)}
         </h1>
         <p>{facts.filter(Boolean).join(' · ')}</p>
