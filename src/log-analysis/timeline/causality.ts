@@ -1,4 +1,5 @@
 /** Finds the observations of different servers whose order follows from Raft itself, whatever their clocks say. */
+import { getOrCreate } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
 
@@ -17,8 +18,7 @@ class FirstInTerm {
 
   /** Returns whether this is the first. */
   add(server: ServerKey, term: Term, observation: number): boolean {
-    let byTerm = this.byServer.get(server);
-    if (!byTerm) this.byServer.set(server, (byTerm = new Map()));
+    const byTerm = getOrCreate(this.byServer, server, () => new Map());
     if (byTerm.has(term)) return false;
     byTerm.set(term, observation);
     return true;
@@ -32,25 +32,24 @@ class FirstInTerm {
 export function findCauses(observations: readonly Observation[]): Causes {
   const candidacies = new FirstInTerm();
   const wins = new FirstInTerm();
-  const leaders: number[] = [];
+  const leaders: { readonly index: number; readonly term: Term; readonly isForced: boolean }[] = [];
   const sends = new Map<number, number>();
-  let isForced = false;
+  const forced = new Set<ServerKey>();
   observations.forEach(({ server, term, role, event }, index) => {
     if (term !== undefined && role === 'candidate') candidacies.add(server, term, index);
-    if (term !== undefined && role === 'leader' && wins.add(server, term, index)) leaders.push(index);
+    if (term !== undefined && role === 'leader' && wins.add(server, term, index))
+      leaders.push({ index, term, isForced: forced.has(server) });
     if (event?.type === 'messages') for (const { id } of event.sent) sends.set(id, index);
-    if (event?.type === 'start' && event.isForced) isForced = true;
+    if (event?.type === 'start' && event.isForced) forced.add(server);
   });
 
   const causeOf = new Int32Array(observations.length).fill(NO_CAUSE);
   const isDelivery = new Uint8Array(observations.length);
-  // After a forced restart, the terms of the separate parts of a cluster are unrelated.
-  if (!isForced) {
-    leaders.sort((a, b) => observations[a]!.term! - observations[b]!.term!);
-    leaders.forEach((index, rank) => {
-      const earlier = leaders[rank - 1];
-      if (earlier !== undefined && observations[earlier]!.term !== observations[index]!.term) causeOf[index] = earlier;
-    });
+  // Leaders are elected in the order of their terms, except that a forced restart begins a separate sequence of terms.
+  let earlier: (typeof leaders)[number] | undefined;
+  for (const leader of leaders.sort((a, b) => a.term - b.term)) {
+    if (earlier && earlier.term < leader.term) causeOf[leader.index] = earlier.index;
+    if (!leader.isForced) earlier = leader;
   }
 
   const votes = new FirstInTerm();

@@ -29,7 +29,9 @@ function findLeaderLoss(
     if (server === leader?.server && (isGone(observation) || event?.type === 'start' || (role && role !== 'leader')))
       stepDown = Math.min(stepDown, times[index]!);
     const isLaterTerm = term !== undefined && term > (leader?.term ?? Infinity);
-    if (isLeaderless(observation) && role !== 'leader') {
+    // A server that campaigns for the leader's own term, or an earlier one, has only not heard of the leader yet.
+    const isBehind = term !== undefined && (role === 'candidate' ? term : term + 1) <= (leader?.term ?? -1);
+    if (isLeaderless(observation) && role !== 'leader' && !isBehind) {
       if (!searches.has(server)) searches.set(server, times[index]!);
     } else if (isGone(observation) || event?.type === 'leaderKnown' || (role === 'follower' && !isLaterTerm)) {
       searches.delete(server);
@@ -38,11 +40,11 @@ function findLeaderLoss(
   return { stepDown, searches };
 }
 
-/** Leaves out each leader whose term had already ended when it won. */
+/** Leaves out each leader that won when its term or a later one already had a leader. */
 function withoutStaleLeaders(changes: readonly LeaderChange[]): LeaderChange[] {
   let highestTerm = -1;
   return changes.filter(({ term, cause }) => {
-    if (term !== null && term < highestTerm && cause.type !== 'forcedRestart') return false;
+    if (term !== null && term <= highestTerm && cause.type !== 'forcedRestart') return false;
     highestTerm = term ?? highestTerm;
     return true;
   });

@@ -89,13 +89,16 @@ function divideAtBirths(span: Span, births: readonly number[]): Span[] {
   return spans;
 }
 
-/** Orders the spans so that the founder of each cluster comes before the servers that join it. */
-function orderSpans(chains: readonly (readonly Span[])[]): Span[] {
+/**
+ * Orders the spans so that the founder of each cluster comes before the servers that join it. Spans in different lists are
+ * known to be in different clusters.
+ */
+function orderSpans(chains: readonly (readonly Span[])[]): Span[][] {
   const longest = chains.reduce((a, b) => (b.length > a.length ? b : a));
   const isRebuild = (_: Span, index: number): boolean => index === 0 || chains.some((chain) => chain[index]!.isReborn);
   // If every server's log covers every cluster, counting is more reliable than their clocks.
   if (chains.every(({ length }) => length === longest.length) && longest.every(isRebuild)) {
-    return longest.flatMap((_, index) =>
+    return longest.map((_, index) =>
       chains
         .map((chain) => chain[index]!)
         .sort((a, b) => Number(b.isReborn) - Number(a.isReborn) || startOf(a) - startOf(b)),
@@ -119,7 +122,7 @@ function orderSpans(chains: readonly (readonly Span[])[]): Span[] {
       !campaignsBefore(span.lives, birth);
     ranks.set(span, waitsForFounder ? birth + 0.001 : startOf(span));
   }
-  return spans.sort((a, b) => ranks.get(a)! - ranks.get(b)!);
+  return [spans.sort((a, b) => ranks.get(a)! - ranks.get(b)!)];
 }
 
 interface Generation {
@@ -151,6 +154,8 @@ function claimsOf({ lives }: Span): string[] {
 
 /** Two servers of one cluster can only disagree about a term if both were running at about the same time. */
 function ranAtDifferentTimes(a: Span, b: Span): boolean {
+  // Recovering two servers from peers.json divides a cluster, whenever it is done.
+  if ([a, b].every(({ lives }) => lives.some(({ isForced }) => isForced))) return false;
   const [earlier, later] = startOf(a) <= startOf(b) ? [a, b] : [b, a];
   const { isEmpty, isFounder, boot } = later.lives[0]!;
   return startOf(later) - endOf(earlier) > (isEmpty || (isFounder && boot !== null) ? 0 : NEARBY);
@@ -159,11 +164,11 @@ function ranAtDifferentTimes(a: Span, b: Span): boolean {
 /** A span is only compared with this many of the latest clusters. */
 const MAX_OPEN_GENERATIONS = 8;
 
-/** Returns the spans of each cluster, with each server's spans in order. */
-export function divideIntoGenerations(livesByServer: ReadonlyMap<ServerKey, readonly Life[]>): Span[][] {
+/** Adds each span to the latest cluster that it doesn't contradict. */
+function assignSpans(spans: readonly Span[]): Span[][] {
   const generations: Generation[] = [];
-  const positions = new Map<Span | null, number>([[null, 0]]);
-  for (const span of orderSpans(Array.from(livesByServer, ([server, lives]) => divideIntoSpans(server, lives)))) {
+  const positions = new Map<Span | null, number>();
+  for (const span of spans) {
     const claims = claimsOf(span);
     const uuids = [...new Set(span.lives.flatMap(({ id, addressById }) => [id ?? '', ...addressById.keys()]))].filter(
       isUuid,
@@ -184,5 +189,9 @@ export function divideIntoGenerations(livesByServer: ReadonlyMap<ServerKey, read
     for (const id of uuids) generation.uuids.add(id);
     for (const claim of claims) generation.claims.set(claim, span);
   }
-  return generations.map(({ spans }) => spans);
+  return generations.map((generation) => generation.spans);
 }
+
+/** Returns the spans of each cluster, with each server's spans in order. */
+export const divideIntoGenerations = (livesByServer: ReadonlyMap<ServerKey, readonly Life[]>): Span[][] =>
+  orderSpans(Array.from(livesByServer, ([server, lives]) => divideIntoSpans(server, lives))).flatMap(assignSpans);

@@ -56,7 +56,7 @@ export interface SourceName {
 export function nameSource({ source }: Life, fileNames: readonly string[]): SourceName {
   const path = fileNames[source.file] ?? '';
   const folder = path.slice(0, Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
-  const name = source.prefix === '' ? path.slice(folder.length) : source.prefix.replace(/\[\d+\]/, '');
+  const name = source.origin === '' ? path.slice(folder.length) : source.origin.replace(/\[\d+\]/, '');
   return { folder, stem: name.replace(/(?:-\d{10,19})?\.(?:log|txt|jsonl?|out)\b.*/, '') || 'server' };
 }
 
@@ -65,6 +65,11 @@ export interface Writer {
   /** False if the key is only the name of the source, so that other lines may refer to the same server by another key. */
   readonly isIdentified: boolean;
 }
+
+const campaignTimesOf = ({ events }: Life): number[] =>
+  events.flatMap(({ statement: { type }, time }) =>
+    (type === 'candidate' || type === 'electionWon') && time !== null && time % 1000 !== 0 ? [time] : [],
+  );
 
 /** A life that doesn't identify itself belongs to the server that wrote the rest of the same log. */
 export function identifyWriters(
@@ -87,18 +92,34 @@ export function identifyWriters(
     writers.set(life, { key, isIdentified: true });
     getOrCreate(keysByPath, folder + stem, () => new Set<ServerKey>()).add(key);
   }
+  // An excerpt that was given together with its original has campaigns at exactly the same times.
+  const writersByCampaign = new Map<number, Writer>();
+  function addCampaigns(writer: Writer, life: Life): void {
+    for (const time of campaignTimesOf(life)) writersByCampaign.set(time, writer);
+  }
+  writers.forEach(addCampaigns);
   lives.forEach((life, index) => {
     if (writers.has(life)) return;
     const { folder, stem } = nameSource(life, fileNames);
     const keys = [...(keysByPath.get(folder + stem) ?? [])];
     const previous = lives[index - 1];
+    const copied = campaignTimesOf(life)
+      .map((time) => writersByCampaign.get(time))
+      .find(Boolean);
     if (previous?.source === life.source && !life.followsGap) writers.set(life, writers.get(previous)!);
+    else if (copied) writers.set(life, copied);
     else if (keys.length === 1) writers.set(life, { key: keys[0]!, isIdentified: true });
     else {
       const name = foldersByStem.get(stem)!.size > 1 ? folder + stem : stem;
       const key = previous?.source === life.source ? `${name} from line ${life.events[0]!.line}` : name;
       writers.set(life, { key, isIdentified: knownKeys.has(key) });
     }
+    addCampaigns(writers.get(life)!, life);
   });
   return writers;
 }
+
+/** Whether lines without the writer's address mention the supposed writer as another server, so that it didn't write them all. */
+export const isOwnPeer = (life: Life, key: ServerKey, directory: Directory): boolean =>
+  [...life.peers].some((peer) => directory.resolve(life, peer) === key) &&
+  !life.events.some(({ statement }) => 'address' in statement && statement.address !== null);

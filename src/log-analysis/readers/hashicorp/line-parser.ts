@@ -1,4 +1,5 @@
 /** Finds a known message in a line of hclog's text or JSON format, or of the older plain format. */
+import { findTimestamp } from '../../input/timestamps.ts';
 import type { Interner } from '../interner.ts';
 import { type Fields, MESSAGES } from './messages.ts';
 import { parseSentence, SENTENCE_STARTS } from './sentences.ts';
@@ -28,7 +29,7 @@ function formatJsonValue(value: unknown): string {
   if (typeof value === 'string') return value;
   if (typeof value === 'number') return String(value);
   if (typeof value !== 'object' || value === null) return '';
-  const { ID: id, Address: address, IP: ip, Port: port } = value as Readonly<Record<string, unknown>>;
+  const { ID: id, Address: address, IP: ip, Port: port } = value as JsonRecord;
   if (typeof id === 'string' && typeof address === 'string') return `{Voter ${id} ${address}}`;
   if (typeof ip === 'string' && typeof port === 'number') return `${ip.includes(':') ? `[${ip}]` : ip}:${port}`;
   return '{}';
@@ -36,26 +37,53 @@ function formatJsonValue(value: unknown): string {
 
 export interface ParsedLine {
   readonly statement: Statement;
-  /** The part of the line before the message, or before the JSON record. */
-  readonly prefix: string;
-  /** The text that has the line's time. */
-  readonly timestamp: string;
+  /** The part of the prefix that stays the same for one process, such as a container's name, or a host and a pid. */
+  readonly origin: string;
+  readonly time: number | null;
+}
+
+const MAX_PREFIX_LENGTH = 300;
+const LEVEL_AND_LOGGER = /\[[A-Z]{3,5}\].*|(?:(?<=\s|^)[\w.-]+: +){1,2}$/;
+const TIMESTAMP =
+  /(?:\d{4}[-/]\d\d[-/]\d\d[T ]|(?:[A-Z][a-z]{2} +){1,2}\d\d? )?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?/g;
+/** Line numbers from `cat -n` and `grep -n`, and uptimes. */
+const COUNTER = /^[\s[]*\d+(?:\.\d+)?[\]\s:-]|(?<=\S):\d+:/g;
+
+function findOrigin(prefix: string): string {
+  if (prefix.length > MAX_PREFIX_LENGTH || prefix.includes('"')) return '';
+  return prefix
+    .replace(LEVEL_AND_LOGGER, '')
+    .replace(TIMESTAMP, '')
+    .replace(COUNTER, ' ')
+    .replace(/[\s|:]+/g, ' ')
+    .trim();
+}
+
+type JsonRecord = Readonly<Record<string, unknown>>;
+
+/** The text must start with a brace. */
+function parseRecord(text: string): JsonRecord | null {
+  try {
+    return JSON.parse(text.slice(0, text.lastIndexOf('}') + 1)) as JsonRecord;
+  } catch {
+    return null;
+  }
 }
 
 function parseJsonLine(text: string, start: string): ParsedLine | null {
   const recordStart = text.indexOf('{');
-  let record: Readonly<Record<string, unknown>>;
-  try {
-    record = JSON.parse(text.slice(recordStart, text.lastIndexOf('}') + 1)) as typeof record;
-  } catch {
-    return null;
-  }
+  const record = recordStart < 0 ? null : parseRecord(text.slice(recordStart));
+  if (record === null) return null;
   const message = formatJsonValue(record['@message']);
   const statement =
     MESSAGES.get(message)?.((...names) => names.map((name) => formatJsonValue(record[name])).find(Boolean) ?? null) ??
     (message.includes(start) ? parseSentence(start, message.slice(message.indexOf(start) + start.length)) : null);
   return (
-    statement && { statement, prefix: text.slice(0, recordStart), timestamp: formatJsonValue(record['@timestamp']) }
+    statement && {
+      statement,
+      origin: findOrigin(text.slice(0, recordStart)),
+      time: findTimestamp(formatJsonValue(record['@timestamp'])),
+    }
   );
 }
 
@@ -64,14 +92,12 @@ const BEFORE_MESSAGE = /(?:\w:|[A-Z]\]) {1,3}$/;
 
 function parseTextLine(text: string, start: string, position: number): ParsedLine | null {
   const prefix = text.slice(0, position);
-  let rest = text.slice(position + start.length, position + MAX_MESSAGE_LENGTH).trimEnd();
-  // A log collector has put the line in a JSON string.
-  if (prefix.includes('":"')) rest = rest.replace(/(?:\\n|(?<!\\)").*/, '').replaceAll(String.raw`\"`, '"');
+  const rest = text.slice(position + start.length, position + MAX_MESSAGE_LENGTH).trimEnd();
   const parse = MESSAGES.get(start);
   const isWholeMessage = rest === '' || rest.startsWith(': ');
   const statement = parse && isWholeMessage ? parse(readTextFields(rest)) : parseSentence(start, rest);
   const isLogged = BEFORE_MESSAGE.test(prefix.slice(-5)) || (statement?.type === 'boot' && !parse);
-  return statement && isLogged ? { statement, prefix, timestamp: prefix } : null;
+  return statement && isLogged ? { statement, origin: findOrigin(prefix), time: findTimestamp(prefix) } : null;
 }
 
 /** Replaces every string by a copy that doesn't keep the whole line in memory. */
@@ -84,12 +110,24 @@ function internStrings(value: object, intern: Interner): void {
   }
 }
 
-export function parseLine(text: string, intern: Interner): ParsedLine | null {
+function parsePlainLine(text: string): ParsedLine | null {
   const match = MESSAGE_START.exec(text);
-  if (match === null) return null;
-  const parsed = text.includes('"@message"')
-    ? parseJsonLine(text, match[0])
-    : parseTextLine(text, match[0], match.index);
+  // A Consul client also logs new leaders, but it is not a Raft server.
+  if (match === null || text.includes('agent.client')) return null;
+  return text.includes('"@message"') ? parseJsonLine(text, match[0]) : parseTextLine(text, match[0], match.index);
+}
+
+const COLLECTED_ORIGIN = /"(?:pod(?:_?name)?|container_?name|host(?:name)?)": ?"([^"]{1,200})"/gi;
+
+/** A log collector puts the line in one field of a JSON record, and says in other fields where it came from. */
+function parseCollectedLine(text: string): ParsedLine | null {
+  const record = MESSAGE_START.test(text) ? parseRecord(text) : null;
+  const parsed = record && parsePlainLine(formatJsonValue(record['log'] ?? record['message'] ?? record['line']));
+  return parsed && { ...parsed, origin: Array.from(text.matchAll(COLLECTED_ORIGIN), (match) => match[1]).join(' ') };
+}
+
+export function parseLine(text: string, intern: Interner): ParsedLine | null {
+  const parsed = text[0] === '{' && !text.includes('"@message"') ? parseCollectedLine(text) : parsePlainLine(text);
   if (parsed) internStrings(parsed.statement, intern);
   return parsed;
 }

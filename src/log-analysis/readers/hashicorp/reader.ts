@@ -3,11 +3,10 @@
  * assigned to a source, then to a life of a process, then to a server, and finally to a cluster.
  */
 import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts';
-import { findTimestamp } from '../../input/timestamps.ts';
 import type { FormatReader, InputNote, ObservedRun, ServerKey } from '../../observation.ts';
 import { createInterner } from '../interner.ts';
 import { divideIntoGenerations } from './generations.ts';
-import { createDirectory, findOwnAddress, identifyWriters } from './identities.ts';
+import { createDirectory, findOwnAddress, identifyWriters, isOwnPeer } from './identities.ts';
 import { parseLine } from './line-parser.ts';
 import { findLives, type Life } from './lives.ts';
 import { buildRun } from './observations.ts';
@@ -30,28 +29,6 @@ const DISTINCTIVE: readonly Statement['type'][] = [
   'contactLost',
 ];
 
-const MAX_PREFIX_LENGTH = 300;
-const LEVEL_AND_LOGGER = /\[[A-Z]{3,5}\].*|(?:(?<=\s|^)[\w.-]+: +){1,2}$/;
-const TIMES_AND_NUMBERS =
-  /(?:\d{4}[-/]\d\d[-/]\d\d[T ]|(?:[A-Z][a-z]{2} +){1,2}\d\d? )?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?|^[\s[]*[\d.]+[\]\s:-]|(?<=[a-z]):\d+:/g;
-
-/** Returns the part of a prefix that stays the same for one process, such as a container's name or a host and a pid. */
-function toSourcePrefix(prefix: string): string {
-  if (prefix.length > MAX_PREFIX_LENGTH || prefix.includes('"')) return '';
-  return prefix
-    .replace(LEVEL_AND_LOGGER, '')
-    .replace(TIMES_AND_NUMBERS, '')
-    .replace(/[\s|:]+/g, ' ')
-    .trim();
-}
-
-const noteAbout = ({ events }: Life, text: string): InputNote => ({
-  file: events[0]!.file,
-  line: events[0]!.line,
-  text,
-  count: 1,
-});
-
 function readCluster(
   lives: readonly Life[],
   fileNames: readonly string[],
@@ -62,28 +39,23 @@ function readCluster(
   const writers = identifyWriters(lives, directory, fileNames);
   const livesByServer = new Map<ServerKey, Life[]>();
   let knowsAllWriters = true;
-  function note(life: Life, text: string): void {
-    if (!notes.has(life.source)) notes.set(life.source, noteAbout(life, text));
+  function note({ source, events }: Life, text: string): void {
+    if (!notes.has(source)) notes.set(source, { file: source.file, line: events[0]!.line, text, count: 1 });
   }
   for (const life of lives) {
     const { key, isIdentified } = writers.get(life)!;
+    if (isOwnPeer(life, key, directory)) {
+      note(
+        life,
+        'Several servers seem to have written these lines, which don’t name their server. Use one file for each server.',
+      );
+      continue;
+    }
     if (life.isPartial)
       note(
         life,
         'Several servers wrote to this log without a prefix, so only the lines that name their server were read.',
       );
-    if (
-      life.address !== null &&
-      life.peers.has(life.address) &&
-      !life.isPartial &&
-      !life.events.some(({ statement }) => 'address' in statement && statement.address !== null)
-    ) {
-      note(
-        life,
-        'Several servers seem to have written these lines, which don’t name their server. Give each server’s log as its own file.',
-      );
-      continue;
-    }
     if (!isIdentified)
       note(
         life,
@@ -108,9 +80,9 @@ export function createHashicorpReader(fileNames: readonly string[]): FormatReade
       const parsed = parseLine(text, intern);
       if (parsed === null) return false;
       const { statement } = parsed;
-      const prefix = intern(toSourcePrefix(parsed.prefix));
-      const source = getOrCreate(sources, `${file} ${prefix}`, () => ({ file, prefix, entries: [] }));
-      source.entries.push({ file, line, time: findTimestamp(parsed.timestamp), statement });
+      const origin = intern(parsed.origin);
+      const source = getOrCreate(sources, `${file} ${origin}`, () => ({ file, origin, entries: [] }));
+      source.entries.push({ file, line, time: parsed.time, statement });
       usesPreVote ||=
         statement.type === 'usesPreVote' ||
         statement.type === 'preVoteWon' ||

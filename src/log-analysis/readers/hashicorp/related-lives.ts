@@ -42,14 +42,15 @@ function connect(lives: readonly Life[], fileNames: readonly string[]): Life[][]
   return [...groups.values()];
 }
 
+const hasWin = (lives: readonly Life[], isAlone: boolean): boolean =>
+  lives.some(({ events }) =>
+    events.some(({ statement }) => statement.type === 'electionWon' && statement.isAlone === isAlone),
+  );
+
 /** Whether the lives show who else is in their cluster, or that nobody else is. */
 const showsMembers = (lives: readonly Life[]): boolean =>
-  lives.some(
-    ({ peers, addressById, addedServers, events }) =>
-      peers.size + addressById.size > 0 ||
-      addedServers.size > 1 ||
-      events.some(({ statement }) => statement.type === 'electionWon' && statement.isAlone),
-  );
+  lives.some(({ peers, addressById, addedServers }) => peers.size + addressById.size > 0 || addedServers.size > 1) ||
+  (hasWin(lives, true) && !hasWin(lives, false));
 
 const startOf = (lives: readonly Life[]): number => lives.reduce((time, { start }) => Math.min(time, start), Infinity);
 const endOf = (lives: readonly Life[]): number => lives.reduce((time, { end }) => Math.max(time, end), -Infinity);

@@ -61,9 +61,9 @@ export interface Entry<Content extends Statement = Statement> extends LinePositi
   readonly statement: Content;
 }
 
-/** The lines that one file has with one prefix, such as a container's name. */
+/** The lines that one file has with one origin in their prefix, such as a container's name. */
 export interface Source {
   readonly file: number;
-  readonly prefix: string;
+  readonly origin: string;
   readonly entries: Entry[];
 }
