@@ -24,7 +24,8 @@ const HEAD_LENGTH = 10_000;
 export function startsWithHistoryRecords(lines: readonly string[]): boolean {
   const head = lines.slice(0, HEAD_LINES).join('\n').slice(0, HEAD_LENGTH);
   if (syntaxOf(head) === 'edn') return head.includes(':process');
-  const hasField = (names: string): boolean => new RegExp(`["“](${names})["”]\\s*:`, 'i').test(head);
+  const firstRecord = head.slice(0, head.indexOf('}') + 1) || head;
+  const hasField = (names: string): boolean => new RegExp(`["“](${names})["”]\\s*:`, 'i').test(firstRecord);
   return (hasField('op') && hasField('call|client')) || (hasField('process') && hasField('f') && hasField('type'));
 }
 

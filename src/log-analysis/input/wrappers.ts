@@ -12,7 +12,7 @@ interface WrappedOutput {
 
 type JsonRecord = Readonly<Record<string, unknown>>;
 
-const JSON_WRAPPER = /^\{(?:"log":"|"Time":"[^"]*","Action":"|"Action":")|"__REALTIME_TIMESTAMP"/;
+const JSON_WRAPPER = /^\{(?:"log": ?"|(?:"Time": ?"[^"]*", ?)?"Action": ?")|"__REALTIME_TIMESTAMP"/;
 /** Kubernetes marks each part of a long line with P, and the last part with F. */
 const KUBERNETES_PREFIX = /^\d{4}-\S{15,35} (stdout|stderr) ([PF]) /;
 const DOCKER_FIELDS: readonly string[] = ['log', 'stream', 'time', 'attrs'];
