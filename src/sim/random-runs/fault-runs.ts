@@ -48,13 +48,22 @@ export interface RandomRunOptions {
   readonly extraDisabledRules?: readonly MutantId[];
   /** The options that are on. By default, each run draws its own and switches them as it goes. */
   readonly enabledOptions?: readonly OptionId[];
+  /** Set to false to end the run as soon as the faults are healed, which is much faster. */
+  readonly checksLiveness?: boolean;
   /** Called after every step, to inspect the world. */
   readonly onStep?: (world: World) => void;
 }
 
 export function simulateFaultRun(
   seed: number,
-  { steps = 60, servers, extraDisabledRules: disabledRules = [], enabledOptions, onStep }: RandomRunOptions = {},
+  {
+    steps = 60,
+    servers,
+    extraDisabledRules: disabledRules = [],
+    enabledOptions,
+    checksLiveness = true,
+    onStep,
+  }: RandomRunOptions = {},
 ): RandomRunResult {
   const random = createRandomSource(seed);
   const run = randomRun(seed, random, servers, enabledOptions);
@@ -79,7 +88,7 @@ export function simulateFaultRun(
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
   });
-  const livenessFailure = checkLiveness(world, random, changesMembers);
+  const livenessFailure = checksLiveness ? checkLiveness(world, random, changesMembers) : '';
   return {
     run: world.run,
     violations: toArray(world.violations),

@@ -30,7 +30,7 @@ function splitByServer(states: readonly SimulatedState[], seed: number): Record<
 test.each(FIRST_SEEDS)('state lines of correct runs from seed %i raise no alarm', (firstSeed) => {
   const thinnedLines: string[][] = [];
   for (let seed = firstSeed; seed < firstSeed + RUNS_PER_TEST; seed++) {
-    const { states } = simulateStates(seed, { steps: 25 });
+    const { states } = simulateStates(seed, { steps: 40, checksLiveness: false });
     expect(countCleanRuns({ 'all.log': printStateLines(states) }, `seed ${seed}`)).toBe(1);
     thinnedLines.push(printStateLines(states, { dropRate: 0.1, seed }));
     if (seed % 4 === 0) expect(countCleanRuns(splitByServer(states, seed), `seed ${seed}, per server`)).toBe(1);

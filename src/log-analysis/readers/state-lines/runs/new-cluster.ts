@@ -16,8 +16,8 @@ import {
 
 type Behavior = 'startsOver' | 'continues' | 'unclear' | 'joins';
 
-/** The old cluster may print this many lines while a new one starts. */
-const MAX_LATE_LINES = 4;
+/** While a cluster starts, it and the old cluster may print this many lines that are past term 0. */
+const MAX_STARTUP_LINES = 4;
 
 /**
  * Looks at what each server does in `lines` from `start` to `end`. `lastLines` has each server's last line before
@@ -37,10 +37,9 @@ export function startsNewCluster(
   const latestLines = new Map<ServerKey, StateLine>();
   let hasMoreThanChangedVotes = false;
   let hasJoinerCampaigned = false;
-  let continuedLineCount = 0;
-  let position = start;
+  let ordinaryLineCount = 0;
 
-  for (; position < Math.min(end, start + MAX_LOOKAHEAD); position++) {
+  for (let position = start; position < Math.min(end, start + MAX_LOOKAHEAD); position++) {
     const line = lines[position]!;
     const old = lastLines.get(line.server);
     const previous = latestLines.get(line.server) ?? old;
@@ -48,10 +47,11 @@ export function startsNewCluster(
     if (sign !== null && isBeforeLoading(previous!, lines, position)) continue;
     let behavior = behaviors.get(line.server);
     const isNew = behavior === 'startsOver' || behavior === 'joins';
-    if (sign !== null && (isNew || continuedLineCount > MAX_LATE_LINES)) {
-      // This sign belongs to a later event.
-      if (sign === 'clear') break;
-    } else if (sign !== null) {
+    const isPastStart = ordinaryLineCount > MAX_STARTUP_LINES;
+    // Such a sign belongs to a later event.
+    if (sign === 'clear' && (isNew || isPastStart)) break;
+    if (sign === null && line.term > 0) ordinaryLineCount++;
+    if (sign !== null && !isNew && !(behavior === 'continues' && isPastStart)) {
       behavior = 'startsOver';
       hasMoreThanChangedVotes ||= sign !== 'sameTerm' || campaignsAgain(previous!, line);
     } else if (old === undefined) behavior ??= line.term === 0 ? 'joins' : 'unclear';
@@ -59,18 +59,15 @@ export function startsNewCluster(
 
     behaviors.set(line.server, behavior!);
     latestLines.set(line.server, line);
-    if (behavior === 'continues' || (behavior === 'unclear' && beforeFirst === undefined && old !== undefined))
-      continuedLineCount++;
     hasJoinerCampaigned ||= behavior === 'joins' && line.role !== 'follower';
   }
 
   const count = (wanted: Behavior): number => [...behaviors.values()].filter((other) => other === wanted).length;
   const [startingOver, continuing, joining] = [count('startsOver'), count('continues'), count('joins')];
-  if (startingOver === 0)
-    return joining > 1 && hasJoinerCampaigned && ![...behaviors.keys()].some((server) => lastLines.has(server));
+  if (startingOver === 0) return joining > 1 && hasJoinerCampaigned && continuing === 0;
   if (startingOver > 1) return hasMoreThanChangedVotes && startingOver >= continuing;
   if (continuing > 0) return continuing < joining;
-  const goesOnAlone = firstSign === 'likely' && first.role !== 'follower' && position - start > MAX_LATE_LINES;
+  const goesOnAlone = firstSign === 'likely' && first.role !== 'follower' && ordinaryLineCount > MAX_STARTUP_LINES;
   return firstSign === 'clear' || goesOnAlone || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
 }
 

@@ -34,12 +34,17 @@ export function keepsLog(earlier: StateLine, later: StateLine): boolean {
  * - `sameTerm`: it goes through term 1 for a second time, with another vote, log or role.
  */
 export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' | 'likely' | 'sameTerm' | null {
+  // A server that has forgotten only its term still has entries or a vote, which a new server can't have.
+  const keepsVote = typeof later.votedFor === 'string' && later.votedFor !== '0' && later.votedFor === earlier.votedFor;
+  if (later.term === 0 && earlier.term > 0 && (keepsVote || (logEndOf(later) > 0 && keepsLog(earlier, later))))
+    return null;
   const termFell = later.term < earlier.term;
   const isLogKept = keepsLog(earlier, later);
   if (clockWentBack(earlier, later)) {
     const isFromDisk = !termFell && isLogKept && (!isEarlyState(later) || isSameFollower(earlier, later));
     if (!isFromDisk && (termFell || later.term <= 1 || later.time! < earlier.time! / 2)) return 'clear';
   }
+  if (earlier.mayBeUnsaved === true) return null;
   if (termFell) {
     if (isLogKept && logEndOf(earlier) > 0 && logEndOf(later) > 0 && later.term > 1) return null;
     return later.term === 0 || !isLogKept || (later.term === 1 && later.role !== 'follower') ? 'clear' : 'likely';
