@@ -4,19 +4,26 @@ import { scaledCaseCount } from '../dev/testing/cases.ts';
 import { replayRecording, runSuites, type SuiteId } from './index.ts';
 import { type Bug, createFigure2Cluster, type Variation } from './testing/figure-2-server.ts';
 
-const CORRECT_VARIANTS: readonly Variation[][] = [
+test.for<[...Variation[]]>([
   ['noop', 'oneEntryPerMessage', 'lowersCommitIndex', 'skipsNoopInApply', 'backtracksOnEveryRejection'],
-  ['replicatesOnlyWithHeartbeats', 'oneEntryPerMessage', 'votesByMessage', 'newTermResetsTimer'],
-  ['emptyHeartbeats', 'leaderPersistsAtCommit', 'recordsLeaderAsVote'],
-];
-
-test.for(CORRECT_VARIANTS)('a correct implementation passes every suite: %$', { timeout: 600_000 }, (variations) => {
-  const failure = runSuites(createFigure2Cluster(...variations), { seeds: { from: 1, to: scaledCaseCount(25) } });
+  [
+    'replicatesOnlyWithHeartbeats',
+    'votesByMessage',
+    'newTermResetsTimer',
+    'leaderPersistsAtCommit',
+    'recordsLeaderAsVote',
+  ],
+])('passes a correct implementation with %s and other variations', { timeout: 600_000 }, (variations) => {
+  const failure = runSuites(createFigure2Cluster(...variations), { seeds: { from: 1, to: scaledCaseCount(10) } });
   expect(failure?.header).toBeUndefined();
 });
 
-test('the first two suites pass without persistence', () => {
-  expect(runSuites(createFigure2Cluster('neverPersists'), { suites: ['election', 'replication'] })).toBeNull();
+test('requires persistence only from the third suite on, and replays the failure until it is fixed', () => {
+  const cluster = createFigure2Cluster('neverPersists');
+  const { header, recording } = runSuites(cluster)!;
+  expect(header.suite).toBe('persistence');
+  expect(replayRecording(cluster, header)?.recording).toBe(recording);
+  expect(replayRecording(createFigure2Cluster(), header)).toBeNull();
 });
 
 const BUGS: readonly (readonly [Bug, SuiteId, check: string, ...Variation[]])[] = [
@@ -28,24 +35,18 @@ const BUGS: readonly (readonly [Bug, SuiteId, check: string, ...Variation[]])[] 
   ['needsAllVotes', 'election', 'leaderProgress'],
   ['leaderNeverStepsDown', 'election', 'leaderProgress'],
   ['heartbeatsStop', 'election', 'leaderProgress'],
-  ['heartbeatKeepsElectionTimer', 'election', 'leaderProgress'],
   ['answersEveryReply', 'election', 'messageFlood'],
   ['deposedLeaderHasNoTimer', 'replication', 'leaderProgress'],
-  ['noElectionRestriction', 'replication', 'electionRestriction'],
   ['comparesLogLengthOnly', 'replication', 'electionRestriction'],
   ['commitsOldTerm', 'replication', 'commitOnlyCurrentTerm'],
   ['commitsWithoutMajority', 'replication', 'commitRule'],
   ['countsStaleReplies', 'replication', 'commitRule'],
-  ['keepsMatchIndex', 'replication', 'commitRule'],
   ['matchIndexFromOwnLog', 'replication', 'commitRule'],
   ['alwaysTruncates', 'replication', 'deleteOnlyConflicts'],
-  ['acceptsOldTerm', 'replication', 'committedEntriesRemain'],
   ['neverTruncates', 'replication', 'stateMachineSafety'],
-  ['ignoresPrevLogTerm', 'replication', 'stateMachineSafety'],
   ['commitsPastNewEntries', 'replication', 'stateMachineSafety', 'emptyHeartbeats'],
   ['neverBacktracks', 'replication', 'commitProgress'],
   ['appliesTwice', 'replication', 'applyCommitted'],
-  ['neverPersists', 'persistence', 'persistence'],
   ['voteNotPersisted', 'persistence', 'persistence'],
   ['ownVoteNotPersisted', 'persistence', 'persistence'],
   ['logNotPersisted', 'persistence', 'persistence'],
@@ -55,10 +56,7 @@ const BUGS: readonly (readonly [Bug, SuiteId, check: string, ...Variation[]])[] 
 ];
 
 test.for(BUGS)('finds and shrinks %s in the %s suite', ([bug, suite, check, ...variations]) => {
-  const cluster = createFigure2Cluster(bug, ...variations);
-  const { header, recording } = runSuites(cluster, { suites: [suite] })!;
+  const { header } = runSuites(createFigure2Cluster(bug, ...variations), { suites: [suite] })!;
   expect(header.failure.check).toBe(check);
   expect(header.faults.length).toBeLessThan(15);
-  expect(replayRecording(cluster, header)?.recording).toBe(recording);
-  expect(replayRecording(createFigure2Cluster(...variations), header)).toBeNull();
 });

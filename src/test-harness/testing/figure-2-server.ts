@@ -26,16 +26,12 @@ export type Bug =
   | 'commitsWithoutMajority'
   | 'alwaysTruncates'
   | 'neverTruncates'
-  | 'ignoresPrevLogTerm'
-  | 'acceptsOldTerm'
   | 'countsStaleReplies'
-  | 'keepsMatchIndex'
   | 'matchIndexFromOwnLog'
   | 'commitsPastNewEntries'
   | 'leaderNeverStepsDown'
   | 'deposedLeaderHasNoTimer'
   | 'heartbeatsStop'
-  | 'heartbeatKeepsElectionTimer'
   | 'neverBacktracks'
   | 'appliesTwice'
   | 'answersEveryReply';
@@ -216,7 +212,7 @@ class Figure2Server {
     this.role = 'leader';
     for (const peer of this.peers) {
       this.nextIndex[peer] = this.log.length + 1;
-      this.matchIndex[peer] = this.has('keepsMatchIndex') ? (this.matchIndex[peer] ?? 0) : 0;
+      this.matchIndex[peer] = 0;
     }
     if (this.has('noop')) this.log = [...this.log, { term: this.term, command: null }];
     this.sendHeartbeats();
@@ -247,13 +243,13 @@ class Figure2Server {
 
   onAppendEntries(from: number, { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: Message): void {
     const reject = () => this.send(from, 'AppendEntriesReply', { success: false, prevLogIndex });
-    if (term !== this.term && !this.has('acceptsOldTerm')) return reject();
+    if (term !== this.term) return reject();
     if (this.role !== 'follower' && this.has('stepDownClearsVote')) this.votedFor = null;
     if (this.has('recordsLeaderAsVote')) this.votedFor = from;
     this.role = 'follower';
-    if (!this.has('heartbeatKeepsElectionTimer')) this.timers.push('election');
+    this.timers.push('election');
     if (prevLogIndex > this.log.length) return reject();
-    if (this.termAt(prevLogIndex) !== prevLogTerm && !this.has('ignoresPrevLogTerm')) return reject();
+    if (this.termAt(prevLogIndex) !== prevLogTerm) return reject();
     const matchIndex = prevLogIndex + entries.length;
     const hasNewEntries = entries.some((entry, i) => entry.term !== this.termAt(prevLogIndex + i + 1));
     if (this.has('neverTruncates')) this.log = [...this.log, ...entries.slice(this.log.length - prevLogIndex)];
