@@ -14,7 +14,7 @@ export interface ViewportLimits {
 }
 
 /** Pixels at both ends of the plot that lie outside the viewport, so that the first and last marks are drawn whole. */
-export const PLOT_INSET = 20;
+const PLOT_INSET = 20;
 
 export interface PlotScale {
   readonly pixelsPerUnit: number;

@@ -3,6 +3,7 @@ import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
 import { createObservationDescriber } from '../../../log-analysis/timeline/describe.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import { shorten } from '../display-text.ts';
+import { markOf } from './marks.ts';
 import { momentAt } from './moment.ts';
 import { indexRun, type RunIndex } from './run-index.ts';
 import { summarizeRange } from './timeline.ts';
@@ -29,6 +30,7 @@ export function createRunQueries(getRun: (run: number) => AnalyzedRun): RpcMetho
     },
     getRunTimeline: ({ run, ...query }) =>
       summarizeRange(openRun(run).index, getRun(run).leaders.leaderlessPeriods, query),
+    getRunMarks: ({ run, observations }) => observations.map((observation) => markOf(openRun(run).index, observation)),
     getRunMoment({ run, ...query }) {
       const { index, describe } = openRun(run);
       return { ...momentAt(index, query), sentence: shorten(describe(query.observation), MAX_SENTENCE_LENGTH) };

@@ -8,6 +8,7 @@ import type { Index, RoleName, Term } from '../../../raft/core/types.ts';
 export interface RunQueryApi {
   getRunOutline(params: { readonly run: number }): RunOutline;
   getRunTimeline(params: { readonly run: number } & TimelineQuery): RunTimeline;
+  getRunMarks(params: { readonly run: number; readonly observations: readonly number[] }): readonly EventMark[];
   getRunMoment(params: { readonly run: number } & MomentQuery): RunMoment;
 }
 

@@ -35,13 +35,23 @@ const AXIS_HEIGHT = 24;
 const MIN_PLOT_WIDTH = 120;
 const DRAG_THRESHOLD = 4;
 const ZOOM_STEP = 2.5;
+/** The number of events to show around a finding's lines. */
+const FINDING_CONTEXT = { before: 40, after: 10 };
 
 /** Each server's roles and terms over time. For the keyboard and screen readers, it is a slider through the events. */
 export function TimelinePane({ report, outline, layout, moment, stepping }: Props): ReactNode {
   const { run, observationCount } = report;
   const { names, nameWidth, rowHeight } = layout;
   const finding = useYourRaft((state) => state.finding);
-  const control = useViewport(outline, observationCount, moment.mark);
+  const findingBounds = useLatestReply(
+    useCallback(() => {
+      const cited = citedObservations(finding);
+      const bounds = [Math.min(...cited) - FINDING_CONTEXT.before, Math.max(...cited) + FINDING_CONTEXT.after];
+      const observations = cited.length === 0 ? [] : bounds.map((i) => Math.max(0, Math.min(observationCount - 1, i)));
+      return queryLog({ type: 'getRunMarks', run, observations });
+    }, [run, observationCount, finding]),
+  );
+  const control = useViewport(outline, observationCount, moment.mark, findingBounds);
   const { axis, viewport, pan, zoom } = control;
   const element = useRef<HTMLDivElement>(null);
   const gutterWidth = ROLE_GLYPH_WIDTH + nameWidth;

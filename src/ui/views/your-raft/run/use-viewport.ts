@@ -14,6 +14,10 @@ const MIN_SPAN: Readonly<Record<RunAxis, number>> = { time: 5, order: 4 };
 /** A run with messages opens with about this many events in view, so that the arrows can be told apart. */
 const EVENTS_WITH_MESSAGES = 80;
 
+/** A run with fewer events is legible as a whole. */
+const MIN_EVENTS_TO_ZOOM = 200;
+const NO_BOUNDS: readonly EventMark[] = [];
+
 export const positionOfMark = ({ time, observation }: EventMark, axis: RunAxis): number =>
   axis === 'time' ? time : observation;
 
@@ -28,8 +32,16 @@ export interface ViewportControl {
   readonly zoom: (factor: number, anchor?: number) => void;
 }
 
-/** The visible part of a run of `count` observations. It moves to show each newly selected event. */
-export function useViewport({ duration, features }: RunOutline, count: number, selected: EventMark): ViewportControl {
+/**
+ * The visible part of a run of `count` observations. It moves to show each newly selected event, and zooms to the range
+ * between the two `findingBounds` whenever they change.
+ */
+export function useViewport(
+  { duration, features }: RunOutline,
+  count: number,
+  selected: EventMark,
+  findingBounds: readonly EventMark[] = NO_BOUNDS,
+): ViewportControl {
   function limitsOf(axis: RunAxis): ViewportLimits {
     // A single event still needs an axis with a length.
     const extent = axis === 'time' ? duration : Math.max(0.5, count - 1);
@@ -49,6 +61,13 @@ export function useViewport({ duration, features }: RunOutline, count: number, s
   if (state.revealed !== selected.observation) {
     const revealing = isSelectionVisible ? viewport : viewportAround(position, viewport.span, limits);
     setState({ axis, viewport: revealing, revealed: selected.observation });
+  }
+  const [framedBounds, setFramedBounds] = useState(NO_BOUNDS);
+  if (framedBounds !== findingBounds) {
+    setFramedBounds(findingBounds);
+    const [from, to] = findingBounds.map((mark) => positionOfMark(mark, axis));
+    if (from !== undefined && to !== undefined && count >= MIN_EVENTS_TO_ZOOM && !features.has('messages'))
+      setState((current) => ({ ...current, viewport: viewportAround((from + to) / 2, to - from, limits) }));
   }
   const update = (change: (current: Viewport) => Viewport) =>
     setState((current) => ({ ...current, viewport: change(current.viewport) }));
