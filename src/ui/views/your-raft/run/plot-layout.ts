@@ -61,6 +61,7 @@ export interface PlotLayout extends PlotFrame {
 const MAX_LABELS = 60;
 const MAX_LABEL_LENGTH = 32;
 const LABEL_HEIGHT = 20;
+const LABEL_CLEARANCE = 45;
 /** Symbols may overlap by this much on each side, because their numbers stay legible. */
 const SYMBOL_OVERLAP = 2;
 /** A message that doesn't arrive ends this far to the right, at this fraction of the way to its receiver's row. */
@@ -199,7 +200,11 @@ function placeLabels(
       lifelines,
       frame,
     });
-    return position ? [{ ...position, text, isCited }] : [];
+    if (!position) return [];
+    // A label that ends next to another symbol could be read as belonging to that one.
+    const farEnd = position.x + (position.anchor === 'end' ? -1 : 1) * textWidth(text, LABEL_FONT_SIZE);
+    const isAmbiguous = symbols.some((symbol) => symbol.y === y && Math.abs(symbol.x - farEnd) < LABEL_CLEARANCE);
+    return isCited || !isAmbiguous ? [{ ...position, text, isCited }] : [];
   });
 }
 
