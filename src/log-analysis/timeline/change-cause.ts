@@ -73,6 +73,8 @@ function isTransferElection(
   return ownTimeout < line && (term === undefined || next.term === null || next.term <= term + 1);
 }
 
+const NOT_LOGGED: LeaderChangeCause = { type: 'notLogged', text: 'The cause is not logged.', lines: [] };
+
 const DEPARTURES: Readonly<Partial<Record<ObservedEvent['type'], readonly [LeaderChangeCause['type'], string]>>> = {
   stop: ['shutdown', 'shut down'],
   crash: ['shutdown', 'crashed'],
@@ -162,5 +164,5 @@ function explainChange(
         : `${label(server)} stopped hearing from ${label(lostLeader)} and timed out.`;
     return toCause(run, 'timeout', text, timeout);
   }
-  return toCause(run, 'notLogged', 'The cause is not logged.');
+  return NOT_LOGGED;
 }

@@ -1,16 +1,15 @@
 /** Finds a run's leaders with the logged cause of each change, its votes, and the periods without a leader. */
+import { getOrCreate } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
 import { createChangeExplainer, type Leadership } from './change-cause.ts';
 import { findLeaderlessPeriods } from './leaderless.ts';
-import type { GrantedVote, LeaderChange, LeaderSummary, OrderedRun } from './types.ts';
+import type { LeaderChange, LeaderSummary, OrderedRun } from './types.ts';
+import { indexVotes } from './votes.ts';
 
 /** Explains `timeWithoutLeader` to the user. */
 export const LEADERLESS_TIME_EXPLANATION =
   'Measured from the line where a leader steps down or its successor times out. A crashed leader logs nothing, so the real time can be longer.';
-
-/** Keeps the search for a known vote short if a log has absurdly many servers. */
-const MAX_VOTES_PER_TERM = 200;
 
 export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const { observations, times } = run;
@@ -34,7 +33,7 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const timeWithoutLeader = run.hasClock
     ? leaderlessPeriods.reduce((sum, { start, end }) => sum + end - start, 0)
     : null;
-  return { changes, votesByTerm: collectVotes(observations), leaderlessPeriods, timeWithoutLeader };
+  return { changes, votesByTerm: indexVotes(observations), leaderlessPeriods, timeWithoutLeader };
 }
 
 function findLeaderships(observations: readonly Observation[]): Leadership[] {
@@ -42,8 +41,7 @@ function findLeaderships(observations: readonly Observation[]): Leadership[] {
   const termsLed = new Map<ServerKey, Set<Term | null>>();
   const leading = new Set<ServerKey>();
   function addTerm(server: ServerKey, term: Term | null): boolean {
-    const terms = termsLed.get(server) ?? new Set();
-    termsLed.set(server, terms);
+    const terms = getOrCreate(termsLed, server, () => new Set());
     return terms.size < terms.add(term).size;
   }
   observations.forEach(({ server, role, term = null, event }, observation) => {
@@ -72,23 +70,4 @@ function findLeaderships(observations: readonly Observation[]): Leadership[] {
     }
   });
   return leaderships;
-}
-
-function collectVotes(observations: readonly Observation[]): Map<Term, GrantedVote[]> {
-  const votesByTerm = new Map<Term, GrantedVote[]>();
-  function add(term: Term, voter: ServerKey, candidate: ServerKey, observation: number): void {
-    const votes = votesByTerm.get(term);
-    if (!votes) votesByTerm.set(term, [{ voter, candidate, observation }]);
-    else if (
-      votes.length < MAX_VOTES_PER_TERM &&
-      !votes.some((vote) => vote.voter === voter && vote.candidate === candidate)
-    )
-      votes.push({ voter, candidate, observation });
-  }
-  observations.forEach(({ server, term, votedFor, event }, observation) => {
-    if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote)
-      add(event.term, event.voter, event.candidate, observation);
-    else if (term !== undefined && typeof votedFor === 'string') add(term, server, votedFor, observation);
-  });
-  return votesByTerm;
 }

@@ -54,6 +54,11 @@ export interface GrantedVote {
   readonly observation: number;
 }
 
+/** Iterates from the lowest term to the highest. */
+export interface VotesByTerm extends Iterable<readonly [Term, readonly GrantedVote[]]> {
+  get(term: Term): readonly GrantedVote[] | undefined;
+}
+
 /** The times are in milliseconds since the run's start. */
 export interface LeaderlessPeriod {
   readonly start: number;
@@ -66,7 +71,7 @@ export interface LeaderSummary {
   /** In the run's order. A server that is elected again has another entry. */
   readonly changes: readonly LeaderChange[];
   /** The votes that the log shows, without pre-votes. */
-  readonly votesByTerm: ReadonlyMap<Term, readonly GrantedVote[]>;
+  readonly votesByTerm: VotesByTerm;
   /** In order, and without overlap. */
   readonly leaderlessPeriods: readonly LeaderlessPeriod[];
   /** The sum of the periods in milliseconds, or null if the log has no clock. It is a lower bound. */

@@ -2,9 +2,11 @@
  * Tells a rebuilt cluster from its predecessor, which has the same names and addresses. The library logs no cluster id, so
  * this goes by empty starts, terms that begin again, server ids and times. In doubt, it separates.
  */
+import { firstWhere } from '../../../linearizability/collections.ts';
+import type { Term } from '../../../raft/core/types.ts';
 import type { ServerKey } from '../../observation.ts';
 import { isUuid } from './identities.ts';
-import type { Life } from './lives.ts';
+import { campaignTermIn, type Life } from './lives.ts';
 
 /** Consecutive lives of one server that use the same disk. */
 export interface Span {
@@ -16,14 +18,18 @@ export interface Span {
 }
 
 const MINUTE = 60_000;
-/** The servers of a new cluster start within this time of each other, and excerpts of one incident are this close. */
+/** The servers of a new cluster start within this time of each other. */
 const NEARBY = 10 * MINUTE;
 
 const startOf = ({ lives }: Span): number => lives[0]!.start;
 const endOf = ({ lives }: Span): number => lives.at(-1)!.end;
 
+const birthsOf = (spans: readonly Span[]): number[] => spans.filter(({ isReborn }) => isReborn).map(startOf);
+
 function campaignsBefore(lives: readonly Life[], time: number): boolean {
-  return lives.some(({ events }) => events.some((event) => event.statement.type === 'candidate' && event.time! < time));
+  return lives.some(({ events }) =>
+    events.some((event) => campaignTermIn(event.statement) !== null && event.time! < time),
+  );
 }
 
 /** Orders a server's lives, which may come from rotated files, and removes the lines that two files share. */
@@ -104,7 +110,6 @@ function orderSpans(chains: readonly (readonly Span[])[]): Span[][] {
         .sort((a, b) => Number(b.isReborn) - Number(a.isReborn) || startOf(a) - startOf(b)),
     );
   }
-  const birthsOf = (chain: readonly Span[]): number[] => chain.filter(({ isReborn }) => isReborn).map(startOf);
   const births = chains.map(birthsOf).reduce((a, b) => (b.length > a.length ? b : a));
   const spans = chains
     .flatMap((chain) => (chain.length === 1 ? divideAtBirths(chain[0]!, births) : chain))
@@ -125,40 +130,47 @@ function orderSpans(chains: readonly (readonly Span[])[]): Span[][] {
   return [spans.sort((a, b) => ranks.get(a)! - ranks.get(b)!)];
 }
 
+/** A win of a term, or a vote in it. Two claims with one key are a violation, or are from different clusters. */
+interface Claim {
+  readonly key: string;
+  readonly span: Span;
+  readonly time: number;
+}
+
 interface Generation {
   readonly spans: Span[];
   readonly servers: Set<ServerKey>;
   readonly uuids: Set<string>;
-  /** The span that won each term, and that received each vote. */
-  readonly claims: Map<string, Span>;
+  readonly claims: Map<string, Claim>;
 }
 
-function claimsOf({ lives }: Span): string[] {
-  const claims: string[] = [];
-  let candidacy: number | null = null;
-  for (const { events } of lives) {
-    for (const { statement } of events) {
-      if (statement.type === 'candidate') candidacy = statement.term;
-      const wonTerm =
-        statement.type === 'electionWon'
-          ? (statement.term ?? candidacy)
-          : statement.type === 'leader'
-            ? candidacy
-            : null;
-      if (wonTerm !== null) claims.push(String(wonTerm));
-      if (statement.type === 'vote') claims.push(`${statement.term} ${statement.peer}`);
+function claimsOf(span: Span): Claim[] {
+  const claims: Claim[] = [];
+  let term: Term | null = null;
+  for (const { events } of span.lives) {
+    for (const { statement, time } of events) {
+      term = campaignTermIn(statement) ?? term;
+      const isWin = statement.type === 'electionWon' || statement.type === 'leader';
+      const key =
+        statement.type === 'vote' ? `${term} ${statement.peer}` : isWin && term !== null ? String(term) : null;
+      if (key !== null && key !== claims.at(-1)?.key) claims.push({ key, span, time: time ?? NaN });
     }
   }
   return claims;
 }
 
-/** Two servers of one cluster can only disagree about a term if both were running at about the same time. */
-function ranAtDifferentTimes(a: Span, b: Span): boolean {
+/** An excerpt of an incident may begin this many milliseconds after the first of two conflicting lines. */
+const MAX_EXCERPT_DELAY = 20_000;
+
+/** Whether the cluster may have been rebuilt between two claims. `births` are the times when a server certainly was reborn. */
+function mayBeRebuiltBetween(a: Claim, b: Claim, births: readonly number[]): boolean {
   // Recovering two servers from peers.json divides a cluster, whenever it is done.
-  if ([a, b].every(({ lives }) => lives.some(({ isForced }) => isForced))) return false;
-  const [earlier, later] = startOf(a) <= startOf(b) ? [a, b] : [b, a];
-  const { isEmpty, isFounder, boot } = later.lives[0]!;
-  return startOf(later) - endOf(earlier) > (isEmpty || (isFounder && boot !== null) ? 0 : NEARBY);
+  if ([a, b].every(({ span }) => span.lives.some(({ isForced }) => isForced))) return false;
+  const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];
+  const nextBirth = births[firstWhere(births.length, (index) => births[index]! > earlier.time)] ?? Infinity;
+  const { isEmpty, isFounder, boot } = later.span.lives[0]!;
+  const isNew = isEmpty || (isFounder && boot !== null);
+  return nextBirth <= later.time || startOf(later.span) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY);
 }
 
 /** A span is only compared with this many of the latest clusters. */
@@ -166,6 +178,7 @@ const MAX_OPEN_GENERATIONS = 8;
 
 /** Adds each span to the latest cluster that it doesn't contradict. */
 function assignSpans(spans: readonly Span[]): Span[][] {
+  const births = birthsOf(spans).sort((a, b) => a - b);
   const generations: Generation[] = [];
   const positions = new Map<Span | null, number>();
   for (const span of spans) {
@@ -176,7 +189,10 @@ function assignSpans(spans: readonly Span[]): Span[][] {
     const fits = (generation: Generation): boolean =>
       !(span.isReborn && generation.servers.has(span.server)) &&
       !(uuids.length > 1 && generation.uuids.size > 1 && !uuids.some((id) => generation.uuids.has(id))) &&
-      !claims.some((claim) => generation.claims.has(claim) && ranAtDifferentTimes(generation.claims.get(claim)!, span));
+      !claims.some(
+        (claim) =>
+          generation.claims.has(claim.key) && mayBeRebuiltBetween(generation.claims.get(claim.key)!, claim, births),
+      );
     const oldest = Math.max(positions.get(span.previous) ?? 0, generations.length - MAX_OPEN_GENERATIONS);
     let position = generations.length - 1;
     while (position >= oldest && !fits(generations[position]!)) position--;
@@ -187,7 +203,7 @@ function assignSpans(spans: readonly Span[]): Span[][] {
     generation.spans.push(span);
     generation.servers.add(span.server);
     for (const id of uuids) generation.uuids.add(id);
-    for (const claim of claims) generation.claims.set(claim, span);
+    for (const claim of claims) generation.claims.set(claim.key, claim);
   }
   return generations.map((generation) => generation.spans);
 }

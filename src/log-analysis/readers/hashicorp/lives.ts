@@ -44,7 +44,7 @@ const ownAddressIn = (statement: Statement): string | null =>
     ? statement.address
     : null;
 
-const campaignTermIn = (statement: Statement): Term | null =>
+export const campaignTermIn = (statement: Statement): Term | null =>
   statement.type === 'candidate' ||
   statement.type === 'electionWon' ||
   statement.type === 'vote' ||
@@ -186,6 +186,10 @@ function isCutOff(entries: readonly Entry[], index: number, nextTerm: Term): boo
   return String(statement.term).length < String(nextTerm).length && (later ?? nextTerm) >= nextTerm;
 }
 
+/** Whether the life may have had Raft state. A life that started empty has state only after a campaign. */
+const showsState = ({ isEmpty, nextTerm, events }: Life): boolean =>
+  nextTerm > 0 || (!isEmpty && events.some(({ statement }) => statement.type !== 'follower'));
+
 function divideIntoLives(source: Source, entries: readonly Entry[], isPartial: boolean): Life[] {
   const lives = [createLife(source, isPartial, false)];
   entries.forEach((entry, index) => {
@@ -201,7 +205,8 @@ function divideIntoLives(source: Source, entries: readonly Entry[], isPartial: b
     const hasLowerTerm =
       (campaignTermIn(statement) ?? Infinity) < life.nextTerm &&
       !(continuesCampaign && !(time! - life.end > MAX_TIME_DISORDER));
-    if (followsGap || hasLowerTerm || (isStart(statement) && life.events.length > 0)) {
+    const hasLostState = (statement.type === 'bootstrap' || statement.type === 'emptyLog') && showsState(life);
+    if (followsGap || hasLowerTerm || hasLostState || (isStart(statement) && life.events.length > 0)) {
       // A banner has no time, so it belongs to the lines after it.
       if (life.events.length > 0 || life.boot === null) lives.push((life = createLife(source, isPartial, followsGap)));
     }
