@@ -167,6 +167,7 @@ test.each([
   [['--suite', 'elections', '--', 'x'], 'Did you mean “election”?'],
   [['--suite', 'election', '--seeds', '1-9', '--', 'x'], 'only to the random suite'],
   [['--', './missing'], 'the program was not found'],
+  [['--', './raft.py/x'], 'Cannot start “./raft.py/x”'],
   [['--', './raft.py'], 'not an executable file'],
   [['--starter', 'python'], 'raft.py already exists'],
   [['--out', 'raft.py', '--', 'x'], 'raft.py already exists and is not a recording'],

@@ -71,7 +71,14 @@ async function handle(request) {
  * @returns {Promise<IoReplies['exchange']>}
  */
 async function exchange({ server, line, timeoutMs }) {
-  const running = processes.get(server) ?? start(server);
+  let running;
+  try {
+    running = processes.get(server) ?? start(server);
+  } catch (error) {
+    // `spawn` throws some errors, and reports the others as events.
+    const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
+    return { outcome: { type: 'cannotStart', code }, stdout: '', stderr: '' };
+  }
   const deadline = ticks + timeoutMs / TICK_MS;
   running.child.stdin.write(`${line}\n`);
   while (!running.hasLine && running.end === null && ticks <= deadline)
