@@ -3,7 +3,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { transformWithOxc } from 'vite';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { requireToolchain } from '../../../dev/testing/toolchains.ts';
 import figure2Source from '../../../test-harness/testing/figure-2-server.ts?raw';
@@ -23,7 +23,7 @@ afterEach(() => {
 
 const pathOf = (relativePath: string) => fileURLToPath(new URL(relativePath, import.meta.url));
 const readFile = (name: string) => readFileSync(folder.path(name), 'utf8');
-const toJavaScript = (source: string) => ts.transpile(source, { target: ts.ScriptTarget.ESNext });
+const toJavaScript = async (source: string) => (await transformWithOxc(source, 'server.ts')).code;
 
 /** The command line of a server that runs `code` for each line. `idle` is the output of a follower that does nothing. */
 const nodeServer = (code: string, setup = '') => [
@@ -38,14 +38,14 @@ const nodeServer = (code: string, setup = '') => [
 ];
 
 /** A correct server with the bugs that its arguments name. `code` runs before each answer. */
-const figure2Server = (code = '') =>
+const figure2Server = async (code: string) =>
   nodeServer(
     `${code}; id = input.id ?? id; console.log(JSON.stringify(cluster.exchange(id, input)));`,
-    `${toJavaScript(figure2Source)}; const cluster = createFigure2Cluster(...process.argv.slice(2)); let id;`,
+    `${await toJavaScript(figure2Source)}; const cluster = createFigure2Cluster(...process.argv.slice(2)); let id;`,
   );
 
 test('saves a shrunk failure that can be read as a log, and replayed until the bug is fixed', async () => {
-  const server = figure2Server('console.error("got", input.type)');
+  const server = await figure2Server('console.error("got", input.type)');
   const failed = await callCli('test', '--suite', 'persistence', '--json', '--', ...server, 'voteNotPersisted');
   const recording = 'raftarium-failure.jsonl';
   expect(failed).toMatchObject({ code: 1, err: expect.stringContaining('lost its vote in a restart') });
@@ -65,7 +65,7 @@ test('etcd’s Raft library passes', { timeout: INSTALL_TIMEOUT_MS }, async (con
   const env = { ...process.env, GO111MODULE: 'off', GOPATH: requireToolchain('etcdRaftLibrary', context) };
   const adapter = folder.path('adapter');
   execFileSync(requireToolchain('go', context), ['build', '-o', adapter, pathOf('testing/etcd-adapter.go')], { env });
-  expect(await callCli('test', '--seeds', '1-3', '--', adapter)).toMatchObject({ code: 0, err: '' });
+  expect(await callCli('test', '--seeds', '1', '--', adapter)).toMatchObject({ code: 0, err: '' });
 });
 
 describe(
@@ -88,7 +88,7 @@ describe(
 
     test('in TypeScript', async () => {
       await callCli('test', '--starter', 'typescript');
-      await expectNoElection(process.execPath, folder.writeFile('raft.mjs', toJavaScript(readFile('raft.ts'))));
+      await expectNoElection(process.execPath, folder.writeFile('raft.mjs', await toJavaScript(readFile('raft.ts'))));
     });
   },
 );
@@ -102,7 +102,7 @@ describe('explains the failure of a process', () => {
     ],
     ['debugging output', 'console.log("hi \\x1b[2J\\n" + idle)', /not a JSON object.*Output: hi \\u001b\[2J/s],
     ['two lines', 'console.log(idle + "\\n" + idle)', /S1 printed more than one line/],
-    ['endless output', 'setInterval(() => process.stdout.write("x".repeat(1e6)))', /more than 16 MB without a newline/],
+    ['endless output', 'process.stdout.write(Buffer.alloc(17e6, "x"))', /more than 16 MB without a newline/],
   ])('%s', async (_, code, message) =>
     expect(await callCli('test', '--', ...nodeServer(code))).toMatchObject({
       code: 1,

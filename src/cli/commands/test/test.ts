@@ -142,14 +142,10 @@ function reportFailure(
   const { suite, test, run, faults, failure: finding } = failure.header;
   const details = describeProcess(failure, cluster);
   if (flags.has('verbose')) for (const line of traceFailure(failure, cluster)) terminal.err(line);
-  // A program that never answered, because of a syntax error for example, has no run that is worth saving.
-  const processError = !cluster.hasAnswered
-    ? [finding.headline, ...details]
-    : failure.error === null
-      ? cluster.findExtraOutput()
-      : null;
-  if (processError !== null) {
-    const [headline, ...errorDetails] = processError;
+  const extraOutput = failure.error === null ? cluster.findExtraOutput() : null;
+  // The run is not worth saving if the program never answered, for example because of a syntax error.
+  if (extraOutput !== null || !cluster.hasAnswered) {
+    const [headline, ...errorDetails] = extraOutput ?? [finding.headline, ...details];
     for (const line of [`FAILED: ${headline}`, ...errorDetails.map((detail) => `  ${detail}`)]) terminal.err(line);
     return { suite, test, check: 'serverError', headline, details: errorDetails, recording: null };
   }
