@@ -26,7 +26,7 @@ interface Pair {
 /** These limits keep the number of pairs linear in a log with thousands of clusters. */
 const MAX_PEERS_COMPARED = 8;
 const MAX_ORDINAL_DISTANCE = 2;
-/** Excerpts of logs that are at most this far apart, in milliseconds, count as simultaneous. */
+/** Excerpts in one file that are at most this far apart, in milliseconds, count as simultaneous. */
 const MAX_EXCERPT_GAP = 60_000;
 
 /** Takes the incarnations of related servers, one list for each server. Returns the incarnations of each cluster. */
@@ -51,10 +51,10 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
   const pairs = findPairs(servers);
   for (const { a, b } of pairs) mergeIf(a, b, (x, y) => !shareServer(x, y) && agree(x, y));
   // Logs that contradict each other show a violation only if they surely come from the same cluster.
-  if (!all.some(({ isUnexplained }) => isUnexplained)) {
-    for (const pair of pairs) {
-      if (pair.isAligned && isSimultaneous(pair)) mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y));
-    }
+  const rebuilds = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
+  for (const pair of pairs) {
+    const coversEveryRebuild = pair.isAligned && pair.a.siblingCount > rebuilds;
+    if (coversEveryRebuild && isSimultaneous(pair)) mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y));
   }
   for (const incarnations of servers) {
     incarnations.forEach((later, ordinal) => {
@@ -90,19 +90,27 @@ function countAgreements(a: ElectionResults, b: ElectionResults): number {
   return count;
 }
 
+/** Returns Infinity if lines are missing, because then the other servers' logs can hide rebuilds too. */
+const countRebuilds = (incarnations: readonly Incarnation[]): number =>
+  incarnations.some(({ isUnexplained }) => isUnexplained)
+    ? Infinity
+    : incarnations.filter(({ ordinal, hasRejoined }) => ordinal > 0 && !hasRejoined).length;
+
 function isSimultaneous({ a, b, gap }: Pair): boolean {
-  if (gap === null) return a.entries[0]!.file === b.entries[0]!.file;
-  return gap <= (a.isBootstrap && b.isBootstrap ? 0 : MAX_EXCERPT_GAP);
+  if (gap === 0) return true;
+  const isSameFile = a.entries[0]!.file === b.entries[0]!.file;
+  return isSameFile && (gap === null || (gap <= MAX_EXCERPT_GAP && !a.isBootstrap && !b.isBootstrap));
 }
 
 /** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */
 function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, after: Cluster): boolean {
   const restarted = after.members.filter(({ server }) => before.servers.has(server));
-  if (restarted.some(({ isUnexplained }) => isUnexplained)) return false;
+  if (restarted.some(({ isUnexplained, isRestored }) => isUnexplained || isRestored)) return false;
   const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
   if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agree(before, after)) return true;
-  if (earlier.span === null || later.span === null) return false;
-  const [stopTime, startTime] = [earlier.span[1], later.span[0]];
+  const stopTime = earlier.entries.findLast(({ term }) => term !== undefined)?.time ?? null;
+  const startTime = later.span?.[0] ?? null;
+  if (stopTime === null || startTime === null) return false;
   const survivors = [...before.members, ...after.members].filter(
     ({ siblingCount, span }) => siblingCount === 1 && span !== null && span[0] <= stopTime && span[1] >= startTime,
   );

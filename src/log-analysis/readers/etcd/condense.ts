@@ -1,5 +1,5 @@
 /** etcd logs several lines for one event, and some lines mean different things depending on the lines before them. */
-import type { ObservedEvent, ServerKey } from '../../observation.ts';
+import type { ServerKey } from '../../observation.ts';
 import { type EtcdEntry, isObservation } from './entry.ts';
 
 /** Configurations that follow each other this quickly, in milliseconds, are a replay of the log after a start. */
@@ -41,15 +41,11 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
     else if (entry.role !== undefined) leader = undefined;
     else if (event?.type === 'configuration' && previous?.event?.type === 'configuration') {
       if ((entry.time ?? 0) - (previous.time ?? 0) <= REPLAY_INTERVAL) retract();
-    } else if (isRepeated(event, previous?.event)) continue;
+    } else if (event?.type === 'panic' && previous?.event?.type === 'panic') retract();
+    else if (event?.type === 'note' && previous?.event?.type === 'note' && previous.event.text === event.text) continue;
 
     if (isObservation(entry)) recent.push(result.length);
     result.push(entry);
   }
   return result;
-}
-
-function isRepeated(event: ObservedEvent | undefined, previous: ObservedEvent | undefined): boolean {
-  if (event?.type === 'note') return previous?.type === 'note' && previous.text === event.text;
-  return event?.type === 'panic' && previous?.type === 'panic';
 }

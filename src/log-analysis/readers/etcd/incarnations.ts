@@ -15,6 +15,8 @@ export interface Incarnation {
   readonly clusterId: string | null;
   /** Whether the server founded a cluster, instead of joining one or continuing from its disk. */
   readonly isBootstrap: boolean;
+  /** Whether the server started from a snapshot that an operator restored. */
+  readonly isRestored: boolean;
   /** Whether the term fell without a logged start, which means that lines are missing. */
   readonly isUnexplained: boolean;
   /** Whether the server found a cluster that had continued from the server's previous incarnation. */
@@ -58,6 +60,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
   };
   let segment = begin(false);
   let previous: EtcdEntry | undefined;
+  const isFiltered = !entries.some(({ role }) => role === 'follower' || role === 'candidate');
   /** The position of the next entry that has a term. */
   let upcoming = 0;
   entries.forEach((entry, position) => {
@@ -80,9 +83,8 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
         cutOffLines.push(entry);
         return;
       }
-      // Two leader lines in a row mean that the log was filtered, so it doesn't show restarts.
-      const isFiltered = previous?.role === 'leader' && entry.role === 'leader';
-      if (!isOutlier || isFiltered || previous?.file !== entry.file) segment = begin(true);
+      // One line with a lower term is left to the checks, unless there is a reason to think that a restart is missing.
+      if (!isOutlier || isFiltered || term <= BOOTSTRAP_TERM || previous?.file !== entry.file) segment = begin(true);
     }
     segment.entries.push(entry);
     if (term === undefined) return;
@@ -114,7 +116,7 @@ function takePreamble(entries: EtcdEntry[]): EtcdEntry[] {
 }
 
 function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
-  const { entries, clusterId, isUnexplained, leaderTerm } = segments[ordinal]!;
+  const { entries, clusterId, isUnexplained } = segments[ordinal]!;
   const { server } = entries[0]!;
   const oldLeaderTerm = segments[ordinal - 1]?.leaderTerm ?? 0;
   const elections: ElectionResults = new Map();
@@ -134,16 +136,19 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
       hasRepeatedElection ||= event.term <= oldLeaderTerm;
     }
   }
-  const firstTerm = entries.find(({ term }) => term !== undefined && term > 0)?.term;
+  const firstInTerm = entries.find(({ term }) => term !== undefined && term > 0);
+  const isBootstrap = firstInTerm?.term === BOOTSTRAP_TERM;
+  const firstLeaderTerm = entries.find((entry) => leaderIn(entry) !== null)?.term ?? -1;
   return {
     server,
     entries,
     ordinal,
     siblingCount: segments.length,
     clusterId,
-    isBootstrap: firstTerm === BOOTSTRAP_TERM,
+    isBootstrap,
+    isRestored: isBootstrap && firstInTerm.event?.type === 'start',
     isUnexplained,
-    hasRejoined: hasPanicked || (leaderTerm > 0 && leaderTerm >= oldLeaderTerm && !hasRepeatedElection),
+    hasRejoined: hasPanicked || (firstLeaderTerm >= oldLeaderTerm && !hasRepeatedElection),
     span: start <= end ? [start, end] : null,
     elections,
   };

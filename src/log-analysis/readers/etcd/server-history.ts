@@ -1,23 +1,55 @@
 /** Joins one server's logs from several files into the order in which its lines were written. */
+import { hasFullDate } from '../../input/timestamps.ts';
 import type { EtcdEntry } from './entry.ts';
+
+/** One file's entries. The seconds are whole, because etcd 3.4 logs only some of its lines with fractions. */
+interface Part {
+  readonly entries: readonly EtcdEntry[];
+  readonly firstTime: number;
+  readonly firstSecond: number;
+  readonly lastSecond: number;
+  readonly firstTerm: number;
+}
+
+const DAY = 86_400_000;
 
 /** The files may be given in any order, may overlap, and may list the newest line first. */
 export function joinFiles(files: readonly (readonly EtcdEntry[])[]): EtcdEntry[] {
-  const parts = files.map((entries) => (isNewestFirst(entries) ? entries.toReversed() : entries));
-  const hasTimes = parts.every((entries) => firstTime(entries) !== null);
-  const firstTerm = (entries: readonly EtcdEntry[]): number =>
-    entries.find(({ term }) => term !== undefined)?.term ?? 0;
-  parts.sort((a, b) => (hasTimes ? firstTime(a)! - firstTime(b)! : 0) || firstTerm(a) - firstTerm(b));
-  let newest: readonly EtcdEntry[] = [];
-  return parts.flatMap((entries) => {
-    const rest = withoutOverlap(entries, newest);
-    if (rest.length > 0) newest = entries;
+  const parts = files.map((entries) => createPart(isNewestFirst(entries) ? entries.toReversed() : entries));
+  // Times without a date start over at midnight, and times without a year start over in January.
+  const canCompareTimes = parts.every(
+    ({ firstTime }) =>
+      hasFullDate(firstTime) || (firstTime > DAY && Math.abs(firstTime - parts[0]!.firstTime) < 180 * DAY),
+  );
+  parts.sort((a, b) =>
+    canCompareTimes
+      ? a.firstSecond - b.firstSecond ||
+        a.lastSecond - b.lastSecond ||
+        a.firstTerm - b.firstTerm ||
+        a.firstTime - b.firstTime
+      : a.firstTerm - b.firstTerm,
+  );
+  let newest: Part | undefined;
+  return parts.flatMap((part) => {
+    const rest = newest === undefined ? part.entries : withoutOverlap(part, newest);
+    if (rest.length > 0) newest = part;
     return rest;
   });
 }
 
-const firstTime = (entries: readonly EtcdEntry[]): number | null =>
-  entries.find(({ time }) => time !== null)?.time ?? null;
+/** Returns NaN if the entry has no time, so that comparisons fail. */
+const secondOf = (entry: EtcdEntry | undefined): number => Math.floor((entry?.time ?? NaN) / 1000);
+
+function createPart(entries: readonly EtcdEntry[]): Part {
+  const first = entries.find(({ time }) => time !== null);
+  return {
+    entries,
+    firstTime: first?.time ?? NaN,
+    firstSecond: secondOf(first),
+    lastSecond: secondOf(entries.findLast(({ time }) => time !== null)),
+    firstTerm: entries.find(({ term }) => term !== undefined)?.term ?? 0,
+  };
+}
 
 function isNewestFirst(entries: readonly EtcdEntry[]): boolean {
   let [termDirection, timeDirection] = [0, 0];
@@ -25,21 +57,30 @@ function isNewestFirst(entries: readonly EtcdEntry[]): boolean {
   for (const entry of entries) {
     if (entry.term === undefined) continue;
     termDirection += Math.sign(entry.term - (previous ?? entry).term!);
+    // A starting server logs its role just before its state.
+    if (previous?.event?.type === 'start' && entry.role === 'follower' && entry.term === previous.term) termDirection--;
     timeDirection += Math.sign((entry.time ?? 0) - ((previous ?? entry).time ?? 0));
     previous = entry;
   }
   return timeDirection === 0 ? termDirection < -1 : timeDirection < 0 && termDirection <= 0;
 }
 
-/** Leaves out the first entries if they repeat the end of the previous file. */
-function withoutOverlap(entries: readonly EtcdEntry[], previous: readonly EtcdEntry[]): readonly EtcdEntry[] {
-  const [start, end] = [firstTime(entries), previous.at(-1)?.time ?? null];
-  if (start === null || end === null || start > end) return entries;
-  const signature = ({ time, term, role, peer, event }: EtcdEntry): string =>
-    `${time} ${term} ${role} ${peer} ${event?.type}`;
-  const known = new Set(previous.map(signature));
-  const firstNew = entries.findIndex((entry) => entry.term !== undefined && !known.has(signature(entry)));
-  if (firstNew < 0) return entries.filter(({ time }) => time === null || time > end);
-  const repeated = entries.findLastIndex((entry, i) => i < firstNew && known.has(signature(entry))) + 1;
-  return (entries[firstNew]!.time ?? end) >= end ? entries.slice(repeated) : entries;
+const signatureOf = ({ time, term, role, peer, event }: EtcdEntry): string =>
+  `${time} ${term} ${role} ${peer} ${event?.type}`;
+
+/** Leaves out the first entries of a part if they repeat the previous part. */
+function withoutOverlap({ entries, firstSecond }: Part, previous: Part): readonly EtcdEntry[] {
+  if (!(firstSecond <= previous.lastSecond)) return entries;
+  // Lines without an id can be in one part only, because their server is inferred from the lines around them.
+  const hasTerm = ({ term }: EtcdEntry): boolean => term !== undefined;
+  const [earlier, later] = [previous.entries.filter(hasTerm).map(signatureOf), entries.filter(hasTerm)];
+  if (later.length === 0) return entries;
+  const first = signatureOf(later[0]!);
+  for (let from = earlier.indexOf(first); from >= 0; from = earlier.indexOf(first, from + 1)) {
+    const length = Math.min(earlier.length - from, later.length);
+    let matched = 1;
+    while (matched < length && signatureOf(later[matched]!) === earlier[from + matched]) matched++;
+    if (matched === length) return entries.slice(entries.indexOf(later[length - 1]!) + 1);
+  }
+  return entries;
 }
