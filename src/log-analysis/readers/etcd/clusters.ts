@@ -54,7 +54,7 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
   const rebuilds = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
   for (const pair of pairs) {
     const coversEveryRebuild = pair.isAligned && pair.a.siblingCount > rebuilds;
-    if (coversEveryRebuild && isSimultaneous(pair)) mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y));
+    if (coversEveryRebuild) mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y) && isSameClusterDespiteConflict(pair, x, y));
   }
   for (const incarnations of servers) {
     incarnations.forEach((later, ordinal) => {
@@ -96,10 +96,11 @@ const countRebuilds = (incarnations: readonly Incarnation[]): number =>
     ? Infinity
     : incarnations.filter(({ ordinal, hasRejoined }) => ordinal > 0 && !hasRejoined).length;
 
-function isSimultaneous({ a, b, gap }: Pair): boolean {
-  if (gap === 0) return true;
-  const isSameFile = a.entries[0]!.file === b.entries[0]!.file;
-  return isSameFile && (gap === null || (gap <= MAX_EXCERPT_GAP && !a.isBootstrap && !b.isBootstrap));
+/** Overlapping times are not enough between files, because a time zone can shift one cluster onto its rebuild. */
+function isSameClusterDespiteConflict({ a, b, gap }: Pair, x: Cluster, y: Cluster): boolean {
+  const areBothBootstraps = a.isBootstrap && b.isBootstrap;
+  if (a.entries[0]!.file === b.entries[0]!.file) return (gap ?? 0) <= (areBothBootstraps ? 0 : MAX_EXCERPT_GAP);
+  return gap === 0 && (areBothBootstraps || [...x.elections].some(([key, winner]) => y.elections.get(key) === winner));
 }
 
 /** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */

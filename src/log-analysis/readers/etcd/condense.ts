@@ -14,8 +14,8 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
   /** Leaves only the hints of the latest observation. */
   function retract(): void {
     const position = recent.pop()!;
-    const { server, file, line, time, peer, name } = result[position]!;
-    result[position] = { server, file, line, time, peer, name };
+    const { server, file, line, time, peer, name, isOtherProcess } = result[position]!;
+    result[position] = { server, file, line, time, peer, name, isOtherProcess };
   }
   let leader: ServerKey | undefined;
 

@@ -7,6 +7,8 @@ export interface EtcdEntry extends Observation {
   readonly name?: string | undefined;
   /** Another member of the server's cluster, or the server itself if it counted its own vote. */
   readonly peer?: ServerKey | undefined;
+  /** Set on the first entry of a process that ran at the same time as another one with the same id. */
+  readonly isOtherProcess?: boolean | undefined;
 }
 
 /** The part of an entry that comes from the message of a log line. */

@@ -17,7 +17,7 @@ export interface Incarnation {
   readonly isBootstrap: boolean;
   /** Whether the server started from a snapshot that an operator restored. */
   readonly isRestored: boolean;
-  /** Whether the term fell without a logged start, which means that lines are missing. */
+  /** Whether the lines don't follow from the previous ones, because a restart is missing or two processes share an id. */
   readonly isUnexplained: boolean;
   /** Whether the server found a cluster that had continued from the server's previous incarnation. */
   readonly hasRejoined: boolean;
@@ -46,16 +46,16 @@ interface Segment {
   readonly entries: EtcdEntry[];
   readonly isUnexplained: boolean;
   clusterId: string | null;
-  /** The latest term, and the latest term that had a leader. */
+  /** The latest term, and the latest term that had a leader or was read from disk. */
   term: Term;
-  leaderTerm: Term;
+  settledTerm: Term;
 }
 
 /** Adds the position of each line whose term was cut off to `cutOffLines`, and leaves the line out. */
 export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: LinePosition[]): Incarnation[] {
   const segments: Segment[] = [];
   const begin = (isUnexplained: boolean): Segment => {
-    segments.push({ entries: [], isUnexplained, clusterId: null, term: 0, leaderTerm: 0 });
+    segments.push({ entries: [], isUnexplained, clusterId: null, term: 0, settledTerm: 0 });
     return segments.at(-1)!;
   };
   let segment = begin(false);
@@ -67,6 +67,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
     while (upcoming <= position || (upcoming < entries.length && entries[upcoming]!.term === undefined)) upcoming++;
     const nextTerm = entries[upcoming]?.term;
     const { term, event, clusterId } = entry;
+    if (entry.isOtherProcess === true) segment = begin(true);
     if (event?.type === 'start') {
       const startTerm = term ?? nextTerm ?? segment.term;
       if (isNewDataDirectory(segment, startTerm, clusterId)) {
@@ -76,6 +77,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
       }
       segment.clusterId = clusterId ?? segment.clusterId;
       segment.term = startTerm;
+      segment.settledTerm = Math.max(segment.settledTerm, term ?? 0);
     } else if (term !== undefined && term < segment.term) {
       const isOutlier = (nextTerm ?? Infinity) >= segment.term;
       const expected = [segment.term, segment.term + 1, nextTerm];
@@ -90,7 +92,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
     if (term === undefined) return;
     previous = entry;
     segment.term = Math.max(segment.term, term);
-    if (leaderIn(entry) !== null) segment.leaderTerm = term;
+    if (leaderIn(entry) !== null) segment.settledTerm = term;
   });
   return segments.map((_, ordinal) => summarize(segments, ordinal));
 }
@@ -99,7 +101,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
 function isNewDataDirectory(segment: Segment, startTerm: Term, clusterId: string | undefined): boolean {
   if (clusterId !== undefined && segment.clusterId !== null && !isSameCluster(clusterId, segment.clusterId))
     return true;
-  return startTerm < segment.leaderTerm || (startTerm === 0 && segment.term > 0);
+  return startTerm < segment.settledTerm || (startTerm === 0 && segment.term > 0);
 }
 
 /** A cluster id at the end of a line may be cut off. */
@@ -118,7 +120,7 @@ function takePreamble(entries: EtcdEntry[]): EtcdEntry[] {
 function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
   const { entries, clusterId, isUnexplained } = segments[ordinal]!;
   const { server } = entries[0]!;
-  const oldLeaderTerm = segments[ordinal - 1]?.leaderTerm ?? 0;
+  const oldTerm = segments[ordinal - 1]?.settledTerm ?? 0;
   const elections: ElectionResults = new Map();
   let [start, end] = [Infinity, -Infinity];
   let [isForced, hasPanicked, hasRepeatedElection] = [false, false, false];
@@ -133,7 +135,7 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     if (leader !== null) addResult(elections, term, leader);
     if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote) {
       addResult(elections, `${event.term} ${event.voter}`, event.candidate);
-      hasRepeatedElection ||= event.term <= oldLeaderTerm;
+      hasRepeatedElection ||= event.term <= oldTerm;
     }
   }
   const firstInTerm = entries.find(({ term }) => term !== undefined && term > 0);
@@ -148,7 +150,7 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     isBootstrap,
     isRestored: isBootstrap && firstInTerm.event?.type === 'start',
     isUnexplained,
-    hasRejoined: hasPanicked || (firstLeaderTerm >= oldLeaderTerm && !hasRepeatedElection),
+    hasRejoined: hasPanicked || (firstLeaderTerm >= oldTerm && !hasRepeatedElection),
     span: start <= end ? [start, end] : null,
     elections,
   };

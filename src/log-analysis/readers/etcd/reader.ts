@@ -10,6 +10,7 @@ import { findServerMessage } from './server-messages.ts';
 
 /** The lines of one file that have the same prefix. Some lines don't name their server, and the origin decides it. */
 interface Origin {
+  readonly name: string;
   readonly logs: Set<ServerLog>;
   /** The log of the server that the latest line named. */
   latest: ServerLog | null;
@@ -45,20 +46,18 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     return copy;
   };
 
-  const originOf = (state: FileState, text: string): Origin =>
-    getOrCreate(state.origins, intern(findOrigin(text)), () => ({
-      logs: new Set(),
-      latest: null,
-      isInterleaved: false,
-      waiting: [],
-      inferred: [],
-    }));
+  function originOf(state: FileState, text: string): Origin {
+    const name = intern(findOrigin(text));
+    return getOrCreate(state.origins, name, () => ({ name, logs: new Set(), latest: null, isInterleaved: false, waiting: [], inferred: [] }));
+  }
 
   function add(state: FileState, text: string, group: string, entry: EtcdEntry): void {
     const { server } = entry;
-    const key = group === '' ? server : `${group} ${server}`;
+    const origin = originOf(state, text);
+    // Short ids are not unique. For example, Dgraph's "zero" and "alpha" containers both count from 1.
+    const key = server.length >= MIN_RANDOM_ID_LENGTH ? server : `${server} ${group} ${origin.name}`;
     const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [] }));
-    switchServer(originOf(state, text), log, entry.event?.type === 'start');
+    switchServer(origin, log, entry.event?.type === 'start');
     log.entries.push(entry);
   }
 

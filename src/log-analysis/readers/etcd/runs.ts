@@ -37,7 +37,7 @@ export function splitIntoRuns(
         notes.push(...noteAbout([clusters[1]![0]!.entries[0]!], SEPARATE_RUNS));
     }
     const unexplained = histories.flat().flatMap(({ isUnexplained, entries }) => (isUnexplained ? [entries[0]!] : []));
-    notes.push(...noteAbout(unexplained, 'The term falls without a logged restart, so a new run begins here.'));
+    notes.push(...noteAbout(unexplained, 'This line can’t follow the server’s earlier lines, and no restart is logged, so a new run begins here.'));
   }
   notes.push(
     ...noteAbout(cutOffLines, 'The term at the end of this line seems to be cut off, so the line was ignored.'),

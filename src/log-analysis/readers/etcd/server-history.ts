@@ -32,8 +32,9 @@ export function joinFiles(files: readonly (readonly EtcdEntry[])[]): EtcdEntry[]
   let newest: Part | undefined;
   return parts.flatMap((part) => {
     const rest = newest === undefined ? part.entries : withoutOverlap(part, newest);
+    const isOtherProcess = rest === part.entries && canCompareTimes && part.firstSecond < (newest?.lastSecond ?? NaN);
     if (rest.length > 0) newest = part;
-    return rest;
+    return isOtherProcess ? rest.with(0, { ...rest[0]!, isOtherProcess }) : rest;
   });
 }
 
@@ -74,7 +75,7 @@ function withoutOverlap({ entries, firstSecond }: Part, previous: Part): readonl
   // Lines without an id can be in one part only, because their server is inferred from the lines around them.
   const hasTerm = ({ term }: EtcdEntry): boolean => term !== undefined;
   const [earlier, later] = [previous.entries.filter(hasTerm).map(signatureOf), entries.filter(hasTerm)];
-  if (later.length === 0) return entries;
+  if (later.length === 0) return firstSecond < previous.lastSecond ? [] : entries;
   const first = signatureOf(later[0]!);
   for (let from = earlier.indexOf(first); from >= 0; from = earlier.indexOf(first, from + 1)) {
     const length = Math.min(earlier.length - from, later.length);
