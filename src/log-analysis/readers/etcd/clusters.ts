@@ -3,7 +3,8 @@
  * can be skewed, so the main evidence is whether the logs agree on leaders and votes.
  */
 import type { ServerKey } from '../../observation.ts';
-import { addResult, type ElectionResults, type Incarnation, isSameCluster } from './incarnations.ts';
+import { compareResults, type ElectionResults, mergeResults } from './election-results.ts';
+import { type Incarnation, isSameCluster } from './incarnations.ts';
 
 interface Cluster {
   readonly members: Incarnation[];
@@ -20,6 +21,7 @@ interface Pair {
   readonly isAligned: boolean;
   /** The milliseconds between the two, 0 if they overlap, or null without clocks. */
   readonly gap: number | null;
+  /** The number of leaders and votes that both show, or 0 if they contradict each other. */
   readonly agreements: number;
 }
 
@@ -43,18 +45,20 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
       large.servers.add(member.server);
       clusters.set(member, large);
     }
-    for (const [key, winner] of small.elections) addResult(large.elections, key, winner);
+    mergeResults(large.elections, small.elections);
     large.clusterId ??= small.clusterId;
     large.bootstrapCount += small.bootstrapCount;
   }
 
+  // Merging changes the incarnations' election results, so all pairs are compared first.
   const pairs = findPairs(servers);
   for (const { a, b } of pairs) mergeIf(a, b, (x, y) => !shareServer(x, y) && agree(x, y));
   // Logs that contradict each other show a violation only if they surely come from the same cluster.
   const rebuilds = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
   for (const pair of pairs) {
     const coversEveryRebuild = pair.isAligned && pair.a.siblingCount > rebuilds;
-    if (coversEveryRebuild) mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y) && isSameClusterDespiteConflict(pair, x, y));
+    if (coversEveryRebuild)
+      mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y) && isSameClusterDespiteConflict(pair, x, y));
   }
   for (const incarnations of servers) {
     incarnations.forEach((later, ordinal) => {
@@ -68,27 +72,14 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
 const createCluster = (incarnation: Incarnation): Cluster => ({
   members: [incarnation],
   servers: new Set([incarnation.server]),
-  elections: new Map(incarnation.elections),
+  elections: incarnation.elections,
   clusterId: incarnation.clusterId,
   bootstrapCount: Number(incarnation.isBootstrap),
 });
 
 const shareServer = (x: Cluster, y: Cluster): boolean => y.members.some(({ server }) => x.servers.has(server));
 
-const agree = (x: Cluster, y: Cluster): boolean => countAgreements(x.elections, y.elections) >= 0;
-
-/** Returns -1 if the results contradict each other. */
-function countAgreements(a: ElectionResults, b: ElectionResults): number {
-  if (a.size > b.size) return countAgreements(b, a);
-  let count = 0;
-  for (const [key, winner] of a) {
-    const other = b.get(key) ?? null;
-    if (winner === null || other === null) continue;
-    if (winner !== other) return -1;
-    count++;
-  }
-  return count;
-}
+const agree = (x: Cluster, y: Cluster): boolean => compareResults(x.elections, y.elections).conflicts === 0;
 
 /** Returns Infinity if lines are missing, because then the other servers' logs can hide rebuilds too. */
 const countRebuilds = (incarnations: readonly Incarnation[]): number =>
@@ -100,7 +91,7 @@ const countRebuilds = (incarnations: readonly Incarnation[]): number =>
 function isSameClusterDespiteConflict({ a, b, gap }: Pair, x: Cluster, y: Cluster): boolean {
   const areBothBootstraps = a.isBootstrap && b.isBootstrap;
   if (a.entries[0]!.file === b.entries[0]!.file) return (gap ?? 0) <= (areBothBootstraps ? 0 : MAX_EXCERPT_GAP);
-  return gap === 0 && (areBothBootstraps || [...x.elections].some(([key, winner]) => y.elections.get(key) === winner));
+  return gap === 0 && (areBothBootstraps || compareResults(x.elections, y.elections).agreements > 0);
 }
 
 /** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */
@@ -109,9 +100,8 @@ function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, a
   if (restarted.some(({ isUnexplained, isRestored }) => isUnexplained || isRestored)) return false;
   const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
   if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agree(before, after)) return true;
-  const stopTime = earlier.entries.findLast(({ term }) => term !== undefined)?.time ?? null;
-  const startTime = later.span?.[0] ?? null;
-  if (stopTime === null || startTime === null) return false;
+  if (earlier.span === null || later.span === null) return false;
+  const [stopTime, startTime] = [earlier.span[1], later.span[0]];
   const survivors = [...before.members, ...after.members].filter(
     ({ siblingCount, span }) => siblingCount === 1 && span !== null && span[0] <= stopTime && span[1] >= startTime,
   );
@@ -135,6 +125,7 @@ function findPairs(servers: readonly (readonly Incarnation[])[]): Pair[] {
   });
   return pairs.sort(
     (p, q) =>
+      Number(q.agreements > 0) - Number(p.agreements > 0) ||
       Number(q.isAligned) - Number(p.isAligned) ||
       Number(q.gap === 0) - Number(p.gap === 0) ||
       q.agreements - p.agreements ||
@@ -142,10 +133,13 @@ function findPairs(servers: readonly (readonly Incarnation[])[]): Pair[] {
   );
 }
 
-const createPair = (a: Incarnation, b: Incarnation): Pair => ({
-  a,
-  b,
-  isAligned: a.siblingCount === b.siblingCount && a.ordinal === b.ordinal,
-  gap: a.span && b.span && Math.max(0, a.span[0] - b.span[1], b.span[0] - a.span[1]),
-  agreements: countAgreements(a.elections, b.elections),
-});
+function createPair(a: Incarnation, b: Incarnation): Pair {
+  const { agreements, conflicts } = compareResults(a.elections, b.elections);
+  return {
+    a,
+    b,
+    isAligned: a.siblingCount === b.siblingCount && a.ordinal === b.ordinal,
+    gap: a.span && b.span && Math.max(0, a.span[0] - b.span[1], b.span[0] - a.span[1]),
+    agreements: conflicts === 0 ? agreements : 0,
+  };
+}

@@ -24,9 +24,11 @@ export interface ServerLog {
 
 export const isObservation = ({ term, event }: EtcdEntry): boolean => term !== undefined || event !== undefined;
 
+const NO_SERVERS: readonly ServerKey[] = [];
+
 /** The servers that an entry mentions. */
 export function peersIn({ peer, event }: EtcdEntry): readonly ServerKey[] {
   if (peer !== undefined) return [peer];
   if (event?.type === 'configuration') return [...event.voters, ...event.learners];
-  return [];
+  return NO_SERVERS;
 }

@@ -4,6 +4,7 @@
  */
 import type { Term } from '../../../raft/core/types.ts';
 import type { LinePosition, ServerKey } from '../../observation.ts';
+import { addResult, type ElectionResults } from './election-results.ts';
 import type { EtcdEntry } from './entry.ts';
 
 export interface Incarnation {
@@ -21,19 +22,9 @@ export interface Incarnation {
   readonly isUnexplained: boolean;
   /** Whether the server found a cluster that had continued from the server's previous incarnation. */
   readonly hasRejoined: boolean;
-  /** The times of the first and the last entry, or null without a clock. */
+  /** The times of the first and the last entry with a term, or null without a clock. */
   readonly span: readonly [start: number, end: number] | null;
   readonly elections: ElectionResults;
-}
-
-/**
- * The leader of each term, and each server's vote in each term. The value is null if there are two answers. Logs of the
- * same cluster agree on these.
- */
-export type ElectionResults = Map<Term | string, ServerKey | null>;
-
-export function addResult(results: ElectionResults, key: Term | string, winner: ServerKey | null): void {
-  results.set(key, results.has(key) && results.get(key) !== winner ? null : winner);
 }
 
 const leaderIn = ({ server, role, event }: EtcdEntry): ServerKey | null =>
@@ -126,15 +117,18 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
   let [isForced, hasPanicked, hasRepeatedElection] = [false, false, false];
   for (const entry of entries) {
     const { time, term, event } = entry;
-    if (time !== null) [start, end] = [Math.min(start, time), Math.max(end, time)];
+    if (time !== null && term !== undefined) {
+      start = Math.min(start, time);
+      end = Math.max(end, time);
+    }
     hasPanicked ||= event?.type === 'panic' && event.text.startsWith('tocommit');
     // After a forced restart, servers of the same cluster can disagree.
     isForced ||= event?.type === 'start' && event.isForced === true;
     if (isForced || term === undefined) continue;
     const leader = leaderIn(entry);
-    if (leader !== null) addResult(elections, term, leader);
+    if (leader !== null) addResult(elections, null, term, leader);
     if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote) {
-      addResult(elections, `${event.term} ${event.voter}`, event.candidate);
+      addResult(elections, event.voter, event.term, event.candidate);
       hasRepeatedElection ||= event.term <= oldTerm;
     }
   }

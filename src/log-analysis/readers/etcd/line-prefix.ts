@@ -11,14 +11,25 @@ export function findRecordTime(record: string, prefix: string): number | null {
   return Number.isFinite(time) ? time : null;
 }
 
-/** The prefixes of Docker Compose and Procfile runners, `kubectl logs --prefix`, `grep` and journald. */
-const ORIGIN =
-  /^(?:[\d:]{8} +)?([\w.-]{1,80}) +\| |^\[(pod\/[^\]]{1,200})\]|^([\w./-]{1,200}\.(?:log|txt)):|^.{15,35}? ([\w.-]{1,80} [\w.-]{1,80})\[\d+\]: /;
+/** Each prefix has a marker, because searching for the marker is much faster than matching the pattern. */
+const ORIGIN_PREFIXES: readonly { readonly marker: string; readonly pattern: RegExp }[] = [
+  // Docker Compose and Procfile runners
+  { marker: ' | ', pattern: /^(?:[\d:]{8} +)?([a-z][\w.-]{0,80}) +\| /i },
+  // `kubectl logs --prefix`
+  { marker: '[pod/', pattern: /^\[(pod\/[^\]]{1,200})\]/ },
+  // `grep` with several files
+  { marker: '.log:', pattern: /^([\w./-]{1,200})\.log:/ },
+  // journald and syslog
+  { marker: ']: ', pattern: /^.{15,35}? ([\w.-]{1,80} [\w.-]{1,80})\[\d+\]: / },
+];
 
 /** Returns the container, file or host that a line in a combined log came from, or an empty string. */
 export function findOrigin(line: string): string {
-  const match = ORIGIN.exec(line);
-  return match === null ? '' : (match[1] ?? match[2] ?? match[3] ?? match[4]!);
+  for (const { marker, pattern } of ORIGIN_PREFIXES) {
+    const origin = line.includes(marker) ? pattern.exec(line)?.[1] : undefined;
+    if (origin !== undefined) return origin;
+  }
+  return '';
 }
 
 /** CockroachDB runs one Raft group for each range, and the groups reuse the same ids. */

@@ -1,13 +1,10 @@
 /**
  * The sentences that etcd's Raft library logs, from etcd 2.0 on. Each one follows the id of the server that logged it.
- * The library logs a change before the application writes it to disk.
  */
 import type { RoleName } from '../../../raft/core/types.ts';
 import type { ServerKey, VoteEvent } from '../../observation.ts';
+import type { Interner } from '../interner.ts';
 import type { EtcdFacts } from './entry.ts';
-
-/** Returns a shared copy of a string, because a slice of a line would keep the whole chunk of input in memory. */
-export type Interner = (text: string) => string;
 
 export interface RaftSentence {
   readonly server: ServerKey;
@@ -32,12 +29,6 @@ const sentence = (pattern: string, parse: SentenceParser): readonly [RegExp, Sen
   parse,
 ];
 
-const inTerm = (term: string | undefined, facts: EtcdFacts): EtcdFacts => ({
-  term: Number(term),
-  mayBeUnsaved: true,
-  ...facts,
-});
-
 const voteEvent = (
   voter: ServerKey,
   candidate: ServerKey,
@@ -60,10 +51,13 @@ const ROLES: Readonly<Record<string, RoleName>> = {
 const COMMON_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
   sentence(`became (follower|pre-candidate|candidate|leader) at term ${NUMBER}`, ([, role, term], server) =>
     role === 'candidate'
-      ? inTerm(term, { role, votedFor: server, event: voteEvent(server, server, term, 'granted', false) })
-      : inTerm(term, { role: ROLES[role!] }),
+      ? { term: Number(term), role, votedFor: server, event: voteEvent(server, server, term, 'granted', false) }
+      : { term: Number(term), role: ROLES[role!] },
   ),
-  sentence(`is starting a new election at term ${NUMBER}`, ([, term]) => inTerm(term, { event: { type: 'timeout' } })),
+  sentence(`is starting a new election at term ${NUMBER}`, ([, term]) => ({
+    term: Number(term),
+    event: { type: 'timeout' },
+  })),
 ];
 
 const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
@@ -76,16 +70,24 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
       const peer = intern(id!);
       const decision = verb === 'rejected' ? 'rejected' : verb === 'ignored' ? 'ignored' : 'granted';
       const isPreVote = message === 'MsgPreVote';
-      return inTerm(term, {
+      const voterLog = { index: Number(ownIndex), term: Number(ownTerm) };
+      const isSameLog = lastIndex === ownIndex && lastTerm === ownTerm;
+      const candidateLog = isSameLog ? voterLog : { index: Number(lastIndex), term: Number(lastTerm) };
+      return {
+        term: Number(term),
         peer,
         votedFor: decision === 'granted' && !isPreVote ? peer : undefined,
-        lastIndex: Number(ownIndex),
         event: {
-          ...voteEvent(server, peer, term, decision, isPreVote),
-          voterLog: { index: Number(ownIndex), term: Number(ownTerm) },
-          candidateLog: { index: Number(lastIndex), term: Number(lastTerm) },
+          type: 'vote',
+          voter: server,
+          candidate: peer,
+          term: Number(term),
+          decision,
+          isPreVote,
+          voterLog,
+          candidateLog,
         },
-      });
+      };
     },
   ),
   sentence(
@@ -94,7 +96,7 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
       const peer = intern(id!);
       if (peer === server) return { peer };
       const decision = rejection === undefined ? 'granted' : 'rejected';
-      return inTerm(term, { peer, event: voteEvent(peer, server, term, decision, message === 'MsgPreVoteResp') });
+      return { term: Number(term), peer, event: voteEvent(peer, server, term, decision, message === 'MsgPreVoteResp') };
     },
   ),
   sentence(String.raw`\[term: \d+\] received an? \w+ message with higher term from ${ID} `, ([, peer], _, intern) => ({
@@ -104,14 +106,18 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
     String.raw`\[term: ${NUMBER}\] ignored a MsgVote message with lower term from ${ID} \[term: ${NUMBER}\]`,
     ([, term, id, oldTerm], server, intern) => {
       const peer = intern(id!);
-      return inTerm(term, { peer, event: voteEvent(server, peer, oldTerm, 'ignored', false) });
+      return { term: Number(term), peer, event: voteEvent(server, peer, oldTerm, 'ignored', false) };
     },
   ),
   sentence(
     String.raw`(?<=raft\.node: \w+ )(?:elected leader|changed leader from \w+ to) ${ID} at term ${NUMBER}`,
     ([, id, term], server, intern) => {
       const leader = intern(id!);
-      return inTerm(term, { peer: leader === server ? undefined : leader, event: { type: 'leaderKnown', leader } });
+      return {
+        term: Number(term),
+        peer: leader === server ? undefined : leader,
+        event: { type: 'leaderKnown', leader },
+      };
     },
   ),
   sentence(String.raw`(?<=raft\.node: \w+ )lost leader ${ID} `, ([, id], server, intern) => ({
@@ -139,11 +145,11 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
   sentence('stepped down to follower since quorum is not active', () => ({ event: { type: 'quorumLost' } })),
   sentence(String.raw`\[term ${NUMBER}\] starts to transfer leadership to ${ID}`, ([, term, id], _, intern) => {
     const peer = intern(id!);
-    return inTerm(term, { peer, event: { type: 'transferStarted', target: peer } });
+    return { term: Number(term), peer, event: { type: 'transferStarted', target: peer } };
   }),
   sentence(String.raw`\[term ${NUMBER}\] received MsgTimeoutNow from ${ID} `, ([, term, id], _, intern) => {
     const peer = intern(id!);
-    return inTerm(term, { peer, event: { type: 'transferReceived', from: peer } });
+    return { term: Number(term), peer, event: { type: 'transferReceived', from: peer } };
   }),
   sentence(String.raw`\[commit: \d+\] restored snapshot \[index: ${NUMBER},`, ([, index]) => ({
     event: { type: 'snapshot', index: Number(index), isFromLeader: true },

@@ -1,10 +1,11 @@
 /** Reads the logs of etcd, and of other programs that use its Raft library. */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { FormatReader, ServerKey } from '../../observation.ts';
-import type { EtcdEntry, ServerLog } from './entry.ts';
+import { createInterner } from '../interner.ts';
 import { condenseEntries } from './condense.ts';
+import type { EtcdEntry, ServerLog } from './entry.ts';
 import { findOrigin, findRaftGroup, findRecordTime, splitRecords } from './line-prefix.ts';
-import { findRaftSentence, type Interner, MIN_RANDOM_ID_LENGTH } from './raft-sentences.ts';
+import { findRaftSentence, MIN_RANDOM_ID_LENGTH, type RaftSentence } from './raft-sentences.ts';
 import { splitIntoRuns } from './runs.ts';
 import { findServerMessage } from './server-messages.ts';
 
@@ -25,7 +26,7 @@ interface Origin {
 interface FileState {
   /** Whether the file has a line that only etcd's library prints. */
   isRecognized: boolean;
-  readonly logs: Map<string, ServerLog>;
+  readonly logs: Map<string, ServerLog & { readonly peers: Set<ServerKey> }>;
   readonly origins: Map<string, Origin>;
   readonly namesByUrl: Map<string, string>;
   readonly idsByUrl: Map<string, ServerKey>;
@@ -39,16 +40,18 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     namesByUrl: new Map(),
     idsByUrl: new Map(),
   }));
-  const strings = new Map<string, string>();
-  const intern: Interner = (text) => {
-    let copy = strings.get(text);
-    if (copy === undefined) strings.set((copy = [...text].join('')), copy);
-    return copy;
-  };
+  const intern = createInterner();
 
   function originOf(state: FileState, text: string): Origin {
     const name = intern(findOrigin(text));
-    return getOrCreate(state.origins, name, () => ({ name, logs: new Set(), latest: null, isInterleaved: false, waiting: [], inferred: [] }));
+    return getOrCreate(state.origins, name, () => ({
+      name,
+      logs: new Set(),
+      latest: null,
+      isInterleaved: false,
+      waiting: [],
+      inferred: [],
+    }));
   }
 
   function add(state: FileState, text: string, group: string, entry: EtcdEntry): void {
@@ -56,8 +59,13 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     const origin = originOf(state, text);
     // Short ids are not unique. For example, Dgraph's "zero" and "alpha" containers both count from 1.
     const key = server.length >= MIN_RANDOM_ID_LENGTH ? server : `${server} ${group} ${origin.name}`;
-    const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [] }));
+    const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [], peers: new Set<ServerKey>() }));
     switchServer(origin, log, entry.event?.type === 'start');
+    // Many lines only mention a peer, and one mention after each start is enough.
+    const { term, event, peer } = entry;
+    if (event?.type === 'start') log.peers.clear();
+    if (peer !== undefined && log.peers.has(peer) && term === undefined && event === undefined) return;
+    if (peer !== undefined) log.peers.add(peer);
     log.entries.push(entry);
   }
 
@@ -67,7 +75,8 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     for (let found; (found = findRaftSentence(record, end, intern)) !== null; end = found.end) {
       const prefix = record.slice(end, found.start);
       const time = findRecordTime(end === 0 ? record : prefix, prefix);
-      add(state, text, intern(findRaftGroup(prefix)), { server: found.server, file, line, time, ...found.facts });
+      const group = found.server.length < MIN_RANDOM_ID_LENGTH ? intern(findRaftGroup(prefix)) : '';
+      add(state, text, group, createEntry(found, file, line, time));
       state.isRecognized ||= found.isDistinctive;
     }
     if (end > 0) return state.isRecognized;
@@ -97,6 +106,16 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
   };
 }
 
+/** Object literals with few fields need half the memory of spread objects, which matters in a log with a million lines. */
+function createEntry({ server, facts }: RaftSentence, file: number, line: number, time: number | null): EtcdEntry {
+  const { term, role, votedFor, peer, event } = facts;
+  if (event?.type === 'start') return { server, file, line, time, ...facts };
+  if (term === undefined) return { server, file, line, time, peer, event };
+  // The library logs a change before the application writes it to disk.
+  if (event === undefined) return { server, file, line, time, term, role, mayBeUnsaved: true };
+  return { server, file, line, time, term, role, votedFor, peer, event, mayBeUnsaved: true };
+}
+
 /**
  * Assigns the waiting lines when a line names its server. In concatenated files, the lines between two servers belong to
  * the first server only if the second one's log begins with its start.
@@ -122,10 +141,10 @@ function finishFile({ logs, origins }: FileState): ServerLog[] {
   const unreliable = new Set(
     [...origins.values()].flatMap(({ isInterleaved, inferred }) => (isInterleaved ? inferred : [])),
   );
-  return Array.from(logs.values(), (log) => ({
-    ...log,
-    entries: log.entries.filter((entry) => !unreliable.has(entry)),
-  }));
+  const isReliable = (entry: EtcdEntry): boolean => !unreliable.has(entry);
+  return Array.from(logs.values(), (log) =>
+    unreliable.size === 0 ? log : { ...log, entries: log.entries.filter(isReliable) },
+  );
 }
 
 /** A line that lost its beginning can start in the middle of an id, and would otherwise add a server. */

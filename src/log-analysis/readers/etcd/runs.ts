@@ -11,7 +11,7 @@ export function splitIntoRuns(
   format: LogFormat,
   logs: readonly ServerLog[],
   knownNames: ReadonlyMap<ServerKey, string> = new Map(),
-  prepare: (entries: EtcdEntry[]) => EtcdEntry[] = (entries) => entries,
+  prepare: (entries: readonly EtcdEntry[]) => readonly EtcdEntry[] = (entries) => entries,
 ): { runs: ObservedRun[]; notes: InputNote[] } {
   const groups = new Map<string, Map<ServerKey, EtcdEntry[][]>>();
   for (const { group, server, entries } of logs) {
@@ -37,7 +37,12 @@ export function splitIntoRuns(
         notes.push(...noteAbout([clusters[1]![0]!.entries[0]!], SEPARATE_RUNS));
     }
     const unexplained = histories.flat().flatMap(({ isUnexplained, entries }) => (isUnexplained ? [entries[0]!] : []));
-    notes.push(...noteAbout(unexplained, 'This line can’t follow the server’s earlier lines, and no restart is logged, so a new run begins here.'));
+    notes.push(
+      ...noteAbout(
+        unexplained,
+        'This line can’t follow the server’s earlier lines, and no restart is logged, so a new run begins here.',
+      ),
+    );
   }
   notes.push(
     ...noteAbout(cutOffLines, 'The term at the end of this line seems to be cut off, so the line was ignored.'),
@@ -82,7 +87,8 @@ function mentionedIds(history: readonly Incarnation[]): Set<string> {
 
 /** Restores the file's order if all lines come from one file that lists the oldest line first. */
 function collectObservations(members: readonly Incarnation[]): EtcdEntry[] {
-  const observations = members.flatMap(({ entries }) => entries.filter(isObservation));
+  const observations: EtcdEntry[] = [];
+  for (const { entries } of members) for (const entry of entries) if (isObservation(entry)) observations.push(entry);
   const lastLines = new Map<ServerKey, number>();
   for (const { server, file, line } of observations) {
     if (file !== observations[0]!.file || line < (lastLines.get(server) ?? 0)) return observations;

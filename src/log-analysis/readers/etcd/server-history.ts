@@ -14,7 +14,7 @@ interface Part {
 const DAY = 86_400_000;
 
 /** The files may be given in any order, may overlap, and may list the newest line first. */
-export function joinFiles(files: readonly (readonly EtcdEntry[])[]): EtcdEntry[] {
+export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly EtcdEntry[] {
   const parts = files.map((entries) => createPart(isNewestFirst(entries) ? entries.toReversed() : entries));
   // Times without a date start over at midnight, and times without a year start over in January.
   const canCompareTimes = parts.every(
@@ -30,13 +30,17 @@ export function joinFiles(files: readonly (readonly EtcdEntry[])[]): EtcdEntry[]
       : a.firstTerm - b.firstTerm,
   );
   let newest: Part | undefined;
-  return parts.flatMap((part) => {
+  const pieces = parts.map((part) => {
     const rest = newest === undefined ? part.entries : withoutOverlap(part, newest);
-    const isOtherProcess = rest === part.entries && canCompareTimes && part.firstSecond < (newest?.lastSecond ?? NaN);
-    if (rest.length > 0) newest = part;
+    const isOtherProcess =
+      canCompareTimes && secondOf(rest.find(hasTerm)) < secondOf(newest?.entries.findLast(hasTerm));
+    if (rest.some(hasTerm)) newest = part;
     return isOtherProcess ? rest.with(0, { ...rest[0]!, isOtherProcess }) : rest;
   });
+  return pieces.length === 1 ? pieces[0]! : pieces.flat();
 }
+
+const hasTerm = ({ term }: EtcdEntry): boolean => term !== undefined;
 
 /** Returns NaN if the entry has no time, so that comparisons fail. */
 const secondOf = (entry: EtcdEntry | undefined): number => Math.floor((entry?.time ?? NaN) / 1000);
@@ -48,7 +52,7 @@ function createPart(entries: readonly EtcdEntry[]): Part {
     firstTime: first?.time ?? NaN,
     firstSecond: secondOf(first),
     lastSecond: secondOf(entries.findLast(({ time }) => time !== null)),
-    firstTerm: entries.find(({ term }) => term !== undefined)?.term ?? 0,
+    firstTerm: entries.find(hasTerm)?.term ?? 0,
   };
 }
 
@@ -73,9 +77,8 @@ const signatureOf = ({ time, term, role, peer, event }: EtcdEntry): string =>
 function withoutOverlap({ entries, firstSecond }: Part, previous: Part): readonly EtcdEntry[] {
   if (!(firstSecond <= previous.lastSecond)) return entries;
   // Lines without an id can be in one part only, because their server is inferred from the lines around them.
-  const hasTerm = ({ term }: EtcdEntry): boolean => term !== undefined;
   const [earlier, later] = [previous.entries.filter(hasTerm).map(signatureOf), entries.filter(hasTerm)];
-  if (later.length === 0) return firstSecond < previous.lastSecond ? [] : entries;
+  if (later.length === 0) return entries;
   const first = signatureOf(later[0]!);
   for (let from = earlier.indexOf(first); from >= 0; from = earlier.indexOf(first, from + 1)) {
     const length = Math.min(earlier.length - from, later.length);

@@ -1,7 +1,7 @@
 /** The messages of the etcd server around the Raft library, in their text and JSON forms. Many don't name their server. */
 import type { ServerKey } from '../../observation.ts';
+import type { Interner } from '../interner.ts';
 import type { EtcdFacts } from './entry.ts';
-import type { Interner } from './raft-sentences.ts';
 
 export interface ServerMessage {
   /** Null if the line doesn't say which server logged it. */

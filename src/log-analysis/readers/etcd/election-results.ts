@@ -1,0 +1,40 @@
+/** The leaders and votes that a log shows. Logs of the same cluster agree on them, and logs of a rebuilt one rarely do. */
+import { getOrCreate } from '../../../linearizability/collections.ts';
+import type { Term } from '../../../raft/core/types.ts';
+import type { ServerKey } from '../../observation.ts';
+
+/** Each voter's choice by term, and under the key null the leaders. A choice is null if the log has two answers. */
+export type ElectionResults = Map<ServerKey | null, Map<Term, ServerKey | null>>;
+
+export function addResult(
+  results: ElectionResults,
+  voter: ServerKey | null,
+  term: Term,
+  choice: ServerKey | null,
+): void {
+  const choices = getOrCreate(results, voter, () => new Map<Term, ServerKey | null>());
+  const known = choices.get(term);
+  if (known !== choice) choices.set(term, known === undefined ? choice : null);
+}
+
+/** Moves the results from `source` into `target`. */
+export function mergeResults(target: ElectionResults, source: ElectionResults): void {
+  for (const [voter, choices] of source) {
+    if (!target.has(voter)) target.set(voter, choices);
+    else choices.forEach((choice, term) => addResult(target, voter, term, choice));
+  }
+}
+
+export function compareResults(a: ElectionResults, b: ElectionResults): { agreements: number; conflicts: number } {
+  const counts = { agreements: 0, conflicts: 0 };
+  for (const [voter, own] of a) {
+    const other = b.get(voter);
+    if (other === undefined) continue;
+    const [fewer, more] = own.size <= other.size ? [own, other] : [other, own];
+    fewer.forEach((choice, term) => {
+      const otherChoice = more.get(term) ?? null;
+      if (choice !== null && otherChoice !== null) counts[choice === otherChoice ? 'agreements' : 'conflicts']++;
+    });
+  }
+  return counts;
+}
