@@ -33,7 +33,7 @@ function elect(leader: string, voter: string, term: number, voterLog = 0): objec
   return [
     event('BecomeCandidate', leader, term, { role: 'Candidate', vote: leader }),
     event('SendRequestVoteRequest', leader, term, { role: 'Candidate', vote: leader, msg: request }),
-    event('ReceiveRequestVoteRequest', voter, term - 1, { log: voterLog, msg: request }),
+    event('ReceiveRequestVoteRequest', voter, term - 1, { vote: voterLog > 0 ? '1' : '0', log: voterLog, msg: request }),
     event('SendRequestVoteResponse', voter, term, {
       log: voterLog,
       msg: { type: 'MsgVoteResp', from: voter, to: leader },
@@ -81,7 +81,7 @@ test('pairs a receipt with the latest of equal messages if the others were lost'
   expect(ids).toEqual([0, 1, 1, 3]);
 });
 
-test('notes an event that is cut off', () => {
+test('notes an event that is truncated', () => {
   const lines = toLines(firstElection('1', '2'));
   const { notes } = readFiles({ trace: [...lines, lines[0]!.slice(0, -20)] }, createEtcdTraceReader);
   expect(notes).toMatchObject([{ line: lines.length + 1, count: 1 }]);

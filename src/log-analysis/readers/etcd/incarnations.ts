@@ -42,8 +42,8 @@ interface Segment {
   settledTerm: Term;
 }
 
-/** Adds the position of each line whose term was cut off to `cutOffLines`, and leaves the line out. */
-export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: LinePosition[]): Incarnation[] {
+/** Adds the position of each line whose term was truncated to `truncatedLines`, and leaves the line out. */
+export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines: LinePosition[]): Incarnation[] {
   const segments: Segment[] = [];
   const begin = (isUnexplained: boolean): Segment => {
     segments.push({ entries: [], isUnexplained, clusterId: null, term: 0, settledTerm: 0 });
@@ -73,7 +73,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], cutOffLines: Li
       const isOutlier = (nextTerm ?? Infinity) >= segment.term;
       const expected = [segment.term, segment.term + 1, nextTerm];
       if (isOutlier && expected.some((full) => String(full).startsWith(String(term)))) {
-        cutOffLines.push(entry);
+        truncatedLines.push(entry);
         return;
       }
       // One line with a lower term is left to the checks, unless there is a reason to think that a restart is missing.
@@ -95,7 +95,7 @@ function isNewDataDirectory(segment: Segment, startTerm: Term, clusterId: string
   return startTerm < segment.settledTerm || (startTerm === 0 && segment.term > 0);
 }
 
-/** A cluster id at the end of a line may be cut off. */
+/** A cluster id at the end of a line may be truncated. */
 export const isSameCluster = (a: string, b: string): boolean => a.startsWith(b) || b.startsWith(a);
 
 /** Removes the entries that a process logs before its start: its name and its configuration. */

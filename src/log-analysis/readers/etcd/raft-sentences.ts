@@ -17,7 +17,7 @@ export interface RaftSentence {
 }
 
 const ID = '([0-9a-f]{1,16})';
-/** The lookahead rejects a number that runs into the next line's timestamp, which happens when a line is cut off. */
+/** The lookahead rejects a number that runs into the next line's timestamp, which happens when a line is truncated. */
 const NUMBER = String.raw`(\d{1,15})(?![\w/-]|[:.]\d)`;
 const LOG_END = String.raw`logterm: ${NUMBER}, index: ${NUMBER}`;
 const ID_LIST = String.raw`\(([\d ]*)\)`;

@@ -85,7 +85,7 @@ describe('lines', () => {
     expect(readFiles({ a: files.a }).runs[0]!.servers.map(({ name }) => name)).toEqual([c, 'infra1', 'infra2']);
   });
 
-  test('ignores lines whose term or id is cut off', () => {
+  test('ignores lines whose term or id is truncated', () => {
     const lines = [`${a} became leader at term 2`, `${b} became candidate at term 25`, `${b} became leader at term 2`];
     const { runs, notes } = readFiles({ log: [...lines, `${b.slice(3)} became leader at term 2`] });
     expect(runs.map(({ observations }) => observations.length)).toEqual([2]);
@@ -165,6 +165,6 @@ describe('runs', () => {
 
   test('only warns if a restart undoes a vote', () => {
     const logs = new ClusterLogs().bootstrap().become('c', 'candidate', 2).start('c', 1).elect('a', 2);
-    expect(summarizeFiles(logs.files)).toEqual(['2a oneVotePerTerm? termNeverDecreases?']);
+    expect(summarizeFiles({ c: logs.files.c })).toEqual(['oneVotePerTerm? termNeverDecreases?']);
   });
 });

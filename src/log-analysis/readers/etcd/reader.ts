@@ -100,7 +100,7 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     },
     finish() {
       const recognized = files.filter(({ isRecognized }) => isRecognized);
-      const logs = withoutCutOffIds(recognized.flatMap(finishFile));
+      const logs = withoutTruncatedIds(recognized.flatMap(finishFile));
       return splitIntoRuns('etcd', logs, namesFromUrls(recognized), condenseEntries);
     },
   };
@@ -148,7 +148,7 @@ function finishFile({ logs, origins }: FileState): ServerLog[] {
 }
 
 /** A line that lost its beginning can start in the middle of an id, and would otherwise add a server. */
-function withoutCutOffIds(logs: readonly ServerLog[]): ServerLog[] {
+function withoutTruncatedIds(logs: readonly ServerLog[]): ServerLog[] {
   const suffixes = new Set<string>();
   for (const { server } of logs) {
     if (server.length >= MIN_RANDOM_ID_LENGTH) for (let i = 1; i < server.length; i++) suffixes.add(server.slice(i));

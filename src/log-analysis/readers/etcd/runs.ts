@@ -18,12 +18,12 @@ export function splitIntoRuns(
     const servers = getOrCreate(groups, group, () => new Map<ServerKey, EtcdEntry[][]>());
     getOrCreate(servers, server, () => []).push(entries);
   }
-  const cutOffLines: LinePosition[] = [];
+  const truncatedLines: LinePosition[] = [];
   const notes: InputNote[] = [];
   const runs: ObservedRun[] = [];
   for (const [group, servers] of groups) {
     const histories = Array.from(servers.values(), (files) =>
-      splitIncarnations(prepare(joinFiles(files)), cutOffLines),
+      splitIncarnations(prepare(joinFiles(files)), truncatedLines),
     );
     for (const related of findRelatedServers(histories)) {
       const clusters = groupIntoClusters(related);
@@ -45,7 +45,7 @@ export function splitIntoRuns(
     );
   }
   notes.push(
-    ...noteAbout(cutOffLines, 'The term at the end of this line seems to be cut off, so the line was ignored.'),
+    ...noteAbout(truncatedLines, 'The term at the end of this line seems to be truncated, so the line was ignored.'),
   );
   return { runs: sortRuns(runs), notes };
 }
