@@ -33,7 +33,11 @@ function elect(leader: string, voter: string, term: number, voterLog = 0): objec
   return [
     event('BecomeCandidate', leader, term, { role: 'Candidate', vote: leader }),
     event('SendRequestVoteRequest', leader, term, { role: 'Candidate', vote: leader, msg: request }),
-    event('ReceiveRequestVoteRequest', voter, term - 1, { vote: voterLog > 0 ? '1' : '0', log: voterLog, msg: request }),
+    event('ReceiveRequestVoteRequest', voter, term - 1, {
+      vote: voterLog > 0 ? '1' : '0',
+      log: voterLog,
+      msg: request,
+    }),
     event('SendRequestVoteResponse', voter, term, {
       log: voterLog,
       msg: { type: 'MsgVoteResp', from: voter, to: leader },
