@@ -90,9 +90,11 @@ async function analyze(
 ): Promise<LogAnalysis> {
   const steps = analyzeLogs(await openInputs(names), initialValue);
   let step = await steps.next();
-  for (; step.done !== true; step = await steps.next()) {
+  for (let shownText = ''; step.done !== true; step = await steps.next()) {
     const { stage, fraction } = step.value;
-    terminal.progress(`${stage === 'reading' ? 'Reading' : 'Checking'}: ${Math.floor(fraction * 100)}%`);
+    const text = `${stage === 'reading' ? 'Reading' : 'Checking'}: ${Math.floor(fraction * 100)}%`;
+    if (text !== shownText) terminal.progress(text);
+    shownText = text;
   }
   terminal.progress('');
   return step.value;

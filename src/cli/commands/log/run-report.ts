@@ -54,7 +54,12 @@ function printLeaderChanges({ analysis, print, showsAll }: ReportContext, { run,
     const time = run.hasClock ? `, at ${formatTime(run, change.time)}` : '';
     const term = change.term === null ? 'an unknown term' : `term ${change.term}`;
     const source = change.isReportedByOthers ? ', according to another server' : '';
-    print(`  ${label(change.server)} in ${term}${time}${source} (${cite(analysis, change)})`);
+    const leadership = `  ${label(change.server)} in ${term}${time}${source} (${cite(analysis, change)})`;
+    if (change.cause.type === 'notLogged') {
+      print(`${leadership}, cause not logged`);
+      continue;
+    }
+    print(leadership);
     const causeLines = change.cause.lines.map((line) => cite(analysis, line)).join(', ');
     print(`    ${change.cause.text}${causeLines === '' ? '' : ` (${causeLines})`}`);
   }
