@@ -3,6 +3,7 @@ import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { createServerLabeler } from '../server-label.ts';
 import { findHalfUpdatedLines } from './half-updated-lines.ts';
+import { RoleLines } from './role-lines.ts';
 import type { Evidence, LogCheckId, StateField } from './types.ts';
 
 /** A finding before its cause and its rule's text are added. */
@@ -23,8 +24,11 @@ export interface CheckContext {
   readonly run: ObservedRun;
   /** Whether the format has a line for every restart. A state line doesn't say that its server has restarted. */
   readonly showsRestarts: boolean;
-  /** The position of the first line in which each leader of a term appears as leader. */
-  readonly leadersByTerm: ReadonlyMap<Term, ReadonlyMap<ServerKey, number>>;
+  /** The first line in which a server is leader or candidate in a term. */
+  readonly leaders: RoleLines;
+  readonly candidates: RoleLines;
+  /** The first line that shows a candidate's log as it is on disk. */
+  readonly savedCandidates: RoleLines;
   /** Visits the lines in the run's order. */
   readonly forEachLine: (visit: LineVisitor) => void;
   readonly nameOf: (server: ServerKey) => string;
@@ -48,14 +52,16 @@ export function createCheckContext(run: ObservedRun, report: (report: Report) =>
     return { file, line, observation: position, text: `${nameOf(server)} ${predicate}`, fields: ['server', ...fields] };
   }
 
-  const leadersByTerm = new Map<Term, Map<ServerKey, number>>();
-  forEachLine(({ server, role, term }, position) => {
-    if (role !== 'leader' || term === undefined) return;
-    const leaders = leadersByTerm.get(term);
-    if (leaders === undefined) leadersByTerm.set(term, new Map([[server, position]]));
-    else if (!leaders.has(server)) leaders.set(server, position);
+  const leaders = new RoleLines(observations);
+  const candidates = new RoleLines(observations);
+  const savedCandidates = new RoleLines(observations);
+  forEachLine(({ role, term, mayBeUnsaved, log }, position) => {
+    if (term === undefined) return;
+    if (role === 'leader') leaders.add(term, position);
+    if (role === 'candidate') candidates.add(term, position);
+    if (role === 'candidate' && log !== undefined && mayBeUnsaved !== true) savedCandidates.add(term, position);
   });
 
   const showsRestarts = run.format !== 'stateLines';
-  return { run, showsRestarts, leadersByTerm, forEachLine, nameOf, cite, report };
+  return { run, showsRestarts, leaders, candidates, savedCandidates, forEachLine, nameOf, cite, report };
 }

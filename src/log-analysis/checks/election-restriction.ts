@@ -4,14 +4,10 @@ import { endOf } from '../observed-log.ts';
 import type { CheckContext } from './context.ts';
 import { citeVote } from './one-vote-per-term.ts';
 import type { Evidence } from './types.ts';
-import type { Candidacies, Vote } from './votes.ts';
+import type { Vote } from './votes.ts';
 
-export function checkElectionRestriction(
-  context: CheckContext,
-  votes: readonly Vote[],
-  candidacies: Candidacies,
-): void {
-  const { run, nameOf, cite, report } = context;
+export function checkElectionRestriction(context: CheckContext, votes: readonly Vote[]): void {
+  const { run, savedCandidates, nameOf, cite, report } = context;
   for (const vote of votes) {
     const { voter, candidate, term, position } = vote;
     if (candidate === null || candidate === voter) continue;
@@ -35,7 +31,7 @@ export function checkElectionRestriction(
         reportVote(voterLog, ` and ${nameOf(candidate)}’s log ${endPhrase(candidateLog)}`, []);
       continue;
     }
-    const candidatePosition = candidacies.get(term)?.get(candidate);
+    const candidatePosition = savedCandidates.find(term, candidate);
     if (candidatePosition === undefined) continue;
     const candidateEnd = savedLogEndIn(run.observations[candidatePosition]!);
     const voterEnd = logEndAtVote(context, vote);
@@ -49,15 +45,15 @@ export function checkElectionRestriction(
  * Returns the end of the voter's log, or null if the log may have grown since the vote. That happens if the line of the
  * vote itself is missing, and the term's leader has already sent entries.
  */
-function logEndAtVote({ run, leadersByTerm }: CheckContext, vote: Vote): LogEnd | null {
+function logEndAtVote({ run, leaders }: CheckContext, vote: Vote): LogEnd | null {
   const { candidate, term, position, previous } = vote;
   const { log } = run.observations[position]!;
   const end = log === undefined ? null : endOf(log);
   if (end === null || end.term >= term || (previous?.term === term && previous.votedFor === candidate)) return null;
   // The candidate's own entries from earlier terms cannot make the voter's log more up to date than the candidate's.
-  const leaders = leadersByTerm.get(term);
-  if (leaders?.size === 1 && leaders.has(candidate!)) return end;
-  if (previous === undefined) return leaders === undefined ? end : null;
+  const leaderCount = leaders.positionsByTerm.get(term)?.length ?? 0;
+  if (leaderCount === 1 && leaders.find(term, candidate!) !== undefined) return end;
+  if (previous === undefined) return leaderCount === 0 ? end : null;
   const previousEnd = savedLogEndIn(previous);
   return previousEnd?.index === end.index && previousEnd.term === end.term ? end : null;
 }

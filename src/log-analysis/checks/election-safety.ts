@@ -1,10 +1,10 @@
 import { formatList } from '../../sim/util/english.ts';
 import type { CheckContext } from './context.ts';
 
-export function checkElectionSafety({ leadersByTerm, nameOf, cite, report }: CheckContext): void {
-  for (const [term, leaders] of leadersByTerm) {
-    if (leaders.size < 2) continue;
-    const servers = [...leaders.keys()];
+export function checkElectionSafety({ run, leaders, nameOf, cite, report }: CheckContext): void {
+  for (const [term, positions] of leaders.positionsByTerm) {
+    if (positions.length < 2) continue;
+    const servers = positions.map((position) => run.observations[position]!.server);
     const count = servers.length === 2 ? 'Two' : String(servers.length);
     report({
       check: 'electionSafety',
@@ -12,7 +12,7 @@ export function checkElectionSafety({ leadersByTerm, nameOf, cite, report }: Che
       headline: `${count} leaders in term ${term}: ${formatList(servers.map(nameOf), 'and')}`,
       servers,
       term,
-      evidence: [...leaders.values()].map((position) => cite(position, `is leader in term ${term}`, ['term', 'role'])),
+      evidence: positions.map((position) => cite(position, `is leader in term ${term}`, ['term', 'role'])),
     });
   }
 }

@@ -5,7 +5,7 @@ import type { Evidence } from './types.ts';
 import type { Vote } from './votes.ts';
 
 export function checkOneVotePerTerm(context: CheckContext, votes: readonly Vote[]): void {
-  const { showsRestarts, leadersByTerm, nameOf, report } = context;
+  const { showsRestarts, leaders, nameOf, report } = context;
   const lastVotes = new Map<ServerKey, Map<Term, Vote>>();
   const restartedBetween = createRestartFinder(context);
   for (const vote of votes) {
@@ -19,7 +19,7 @@ export function checkOneVotePerTerm(context: CheckContext, votes: readonly Vote[
     const wasBinding = earlier.isSaved || !restartedBetween(voter, earlier.position, vote.position);
     if (candidate === null && !wasBinding) continue;
     const firstChoice = nameOf(earlier.candidate!);
-    const firstChoiceWon = leadersByTerm.get(term)?.has(earlier.candidate!) === true;
+    const firstChoiceWon = leaders.find(term, earlier.candidate!) !== undefined;
     report({
       check: 'oneVotePerTerm',
       isProven: candidate !== null && wasBinding && (firstChoiceWon || !vote.mayRecordLeader),

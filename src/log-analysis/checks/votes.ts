@@ -20,22 +20,8 @@ export interface Vote {
   readonly previous: Observation | undefined;
 }
 
-/** The last line in which each candidate of a term appears as a candidate. A saved line takes precedence. */
-export type Candidacies = ReadonlyMap<Term, ReadonlyMap<ServerKey, number>>;
-
-export function findCandidacies({ forEachLine }: CheckContext): Candidacies {
-  const candidacies = new Map<Term, Map<ServerKey, number>>();
-  forEachLine(({ server, role, term, mayBeUnsaved }, position) => {
-    if (role !== 'candidate' || term === undefined) return;
-    if (!candidacies.has(term)) candidacies.set(term, new Map());
-    const candidates = candidacies.get(term)!;
-    if (mayBeUnsaved !== true || !candidates.has(server)) candidates.set(server, position);
-  });
-  return candidacies;
-}
-
 /** Lists the granted votes that lines report, and each change of a votedFor field. Pre-votes are not votes. */
-export function findVotes({ run, forEachLine, leadersByTerm }: CheckContext, candidacies: Candidacies): Vote[] {
+export function findVotes({ run, forEachLine, leaders, candidates }: CheckContext): Vote[] {
   const votes: Vote[] = [];
   const lastLines = new Map<ServerKey, Observation>();
   forEachLine((observation, position) => {
@@ -62,10 +48,10 @@ export function findVotes({ run, forEachLine, leadersByTerm }: CheckContext, can
     const hasSameVote = previous?.votedFor === votedFor;
     if (hasSameVote && previous.term === term && previous.mayBeUnsaved === mayBeUnsaved) return;
     if (votedFor === null && (hasSameVote || previous?.term !== term)) return;
-    const leaderPosition = votedFor === null ? undefined : leadersByTerm.get(term)?.get(votedFor);
+    const leaderPosition = votedFor === null ? undefined : leaders.find(term, votedFor);
     // The field may still hold the vote from the previous term, unless its server is known to have run in this term.
     const mayBeLeftOver = hasSameVote && previous.term !== term && leaderPosition === undefined;
-    if (mayBeLeftOver && candidacies.get(term)?.has(votedFor!) !== true) return;
+    if (mayBeLeftOver && candidates.find(term, votedFor!) === undefined) return;
     votes.push({
       voter: server,
       candidate: votedFor,
