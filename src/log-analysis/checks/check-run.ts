@@ -21,7 +21,6 @@ import { withRecordedFailure } from './recorded-failure.ts';
 import { findMissingInformation } from './requirements.ts';
 import { checkTermNeverDecreases } from './terms.ts';
 import type { CheckResults, CheckVerdict, Finding, LogCheckId } from './types.ts';
-import { findVotes } from './votes.ts';
 
 /** One bug can break a rule thousands of times, and the first few cases show it best. */
 const MAX_FINDINGS_OF_A_KIND = 10;
@@ -64,13 +63,12 @@ export function checkRun(run: ObservedRun): CheckResults {
 }
 
 function runChecks(context: CheckContext): void {
-  const votes = findVotes(context);
   checkElectionSafety(context);
   checkLeaderAppendOnly(context);
   checkLogMatching(context);
   checkCommittedEntries(context);
-  checkOneVotePerTerm(context, votes);
-  checkElectionRestriction(context, votes);
+  checkOneVotePerTerm(context);
+  checkElectionRestriction(context);
   checkTermNeverDecreases(context);
   checkCommitIndexNeverDecreases(context);
   checkCommittedEntriesRemain(context);

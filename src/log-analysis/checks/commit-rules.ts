@@ -43,7 +43,8 @@ export function checkCommitIndexNeverDecreases(context: CheckContext): void {
     if (!showsRestarts && !(isSameLeadership(before, after) && before.mayBeUnsaved !== true)) return;
     report({
       check: 'commitIndexNeverDecreases',
-      isProven: true,
+      // Taken literally, Figure 2 lets a short AppendEntries lower a follower's commitIndex, which is harmless.
+      isProven: after.role === 'leader',
       headline: `${nameOf(after.server)}’s commitIndex fell from ${before.commitIndex} to ${after.commitIndex}`,
       servers: [after.server],
       term: after.term ?? 0,

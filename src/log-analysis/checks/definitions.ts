@@ -109,7 +109,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     isSafetyProperty: false,
     requires: ['commitIndex'],
     causes: [],
-    advice: 'Check that a delayed message cannot lower commitIndex.',
+    advice: 'Only ever raise commitIndex, and make sure that lowering it never causes an entry to be applied twice.',
     lesson: 'commit-index',
   },
   committedEntriesRemain: {

@@ -4,13 +4,13 @@ import { endOf } from '../observed-log.ts';
 import type { CheckContext } from './context.ts';
 import { citeVote } from './one-vote-per-term.ts';
 import type { Evidence } from './types.ts';
-import type { Vote } from './votes.ts';
+import { forEachVote, type Vote } from './votes.ts';
 
-export function checkElectionRestriction(context: CheckContext, votes: readonly Vote[]): void {
+export function checkElectionRestriction(context: CheckContext): void {
   const { run, savedCandidates, nameOf, cite, report } = context;
-  for (const vote of votes) {
+  forEachVote(context, (vote) => {
     const { voter, candidate, term, position } = vote;
-    if (candidate === null || candidate === voter) continue;
+    if (candidate === null || candidate === voter) return;
     const reportVote = (voterEnd: LogEnd, ending: string, candidateEvidence: readonly Evidence[]): void => {
       const { text, fields, ...line } = citeVote(context, vote);
       const voterText = `${text}, although its own log ${endPhrase(voterEnd)}${ending}`;
@@ -29,16 +29,16 @@ export function checkElectionRestriction(context: CheckContext, votes: readonly 
       const { voterLog, candidateLog } = event;
       if (voterLog !== undefined && candidateLog !== undefined && isMoreUpToDate(voterLog, candidateLog))
         reportVote(voterLog, ` and ${nameOf(candidate)}’s log ${endPhrase(candidateLog)}`, []);
-      continue;
+      return;
     }
     const candidatePosition = savedCandidates.find(term, candidate);
-    if (candidatePosition === undefined) continue;
+    if (candidatePosition === undefined) return;
     const candidateEnd = savedLogEndIn(run.observations[candidatePosition]!);
     const voterEnd = logEndAtVote(context, vote);
-    if (candidateEnd === null || voterEnd === null || !isMoreUpToDate(voterEnd, candidateEnd)) continue;
+    if (candidateEnd === null || voterEnd === null || !isMoreUpToDate(voterEnd, candidateEnd)) return;
     const candidateText = `is a candidate in term ${term}, and its log ${endPhrase(candidateEnd)}`;
     reportVote(voterEnd, '', [cite(candidatePosition, candidateText, ['term', 'role', 'log'])]);
-  }
+  });
 }
 
 /**

@@ -72,8 +72,9 @@ function explainByEarlierReport(context: CheckContext, report: Report, reports: 
 
 /** The reader of a production system's log didn't write its code, so that advice is about the machines. */
 function adviceFor({ run }: CheckContext, { check, isProven }: Report): string {
+  const { advice } = LOG_CHECKS[check];
+  if (check === 'commitIndexNeverDecreases') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {
-    const { advice } = LOG_CHECKS[check];
     return isProven ? advice : `This may be harmless if the server already knew the term’s leader. ${advice}`;
   }
   const diskAdvice = 'Check whether a server lost its data directory, or was restored from an old copy of it.';

@@ -2,22 +2,26 @@ import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';
 import type { Evidence } from './types.ts';
-import type { Vote } from './votes.ts';
+import { forEachVote, type Vote } from './votes.ts';
 
-export function checkOneVotePerTerm(context: CheckContext, votes: readonly Vote[]): void {
+/** A server returns to an older term only if its term has decreased, which another check reports. */
+const REMEMBERED_TERMS = 64;
+
+export function checkOneVotePerTerm(context: CheckContext): void {
   const { showsRestarts, leaders, nameOf, report } = context;
   const lastVotes = new Map<ServerKey, Map<Term, Vote>>();
   const restartedBetween = createRestartFinder(context);
-  for (const vote of votes) {
+  forEachVote(context, (vote) => {
     const { voter, candidate, term } = vote;
     if (!lastVotes.has(voter)) lastVotes.set(voter, new Map());
     const votesOfVoter = lastVotes.get(voter)!;
     const earlier = votesOfVoter.get(term);
     if (candidate !== null && (earlier?.candidate !== candidate || !earlier.isSaved)) votesOfVoter.set(term, vote);
+    if (votesOfVoter.size > REMEMBERED_TERMS) votesOfVoter.delete(votesOfVoter.keys().next().value!);
     // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
-    if (earlier === undefined || earlier.candidate === candidate || (!earlier.isSaved && !showsRestarts)) continue;
+    if (earlier === undefined || earlier.candidate === candidate || (!earlier.isSaved && !showsRestarts)) return;
     const wasBinding = earlier.isSaved || !restartedBetween(voter, earlier.position, vote.position);
-    if (candidate === null && !wasBinding) continue;
+    if (candidate === null && !wasBinding) return;
     const firstChoice = nameOf(earlier.candidate!);
     const firstChoiceWon = leaders.find(term, earlier.candidate!) !== undefined;
     report({
@@ -31,7 +35,7 @@ export function checkOneVotePerTerm(context: CheckContext, votes: readonly Vote[
       term,
       evidence: [citeVote(context, earlier), citeVote(context, vote)],
     });
-  }
+  });
 }
 
 /** The line may be the candidate's, so the text names the voter itself. */

@@ -20,9 +20,11 @@ export interface Vote {
   readonly previous: Observation | undefined;
 }
 
-/** Lists the granted votes that lines report, and each change of a votedFor field. Pre-votes are not votes. */
-export function findVotes({ run, forEachLine, leaders, candidates }: CheckContext): Vote[] {
-  const votes: Vote[] = [];
+/** Visits the granted votes that lines report, and each change of a votedFor field. Pre-votes are not votes. */
+export function forEachVote(
+  { run, forEachLine, leaders, candidates }: CheckContext,
+  visit: (vote: Vote) => void,
+): void {
   const lastLines = new Map<ServerKey, Observation>();
   forEachLine((observation, position) => {
     const { server, term, votedFor, mayBeUnsaved, event } = observation;
@@ -31,7 +33,7 @@ export function findVotes({ run, forEachLine, leaders, candidates }: CheckContex
       const { voter, candidate } = event;
       // A vote that another server has received was on disk before it was sent.
       const isSaved = mayBeUnsaved !== true || voter !== server;
-      votes.push({
+      visit({
         voter,
         candidate,
         term: event.term,
@@ -52,7 +54,7 @@ export function findVotes({ run, forEachLine, leaders, candidates }: CheckContex
     // The field may still hold the vote from the previous term, unless its server is known to have run in this term.
     const mayBeLeftOver = hasSameVote && previous.term !== term && leaderPosition === undefined;
     if (mayBeLeftOver && candidates.find(term, votedFor!) === undefined) return;
-    votes.push({
+    visit({
       voter: server,
       candidate: votedFor,
       term,
@@ -62,5 +64,4 @@ export function findVotes({ run, forEachLine, leaders, candidates }: CheckContex
       previous,
     });
   });
-  return votes;
 }
