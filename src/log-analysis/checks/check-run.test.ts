@@ -148,6 +148,12 @@ describe('logs that are printed before the disk is written', () => {
     expect(summaryOf([voteFor('0', true), voteFor('1')], 'etcd')).toEqual([]);
   });
 
+  test('a vote that the candidate logged may have come after an unsaved vote', () => {
+    const received = ['0 C3 ?', voteFor('0')[1]] as const;
+    expect(summaryOf([received, voteFor('1')], 'etcd')).toEqual(['maybe oneVotePerTerm 1,2']);
+    expect(summaryOf([voteFor('0'), received, voteFor('1')], 'etcd')).toEqual(['oneVotePerTerm 1,3']);
+  });
+
   test('a lower term after a restart is proven only by a lost disk', () => {
     const restart = ['0 F0', { type: 'start' }] as const;
     expect(summaryOf(['0 F2 ?', restart], 'etcd')).toEqual(['maybe termNeverDecreases 1,2']);

@@ -16,11 +16,15 @@ export function checkOneVotePerTerm(context: CheckContext): void {
     if (!lastVotes.has(voter)) lastVotes.set(voter, new Map());
     const votesOfVoter = lastVotes.get(voter)!;
     const earlier = votesOfVoter.get(term);
-    if (candidate !== null && (earlier?.candidate !== candidate || !earlier.isSaved)) votesOfVoter.set(term, vote);
+    if (candidate !== null) votesOfVoter.set(term, earlier?.candidate === candidate ? merge(earlier, vote) : vote);
     if (votesOfVoter.size > REMEMBERED_TERMS) votesOfVoter.delete(votesOfVoter.keys().next().value!);
     // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
     if (earlier === undefined || earlier.candidate === candidate || (!earlier.isSaved && !showsRestarts)) return;
-    const wasBinding = earlier.isSaved || !restartedBetween(voter, earlier.position, vote.position);
+    // Only the voter's own lines show which of the two votes came first.
+    const wasBinding =
+      earlier.isLoggedByVoter && vote.isLoggedByVoter
+        ? earlier.isSaved || !restartedBetween(voter, earlier.position, vote.position)
+        : earlier.isSaved && vote.isSaved;
     if (candidate === null && !wasBinding) return;
     const firstChoice = nameOf(earlier.candidate!);
     const firstChoiceWon = leaders.find(term, earlier.candidate!) !== undefined;
@@ -36,6 +40,12 @@ export function checkOneVotePerTerm(context: CheckContext): void {
       evidence: [citeVote(context, earlier), citeVote(context, vote)],
     });
   });
+}
+
+/** Combines two lines about the same vote, and prefers the voter's own line. */
+function merge(earlier: Vote, later: Vote): Vote {
+  const prefersLater = later.isLoggedByVoter && (!earlier.isLoggedByVoter || !earlier.isSaved);
+  return { ...(prefersLater ? later : earlier), isSaved: earlier.isSaved || later.isSaved };
 }
 
 /** The line may be the candidate's, so the text names the voter itself. */

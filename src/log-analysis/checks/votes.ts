@@ -9,6 +9,7 @@ export interface Vote {
   readonly candidate: ServerKey | null;
   readonly term: Term;
   readonly position: number;
+  readonly isLoggedByVoter: boolean;
   /** Whether the vote was on the voter's disk. */
   readonly isSaved: boolean;
   /**
@@ -38,6 +39,7 @@ export function forEachVote(
         candidate,
         term: event.term,
         position,
+        isLoggedByVoter: voter === server,
         isSaved,
         mayRecordLeader: false,
         previous: undefined,
@@ -59,6 +61,7 @@ export function forEachVote(
       candidate: votedFor,
       term,
       position,
+      isLoggedByVoter: true,
       isSaved: mayBeUnsaved !== true,
       mayRecordLeader: run.format !== 'etcdTrace' && votedFor !== server && (leaderPosition ?? Infinity) < position,
       previous,
