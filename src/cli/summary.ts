@@ -7,7 +7,6 @@ import {
   configurationText,
   currentConfiguration,
   EventMark,
-  type Micros,
   OPTIONS,
   optionValuesOf,
   presetOf,
