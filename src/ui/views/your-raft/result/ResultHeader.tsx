@@ -76,15 +76,19 @@ function PartPicker({ overview: { parts, runCount } }: { readonly overview: LogO
   );
 }
 
-function CardPicker({ report: { findings, omittedFindings } }: { readonly report: RunReport }): ReactNode {
+function CardPicker({ report: { findings } }: { readonly report: RunReport }): ReactNode {
   const showsFinding = useYourRaft((state) => state.finding !== null);
-  const noun = findings[0]!.isProven ? 'finding' : 'warning';
+  const violationCount = findings.filter(({ isProven }) => isProven).length;
+  const counts = [
+    violationCount > 0 && countLabel(violationCount, 'violation'),
+    violationCount < findings.length && countLabel(findings.length - violationCount, 'warning'),
+  ];
   return (
     <ToggleGroup
       label="Show"
       className={styles.cardPicker}
       choices={[
-        { value: 'findings', label: countLabel(findings.length + omittedFindings, noun) },
+        { value: 'findings', label: counts.filter(Boolean).join(', ') },
         { value: 'leaders', label: 'Leader changes' },
       ]}
       value={showsFinding ? 'findings' : 'leaders'}

@@ -79,7 +79,9 @@ function MissingFields(props: { readonly fields: readonly string[]; readonly for
   const { fields, format } = props;
   const [isGuideOpen, setIsGuideOpen] = useState(false);
   if (fields.length === 0) return null;
-  if (format !== 'stateLines') return <p>This log does not show {formatList(fields, 'or')}.</p>;
+  // A phrase, such as "lines from the other servers", is not a field that the user could add.
+  if (format !== 'stateLines' || fields.some((field) => field.includes(' ')))
+    return <p>This log does not show {formatList(fields, 'or')}.</p>;
   return (
     <>
       <p>

@@ -1,0 +1,3 @@
+import lab3c from './lab3c.log?raw';
+
+export const FILES: Readonly<Record<string, string>> = { 'lab3c.log': lab3c };
