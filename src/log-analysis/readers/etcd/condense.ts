@@ -27,10 +27,15 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
       if (previous?.role === 'follower' && previous.term === term && previous.event === undefined) retract();
       const configuration = latest()?.event?.type === 'configuration' ? recent.pop()! : null;
       const announcement = latest();
-      if (announcement?.event?.type === 'start' && announcement.term === undefined) {
+      if (announcement?.event?.type !== 'start' || announcement.term !== undefined) {
+        if (configuration !== null) recent.push(configuration);
+      } else if (announcement.event.isForced === true) {
+        // Only the announcement shows that the start was forced, so findings must quote that line.
+        entry = { ...entry, event: undefined };
+      } else {
         retract();
-        entry = { ...entry, event: announcement.event, clusterId: announcement.clusterId };
-      } else if (configuration !== null) recent.push(configuration);
+        entry = { ...entry, clusterId: announcement.clusterId };
+      }
       leader = undefined;
     } else if (event?.type === 'timeout') {
       // Since etcd 3.5, TimeoutNow also logs "starting a new election".

@@ -23,10 +23,13 @@ const ORIGIN_PREFIXES: readonly { readonly marker: string; readonly pattern: Reg
   { marker: ']: ', pattern: /^.{15,35}? ([\w.-]{1,80} [\w.-]{1,80})\[\d+\]: / },
 ];
 
+const MAX_PREFIX_LENGTH = 250;
+
 /** Returns the container, file or host that a line in a combined log came from, or an empty string. */
 export function findOrigin(line: string): string {
+  const start = line.slice(0, MAX_PREFIX_LENGTH);
   for (const { marker, pattern } of ORIGIN_PREFIXES) {
-    const origin = line.includes(marker) ? pattern.exec(line)?.[1] : undefined;
+    const origin = start.includes(marker) ? pattern.exec(start)?.[1] : undefined;
     if (origin !== undefined) return origin;
   }
   return '';

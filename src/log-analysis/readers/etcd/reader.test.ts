@@ -155,7 +155,7 @@ describe('runs', () => {
     const forced = readFiles(logs.files).runs[0]!.observations.filter(
       ({ event }) => event?.type === 'start' && event.isForced,
     );
-    expect(forced).toMatchObject([{ term: 2 }, { term: 2 }]);
+    expect(forced.map(({ server }) => server).sort()).toEqual([a, b]);
   });
 
   test('finds two leaders in logs that ran at the same time', () => {
@@ -165,6 +165,6 @@ describe('runs', () => {
 
   test('only warns if a restart undoes a vote', () => {
     const logs = new ClusterLogs().bootstrap().become('c', 'candidate', 2).start('c', 1).elect('a', 2);
-    expect(summarizeFiles({ c: logs.files.c })).toEqual(['oneVotePerTerm? termNeverDecreases?']);
+    expect(summarizeFiles({ c: logs.files.c })).toEqual(['termNeverDecreases? oneVotePerTerm?']);
   });
 });
