@@ -16,6 +16,8 @@ const EVENTS_WITH_MESSAGES = 80;
 
 /** A run with fewer events is legible as a whole. */
 const MIN_EVENTS_TO_ZOOM = 200;
+/** A failed run ends right after its violation, so the time axis continues a little to leave room for the labels. */
+const END_MARGIN = 0.07;
 const NO_BOUNDS: readonly EventMark[] = [];
 
 export const positionOfMark = ({ time, observation }: EventMark, axis: RunAxis): number =>
@@ -44,7 +46,7 @@ export function useViewport(
 ): ViewportControl {
   function limitsOf(axis: RunAxis): ViewportLimits {
     // A single event still needs an axis with a length.
-    const extent = axis === 'time' ? duration : Math.max(0.5, count - 1);
+    const extent = axis === 'time' ? duration * (1 + END_MARGIN) : Math.max(0.5, count - 1);
     return { extent, minSpan: Math.min(extent, MIN_SPAN[axis]) };
   }
   function initialState(axis: RunAxis) {
