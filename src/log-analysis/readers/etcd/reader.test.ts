@@ -165,6 +165,7 @@ describe('runs', () => {
 
   test('only warns if a restart undoes a vote', () => {
     const logs = new ClusterLogs().bootstrap().become('c', 'candidate', 2).start('c', 1).elect('a', 2);
+    expect(summarizeFiles(logs.files)[0]).not.toMatch(/oneVotePerTerm(?!\?)/);
     expect(summarizeFiles({ c: logs.files.c })).toEqual(['termNeverDecreases? oneVotePerTerm?']);
   });
 });
