@@ -13,6 +13,7 @@ export const LAYERS: readonly string[] = [
   'test-harness',
   'model-checker',
   'content',
+  'grading',
   'workers',
   'ui/kit',
   'ui/geometry',
@@ -31,7 +32,17 @@ const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
   formats: ['raft', 'linearizability', 'sim', 'history'],
   'log-analysis': ['raft', 'linearizability', 'sim', 'formats'],
   'test-harness': ['raft', 'linearizability', 'sim', 'formats', 'log-analysis'],
-  workers: ['raft', 'linearizability', 'sim', 'history', 'formats', 'log-analysis', 'model-checker', 'content'],
+  workers: [
+    'raft',
+    'linearizability',
+    'sim',
+    'history',
+    'formats',
+    'log-analysis',
+    'model-checker',
+    'content',
+    'grading',
+  ],
   'ui/kit': [],
   'ui/geometry': ['raft', 'linearizability', 'sim', 'history', 'ui/kit'],
   cli: [
@@ -45,6 +56,7 @@ const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
     'test-harness',
     'model-checker',
     'content',
+    'grading',
   ],
 };
 
