@@ -1,0 +1,106 @@
+/** The instructor's connection to the relay. It sends slides and receipts, and receives answers. */
+import { type FromInstructor, splitIntoBatches, ToInstructor } from '../../../../formats/poll/messages.ts';
+import type { PollAnswer, PollBroadcast } from '../../../../formats/poll/types.ts';
+import { openRelaySocket, type RelayTransport } from './relay-socket.ts';
+import { createSecret } from './secret.ts';
+
+/**
+ * `connecting` is the first status, and returns whenever the connection is lost. Every status other than `connecting`
+ * and `connected` is final, so call `connectInstructor` again to continue:
+ *
+ * - `wrong-key`: the key is wrong, or the relay has restarted with a new one.
+ * - `replaced`: another tab has taken over the poll.
+ * - `full`: the relay has too many polls.
+ * - `outdated`: the page and the relay are incompatible versions.
+ */
+export type InstructorStatus = 'connecting' | 'connected' | Extract<ToInstructor, { type: 'closed' }>['reason'];
+
+export interface InstructorOptions {
+  readonly key: string;
+  /** From `createSecret`. It identifies the poll and its owner, so keep it for as long as the poll runs. */
+  readonly secret: string;
+  /** The code that this poll had before, if any. */
+  readonly code?: string | undefined;
+  readonly transport?: RelayTransport;
+  onStatus(status: InstructorStatus): void;
+  /**
+   * Called before each `connected` status. `code` has six digits. `networkUrls` are the page's URLs on the relay's
+   * networks, the most likely one first.
+   */
+  onHosting(poll: { readonly code: string; readonly networkUrls: readonly string[] }): void;
+  /** Reports how many students are connected now. */
+  onParticipants(count: number): void;
+  /** Phones resend each answer until it is acknowledged, so the same answer can arrive several times. */
+  onAnswers(answers: readonly PollAnswer[]): void;
+}
+
+export interface InstructorConnection {
+  /** Sets what the phones show. This works at any time, because the latest broadcast is sent on each connection. */
+  broadcast(broadcast: PollBroadcast): void;
+  /** Call this after storing the answers. `isCounted` is false for answers that were too late or invalid. */
+  acknowledge(answers: readonly PollAnswer[], isCounted: boolean): void;
+  /** Ends the poll for all phones as soon as the relay is reachable. The status then becomes `ended`. */
+  end(): void;
+  /** Disconnects, and leaves the poll running. */
+  close(): void;
+}
+
+export function connectInstructor(options: InstructorOptions): InstructorConnection {
+  const { key, secret, transport } = options;
+  const tab = createSecret();
+  let { code } = options;
+  let status: InstructorStatus = 'connecting';
+  let isReconnecting = false;
+  /** The latest broadcast, or the request to end the poll. */
+  let latest: FromInstructor | undefined;
+
+  const socket = openRelaySocket<ToInstructor, FromInstructor>({
+    role: 'instructor',
+    schema: ToInstructor,
+    transport,
+    onOpen: () => socket.send({ type: 'host', key, secret, code, tab, isReconnecting }),
+    onDisconnect: () => setStatus('connecting'),
+    onMessage(message) {
+      if (message.type === 'hosting') {
+        ({ code } = message);
+        isReconnecting = true;
+        if (latest) socket.send(latest);
+        options.onHosting(message);
+        setStatus('connected');
+      } else if (message.type === 'participants') options.onParticipants(message.count);
+      else if (message.type === 'answers') options.onAnswers(message.answers);
+      else if (message.type === 'closed') {
+        socket.close();
+        setStatus(message.reason);
+      }
+    },
+  });
+
+  function setStatus(next: InstructorStatus): void {
+    if (next === status) return;
+    status = next;
+    options.onStatus(next);
+  }
+  function sendLatest(message: FromInstructor): void {
+    if (latest?.type === 'end') return;
+    latest = message;
+    if (status === 'connected') socket.send(message);
+  }
+
+  return {
+    broadcast: ({ slide, question }) => sendLatest({ type: 'broadcast', slide, question }),
+    end: () => sendLatest({ type: 'end' }),
+    acknowledge(answers, isCounted) {
+      if (status !== 'connected') return;
+      const all = answers.map(({ participant, round, version, age }) => ({
+        participant,
+        round,
+        version,
+        age,
+        isCounted,
+      }));
+      for (const receipts of splitIntoBatches(all)) socket.send({ type: 'receipts', receipts });
+    },
+    close: socket.close,
+  };
+}
