@@ -12,7 +12,7 @@ const MAX_HASH_LENGTH = 8_000_000;
 
 /** Accepts a hash with or without the `#`, or a whole URL. */
 export async function readLink(hash: string): Promise<ParsedLink> {
-  const result = await parseHash(hash).catch(describeError);
+  const result = await parseHash(hash).catch(describeLinkError);
   return 'kind' in result ? result : { kind: 'unreadable', problem: result.problem, text: hash };
 }
 
@@ -32,7 +32,8 @@ async function readRun(envelope: string): Promise<ParsedLink | { problem: string
   return 'problem' in payload ? payload : { kind: 'run', sharedRun: decodePayload(payload.text) };
 }
 
-function describeError(error: unknown): { problem: string } {
+/** Turns an error of the payload decoder into a message, and rethrows any other error. */
+export function describeLinkError(error: unknown): { problem: string } {
   if (error instanceof NewerLinkError) return { problem: linkMessages.needsNewerVersion(error.message) };
   if (error instanceof InvalidLinkError) return { problem: linkMessages.cannotOpen(error.message) };
   throw error;

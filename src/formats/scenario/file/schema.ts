@@ -304,13 +304,15 @@ export const clusterSchema = objectSchema('“cluster”', {
   initial: optional(withDescription('The initial currentTerm, votedFor and log of each server.', initialSchema)),
 });
 
+export const versionSchema = numberSchema(v.literal(1, versionProblem));
+
 const longTextSchema = (label: string) => multilineTextSchema(label, 4000);
 export const fileSchema = v.pipe(
   objectSchema('A scenario', {
     $schema: optional(
       withDescription('The location of this schema, for editors.', multilineTextSchema('“$schema”', 1000)),
     ),
-    raftarium: withDescription('The version of the file format.', numberSchema(v.literal(1, versionProblem))),
+    raftarium: withDescription('The version of the file format.', versionSchema),
     title: singleLineTextSchema('The title', STORY_LIMITS.title),
     goal: optional(withDescription('What the reader learns from the scenario.', longTextSchema('The goal'))),
     misconception: optional(

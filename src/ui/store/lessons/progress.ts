@@ -1,5 +1,5 @@
 /** Stores the user's lesson progress and answers on this device. */
-import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
+import { formatCsvCell, CSV_LINE_END } from '../../../formats/csv.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { GivenAnswer, LessonProgress, LessonState } from './state.ts';

@@ -3,7 +3,7 @@ import type { EventRow } from '../../../history/index.ts';
 import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
 import { CLIENT } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import { formatCsvCell, CSV_LINE_END } from '../csv.ts';
+import { formatCsvCell, CSV_LINE_END } from '../../../formats/csv.ts';
 import type { WorkerSession } from '../run/session.ts';
 
 const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;

@@ -1,0 +1,150 @@
+/** Reads and writes `task.json`, and the copy of it that the link for students contains. */
+import * as v from 'valibot';
+import { textHash } from '../../sim/util/random.ts';
+import { isRecord } from '../../sim/util/validation.ts';
+import { correctOptions, optionText } from '../multiple-choice.ts';
+import { type JsonPath, parseJson } from '../scenario/file/json-parser.ts';
+import { printJson } from '../scenario/file/json-printer.ts';
+import type { TextProblem } from '../scenario/file/problem.ts';
+import { readScenario } from '../scenario/file/reader.ts';
+import { serverId, serverName } from '../scenario/values/schemas.ts';
+import { solvePuzzle } from './puzzle.ts';
+import { openingSteps, writeStudentTask } from './run-task.ts';
+import { puzzleFileSchema, quizFileSchema } from './schema.ts';
+import type { Assignment, StudentAssignment } from './types.ts';
+
+export type ReadAssignmentResult =
+  | { readonly ok: true; readonly assignment: Assignment }
+  | { readonly ok: false; readonly problems: readonly TextProblem[] };
+
+interface FieldProblem {
+  readonly path: JsonPath;
+  readonly problem: string;
+}
+
+const MAX_PROBLEMS = 20;
+
+/** Never throws. `allowsMissingAnswers` is for the students' copy. */
+export function readAssignment(text: string, { allowsMissingAnswers = false } = {}): ReadAssignmentResult {
+  const json = parseJson(text);
+  if (!json.ok) return { ok: false, problems: json.problems.slice(0, MAX_PROBLEMS) };
+  if (!isRecord(json.value) || !('assignment' in json.value)) return readRunTask(text);
+  const result =
+    json.value['assignment'] === 'puzzle' ? readPuzzle(json.value) : readQuiz(json.value, allowsMissingAnswers);
+  if ('kind' in result) return { ok: true, assignment: result };
+  const problems = result
+    .slice(0, MAX_PROBLEMS)
+    .map(({ path, problem }) => ({ ...json.locate(path, 'value'), problem }));
+  return { ok: false, problems };
+}
+
+function readRunTask(text: string): ReadAssignmentResult {
+  const read = readScenario(text);
+  if (!read.ok) return read;
+  const { scenario } = read;
+  if (scenario.expect.length > 0)
+    return {
+      ok: true,
+      assignment: { kind: 'run', title: scenario.title, instructions: scenario.goal, text, scenario },
+    };
+  const problem =
+    'The scenario has no final expectations to grade against. Add a top-level "expect" field next to "steps".';
+  return { ok: false, problems: [{ line: 0, column: 0, path: '', problem }] };
+}
+
+const problemsOf = (issues: readonly v.BaseIssue<unknown>[]): FieldProblem[] =>
+  issues.map(({ path = [], message }) => ({ path: path.map(({ key }) => key as string | number), problem: message }));
+
+function readPuzzle(value: unknown): Assignment | FieldProblem[] {
+  const file = v.safeParse(puzzleFileSchema, value);
+  if (!file.success) return problemsOf(file.issues);
+  const { title, instructions, firstIndex, servers, key: writtenKey } = file.output;
+  const puzzle = {
+    firstIndex,
+    servers: servers.map(({ log, currentTerm, down }) => ({ text: log, term: currentTerm ?? null, isDown: down })),
+  };
+  const solution = solvePuzzle(puzzle);
+  if ('problem' in solution) return [{ path: ['servers'], problem: solution.problem }];
+  const key = writtenKey && {
+    ...writtenKey,
+    winners: [...new Set(writtenKey.winners.map(serverId))].sort((a, b) => a - b),
+  };
+  if (key?.winners.some((id) => id > servers.length))
+    return [{ path: ['key', 'winners'], problem: `The puzzle has no server after S${servers.length}.` }];
+  return { kind: 'puzzle', title, instructions, puzzle, key: key ?? solution };
+}
+
+function readQuiz(value: unknown, allowsMissingAnswers: boolean): Assignment | FieldProblem[] {
+  const file = v.safeParse(quizFileSchema, value);
+  if (!file.success) return problemsOf(file.issues);
+  const { title, instructions } = file.output;
+  const questions = file.output.questions.map(({ question, answers }) => ({ text: question, answers }));
+  const problems = questions.flatMap((question, i) =>
+    allowsMissingAnswers || correctOptions(question).length > 0
+      ? []
+      : { path: ['questions', i, 'answers'], problem: 'Mark the correct answer with "right": true.' },
+  );
+  return problems.length > 0 ? problems : { kind: 'quiz', title, instructions, questions };
+}
+
+/** Returns the text of `task.json`. */
+export const writeAssignment = (assignment: Assignment): string =>
+  assignment.kind === 'run' ? assignment.text : writeQuestions(assignment, true);
+
+/** Returns the same file without any answer, explanation or solution step. */
+export const writeStudentAssignment = (assignment: Assignment): string =>
+  assignment.kind === 'run' ? writeStudentTask(assignment) : writeQuestions(assignment, false);
+
+function writeQuestions(assignment: Exclude<Assignment, { kind: 'run' }>, hasAnswers: boolean): string {
+  const { kind, title, instructions } = assignment;
+  const header = { raftarium: 1, assignment: kind, title, instructions };
+  if (kind === 'quiz') {
+    const questions = assignment.questions.map(({ text: question, answers }) => ({
+      question,
+      answers: answers.map(({ text, detail, right, because }) => ({
+        text,
+        ...(detail && { detail }),
+        ...(hasAnswers && right && { right }),
+        ...(hasAnswers && because && { because }),
+      })),
+    }));
+    return printJson({ ...header, questions });
+  }
+  const { puzzle, key } = assignment;
+  return printJson({
+    ...header,
+    firstIndex: puzzle.firstIndex,
+    servers: puzzle.servers.map(({ text, term, isDown }) => ({
+      log: text,
+      ...(term !== null && { currentTerm: term }),
+      ...(isDown && { down: true }),
+    })),
+    ...(hasAnswers && { key: { winners: key.winners.map(serverName), lastSafeIndex: key.lastSafeIndex } }),
+  });
+}
+
+/**
+ * Identifies what the student is asked, and is the same for the instructor's and the students' copy. Correcting the
+ * title, the instructions or the key doesn't change it. Submission links contain it, so it must stay stable.
+ */
+export function assignmentId(assignment: StudentAssignment): string {
+  // The file's reader turns tabs into spaces.
+  const text = JSON.stringify(askedContents(assignment)).replaceAll(/(\\[tnr]|\s)+/g, ' ');
+  return textHash(text).toString(36);
+}
+
+function askedContents(assignment: StudentAssignment): unknown {
+  switch (assignment.kind) {
+    case 'quiz':
+      return assignment.questions.map(({ text, answers }) => [text, ...answers.map(optionText)]);
+    case 'puzzle': {
+      const { firstIndex, servers } = assignment.puzzle;
+      return [firstIndex, ...servers.map(({ text, term, isDown }) => [text, term, isDown])];
+    }
+    case 'run': {
+      const { initialRun, steps, expect } = assignment.scenario;
+      const verbs = openingSteps(steps).flatMap(({ action }) => action?.verb ?? []);
+      return [initialRun.seed, initialRun.options.servers, verbs, expect.map(({ name, value }) => [name, value])];
+    }
+  }
+}

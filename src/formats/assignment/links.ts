@@ -1,0 +1,93 @@
+/** The link for students, `#assignment/1...`, and the link that a student hands in, `#submission/1...`. */
+import * as v from 'valibot';
+import { cleanUpHash } from '../link/cleanup.ts';
+import { linkMessages } from '../link/messages.ts';
+import { decodePayload } from '../link/payload/decoder.ts';
+import { encodePayload } from '../link/payload/encoder.ts';
+import { LINK_VERSION, unwrapPayload, wrapPayload } from '../link/payload/envelope.ts';
+import { describeLinkError } from '../link/reader.ts';
+import { plainIntegerSchema } from '../scenario/values/schemas.ts';
+import { readAssignment, writeStudentAssignment } from './file.ts';
+import { ASSIGNMENT_LIMITS } from './limits.ts';
+import type { Assignment, StudentAssignment, StudentWork, Submission } from './types.ts';
+
+type Problem = { readonly problem: string };
+
+const pack = async (path: string, text: string): Promise<string> => `#${path}/${(await wrapPayload(text)).slice(1)}`;
+
+/** `packed` is the text after the slash. It gets the same repairs as a link to a run. */
+async function unpack(packed: string): Promise<{ readonly text: string } | Problem> {
+  const text = cleanUpHash(`#${packed}`);
+  if (text.startsWith(LINK_VERSION)) return unwrapPayload(text.slice(1));
+  const isNewer = /^[2-9]/.test(text);
+  return {
+    problem: isNewer ? linkMessages.needsNewerVersion(linkMessages.unknownFormat) : linkMessages.damagedContents,
+  };
+}
+
+export const writeAssignmentLink = (assignment: Assignment): Promise<string> =>
+  pack('assignment', JSON.stringify(JSON.parse(writeStudentAssignment(assignment))));
+
+/** `packed` is the text after `#assignment/`. Never rejects. */
+export async function readAssignmentLink(
+  packed: string,
+): Promise<{ readonly assignment: StudentAssignment } | Problem> {
+  const payload = await unpack(packed);
+  if ('problem' in payload) return payload;
+  const read = readAssignment(payload.text, { allowsMissingAnswers: true });
+  if (!read.ok) return { problem: linkMessages.cannotOpen(read.problems[0]!.problem) };
+  if (read.assignment.kind !== 'puzzle') return { assignment: read.assignment };
+  const { kind, title, instructions, puzzle } = read.assignment;
+  return { assignment: { kind, title, instructions, puzzle } };
+}
+
+const shortText = (max: number) => v.pipe(v.string(), v.maxLength(max));
+const smallNumber = plainIntegerSchema(0, 1000);
+const shortList = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(v.array(item), v.maxLength(ASSIGNMENT_LIMITS.questions));
+
+/** The assignment's id, its title, the student's name, the time, and the work. */
+const submissionSchema = v.strictTuple([
+  shortText(20),
+  shortText(ASSIGNMENT_LIMITS.title),
+  shortText(ASSIGNMENT_LIMITS.studentName),
+  // This is the latest time that a Date can hold.
+  plainIntegerSchema(0, 8.64e15),
+  v.union([
+    v.strictTuple([v.literal('run'), v.string()]),
+    v.strictTuple([v.literal('puzzle'), shortList(smallNumber), smallNumber]),
+    v.strictTuple([v.literal('quiz'), shortList(v.nullable(smallNumber))]),
+  ]),
+]);
+type EncodedWork = v.InferOutput<typeof submissionSchema>[4];
+
+export function writeSubmissionLink({ assignmentId, title, name, createdAt, work }: Submission): Promise<string> {
+  const shortName = name.trim().slice(0, ASSIGNMENT_LIMITS.studentName);
+  return pack('submission', JSON.stringify([assignmentId, title, shortName, Math.round(createdAt), encodeWork(work)]));
+}
+
+function encodeWork(work: StudentWork): EncodedWork {
+  if (work.kind === 'run') return ['run', encodePayload(work.sharedRun)];
+  if (work.kind === 'quiz') return ['quiz', [...work.choices]];
+  return ['puzzle', [...work.answers.winners], work.answers.lastSafeIndex];
+}
+
+/** `packed` is the text after `#submission/`. Never rejects. */
+export async function readSubmissionLink(packed: string): Promise<{ readonly submission: Submission } | Problem> {
+  const payload = await unpack(packed);
+  if ('problem' in payload) return payload;
+  const fields = v.safeParse(v.pipe(v.string(), v.parseJson(), submissionSchema), payload.text);
+  if (!fields.success) return { problem: linkMessages.cannotOpen('It does not contain a valid submission.') };
+  const [assignmentId, title, name, createdAt, work] = fields.output;
+  try {
+    return { submission: { assignmentId, title, name, createdAt, work: decodeWork(work) } };
+  } catch (error) {
+    return describeLinkError(error);
+  }
+}
+
+function decodeWork(work: EncodedWork): StudentWork {
+  if (work[0] === 'run') return { kind: 'run', sharedRun: decodePayload(work[1]) };
+  if (work[0] === 'quiz') return { kind: 'quiz', choices: work[1] };
+  return { kind: 'puzzle', answers: { winners: [...new Set(work[1])].sort((a, b) => a - b), lastSafeIndex: work[2] } };
+}

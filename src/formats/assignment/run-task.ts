@@ -1,0 +1,63 @@
+/** The parts of a task that starts from a run: its opening steps, and the copy that students receive. */
+import type { Run } from '../../sim/index.ts';
+import { parseJson } from '../scenario/file/json-parser.ts';
+import { printJson } from '../scenario/file/json-printer.ts';
+import { recordScenario, type RunPosition } from '../scenario/file/recorder.ts';
+import { writeScenario } from '../scenario/file/writer.ts';
+import type { ScenarioExpectation, ScenarioStep } from '../scenario/types.ts';
+import type { RunAssignment } from './types.ts';
+
+/** The note also keeps the last opening step from being taken for an end marker. */
+const START_NOTE = 'The task starts here.';
+
+export interface RunTaskFields extends Pick<RunAssignment, 'title' | 'instructions'> {
+  readonly run: Run;
+  /** Where the student takes over. The run's later commands are left out. */
+  readonly start: RunPosition;
+  readonly expect: readonly ScenarioExpectation[];
+}
+
+/** Returns the text of `task.json`, for `readAssignment`. */
+export function writeRunTask({ title, instructions, run, start, expect }: RunTaskFields): string {
+  const commands = run.commands.filter(({ at, after }) => (at - start.at || after - start.after) < 0);
+  const scenario = recordScenario({ run: { ...run, commands }, end: start, title });
+  const steps = start.at === 0 && commands.length === 0 ? [] : withStartNote(scenario.steps);
+  return writeScenario({ ...scenario, goal: instructions, steps, expect });
+}
+
+const withStartNote = (steps: readonly ScenarioStep[]): readonly ScenarioStep[] =>
+  steps.map((step, i) => (i === steps.length - 1 ? { ...step, note: START_NOTE } : step));
+
+/** The steps that every submission must play before the student acts. */
+export function openingSteps(steps: readonly ScenarioStep[]): readonly ScenarioStep[] {
+  // The link for students ends at a question. The steps after the last question show the solution.
+  const lastQuestionIndex = steps.findLastIndex((step) => step.question !== null);
+  const stepsBeforeSolution = lastQuestionIndex >= 0 ? steps.slice(0, lastQuestionIndex + 1) : steps;
+  const opening = stepsBeforeSolution.slice(0, stepsBeforeSolution.findLastIndex((step) => !isEndMarker(step)) + 1);
+  return opening.some(({ wait, action }) => wait !== null || action !== null) ? opening : [];
+}
+
+/** The web app ends a saved scenario with a step that has only a time, which records how far the run was played. */
+const isEndMarker = ({ wait, action, note, question, expect }: ScenarioStep): boolean =>
+  wait?.kind === 'at' && action === null && note === '' && question === null && expect.length === 0;
+
+type WrittenCluster = Readonly<Record<string, unknown>>;
+
+/** A parsed scenario has its defaults filled in, so only the text shows what the instructor wrote. */
+export function statedCluster(text: string): WrittenCluster | undefined {
+  const parsed = parseJson(text);
+  return parsed.ok ? (parsed.value as { readonly cluster?: WrittenCluster }).cluster : undefined;
+}
+
+/** Returns a scenario file with only the title, the instructions, the start and the goals of a task. */
+export function writeStudentTask({ title, instructions, scenario, text }: RunAssignment): string {
+  const bareSteps = openingSteps(scenario.steps)
+    .filter(({ wait, action }) => wait !== null || action !== null)
+    .map(({ wait, action }) => ({ wait, action, note: '', question: null, label: '', expect: [] }));
+  const { steps, expect } = JSON.parse(writeScenario({ ...scenario, steps: withStartNote(bareSteps) })) as {
+    readonly steps: unknown;
+    readonly expect: unknown;
+  };
+  const cluster = statedCluster(text);
+  return printJson({ raftarium: 1, title, goal: instructions, ...(cluster && { cluster }), steps, expect });
+}

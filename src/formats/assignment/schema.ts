@@ -1,0 +1,69 @@
+/** The format of `task.json` for a log puzzle or a quiz. A task that starts from a run is a scenario file. */
+import * as v from 'valibot';
+import { MAX_TYPED_TERM } from '../../sim/starting-logs/parser/logs.ts';
+import { MAX_FIRST_INDEX } from '../../sim/starting-logs/parser/table.ts';
+import { STORY_LIMITS } from '../scenario/file/limits.ts';
+import { versionSchema } from '../scenario/file/schema.ts';
+import {
+  booleanSchema,
+  integerSchema,
+  listSchema,
+  multilineTextSchema,
+  objectSchema,
+  serverSchema,
+  singleLineTextSchema,
+} from '../scenario/values/schemas.ts';
+import { ASSIGNMENT_LIMITS } from './limits.ts';
+import { MAX_PUZZLE_ENTRIES } from './puzzle.ts';
+
+const MAX_SERVERS = 9;
+const MAX_LOG_TEXT = 500;
+
+const header = {
+  raftarium: versionSchema,
+  title: singleLineTextSchema('The title', ASSIGNMENT_LIMITS.title),
+  instructions: v.optional(multilineTextSchema('“instructions”', ASSIGNMENT_LIMITS.instructions), ''),
+};
+
+const serverLogSchema = objectSchema('A server', {
+  log: multilineTextSchema('A log', MAX_LOG_TEXT),
+  currentTerm: v.optional(integerSchema('“currentTerm”', 0, MAX_TYPED_TERM)),
+  down: v.optional(booleanSchema('“down”'), false),
+});
+
+export const puzzleFileSchema = objectSchema('A log puzzle', {
+  ...header,
+  assignment: v.literal('puzzle'),
+  firstIndex: v.optional(integerSchema('“firstIndex”', 1, MAX_FIRST_INDEX), 1),
+  servers: v.pipe(listSchema('“servers”', serverLogSchema, MAX_SERVERS), v.nonEmpty('“servers” must not be empty.')),
+  key: v.optional(
+    objectSchema('The key', {
+      winners: listSchema('“winners”', serverSchema('A winner'), MAX_SERVERS),
+      lastSafeIndex: integerSchema('“lastSafeIndex”', 0, MAX_FIRST_INDEX + MAX_PUZZLE_ENTRIES),
+    }),
+  ),
+});
+
+const optionSchema = objectSchema('An answer', {
+  text: singleLineTextSchema('An answer', STORY_LIMITS.answer),
+  detail: v.exactOptional(multilineTextSchema('“detail”', STORY_LIMITS.answer)),
+  right: v.exactOptional(booleanSchema('“right”')),
+  because: v.exactOptional(multilineTextSchema('“because”', STORY_LIMITS.explanation)),
+});
+
+const questionSchema = objectSchema('A question', {
+  question: multilineTextSchema('A question', STORY_LIMITS.question),
+  answers: v.pipe(
+    listSchema('“answers”', optionSchema, STORY_LIMITS.answerCount),
+    v.minLength(2, 'A question needs at least two answers.'),
+  ),
+});
+
+export const quizFileSchema = objectSchema('A quiz', {
+  ...header,
+  assignment: v.literal('quiz', '“assignment” must be "puzzle" or "quiz".'),
+  questions: v.pipe(
+    listSchema('“questions”', questionSchema, ASSIGNMENT_LIMITS.questions),
+    v.nonEmpty('A quiz needs at least one question.'),
+  ),
+});

@@ -1,0 +1,65 @@
+/** An assignment as the instructor keeps it, as a student receives it, and as a student hands it in. */
+import type { Index, ServerId } from '../../raft/core/types.ts';
+import type { LogPuzzle, SharedRun } from '../link/types.ts';
+import type { MultipleChoiceQuestion } from '../multiple-choice.ts';
+import type { Scenario } from '../scenario/types.ts';
+
+interface AssignmentHeader {
+  readonly title: string;
+  /** Plain text for the student, or ''. */
+  readonly instructions: string;
+}
+
+/** The student continues a run until the scenario's `expect` holds. */
+export interface RunAssignment extends AssignmentHeader {
+  readonly kind: 'run';
+  /** The scenario file. Only its text shows which options the instructor has stated, and therefore fixed. */
+  readonly text: string;
+  readonly scenario: Scenario;
+}
+
+export interface PuzzleAssignment extends AssignmentHeader {
+  readonly kind: 'puzzle';
+  readonly puzzle: LogPuzzle;
+  readonly key: PuzzleAnswers;
+}
+
+export interface QuizAssignment extends AssignmentHeader {
+  readonly kind: 'quiz';
+  readonly questions: readonly MultipleChoiceQuestion[];
+}
+
+/** The contents of `task.json`. */
+export type Assignment = RunAssignment | PuzzleAssignment | QuizAssignment;
+
+/**
+ * The contents of the link for students. No option is marked as right or explained, and a scenario ends where the
+ * student takes over.
+ */
+export type StudentAssignment = RunAssignment | Omit<PuzzleAssignment, 'key'> | QuizAssignment;
+
+export interface PuzzleAnswers {
+  /** The servers that can win an election, in ascending order. */
+  readonly winners: readonly ServerId[];
+  /** The highest index with a safe entry, or 0 if none of the entries on the page is safe. */
+  readonly lastSafeIndex: Index;
+}
+
+export type StudentWork =
+  /** The run is graded at its `moment`. */
+  | { readonly kind: 'run'; readonly sharedRun: SharedRun }
+  | { readonly kind: 'puzzle'; readonly answers: PuzzleAnswers }
+  /** For each question, the position of the chosen option, or null if the student chose none. */
+  | { readonly kind: 'quiz'; readonly choices: readonly (number | null)[] };
+
+export interface Submission {
+  /** The result of `assignmentId`. */
+  readonly assignmentId: string;
+  /** The assignment's title, for display only. */
+  readonly title: string;
+  /** The name that the student typed, or ''. */
+  readonly name: string;
+  /** Milliseconds since 1970. It keeps the links of two students with the same answers from being identical. */
+  readonly createdAt: number;
+  readonly work: StudentWork;
+}

@@ -1,0 +1,41 @@
+/** The data of grading: files go in, submissions are found in them, and each submission gets a row of the report. */
+
+export interface SubmittedFile {
+  /** The path inside the folder that was chosen, with `/` as the separator. It is '' for pasted text. */
+  readonly path: string;
+  readonly bytes: Uint8Array;
+}
+
+export type SubmittedContent =
+  /** A hash such as `#submission/1...` or `#1...`, which opens the submission in the web app. */
+  | { readonly kind: 'link'; readonly link: string }
+  /** The text of a scenario file, a trace or a run. */
+  | { readonly kind: 'file'; readonly text: string }
+  | { readonly kind: 'missing'; readonly problem: string };
+
+export interface FoundSubmission {
+  /** The student's name according to the list or the file name, or ''. */
+  readonly name: string;
+  /** The file and line, such as `list.csv:4`. */
+  readonly source: string;
+  readonly content: SubmittedContent;
+}
+
+export interface Grade {
+  /** `passed` means full credit. An `unreadable` submission has a score of 0, but was not graded. */
+  readonly status: 'passed' | 'failed' | 'unreadable';
+  readonly score: number;
+  readonly maxScore: number;
+  /** One or more sentences that explain the score. */
+  readonly reason: string;
+}
+
+export interface GradeRow extends Grade {
+  /** Never empty: it falls back to the name in the link, and then to the source. */
+  readonly name: string;
+  readonly source: string;
+  /** The hash that opens the submission, or '' if it is not a readable link. */
+  readonly link: string;
+  /** Remarks for the instructor that don't affect the score. */
+  readonly notes: readonly string[];
+}

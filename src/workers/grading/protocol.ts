@@ -1,0 +1,17 @@
+/** The API of the grading worker. `task` is the text of `task.json`. An invalid task fails with `invalidTask`. */
+import type { FoundSubmission, Grade, GradeRow, SubmittedFile } from '../../grading/types.ts';
+import type { Moment } from '../../history/index.ts';
+import type { Run } from '../../sim/index.ts';
+
+export type GradingErrorKind = 'invalidTask';
+
+export interface GradingApi {
+  /** Finds the submissions in files, zip archives and pasted text. A student without a link is included. */
+  findSubmissions(params: { readonly files: readonly SubmittedFile[] }): readonly FoundSubmission[];
+  /** The page grades one submission per request, so that it can show progress and cancel. */
+  gradeSubmission(params: { readonly task: string; readonly submission: FoundSubmission }): GradeRow;
+  /** Grades a run at `moment`, such as the instructor's solution. The students' copy of the task works too. */
+  gradeRun(params: { readonly task: string; readonly run: Run; readonly moment: Moment }): Grade;
+  /** Whether a student would pass without doing anything. */
+  startMeetsGoals(params: { readonly task: string }): boolean;
+}
