@@ -88,7 +88,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   'range-export': ['dialogs'],
   share: ['print'],
   'side-panel': ['scenario'],
-  teach: ['print'],
+  teach: ['assignments', 'print'],
   timeline: ['branches'],
   'your-raft': ['history-file'],
 };
