@@ -4,10 +4,12 @@ import { type CatalogContent, fetchCatalogContent } from '../../components/page/
 import { Page } from '../../components/page/Page.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
-import { ClassroomTools } from './ClassroomTools.tsx';
+import { AssignmentsCard } from '../assignments/AssignmentsCard.tsx';
+import { CurrentRunCard } from './CurrentRunCard.tsx';
 import { InstructorNotes } from './InstructorNotes.tsx';
 import { materialListsOf } from './materials.ts';
 import { PlanList } from './PlanList.tsx';
+import { LivePollCard } from './poll/LivePollCard.tsx';
 import { teachText } from './text.ts';
 import styles from './Teach.module.css';
 
@@ -47,7 +49,11 @@ function Columns({ content }: { readonly content: CatalogContent }) {
     <div className={styles.columns}>
       <PlanList lists={lists} shownList={shownList} />
       <InstructorNotes lists={lists} shownList={shownList} />
-      <ClassroomTools />
+      <div className={styles.tools}>
+        <LivePollCard />
+        <AssignmentsCard />
+        <CurrentRunCard />
+      </div>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import { pluralize } from '../../../narration/index.ts';
 
 export const teachText = {
   title: 'Teach',
-  sentence: 'Present a lesson, ask the class a question, and get slides and handouts. No account is needed.',
+  sentence: 'Plan a lecture, poll the class, and grade assignments. No account is needed.',
   guide: 'Instructor guide',
   loading: 'Loading lesson plans…',
   failed: 'The lesson plans could not be loaded. Check your connection and try again.',
@@ -42,15 +42,8 @@ export const teachText = {
   presentPlan: 'Present this plan',
 
   currentRun: 'Current run',
-  currentRunHint: 'Present the Playground full screen, with large text for a projector.',
+  currentRunHint: 'Use the Playground’s run in class.',
   presentRun: 'Present the current run',
   qrCode: 'QR code',
-  qrCodeHint: 'Students scan the QR code to open the same run on their phones.',
-  askClass: 'Ask a class',
-  askClassSteps: [
-    'Pause a run just before the event that you want to ask about.',
-    'Add a question or a note.',
-    'Present it, or share a link that hides the answer.',
-  ],
   addQuestions: 'Add notes and questions',
 } as const;
