@@ -1,8 +1,8 @@
 import { Button, icons } from '../../kit/controls/index.ts';
 import { SlidesButton } from '../../components/file-export/SlidesButton.tsx';
+import { CopyLinkButton } from '../../components/sharing/CopyLinkButton.tsx';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
-import { CopyLink } from './CopyLink.tsx';
 import { presentMaterial, printMaterial, type TeachingMaterial } from './materials.ts';
 import { teachText } from './text.ts';
 import styles from './InstructorNotes.module.css';
@@ -50,7 +50,7 @@ function MaterialNotes({ material }: { readonly material: TeachingMaterial }) {
         <Button onClick={() => void material.open()}>{material.openLabel}</Button>
         <Button onClick={() => void printMaterial(material)}>{teachText.handout}</Button>
         <SlidesButton getSource={() => material.slidesSource} />
-        <CopyLink fragment={fragment} accessibleName={teachText.linkTo(title)} />
+        <CopyLinkButton fragment={fragment} title={title} />
       </div>
       <dl>
         <Description term={teachText.goal} text={goal} />

@@ -30,9 +30,6 @@ export const teachText = {
   openFromStart: 'Open from the start',
   openPaused: 'Open paused',
   handout: 'Print a handout',
-  copyLink: 'Copy link',
-  copied: 'Copied',
-  linkTo: (title: string) => `Link to ${title}`,
 
   lessonTime: (minutes: number) => `${minutes} min of lessons`,
   discussionTime: (minutes: number) => `${minutes} min for polls and discussion`,
