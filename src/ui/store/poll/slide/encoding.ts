@@ -1,0 +1,59 @@
+/** Packs a slide for the students' phones. The relay passes the text on without reading it. */
+import * as v from 'valibot';
+import { pollQuestionText } from '../../../../content/lessons/poll-choices.ts';
+import type { Slide } from '../../../../content/lessons/slides.ts';
+import { packValue, unpackValue } from '../../../../formats/link/pages/packed-value.ts';
+import type { AnswerOption } from '../../../../formats/multiple-choice.ts';
+import { MAX_SLIDE_LENGTH } from '../../../../formats/poll/messages.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { withoutVerdicts } from './verdicts.ts';
+
+const PhoneSlide = v.object({
+  kind: v.picklist(['statement', 'question', 'answer']),
+  headline: v.string(),
+  caption: v.string(),
+  /** The question's text, or '' on a statement slide. */
+  question: v.string(),
+  /** `because` explains an option, and is sent only with the answer. */
+  options: v.pipe(v.array(v.object({ text: v.string(), detail: v.string(), because: v.string() })), v.maxLength(26)),
+  /** The phone doesn't validate a scene. It shows a note instead of a picture that it can't draw. */
+  scene: v.nullable(v.union([v.literal('too-large'), v.custom<Scene>((value) => typeof value === 'object')])),
+});
+export type PhoneSlide = v.InferOutput<typeof PhoneSlide>;
+
+/**
+ * Returns ASCII text of at most `MAX_SLIDE_LENGTH` characters. Unless the slide is an answer, the text contains nothing
+ * about the correct option. `scene` is null for a slide without a picture.
+ */
+export async function encodeSlide(
+  {
+    kind,
+    headline,
+    caption,
+    question,
+    comparison,
+  }: Pick<Slide, 'kind' | 'headline' | 'caption' | 'question' | 'comparison'>,
+  choices: readonly AnswerOption[],
+  scene: Scene | null,
+): Promise<string> {
+  const slide: PhoneSlide = {
+    kind,
+    headline,
+    caption: [caption === question?.text ? '' : caption, comparison?.caption].filter(Boolean).join(' '),
+    question: question === null ? '' : pollQuestionText(question),
+    options: choices.map(({ text, detail = '', because = '' }) => ({
+      text,
+      detail,
+      because: kind === 'answer' ? because : '',
+    })),
+    scene: scene !== null && kind === 'question' ? withoutVerdicts(scene) : scene,
+  };
+  const text = await packValue(slide);
+  return text.length <= MAX_SLIDE_LENGTH ? text : packValue({ ...slide, scene: 'too-large' });
+}
+
+/** Returns null if the text is damaged. */
+export async function decodeSlide(text: string): Promise<PhoneSlide | null> {
+  const unpacked = await unpackValue(text);
+  return 'value' in unpacked && v.is(PhoneSlide, unpacked.value) ? unpacked.value : null;
+}
