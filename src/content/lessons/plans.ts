@@ -11,6 +11,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'Elections, replication and safety',
     goal: 'This plan covers leader election, log replication, network partitions and the commit rule in one 50-minute class.',
     minutes: 50,
+    classMinutes: 50,
     lessonIds: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
   },
   {
@@ -19,6 +20,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'Adds Figures 7 and 8, and persistence',
     goal: 'The first class covers elections, replication and leader failures. The second class explains why committed entries are never lost.',
     minutes: 100,
+    classMinutes: 100,
     lessonIds: [
       ...['normal-election', 'split-vote', 'log-replication', 'leader-crashes', 'minority-partition'],
       ...['figure-7', 'figure-8', 'figure-8-rule', 'lost-promises', 'sizes'],
@@ -30,6 +32,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'PreVote, CheckQuorum and log compaction',
     goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
     minutes: 50,
+    classMinutes: 50,
     lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
   },
   {
@@ -38,6 +41,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'Joint consensus and single-server changes',
     goal: 'This class covers joint consensus, the single-server change bug found in 2015, and how to add, replace and remove servers.',
     minutes: 50,
+    classMinutes: 50,
     lessonIds: [
       ...['two-majorities', 'both-must-agree', 'bug-of-2015'],
       ...['a-new-server', 'replacing-a-server', 'removing-the-leader'],
@@ -49,6 +53,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'ReadIndex, sessions and leases',
     goal: 'This class covers stale reads, ReadIndex, duplicate commands, client sessions and leader leases.',
     minutes: 50,
+    classMinutes: 50,
     lessonIds: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
   },
   {
@@ -57,6 +62,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'A short demo',
     goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
     minutes: 2,
+    classMinutes: 10,
     lessonIds: ['members-in-two-minutes'],
   },
 ];
@@ -69,6 +75,7 @@ export const createLessonPlans = (lessons: readonly Lesson[]): readonly LessonPl
     summary: 'Every lesson, in order',
     goal: 'This plan includes every lesson in order, from the introduction to client interaction.',
     minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
+    classMinutes: 0,
     lessonIds: lessons.map(({ id }) => id),
   },
 ];

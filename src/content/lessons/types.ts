@@ -51,6 +51,8 @@ export interface Lesson {
   readonly steps: readonly LessonStep[];
   /** The ids of the quiz items that the lesson covers. They are asked at its end, and again two lessons later. */
   readonly quizItemIds: readonly string[];
+  /** Set while the lesson is presented as a part of a plan. `part` counts from 1. */
+  readonly planPosition?: { readonly part: number; readonly total: number };
 }
 
 /** A scenario of the library, or the text of a scenario file that only this lesson needs. */
@@ -229,5 +231,9 @@ export interface LessonPlan {
   readonly summary: string;
   readonly goal: string;
   readonly minutes: number;
+  /** The length of the class that the plan fits into, or 0 if it is not meant for one. */
+  readonly classMinutes: number;
   readonly lessonIds: readonly string[];
+  /** The ids of the steps that a presentation leaves out, by lesson id. */
+  readonly skippedSteps?: Readonly<Record<string, readonly string[]>>;
 }

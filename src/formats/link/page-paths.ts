@@ -18,6 +18,11 @@ export const PAGE_PATHS = {
 /** Every page except the Playground, whose link is the link of its run. */
 export type LinkedPage = keyof typeof PAGE_PATHS;
 
+/** A plan's link, such as `#plan/one-class`, opens Teach with the whole link as its section. */
+export const PLAN_SECTION_PREFIX = 'plan/';
+
 /** Returns a hash such as `#practice` or `#help/glossary`. */
-export const writePageLink = (page: LinkedPage, section = ''): string =>
-  section === '' ? `#${PAGE_PATHS[page]}` : `#${PAGE_PATHS[page]}/${section}`;
+export function writePageLink(page: LinkedPage, section = ''): string {
+  if (page === 'teach' && section.startsWith(PLAN_SECTION_PREFIX)) return `#${section}`;
+  return section === '' ? `#${PAGE_PATHS[page]}` : `#${PAGE_PATHS[page]}/${section}`;
+}

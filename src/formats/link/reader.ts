@@ -3,6 +3,7 @@ import { NewerLinkError, InvalidLinkError } from './payload/errors.ts';
 import { parseReadableLink } from './readable/reader.ts';
 import { LINK_VERSION, unwrapPayload } from './payload/envelope.ts';
 import { cleanUpHash } from './cleanup.ts';
+import { PLAN_SECTION_PREFIX } from './page-paths.ts';
 import type { ParsedLink } from './types.ts';
 import { decodePayload } from './payload/decoder.ts';
 import { linkMessages } from './messages.ts';
@@ -20,6 +21,8 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
   if (hash.length > MAX_HASH_LENGTH) return { problem: linkMessages.linkTooLong };
   const text = cleanUpHash(hash);
   if (text === '') return { kind: 'none' };
+  if (text.toLowerCase().startsWith(PLAN_SECTION_PREFIX))
+    return { kind: 'page', page: 'teach', section: PLAN_SECTION_PREFIX + text.slice(PLAN_SECTION_PREFIX.length) };
   const version = text.charAt(0);
   if (version === LINK_VERSION) return readRun(text.slice(1));
   return /[2-9]/.test(version)

@@ -11,6 +11,8 @@ const PAGES_BY_PATH = new Map<string, LinkedPage>([
   ...Object.entries(PAGE_PATHS).map(([page, path]) => [path, page as LinkedPage] as const),
   // Earlier releases used this path for the list of lessons.
   ['lessons', 'learn'],
+  // A plan's link that has lost its plan.
+  ['plan', 'teach'],
 ]);
 
 /** Returns null if `path`, which must be in lowercase, is not a page's path. Throws if a packed value is invalid. */

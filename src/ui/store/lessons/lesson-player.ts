@@ -11,6 +11,7 @@ import {
 } from '../../../content/lessons/player.ts';
 import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { Lesson, LessonTask } from '../../../content/lessons/types.ts';
+import type { Plan } from '../../../formats/plan/types.ts';
 import type { BranchActions } from '../commands/branches.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
@@ -32,7 +33,7 @@ import { type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
 import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
-import type { LessonState, OpenLesson } from './state.ts';
+import type { LessonState, OpenLesson, OpenPlan } from './state.ts';
 import { createStepView } from './step-view.ts';
 import { lessonText } from './text.ts';
 
@@ -44,6 +45,8 @@ export interface LessonActions extends AnswerActions {
    * id of the lesson plan to follow. By default, the current plan continues if it contains the lesson.
    */
   openLesson(id: string, step?: string, plan?: string): Promise<void>;
+  /** Opens a plan at the item with this index, ready for `startPresentation`. Resolves with whether it is open. */
+  openPlan(plan: Plan, firstItem?: number): Promise<boolean>;
   /** Opens the current scenario as a lesson that consists of its notes and questions. */
   openScenarioAsLesson(): Promise<void>;
   /** Simulates the runs of a lesson without opening it. Resolves with null if the simulation has stopped. */
@@ -67,6 +70,8 @@ export interface LessonPlayer {
   openAt(id: string, step: string, openMode: LessonOpenMode): Promise<string>;
   /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
   openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string>;
+  /** Opens the plan's current part at a step. Resolves like `openAt`. */
+  openPlanPart(plan: OpenPlan, step: number, openMode: LessonOpenMode): Promise<string>;
   /** Opens a lesson with this state, whichever run is open now. Resolves like `openAt`. */
   open(openLesson: OpenLesson, openMode: LessonOpenMode): Promise<string>;
   /** Moves the open lesson directly to a position. */
@@ -75,7 +80,7 @@ export interface LessonPlayer {
   whenSettled(): Promise<void>;
 }
 
-type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash'>;
+type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'plan'>;
 const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
 
 /** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
@@ -309,6 +314,11 @@ export function createLessonPlayer({
     return start(lesson, lesson.steps.length - 1, { isFromScenario: true, sharedLinkHash }, openMode);
   }
 
+  function openPlanPart(plan: OpenPlan, step: number, openMode: LessonOpenMode): Promise<string> {
+    const isFromScenario = plan.source.items[plan.itemIndexes[plan.part]!]!.kind !== 'lesson';
+    return start(plan.lessons[plan.part]!, step, { isFromScenario, plan }, openMode);
+  }
+
   function continueLesson(): void {
     const { lesson } = getState();
     const phase = lesson?.position.phase;
@@ -348,6 +358,8 @@ export function createLessonPlayer({
       if (problem !== '') notices.show('problem', problem);
       else progress.setPlan(plan);
     },
+    openPlan: async (plan, firstItem = 0) =>
+      (await import('./open-plan.ts')).openPlan({ notices, play: scenarios.load, openPlanPart }, plan, firstItem),
     openScenarioAsLesson,
     fetchLessonRuns: (lesson) => loadLessonRuns(lesson, scenarios),
     leaveLesson() {
@@ -380,5 +392,5 @@ export function createLessonPlayer({
 
   const jumpTo = (position: LessonPosition) => moveTo(getState().lesson!, position, false);
 
-  return { actions, openAt, openLinkedQuestion, open, jumpTo, whenSettled: driver.whenSettled };
+  return { actions, openAt, openLinkedQuestion, openPlanPart, open, jumpTo, whenSettled: driver.whenSettled };
 }

@@ -2,6 +2,7 @@
 import type { LessonPosition } from '../../../content/lessons/player.ts';
 import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
+import type { Plan } from '../../../formats/plan/types.ts';
 import type { OpenScenario } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import type { LoadedLessonRuns } from './lesson-runs.ts';
@@ -27,6 +28,8 @@ export interface OpenLesson {
   readonly sourceRun?: StoredRun;
   /** For a shared question, the URL hash that opened it. */
   readonly sharedLinkHash?: string;
+  /** The plan that the lesson is a part of, if it was opened through one. */
+  readonly plan?: OpenPlan;
   readonly position: LessonPosition;
   /** The answer that the user has chosen but not submitted yet. */
   readonly answerDraft: LessonAnswer | null;
@@ -36,6 +39,16 @@ export interface OpenLesson {
   readonly handCounts: readonly number[];
   /** The hand counts of the steps that were shown before, by step index, so that going back doesn't lose them. */
   readonly earlierHandCounts?: Readonly<Record<number, readonly number[]>>;
+}
+
+/** The parts of a plan are those of its items that can be presented. */
+export interface OpenPlan {
+  readonly source: Plan;
+  /** Each part's lesson, and its index in the plan's items. */
+  readonly lessons: readonly Lesson[];
+  readonly itemIndexes: readonly number[];
+  /** The index of the open part. */
+  readonly part: number;
 }
 
 /** The user's progress on this device. This is the stored format, so its field names are fixed. */

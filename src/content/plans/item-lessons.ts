@@ -1,0 +1,106 @@
+/** Turns each kind of plan item into a lesson, so that all of them are presented in the same way. */
+import { readLink } from '../../formats/link/reader.ts';
+import { correctExplanation, correctOptions, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
+import type { PlanItem } from '../../formats/plan/types.ts';
+import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
+import { readMetadata } from '../../formats/scenario/metadata.ts';
+import { lessonFromScenario } from '../lessons/from-scenario.ts';
+import { LESSONS } from '../lessons/index.ts';
+import { stepMarker } from '../lessons/step-marker.ts';
+import type { Lesson, LessonQuestion, LessonRunSource } from '../lessons/types.ts';
+import { QUIZ } from '../quiz/index.ts';
+import {
+  findLinkedMoment,
+  inlineRun,
+  NO_PICTURE,
+  type PicturedMoment,
+  type Problem,
+  type ScenarioPlayer,
+} from './linked-moment.ts';
+import { planText } from './text.ts';
+
+export async function lessonOfItem(item: PlanItem, play: ScenarioPlayer): Promise<Lesson | Problem> {
+  switch (item.kind) {
+    case 'lesson':
+      return LESSONS.find(({ id }) => id === item.id) ?? { problem: planText.unknown('lesson', item.id) };
+    case 'scenario':
+      return (
+        (await lessonOfScenario({ scenario: item.id }, play)) ?? { problem: planText.unknown('scenario', item.id) }
+      );
+    case 'scenarioFile':
+      return (await lessonOfScenario({ text: item.text }, play)) ?? { problem: planText.invalidScenario };
+    case 'run':
+      return lessonOfRun(item.link, play);
+    case 'quiz': {
+      const question = QUIZ.find(({ id }) => id === item.id)?.variants[item.variant - 1];
+      if (question === undefined) return { problem: planText.unknown('quiz question', `${item.id}/${item.variant}`) };
+      return oneStepLesson(planText.quizQuestion, NO_PICTURE, question);
+    }
+    case 'question': {
+      const picture = item.picture === undefined ? NO_PICTURE : await findLinkedMoment(item.picture, play);
+      return 'problem' in picture ? picture : oneStepLesson(planText.ownQuestion, picture, item);
+    }
+  }
+}
+
+async function lessonOfScenario(source: LessonRunSource, play: ScenarioPlayer): Promise<Lesson | null> {
+  const scenario = await play(source);
+  if (scenario === null) return null;
+  const end: PicturedMoment = { source, marker: 'end', since: 'end', focus: { views: ['cluster', 'logs'] } };
+  return lessonFromScenario(scenario, scenario.text, scenario.result) ?? oneStepLesson(scenario.title, end);
+}
+
+async function lessonOfRun(link: string, play: ScenarioPlayer): Promise<Lesson | Problem> {
+  const target = await readLink(link);
+  const sharedRun = target.kind === 'run' ? target.sharedRun : null;
+  const title = sharedRun?.title || planText.untitledRun;
+  if (typeof sharedRun?.story !== 'object' || sharedRun.story.length === 0) {
+    const picture = await findLinkedMoment(link, play);
+    return 'problem' in picture ? picture : oneStepLesson(title, picture);
+  }
+  const { run, end } = sharedRun;
+  const story = sharedRun.story.map((step, index) => ({ ...step, index }));
+  if (story.some(({ question }) => question !== null && correctOptions(question).length === 0))
+    return { problem: planText.noCorrectAnswer };
+  const metadata = readMetadata({ title, shows: defaultViewFor(run) });
+  const markers = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
+  return {
+    ...lessonFromScenario(metadata, '', { run, story, markers: {}, end })!,
+    runs: { linked: inlineRun(title, run, { ...markers, end }) },
+  };
+}
+
+function oneStepLesson(title: string, picture: PicturedMoment, question?: MultipleChoiceQuestion): Lesson {
+  const { source, marker, since, focus } = picture;
+  return {
+    id: 'plan-item',
+    topic: 'first-steps',
+    title,
+    goal: '',
+    misconception: '',
+    minutes: 0,
+    sections: [],
+    instructorNotes: '',
+    runs: { picture: source },
+    steps: [
+      {
+        id: stepMarker(0),
+        text: '',
+        slide: { headline: title, caption: '', focus, since },
+        startMarker: marker,
+        jumpsToMarker: true,
+        ...(question && { question: questionAt(marker, question) }),
+      },
+    ],
+    quizItemIds: [],
+  };
+}
+
+/** The answer's slide shows the same moment as the question's. */
+const questionAt = (decidingMarker: string, question: MultipleChoiceQuestion): LessonQuestion => ({
+  text: question.text,
+  prompt: { kind: 'choice', answers: question.answers },
+  decidingMarker,
+  observationQuestion: null,
+  because: correctExplanation(question),
+});

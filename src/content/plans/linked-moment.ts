@@ -1,0 +1,96 @@
+/** Finds the moment of a run that a link opens, for the picture of a slide. */
+import type { Focus } from '../../formats/focus.ts';
+import { readLink } from '../../formats/link/reader.ts';
+import type { LinkPosition } from '../../formats/link/types.ts';
+import { recordScenario } from '../../formats/scenario/file/recorder.ts';
+import { writeScenario } from '../../formats/scenario/file/writer.ts';
+import type { ScenarioResult } from '../../formats/scenario/index.ts';
+import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
+import type { Moment } from '../../history/index.ts';
+import { defaultRun, type Run, SIMULATOR_VERSION } from '../../sim/index.ts';
+import { LESSONS } from '../lessons/index.ts';
+import { slidesOf } from '../lessons/slides.ts';
+import type { InlineLessonRun, Lesson, LessonRunSource, RunMarker } from '../lessons/types.ts';
+import { planText } from './text.ts';
+
+/** Simulates a scenario. Resolves with null if it is unknown or invalid. */
+export type ScenarioPlayer = (
+  source: LessonRunSource,
+) => Promise<(ScenarioMetadata & { readonly text: string; readonly result: ScenarioResult }) | null>;
+
+export interface PicturedMoment {
+  readonly source: Lesson['runs'][string];
+  readonly marker: RunMarker;
+  readonly since: RunMarker;
+  readonly focus: Focus;
+}
+
+export type Problem = { readonly problem: string };
+
+const MARKER = 'picture';
+const DEFAULT_SEED = 1;
+
+export async function findLinkedMoment(link: string, play: ScenarioPlayer): Promise<PicturedMoment | Problem> {
+  const target = await readLink(link);
+  switch (target.kind) {
+    case 'run': {
+      const { run, moment, end, title } = target.sharedRun;
+      return momentOfRun(inlineRun(title, run, { [MARKER]: moment, end }));
+    }
+    case 'cluster':
+      return startOfRun(defaultRun(target.seed ?? DEFAULT_SEED, target.servers, target.preset));
+    case 'scenario':
+      return momentOfScenario(target.name, target.position, play);
+    case 'lesson':
+      return momentOfLessonStep(target.lesson, target.step);
+    default:
+      return { problem: target.kind === 'unreadable' ? target.problem : planText.notARun };
+  }
+}
+
+/** A slide without a picture still needs a run, because a lesson always has one. */
+export const NO_PICTURE: PicturedMoment = { ...startOfRun(defaultRun(DEFAULT_SEED)), focus: { views: [] } };
+
+/** This version of the simulator replays the run. The last marker must be the end of the run. */
+export function inlineRun(title: string, run: Run, markers: Readonly<Record<RunMarker, Moment>>): InlineLessonRun {
+  return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, markers };
+}
+
+/** A run starts after one boot event per server. */
+function startOfRun(run: Run): PicturedMoment {
+  return momentOfRun(inlineRun('', run, { [MARKER]: { events: run.options.servers, now: 0 } }));
+}
+
+function momentOfRun(source: InlineLessonRun): PicturedMoment {
+  const { initial = [], commands } = source.run;
+  const hasEntries = initial.some(({ log }) => log.length > 0) || commands.some(({ name }) => name === 'write');
+  return { source, marker: MARKER, since: MARKER, focus: { views: hasEntries ? ['cluster', 'logs'] : ['cluster'] } };
+}
+
+/** A link gives a time, but a picture needs the number of events. A scenario that ends at that time supplies it. */
+async function momentOfScenario(
+  name: string,
+  position: LinkPosition | null,
+  play: ScenarioPlayer,
+): Promise<PicturedMoment | Problem> {
+  const scenario = await play({ scenario: name });
+  if (scenario === null) return { problem: planText.unknown('scenario', name) };
+  const { title, result } = scenario;
+  if (position === null) return startOfRun(result.run);
+  const { at, taken } = position;
+  const commands = result.run.commands.filter(
+    (command) => command.at < at || (command.at === at && command.after < taken),
+  );
+  const recording = recordScenario({ run: { ...result.run, commands }, end: { at, after: taken }, title });
+  const beginning = await play({ text: writeScenario(recording) });
+  if (beginning === null) return { problem: planText.invalidScenario };
+  return momentOfRun(inlineRun(title, beginning.result.run, { [MARKER]: beginning.result.end }));
+}
+
+function momentOfLessonStep(id: string, stepId: string): PicturedMoment | Problem {
+  const lesson = LESSONS.find((candidate) => candidate.id === id);
+  if (lesson === undefined) return { problem: planText.unknown('lesson', id) };
+  const slides = slidesOf(lesson);
+  const { runName, marker, since, focus } = slides.find(({ step }) => lesson.steps[step]!.id === stepId) ?? slides[0]!;
+  return { source: lesson.runs[runName]!, marker, since, focus };
+}

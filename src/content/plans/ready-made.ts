@@ -1,0 +1,9 @@
+/** Gives a ready-made plan the same form as a plan that a user made. */
+import type { Plan } from '../../formats/plan/types.ts';
+import type { LessonPlan } from '../lessons/types.ts';
+
+export const toPlan = ({ title, classMinutes, lessonIds, skippedSteps = {} }: LessonPlan): Plan => ({
+  title,
+  classMinutes,
+  items: lessonIds.map((id) => ({ kind: 'lesson', id, ...(skippedSteps[id] && { skippedSteps: skippedSteps[id] }) })),
+});

@@ -1,0 +1,88 @@
+/** Looks up what the items of a plan refer to: their titles, steps, times and slides. */
+import type { Plan, PlanItem } from '../../formats/plan/types.ts';
+import type { Lesson } from '../lessons/types.ts';
+import { lessonOfItem } from './item-lessons.ts';
+import type { ScenarioPlayer } from './linked-moment.ts';
+import { planText } from './text.ts';
+import { type TeachingTime, teachingTimeOf, totalTime } from './timing.ts';
+import { findShownSteps, needsPreviousStep, trimLesson } from './trimming.ts';
+
+export interface ResolvedItem {
+  readonly item: PlanItem;
+  /** For a question, this is its text. */
+  readonly title: string;
+  /** All steps, including the skipped ones. */
+  readonly steps: readonly ItemStep[];
+  /** The lesson with only the shown steps. It is null exactly if there is a `problem`. */
+  readonly lesson: Lesson | null;
+  /** Why the item cannot be presented, or ''. */
+  readonly problem: string;
+  readonly time: TeachingTime;
+}
+
+export interface ItemStep {
+  readonly id: string;
+  readonly title: string;
+  readonly kind: 'statement' | 'question' | 'task';
+  readonly isShown: boolean;
+  /** The step is about the result of a task, so it is skipped together with the previous step. */
+  readonly needsPreviousStep: boolean;
+}
+
+export interface ResolvedPlan {
+  readonly items: readonly ResolvedItem[];
+  /** The lessons of the items that can be presented. Each one knows its position. */
+  readonly lessons: readonly Lesson[];
+  readonly time: TeachingTime;
+}
+
+/** Never fails: an unknown or damaged item has a `problem`, and the other items still work. */
+export async function resolvePlan(plan: Plan, play: ScenarioPlayer): Promise<ResolvedPlan> {
+  const items = await Promise.all(plan.items.map((item) => resolveItem(item, play)));
+  const lessons = items.flatMap(({ lesson }) => lesson ?? []);
+  return {
+    items,
+    lessons: lessons.map((lesson, i) => ({ ...lesson, planPosition: { part: i + 1, total: lessons.length } })),
+    time: totalTime(items.map(({ time }) => time)),
+  };
+}
+
+export async function resolveItem(item: PlanItem, play: ScenarioPlayer): Promise<ResolvedItem> {
+  const wholeLesson = await lessonOfItem(item, play);
+  const unavailable = { item, lesson: null, time: totalTime([]) };
+  if ('problem' in wholeLesson) {
+    const title = item.kind === 'question' ? item.text : planText.unavailableItem;
+    return { ...unavailable, title, steps: [], problem: wholeLesson.problem };
+  }
+  const isQuestion = item.kind === 'quiz' || item.kind === 'question';
+  const title = isQuestion ? wholeLesson.steps[0]!.question!.text : wholeLesson.title;
+  const skippedSteps = isQuestion ? [] : (item.skippedSteps ?? []);
+  const steps = describeSteps(wholeLesson, skippedSteps);
+  const lesson = trimLesson(wholeLesson, skippedSteps);
+  if (lesson.steps.length === 0) return { ...unavailable, title, steps, problem: planText.allStepsSkipped };
+  return { item, title, steps, lesson, problem: '', time: teachingTimeOf(lesson) };
+}
+
+function describeSteps(lesson: Lesson, skippedSteps: readonly string[]): readonly ItemStep[] {
+  const shown = findShownSteps(lesson, skippedSteps);
+  return lesson.steps.map(({ id, text, slide, question, task }, i) => ({
+    id,
+    // A scenario's step has the scenario's title as its headline if its note has no short sentence.
+    title: slide && slide.headline !== lesson.title ? slide.headline : (question?.text ?? (text || lesson.title)),
+    kind: question ? 'question' : task ? 'task' : 'statement',
+    isShown: shown[i]!,
+    needsPreviousStep: needsPreviousStep(lesson, i),
+  }));
+}
+
+/** Returns the item with one step shown or skipped. Showing a step also shows the task that it needs. */
+export function withStepShown({ item, steps }: ResolvedItem, stepId: string, isShown: boolean): PlanItem {
+  if (item.kind === 'quiz' || item.kind === 'question') return item;
+  const last = steps.findIndex(({ id }) => id === stepId);
+  const first = isShown ? steps.findLastIndex((step, i) => i <= last && !step.needsPreviousStep) : last;
+  const { skippedSteps: previouslySkipped = [], ...wholeItem } = item;
+  const skippedSteps = steps
+    .filter(({ id }, i) => (first <= i && i <= last ? !isShown : previouslySkipped.includes(id)))
+    .map(({ id }) => id);
+  return skippedSteps.length === 0 ? wholeItem : { ...wholeItem, skippedSteps };
+}

@@ -1,0 +1,16 @@
+/** The titles of generated slides, and the reasons why a plan or one of its items is unavailable. */
+import { shorten } from '../../formats/link/parameters.ts';
+
+export const planText = {
+  ownQuestion: 'Question',
+  quizQuestion: 'Quiz question',
+  untitledRun: 'Untitled run',
+  unavailableItem: 'Unavailable item',
+  unknown: (what: 'lesson' | 'scenario' | 'quiz question' | 'ready-made plan', id: string) =>
+    `This version of Raftarium has no ${what} named “${shorten(id)}”.`,
+  invalidScenario: 'This scenario cannot be simulated. Open it in the scenario editor to see its errors.',
+  allStepsSkipped: 'Every step of this item is skipped.',
+  noCorrectAnswer:
+    'This run has a question without a correct answer. Use the link from Share instead of the link for students.',
+  notARun: 'This link does not open a lesson, a scenario or a run. Copy the link from Share in the Playground.',
+} as const;

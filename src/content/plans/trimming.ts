@@ -1,0 +1,54 @@
+/** Removes steps from a lesson. The remaining steps show the same pictures as before. */
+import { runNameOfStep } from '../lessons/player.ts';
+import { slidesOf } from '../lessons/slides.ts';
+import type { Lesson, LessonStep } from '../lessons/types.ts';
+
+/** Whether step `i` describes the result of a task, because it continues from wherever that task left the run. */
+export const needsPreviousStep = ({ steps }: Pick<Lesson, 'steps'>, i: number): boolean =>
+  i > 0 &&
+  steps[i]!.startMarker === undefined &&
+  steps[i]!.run === undefined &&
+  (steps[i - 1]!.task !== undefined || needsPreviousStep({ steps }, i - 1));
+
+/** Returns whether each step is shown. */
+export function findShownSteps(lesson: Lesson, skippedSteps: readonly string[]): readonly boolean[] {
+  const shown: boolean[] = [];
+  for (const [i, { id }] of lesson.steps.entries())
+    shown.push(!skippedSteps.includes(id) && (!needsPreviousStep(lesson, i) || shown[i - 1]!));
+  return shown;
+}
+
+export function trimLesson(lesson: Lesson, skippedSteps: readonly string[]): Lesson {
+  const shown = findShownSteps(lesson, skippedSteps);
+  const steps = lesson.steps.flatMap((step, i) => {
+    if (!shown[i]) return [];
+    return i === 0 || shown[i - 1] ? step : withoutPreviousStep(lesson, i);
+  });
+  return { ...lesson, steps };
+}
+
+/** Spells out everything that step `i` inherits from the previous step. */
+function withoutPreviousStep(lesson: Lesson, i: number): LessonStep {
+  const step = lesson.steps[i]!;
+  const [slide, answer] = slidesOf(lesson).filter((candidate) => candidate.step === i);
+  const { headline, caption, focus, since, marker } = slide!;
+  return {
+    ...step,
+    run: runNameOfStep(lesson, i),
+    startMarker: marker,
+    jumpsToMarker: true,
+    slide: { ...step.slide, headline, caption, focus, since },
+    ...(step.question &&
+      answer && {
+        question: {
+          ...step.question,
+          answerSlide: {
+            ...step.question.answerSlide,
+            headline: answer.headline,
+            caption: answer.caption,
+            since: answer.since,
+          },
+        },
+      }),
+  };
+}

@@ -1,0 +1,38 @@
+/** A lesson plan as data. Its link and its file contain exactly these fields, so their names are fixed. */
+import type { ScenarioAnswer } from '../scenario/types.ts';
+
+export interface Plan {
+  readonly title: string;
+  /** The length of the class, which the plan should fit into. It is 0 if there is no limit. */
+  readonly classMinutes: number;
+  readonly items: readonly PlanItem[];
+}
+
+export type PlanItem = TrimmableItem | QuizQuestionItem | OwnQuestionItem;
+
+export type TrimmableItem = { readonly skippedSteps?: readonly string[] } &
+  /** A built-in lesson or scenario. */
+  (
+    | { readonly kind: 'lesson' | 'scenario'; readonly id: string }
+    /** The contents of a scenario file. */
+    | { readonly kind: 'scenarioFile'; readonly text: string }
+    /** A link to a run, from the `#` on. A run without notes has one slide, which shows the linked moment. */
+    | { readonly kind: 'run'; readonly link: string }
+  );
+
+export interface QuizQuestionItem {
+  readonly kind: 'quiz';
+  readonly id: string;
+  /** Counts from 1. */
+  readonly variant: number;
+}
+
+export interface OwnQuestionItem {
+  readonly kind: 'question';
+  readonly text: string;
+  readonly answers: readonly ScenarioAnswer[];
+  /** A link to the moment of a run that the slide shows, from the `#` on. */
+  readonly picture?: string;
+}
+
+export type PlanResult = { readonly plan: Plan } | { readonly problem: string };

@@ -1,0 +1,37 @@
+/** Prepares a plan for presenting. This module loads on demand. */
+import type { ScenarioPlayer } from '../../../content/plans/linked-moment.ts';
+import { resolvePlan } from '../../../content/plans/resolve.ts';
+import type { Plan } from '../../../formats/plan/types.ts';
+import { pluralize } from '../../../narration/index.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { LessonPlayer } from './lesson-player.ts';
+
+const text = {
+  nothingToPresent: 'This plan has no slides to present. Add a lesson, a scenario or a question.',
+  leftOut: (count: number) =>
+    `${pluralize(count, 'item', 'items')} of this plan cannot be presented and will be skipped. Teach shows why.`,
+};
+
+interface Dependencies {
+  readonly notices: Pick<Notices, 'show'>;
+  readonly play: ScenarioPlayer;
+  readonly openPlanPart: LessonPlayer['openPlanPart'];
+}
+
+/** Opens the first item from index `firstItem` on that can be presented. Resolves with whether it is open. */
+export async function openPlan(
+  { notices, play, openPlanPart }: Dependencies,
+  source: Plan,
+  firstItem: number,
+): Promise<boolean> {
+  const { items, lessons } = await resolvePlan(source, play);
+  const itemIndexes = items.flatMap(({ lesson }, i) => (lesson === null ? [] : i));
+  const part = itemIndexes.findIndex((i) => i >= firstItem);
+  const problem =
+    part < 0
+      ? text.nothingToPresent
+      : await openPlanPart({ source, lessons, itemIndexes, part }, 0, 'pushHistoryEntry');
+  if (problem !== '') notices.show('problem', problem);
+  else if (lessons.length < items.length) notices.show('info', text.leftOut(items.length - lessons.length));
+  return problem === '';
+}
