@@ -23,7 +23,7 @@ const COMMANDS = {
 const HELP = `Simulate and check Raft clusters from the command line.
 
 Usage: raftarium <command> [options]
-       raftarium [--host [<address>]] [--port <number>]
+       raftarium [--classroom] [--host [<address>]] [--port <number>]
 
 Without a command, the installed package (npx raftarium) serves the web app.
 In a source checkout, run commands with "npm run raftarium -- <command>".
@@ -38,9 +38,14 @@ Commands:
   test      Test your own implementation of Raft in the simulator
 
 Options:
+  --classroom          Serve the web app and live polls on all interfaces
+  --trust-proxy        With --classroom, read client addresses from X-Forwarded-For
   --host [<address>]   Serve the web app on this address, or on all interfaces
   --port <number>      Serve the web app on this port (default: 5173)
   -h, --help           Print help
+
+Environment:
+  RAFTARIUM_INSTRUCTOR_KEY   The key for starting polls (default: a new, printed key)
 
 Examples:
   raftarium run figure-8

@@ -1,7 +1,10 @@
 // `npm run raftarium -- <command>` runs the CLI from a checkout. It rebuilds the bundle first if a source file has
 // changed.
-import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { asksForServer } from '../cli/server/listen-options.mjs';
+import { modifiedTime, newestSourceTime } from './build/source-times.mjs';
+import { serveClassroom } from './classroom.mjs';
 import { missingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 
 requireSupportedNode();
@@ -18,24 +21,13 @@ const layers = [
   'model-checker',
   'content',
   'cli',
-].map((layer) => `${repositoryRoot}/src/${layer}`);
+].map((layer) => `src/${layer}`);
 
-if (newestSourceTime() > modifiedTime(bundle)) await rebuild();
-await import(pathToFileURL(bundle).href);
-
-function newestSourceTime() {
-  const sources = layers.flatMap((layer) =>
-    readdirSync(layer, { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\.(ts|mjs|json|py|go)$/.test(path) && !path.includes('.test.'))
-      .map((path) => `${layer}/${path}`),
-  );
-  const thisFile = fileURLToPath(import.meta.url);
-  return Math.max(...[thisFile, `${repositoryRoot}/package-lock.json`, ...sources].map(modifiedTime));
-}
-
-/** @param {string} path */
-function modifiedTime(path) {
-  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+const args = process.argv.slice(2);
+if (asksForServer(args) && args.includes('--classroom')) await serveClassroom(args);
+else {
+  if (newestSourceTime([...layers, 'src/dev/raftarium.mjs']) > modifiedTime(bundle)) await rebuild();
+  await import(pathToFileURL(bundle).href);
 }
 
 /** Builds into a temporary folder and then renames the file, because another process may be reading the old bundle. */

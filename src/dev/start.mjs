@@ -1,34 +1,61 @@
 // `npm start` installs missing packages and starts the development server, so it works in a fresh clone.
 import { errorLine } from '../cli/escape-controls.mjs';
-import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 import { restoreNpmArguments, readListenOptions } from '../cli/server/listen-options.mjs';
+import { serveClassroom } from './classroom.mjs';
+import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
+
+/**
+ * After `--classroom`, the browser keeps showing its offline copy of that build at this URL. It then downloads this
+ * service worker as an update, which removes itself and reloads the page.
+ */
+const SELF_REMOVING_SERVICE_WORKER = `skipWaiting();
+onactivate = async () => {
+  await registration.unregister();
+  for (const page of await clients.matchAll()) page.navigate(page.url.replace(/#.*/s, ''));
+};`;
 
 requireSupportedNode();
-const { host, port } = readArguments();
-installMissingPackages();
-
-const { createServer } = await import('vite');
-try {
-  const server = await createServer({
-    root: repositoryRoot,
-    // If the port is in use, Vite says so and uses the next free one.
-    server: { port, ...(host !== undefined && { host }) },
-  });
-  await server.listen();
-  server.printUrls();
-  console.log('\n  Open the URL in a browser. Press Ctrl+C to stop the server.');
-  if (host === undefined) console.log('  To let other devices on your network connect, run `npm start -- --host`.');
-} catch (error) {
-  console.error(`Could not start the development server: ${errorLine(error)}`);
-  process.exit(1);
-}
+const args = restoreNpmArguments(process.argv.slice(2), process.env);
+const options = readArguments();
+await (options.isClassroom ? serveClassroom(args) : serveSources(options));
 
 function readArguments() {
   try {
-    return readListenOptions(restoreNpmArguments(process.argv.slice(2), process.env));
+    return readListenOptions(args);
   } catch (error) {
     console.error(errorLine(error));
-    console.error('Usage: npm start [-- [--host [ADDRESS]] [--port NUMBER]]');
+    console.error('Usage: npm start [-- [--classroom] [--host [ADDRESS]] [--port NUMBER]]');
     process.exit(2);
+  }
+}
+
+/** @param {import('../cli/server/listen-options.mjs').ListenOptions} options */
+async function serveSources({ host, port }) {
+  installMissingPackages();
+  const { createServer } = await import('vite');
+  try {
+    const server = await createServer({
+      root: repositoryRoot,
+      // If the port is in use, Vite says so and uses the next free one.
+      server: { ...(port !== undefined && { port }), ...(host !== undefined && { host }) },
+      plugins: [
+        {
+          name: 'remove-service-worker',
+          configureServer({ middlewares }) {
+            middlewares.use('/sw.js', (_, response) => {
+              response.setHeader('content-type', 'text/javascript').end(SELF_REMOVING_SERVICE_WORKER);
+            });
+          },
+        },
+      ],
+    });
+    await server.listen();
+    server.printUrls();
+    console.log('\n  Open the URL in a browser. Press Ctrl+C to stop the server.');
+    if (host === undefined) console.log('  To let other devices on your network connect, run `npm start -- --host`.');
+    console.log('  For live polls, run `npm start -- --classroom`.');
+  } catch (error) {
+    console.error(`Could not start the development server: ${errorLine(error)}`);
+    process.exit(1);
   }
 }

@@ -1,13 +1,30 @@
-// Parses the web server's options: --host [ADDRESS] and --port NUMBER.
+// Parses the web server's options.
 // This file uses the default export of node:util. A named import of `parseArgs` would crash an old Node before the
 // caller could report that the version is too old.
 import util from 'node:util';
 
+const MIN_KEY_LENGTH = 12;
+const MAX_KEY_LENGTH = 200;
+
 /**
- * `host` is true to listen on all interfaces, and undefined to listen only on localhost.
+ * @typedef {object} ListenOptions
+ * @property {string | true | undefined} host true for all interfaces
+ * @property {number | undefined} port
+ * @property {boolean} isClassroom
+ * @property {boolean} trustsProxy
+ */
+
+/**
+ * Whether the arguments are the web server's options instead of a command.
+ * @param {readonly string[]} args
+ */
+export const asksForServer = (args) =>
+  /^--(host|port|classroom|trust-proxy)(=|$)/.test(args[0] ?? '') && !args.some((arg) => /^(-h|--help)$/.test(arg));
+
+/**
  * Throws an error with a message for the user if the arguments are invalid.
  * @param {readonly string[]} given
- * @returns {{ host: string | true | undefined, port: number }}
+ * @returns {ListenOptions}
  */
 export function readListenOptions(given) {
   const args = [...given];
@@ -20,15 +37,30 @@ export function readListenOptions(given) {
     strict: false,
     tokens: true,
   });
-  /** @type {{ host: string | true | undefined, port: number }} */
-  const listenOptions = { host: undefined, port: 5173 };
+  /** @type {ListenOptions} */
+  const options = { host: undefined, port: undefined, isClassroom: false, trustsProxy: false };
   for (const token of tokens) {
     if (token.kind === 'option-terminator') continue;
-    if (token.kind === 'option' && token.name === 'host') listenOptions.host = token.value || true;
-    else if (token.kind === 'option' && token.name === 'port') listenOptions.port = readPort(token.value ?? '');
-    else throw new Error(`Unexpected argument “${args[token.index]}”. The options are --host and --port.`);
+    const arg = args[token.index];
+    if (token.kind === 'option' && token.name === 'host') options.host = token.value || true;
+    else if (token.kind === 'option' && token.name === 'port') options.port = readPort(token.value ?? '');
+    else if (arg === '--classroom') options.isClassroom = true;
+    else if (arg === '--trust-proxy') options.trustsProxy = true;
+    else
+      throw new Error(`Unexpected argument “${arg}”. The options are --host, --port, --classroom and --trust-proxy.`);
   }
-  return listenOptions;
+  if (options.trustsProxy && !options.isClassroom) throw new Error('--trust-proxy needs --classroom.');
+  return options;
+}
+
+/**
+ * Returns the instructor key from the environment, if it is set. Throws an error for the user if the key is invalid.
+ * @param {Readonly<Record<string, string | undefined>>} variables
+ */
+export function readInstructorKey(variables) {
+  const key = variables['RAFTARIUM_INSTRUCTOR_KEY']?.trim();
+  if (key === undefined || (key.length >= MIN_KEY_LENGTH && key.length <= MAX_KEY_LENGTH)) return key;
+  throw new Error(`RAFTARIUM_INSTRUCTOR_KEY must have ${MIN_KEY_LENGTH} to ${MAX_KEY_LENGTH} characters.`);
 }
 
 /** @param {string} text */
@@ -56,5 +88,7 @@ export function restoreNpmArguments(given, variables) {
     const [detachedValue = ''] = npmValue === 'true' && valueIndex >= 0 ? args.splice(valueIndex, 1) : [];
     args.push(`--${option}=${npmValue === 'true' ? detachedValue : npmValue}`);
   }
+  if (variables['npm_config_classroom']) args.push('--classroom');
+  if (variables['npm_config_trust_proxy']) args.push('--trust-proxy');
   return args;
 }

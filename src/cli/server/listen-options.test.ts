@@ -1,14 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { restoreNpmArguments, readListenOptions } from './listen-options.mjs';
+import { readInstructorKey, readListenOptions, restoreNpmArguments } from './listen-options.mjs';
 
 test.each([
-  [[], { host: undefined, port: 5173 }],
-  [['--host'], { host: true, port: 5173 }],
+  [[], { host: undefined, port: undefined, isClassroom: false }],
+  [['--host'], { host: true, port: undefined }],
   [['--host', '--port', '8080'], { host: true, port: 8080 }],
   [['--port=8080', '--host', '0.0.0.0'], { host: '0.0.0.0', port: 8080 }],
-])('parses %j', (args, expected) => expect(readListenOptions(args)).toEqual(expected));
+  [['--host', '--classroom', '--trust-proxy'], { host: true, isClassroom: true, trustsProxy: true }],
+])('parses %j', (args, expected) => expect(readListenOptions(args)).toMatchObject(expected));
 
 test.each([
   [['--port', '0'], 'from 1 to 65535, not “0”.'],
@@ -21,7 +22,15 @@ test.each([
   [['--port='], 'from 1 to 65535.'],
   [['--hots'], 'Unexpected argument “--hots”'],
   [['8080'], 'Unexpected argument “8080”'],
+  [['--classroom=false'], 'Unexpected argument “--classroom=false”'],
+  [['--trust-proxy'], 'needs --classroom'],
 ])('%j is rejected', (args, message) => expect(() => readListenOptions(args)).toThrow(message));
+
+test('an instructor key from the environment is trimmed, and must not be short', () => {
+  expect(readInstructorKey({})).toBeUndefined();
+  expect(readInstructorKey({ RAFTARIUM_INSTRUCTOR_KEY: 'twelve chars\r' })).toBe('twelve chars');
+  for (const key of ['', 'raft']) expect(() => readInstructorKey({ RAFTARIUM_INSTRUCTOR_KEY: key })).toThrow('12 to');
+});
 
 test('npm start exits with 2 for a bad port and escapes it', () => {
   const script = fileURLToPath(new URL('../../dev/start.mjs', import.meta.url));
@@ -31,11 +40,12 @@ test('npm start exits with 2 for a bad port and escapes it', () => {
 
 // Each row has the arguments and variables that npm passes on when the shell drops the `--` of `npm start -- ...`.
 test.each([
-  ['--host', [], { host: 'true' }, { host: true, port: 5173 }],
+  ['--host', [], { host: 'true' }, { host: true, port: undefined }],
   ['--host --port 8080', ['8080'], { host: 'true', port: 'true' }, { host: true, port: 8080 }],
   ['--host 0.0.0.0 --port 8080', ['0.0.0.0', '8080'], { host: 'true', port: 'true' }, { host: '0.0.0.0', port: 8080 }],
   ['--host=0.0.0.0 --port=8080', [], { host: '0.0.0.0', port: '8080' }, { host: '0.0.0.0', port: 8080 }],
+  ['--classroom --port 8080', ['8080'], { classroom: 'true', port: 'true' }, { isClassroom: true, port: 8080 }],
 ])('restores %s after npm has consumed the options', (_, remainingArgs, npmConfig, expected) => {
   const env = Object.fromEntries(Object.entries(npmConfig).map(([name, value]) => [`npm_config_${name}`, value]));
-  expect(readListenOptions(restoreNpmArguments(remainingArgs, env))).toEqual(expected);
+  expect(readListenOptions(restoreNpmArguments(remainingArgs, env))).toMatchObject(expected);
 });

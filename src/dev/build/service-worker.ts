@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin } from 'vite';
-import type { PrecacheManifest } from '../../workers/service-worker/precache.ts';
+import { type PrecacheManifest, RELAY_FILE } from '../../workers/service-worker/precache.ts';
 
 export function serviceWorker(): Plugin {
   let root = '';
@@ -24,6 +24,7 @@ export function serviceWorker(): Plugin {
           .filter(({ fileName }) => !fileName.endsWith('.map'))
           .map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source] as const);
         const files = [...builtFiles, ...publicFiles(publicFolder)]
+          .filter(([path]) => path !== RELAY_FILE)
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));
         const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);

@@ -7,6 +7,16 @@ import { repositoryRoot } from '../setup/install.mjs';
 /** @param {string} folder the output folder, which is emptied first */
 export async function buildPackage(folder) {
   await buildPackageCode(folder);
+  await buildPage(folder);
+}
+
+/** @param {string} folder the output folder, which is emptied first */
+export async function buildCli(folder) {
+  await bundleForNode('src/cli/bin.ts', folder, 'raftarium.js');
+}
+
+/** @param {string} folder the folder of the CLI that serves the page */
+export async function buildPage(folder) {
   await build({ root: repositoryRoot, logLevel: 'warn', build: { outDir: `${folder}/page`, emptyOutDir: true } });
 }
 
@@ -15,7 +25,7 @@ export async function buildPackage(folder) {
  * @param {string} folder the output folder, which is emptied first
  */
 export async function buildPackageCode(folder) {
-  await bundleForNode('src/cli/bin.ts', folder, 'raftarium.js');
+  await buildCli(folder);
   const options = {
     rootDir: `${repositoryRoot}/src`,
     outDir: folder,

@@ -147,6 +147,13 @@ test('copies on the same host delete only their own caches', async () => {
   expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 1`, `raftarium ${nestedScope} 1`]);
 });
 
+test('always asks the server whether it has a relay, and reports none when offline', async () => {
+  serverFiles.set(`${SCOPE}relay.json`, 'the reply');
+  expect(await get(precacheOf('1'), `${SCOPE}relay.json`)).toBe('the reply');
+  const offline = createPrecache(manifestFor('1'), { scope: SCOPE, caches, fetch: () => Promise.reject(new Error()) });
+  expect(await get(offline, `${SCOPE}relay.json`)).toBe('{"relay":false}');
+});
+
 test('fetches a file from the server if the browser has evicted it', async () => {
   publish('1');
   const precache = precacheOf('1');

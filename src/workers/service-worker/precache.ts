@@ -26,6 +26,8 @@ export interface Precache {
   respond(request: Request): Promise<Response> | null;
 }
 
+/** Says whether the server has a relay for live polls. */
+export const RELAY_FILE = 'relay.json';
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
 const ASSETS_FOLDER = 'assets/';
 /**
@@ -92,6 +94,8 @@ export function createPrecache(
     respond(request) {
       if (request.method !== 'GET') return null;
       const url = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
+      // A server can gain or lose its relay without a new build, so this file is never cached.
+      if (url === scope + RELAY_FILE) return fetch(request).catch(() => Response.json({ relay: false }));
       if (!urls.has(url) && !url.startsWith(scope + ASSETS_FOLDER)) return null;
       return findResponse(url, request);
     },

@@ -1,0 +1,44 @@
+/**
+ * Slows down the guessing of keys or codes. After many wrong guesses from one address, its attempts wait in line. They
+ * are never denied, because a whole lecture hall can share that address.
+ */
+
+/** An address can make this many wrong guesses without waiting, and then one in each interval. */
+export const FREE_GUESSES = 50;
+const GUESS_INTERVAL_MS = 200;
+
+/** Checks a guess, and returns whether it was right. */
+type Attempt = () => boolean;
+
+export class GuessQueue {
+  readonly #lines = new Map<string, { wrongGuesses: number; readonly attempts: Set<Attempt> }>();
+  readonly #timer = setInterval(() => {
+    for (const [address, line] of this.#lines) {
+      line.wrongGuesses--;
+      this.#serve(address);
+    }
+  }, GUESS_INTERVAL_MS).unref();
+
+  /** Returns a function that cancels the attempt. */
+  add(address: string, attempt: Attempt): () => void {
+    const line = this.#lines.get(address) ?? { wrongGuesses: 0, attempts: new Set() };
+    this.#lines.set(address, line);
+    line.attempts.add(attempt);
+    this.#serve(address);
+    return () => line.attempts.delete(attempt);
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+  }
+
+  #serve(address: string): void {
+    const line = this.#lines.get(address)!;
+    for (const attempt of line.attempts) {
+      if (line.wrongGuesses >= FREE_GUESSES) return;
+      line.attempts.delete(attempt);
+      if (!attempt()) line.wrongGuesses++;
+    }
+    if (line.wrongGuesses === 0) this.#lines.delete(address);
+  }
+}

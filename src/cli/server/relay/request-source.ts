@@ -1,0 +1,25 @@
+/** Where a request comes from. */
+import type { IncomingHttpHeaders } from 'node:http';
+
+/** Whether the request is from the relay's own page. Only browsers send an origin, and only they need this check. */
+export function isSameOrigin({ origin, host }: IncomingHttpHeaders): boolean {
+  if (origin === undefined) return true;
+  try {
+    const { protocol, host: originHost } = new URL(origin);
+    return new URL(`${protocol}//${host}`).host === originHost;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * The address that limits apply to. `forwardedFor` is the header of a trusted proxy, which wrote its last entry. The
+ * earlier entries come from the client. An IPv6 client can choose any address in its /64 network, so that counts as one.
+ */
+export function clientAddress(socketAddress: string, forwardedFor: string | undefined): string {
+  const address = forwardedFor?.split(',').at(-1)?.trim() || socketAddress;
+  if (address.includes('.')) return address.replace(/^::ffff:/, '');
+  const [head = [], tail = []] = address.split('::').map((part) => part.split(':').filter(Boolean));
+  const zeros = Array.from({ length: 8 - head.length - tail.length }, () => '0');
+  return [...head, ...zeros, ...tail].slice(0, 4).join(':');
+}

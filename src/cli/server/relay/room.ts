@@ -1,0 +1,121 @@
+/** The connections of one poll. A room keeps the last broadcast, but no answers. */
+import {
+  type FromInstructor,
+  MAX_PARTICIPANTS,
+  splitIntoBatches,
+  type ToInstructor,
+  type ToStudent,
+} from '../../../formats/poll/messages.ts';
+import type { PollAnswer } from '../../../formats/poll/types.ts';
+import type { Peer } from './peer.ts';
+
+export type Instructor = Peer<ToInstructor>;
+export type Student = Peer<ToStudent>;
+
+const MAX_TABS_PER_PARTICIPANT = 4;
+/** The instructor's browser writes to its storage for each message, so answers are collected for this long. */
+const BATCH_DELAY_MS = 100;
+
+export class Room {
+  readonly id: string;
+  readonly code: string;
+  #instructor: { readonly peer: Instructor; readonly tab: string } | undefined;
+  #instructorLeftAt = 0;
+  /** Participants stay here after they disconnect, so a phone that wakes up gets back into a full room. */
+  readonly #participants = new Map<string, Set<Student>>();
+  #broadcast: Buffer | undefined;
+  #unsentAnswers: PollAnswer[] = [];
+  #reportedCount: number | undefined;
+  #reportTimer: NodeJS.Timeout | undefined;
+
+  constructor(id: string, code: string) {
+    this.id = id;
+    this.code = code;
+  }
+
+  get instructorTab(): string | undefined {
+    return this.#instructor?.tab;
+  }
+
+  get msWithoutInstructor(): number {
+    return this.#instructor ? 0 : Date.now() - this.#instructorLeftAt;
+  }
+
+  hasClientAt(address: string): boolean {
+    return this.#instructor?.peer.address === address || this.#students().some((peer) => peer.address === address);
+  }
+
+  setInstructor(peer: Instructor, tab: string): void {
+    this.#instructor?.peer.closeWith({ type: 'closed', reason: 'replaced' });
+    this.#instructor = { peer, tab };
+    this.#reportedCount = undefined;
+    this.#scheduleReport();
+    for (const student of this.#students()) this.#sendJoined(student);
+    peer.onClose(() => {
+      if (this.#instructor?.peer !== peer) return;
+      this.#instructor = undefined;
+      this.#instructorLeftAt = Date.now();
+      for (const student of this.#students()) this.#sendJoined(student);
+    });
+  }
+
+  /** Returns false if the room is full. */
+  addStudent(peer: Student, participant: string): boolean {
+    if (!this.#participants.has(participant) && this.#participants.size >= MAX_PARTICIPANTS) return false;
+    const tabs = this.#participants.get(participant) ?? new Set();
+    this.#participants.set(participant, tabs.add(peer));
+    // The oldest socket is usually one that died while the phone slept.
+    for (const oldest of [...tabs].slice(0, -MAX_TABS_PER_PARTICIPANT)) oldest.disconnect();
+    peer.onClose(() => {
+      tabs.delete(peer);
+      this.#scheduleReport();
+    });
+    this.#sendJoined(peer);
+    if (this.#broadcast) peer.sendBroadcast(this.#broadcast);
+    this.#scheduleReport();
+    return true;
+  }
+
+  broadcast(message: Extract<FromInstructor, { type: 'broadcast' }>): void {
+    this.#broadcast = Buffer.from(JSON.stringify(message));
+    for (const student of this.#students()) student.sendBroadcast(this.#broadcast);
+  }
+
+  /** The answer is dropped if the instructor is away, because the phone sends it again. */
+  forwardAnswer(answer: PollAnswer): void {
+    this.#unsentAnswers.push(answer);
+    this.#scheduleReport();
+  }
+
+  forwardReceipts({ receipts }: Extract<FromInstructor, { type: 'receipts' }>): void {
+    for (const { participant, ...receipt } of receipts)
+      for (const tab of this.#participants.get(participant) ?? []) tab.send({ type: 'receipt', ...receipt });
+  }
+
+  end(): void {
+    for (const student of this.#students()) student.closeWith({ type: 'closed', reason: 'ended' });
+    this.#instructor?.peer.closeWith({ type: 'closed', reason: 'ended' });
+  }
+
+  #students(): Student[] {
+    return [...this.#participants.values()].flatMap((tabs) => [...tabs]);
+  }
+
+  #sendJoined(student: Student): void {
+    student.send({ type: 'joined', room: this.id, hasInstructor: this.#instructor !== undefined });
+  }
+
+  #scheduleReport(): void {
+    this.#reportTimer ??= setTimeout(() => this.#report(), BATCH_DELAY_MS).unref();
+  }
+
+  #report(): void {
+    const instructor = this.#instructor?.peer;
+    const count = [...this.#participants.values()].filter((tabs) => tabs.size > 0).length;
+    if (count !== this.#reportedCount) instructor?.send({ type: 'participants', count });
+    for (const answers of splitIntoBatches(this.#unsentAnswers)) instructor?.send({ type: 'answers', answers });
+    this.#reportedCount = count;
+    this.#unsentAnswers = [];
+    this.#reportTimer = undefined;
+  }
+}

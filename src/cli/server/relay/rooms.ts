@@ -1,0 +1,117 @@
+/** Decides who may start, control or join which poll. */
+import type { FromInstructor, FromStudent } from '../../../formats/poll/messages.ts';
+import { GuessQueue } from './guess-queue.ts';
+import { codesOf, isSameKey, participantIdOf, roomIdOf } from './identity.ts';
+import { type Instructor, Room, type Student } from './room.ts';
+
+const MAX_ROOMS = 100;
+const ROOM_EXPIRY_MS = 4 * 60 * 60 * 1000;
+const MAX_ENDED_ROOMS = 10_000;
+
+type HostMessage = Extract<FromInstructor, { type: 'host' }>;
+type JoinMessage = Extract<FromStudent, { type: 'join' }>;
+/** Receives the function that handles a client's further messages, once the client is in a room. */
+export type OnAdmitted<Incoming> = (handle: (message: Incoming) => void) => void;
+
+export interface RoomsOptions {
+  readonly key: string;
+  networkUrls(): readonly string[];
+  /** A line never contains an address, a key, a code or an id. */
+  log(line: string): void;
+}
+
+export class Rooms {
+  readonly #options: RoomsOptions;
+  readonly #rooms = new Map<string, Room>();
+  /** Tells phones that slept through the end of a poll that they need not wait for it. */
+  readonly #endedRoomIds = new Set<string>();
+  readonly #keyGuesses = new GuessQueue();
+  readonly #codeGuesses = new GuessQueue();
+
+  constructor(options: RoomsOptions) {
+    this.#options = options;
+  }
+
+  host(peer: Instructor, message: HostMessage, onAdmitted: OnAdmitted<FromInstructor>): void {
+    const id = roomIdOf(message.secret);
+    const attempt = (): boolean => {
+      const isRight = isSameKey(message.key, this.#options.key);
+      if (isRight) this.#admitInstructor(peer, id, message, onAdmitted);
+      else peer.closeWith({ type: 'closed', reason: 'wrong-key' });
+      return isRight;
+    };
+    // The owner of a running poll has already shown the key, so other people's guesses never delay the owner.
+    if (this.#rooms.has(id)) attempt();
+    else peer.onClose(this.#keyGuesses.add(peer.address, attempt));
+  }
+
+  join(peer: Student, { code, room: id, secret }: JoinMessage, onAdmitted: OnAdmitted<FromStudent>): void {
+    const findRoom = (): Room | undefined => (id === undefined ? this.#roomWithCode(code) : this.#rooms.get(id));
+    const attempt = (): boolean => {
+      const room = findRoom();
+      if (room) this.#admitStudent(peer, room, participantIdOf(room.id, secret), onAdmitted);
+      else if (id === undefined) peer.closeWith({ type: 'closed', reason: 'wrong-code' });
+      else peer.closeWith({ type: 'closed', reason: this.#endedRoomIds.has(id) ? 'ended' : 'waiting' });
+      return room !== undefined;
+    };
+    // A room's id can't be guessed, and its code is no secret at an address that is already in the room.
+    if (id !== undefined || findRoom()?.hasClientAt(peer.address)) attempt();
+    else peer.onClose(this.#codeGuesses.add(peer.address, attempt));
+  }
+
+  endExpired(): void {
+    for (const room of this.#rooms.values()) if (room.msWithoutInstructor > ROOM_EXPIRY_MS) this.#end(room, 'expired');
+  }
+
+  close(): void {
+    this.#keyGuesses.close();
+    this.#codeGuesses.close();
+  }
+
+  #admitInstructor(peer: Instructor, id: string, host: HostMessage, onAdmitted: OnAdmitted<FromInstructor>): void {
+    if (host.isReconnecting && this.#endedRoomIds.has(id)) return peer.closeWith({ type: 'closed', reason: 'ended' });
+    const room = this.#rooms.get(id) ?? this.#open(id, host.code);
+    if (!room) return peer.closeWith({ type: 'closed', reason: 'full' });
+    if (host.isReconnecting && (room.instructorTab ?? host.tab) !== host.tab)
+      return peer.closeWith({ type: 'closed', reason: 'replaced' });
+    peer.send({ type: 'hosting', code: room.code, networkUrls: this.#options.networkUrls() });
+    room.setInstructor(peer, host.tab);
+    onAdmitted((message) => {
+      if (message.type === 'broadcast') room.broadcast(message);
+      else if (message.type === 'receipts') room.forwardReceipts(message);
+      else if (message.type === 'end') this.#end(room, 'ended');
+    });
+  }
+
+  #admitStudent(peer: Student, room: Room, participant: string, onAdmitted: OnAdmitted<FromStudent>): void {
+    if (!room.addStudent(peer, participant)) return peer.closeWith({ type: 'closed', reason: 'full' });
+    onAdmitted((message) => {
+      if (message.type !== 'answer') return;
+      const { round, option, version, age } = message;
+      room.forwardAnswer({ participant, round, option, version, age });
+    });
+  }
+
+  #open(id: string, formerCode: string | undefined): Room | undefined {
+    const freeCodes = codesOf(id).filter((code) => !this.#roomWithCode(code));
+    const code = freeCodes.find((free) => free === formerCode) ?? freeCodes[0];
+    if (code === undefined || this.#rooms.size >= MAX_ROOMS) return undefined;
+    const room = new Room(id, code);
+    this.#rooms.set(id, room);
+    this.#endedRoomIds.delete(id);
+    this.#options.log(`A poll ${formerCode ? 'resumed' : 'started'}. Running polls: ${this.#rooms.size}.`);
+    return room;
+  }
+
+  #end(room: Room, cause: 'ended' | 'expired'): void {
+    room.end();
+    this.#rooms.delete(room.id);
+    const [oldest = room.id] = this.#endedRoomIds.add(room.id);
+    if (this.#endedRoomIds.size > MAX_ENDED_ROOMS) this.#endedRoomIds.delete(oldest);
+    this.#options.log(`A poll ${cause}. Running polls: ${this.#rooms.size}.`);
+  }
+
+  #roomWithCode(code: string): Room | undefined {
+    return [...this.#rooms.values()].find((room) => room.code === code);
+  }
+}

@@ -1,0 +1,71 @@
+/** Runs `raftarium` without a command: starts the web server, and prints how to use it. */
+import { errorLine } from '../escape-controls.mjs';
+import { startClassroomServer } from './classroom-server.ts';
+import { type ListenOptions, readInstructorKey, readListenOptions } from './listen-options.mjs';
+import { createKey } from './relay/identity.ts';
+import { serveFiles } from './static-files.ts';
+import { startWebServer } from './web-server.ts';
+
+export async function serve(folder: string, args: readonly string[]): Promise<void> {
+  const { options, key } = readSettings(args);
+  try {
+    await (options.isClassroom ? serveClassroom(folder, options, key) : servePage(folder, options));
+  } catch (error) {
+    console.error(`Cannot start the web server: ${errorLine(error)}`);
+    process.exitCode = 1;
+  }
+}
+
+function readSettings(args: readonly string[]): { options: ListenOptions; key: string | undefined } {
+  try {
+    const options = readListenOptions(args);
+    return { options, key: options.isClassroom ? readInstructorKey(process.env) : undefined };
+  } catch (error) {
+    console.error(errorLine(error));
+    return process.exit(2);
+  }
+}
+
+async function servePage(folder: string, { host, port }: ListenOptions): Promise<void> {
+  const web = await startWebServer(serveFiles(folder), { host: host ?? 'localhost', port, mayChangePort: true });
+  for (const url of new Set([web.localUrl, ...web.networkUrls()])) console.log(url);
+  console.log('\nOpen the URL in a browser. Press Ctrl+C to stop the server.');
+  if (host === undefined)
+    console.log('To allow access from other devices on your network, run `npx raftarium --host`.');
+  console.log('For live polls, run `npx raftarium --classroom`.');
+}
+
+async function serveClassroom(
+  folder: string,
+  { host = true, port, trustsProxy }: ListenOptions,
+  givenKey: string | undefined,
+): Promise<void> {
+  const key = givenKey ?? createKey();
+  const log = (line: string): void => console.log(`${new Date().toISOString()} ${line}`);
+  const web = await startClassroomServer(folder, {
+    host,
+    port,
+    mayChangePort: port === undefined,
+    key,
+    trustsProxy,
+    log,
+  });
+  // The polls continue even if nothing reads the log any more.
+  process.stdout.on('error', () => {});
+  for (const signal of ['SIGINT', 'SIGTERM'])
+    process.once(signal, () => void web.close().then(() => log('The server has stopped.')));
+
+  const joinUrls = web.networkUrls().map((url) => `${url}join`);
+  const noNetwork = trustsProxy
+    ? 'the URL of your reverse proxy, followed by /join'
+    : `no URL, because this ${host === true ? 'computer is not on a network' : '--host is not reachable from other devices'}`;
+  console.log(`Raftarium is ready for live polls.
+
+  Instructor:      ${web.localUrl}#teach
+  Instructor key:  ${givenKey === undefined ? key : 'the value of RAFTARIUM_INSTRUCTOR_KEY'}
+  Students:        ${joinUrls.join(`\n${' '.repeat(16)}or `) || noNetwork}
+
+Open the instructor URL, and start a poll with the key. Press Ctrl+C to stop the server.`);
+  if (givenKey === undefined)
+    console.log('The key changes with each start. To keep one key, set RAFTARIUM_INSTRUCTOR_KEY.');
+}

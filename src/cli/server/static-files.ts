@@ -1,0 +1,58 @@
+/** Serves the built web app. The files are read once at startup, so a request can never reach any other file. */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import type { RequestListener } from 'node:http';
+import { extname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.json': 'application/json',
+  '.webmanifest': 'application/manifest+json',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+};
+const ALREADY_COMPRESSED = /\.(png|woff2)$/;
+
+interface StaticFile {
+  readonly content: Buffer;
+  /** These are computed for the first request that needs them. */
+  etag?: string;
+  compressed?: Buffer;
+}
+
+export function serveFiles(folder: string): RequestListener {
+  const files = filesIn(folder);
+  return ({ method = '', url = '', headers }, response) => {
+    const [path = ''] = url.split('?', 1);
+    const name = path.endsWith('/') ? `${path}index.html` : path;
+    const file = files.get(name);
+    if (method !== 'GET' && method !== 'HEAD') return void response.writeHead(405, { allow: 'GET, HEAD' }).end();
+    if (file === undefined) return void response.writeHead(404).end();
+
+    file.etag ??= `W/"${createHash('sha256').update(file.content).digest('base64url')}"`;
+    // The names of assets contain a hash. For other files, `no-cache` makes a new version visible immediately.
+    response.setHeader('cache-control', name.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache');
+    response.setHeader('etag', file.etag).setHeader('vary', 'accept-encoding');
+    if (headers['if-none-match'] === file.etag) return void response.writeHead(304).end();
+
+    response.setHeader('content-type', CONTENT_TYPES[extname(name)] ?? 'application/octet-stream');
+    if (ALREADY_COMPRESSED.test(name) || !headers['accept-encoding']?.includes('gzip')) response.end(file.content);
+    else response.setHeader('content-encoding', 'gzip').end((file.compressed ??= gzipSync(file.content)));
+  };
+}
+
+/** Returns every file in the folder, keyed by URL path. */
+const filesIn = (folder: string): ReadonlyMap<string, StaticFile> =>
+  new Map(
+    readdirSync(folder, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => join(entry.parentPath, entry.name))
+      .map((path) => [
+        `/${path.slice(join(folder, '/').length).replaceAll('\\', '/')}`,
+        { content: readFileSync(path) },
+      ]),
+  );

@@ -1,0 +1,66 @@
+/** The HTTP server, and the URLs at which it can be reached. */
+import { once } from 'node:events';
+import { createServer, type RequestListener, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { networkInterfaces } from 'node:os';
+
+const DEFAULT_PORT = 5173;
+/** The network interfaces of containers, virtual machines and VPNs, which phones usually can't reach. */
+const VIRTUAL_INTERFACE = /^(docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
+
+export interface WebServerOptions {
+  /** True means all interfaces. */
+  readonly host: string | true;
+  readonly port: number | undefined;
+  /** Whether to use the next free port if `port` is taken. */
+  readonly mayChangePort: boolean;
+}
+
+export interface WebServer {
+  readonly server: Server;
+  /** The URL for a browser on this computer. */
+  readonly localUrl: string;
+  /** The URLs for other devices, the most likely one first. They change when a laptop joins another network. */
+  networkUrls(): string[];
+  close(): Promise<void>;
+}
+
+export async function startWebServer(
+  respond: RequestListener,
+  { host, port = DEFAULT_PORT, mayChangePort }: WebServerOptions,
+): Promise<WebServer> {
+  const server = createServer({ headersTimeout: 20_000, requestTimeout: 20_000 }, respond);
+  for (let nextPort = port; !server.listening; nextPort++) {
+    try {
+      // The backlog has room for a lecture hall that connects at the same time.
+      await once(server.listen({ port: nextPort, backlog: 4096, ...(host !== true && { host }) }), 'listening');
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
+      if (!mayChangePort || nextPort >= 65535)
+        throw new Error(`Port ${nextPort} is in use. Stop the program that uses it, or choose another --port.`, {
+          cause: error,
+        });
+    }
+  }
+  const bound = server.address() as AddressInfo;
+  const urlOf = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${bound.port}/`;
+  const isEverywhere = host === true || ['0.0.0.0', '::'].includes(bound.address);
+  const isLoopback = /^(127\.|::1$)/.test(bound.address);
+  const localUrl = urlOf(isEverywhere ? 'localhost' : host);
+  return {
+    server,
+    localUrl,
+    networkUrls: () => (isEverywhere ? networkAddresses().map(urlOf) : isLoopback ? [] : [localUrl]),
+    async close() {
+      server.close().closeAllConnections();
+      await once(server, 'close');
+    },
+  };
+}
+
+export const networkAddresses = (interfaces = networkInterfaces()): string[] =>
+  Object.entries(interfaces)
+    .sort(([a], [b]) => Number(VIRTUAL_INTERFACE.test(a)) - Number(VIRTUAL_INTERFACE.test(b)))
+    .flatMap(([, addresses = []]) => addresses)
+    .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'))
+    .map(({ address }) => address);

@@ -1,0 +1,31 @@
+// `--classroom` in a checkout. It serves the production build, which is much smaller than the development server's
+// modules. The build is kept, so that a restart during a lecture takes no time.
+import { pathToFileURL } from 'node:url';
+import { errorLine } from '../cli/escape-controls.mjs';
+import { readInstructorKey, readListenOptions } from '../cli/server/listen-options.mjs';
+import { modifiedTime, newestSourceTime } from './build/source-times.mjs';
+import { installMissingPackages, repositoryRoot } from './setup/install.mjs';
+
+const folder = `${repositoryRoot}/node_modules/.cache/raftarium-classroom`;
+const SOURCES = ['src', 'public', 'docs', 'README.md', 'index.html', 'vite.config.ts'];
+
+/** @param {readonly string[]} args the web server's options */
+export async function serveClassroom(args) {
+  try {
+    // Report mistakes before the build, which takes a while.
+    readListenOptions(args);
+    readInstructorKey(process.env);
+  } catch (error) {
+    console.error(errorLine(error));
+    process.exit(2);
+  }
+  if (newestSourceTime(SOURCES) > modifiedTime(`${folder}/page/sw.js`)) {
+    installMissingPackages();
+    console.log('Building Raftarium. The next start will be faster.\n');
+    const { buildCli, buildPage } = await import('./package/build.mjs');
+    await buildCli(folder);
+    await buildPage(folder);
+  }
+  process.argv.splice(2, Infinity, ...args);
+  await import(pathToFileURL(`${folder}/raftarium.js`).href);
+}
