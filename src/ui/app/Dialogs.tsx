@@ -16,7 +16,7 @@ import { IntervalCheckDialog } from '../views/dialogs/IntervalCheckDialog.tsx';
 import { BookmarksDialog } from '../views/dialogs/BookmarksDialog.tsx';
 import { BranchesDialog } from '../views/dialogs/BranchesDialog.tsx';
 import { PageShareDialog } from '../views/share/PageShareDialog.tsx';
-import { QrCodeDialog } from '../views/share/QrCodeDialog.tsx';
+import { PollOrRunQrCodeDialog } from '../views/share/JoinPollDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 
 /** Few visits need these dialogs, so they are not loaded with the others. */
@@ -49,7 +49,7 @@ const dialogs = {
   intervalCheck: IntervalCheckDialog,
   historyFile: HistoryDialog,
   share: ShareDialog,
-  qrCode: QrCodeDialog,
+  qrCode: PollOrRunQrCodeDialog,
   gifExport: GifDialog,
   mermaidExport: MermaidDialog,
 };

@@ -28,7 +28,6 @@ import { createTimeSearch, type TimeSearchActions } from './playback/time-search
 import { createSeek, type SeekActions } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
 import type { PresentationEnvironment } from './presentation/environment.ts';
-import { createHandCount, type HandCountActions } from './presentation/hand-count.ts';
 import { createPresentation, type PresentationActions } from './presentation/presentation.ts';
 import { createFramePublisher } from './run/frames.ts';
 import { createLiveState, type WritableLiveState } from './run/live.ts';
@@ -73,8 +72,7 @@ export interface Actions
     QuizActions,
     SyllabusActions,
     SharingActions,
-    PresentationActions,
-    HandCountActions {}
+    PresentationActions {}
 
 export interface AppStore {
   readonly store: UseBoundStore<StoreApi<State>>;
@@ -187,6 +185,7 @@ export function createAppStore(
       store,
       environment,
       notices,
+      storage,
       player,
       search,
       pages,
@@ -197,8 +196,6 @@ export function createAppStore(
     },
     presentationEnvironment,
   );
-  // Counts the show of hands in a class poll.
-  const handCount = createHandCount(store, lessons.actions);
 
   const actions: Actions = {
     ...notices.actions,
@@ -226,7 +223,6 @@ export function createAppStore(
     ...syllabusActions,
     ...sharing,
     ...presentation.actions,
-    ...handCount,
   };
 
   function start(): void {

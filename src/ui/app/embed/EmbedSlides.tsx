@@ -1,5 +1,5 @@
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
-import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
+import type { OptionControls } from '../../components/slide/SlideOptions.tsx';
 import { ScaledSlide } from '../../components/slide/ScaledSlide.tsx';
 import { IconButton, icons } from '../../kit/controls/index.ts';
 import { actions, type OpenLesson } from '../../store/index.ts';
@@ -39,11 +39,15 @@ const controls = (
 
 /** An embedded lesson or scenario, as the same slides that a presentation shows. */
 export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson }) {
-  const poll = readerPollOf(openLesson);
+  const optionControls = readerControlsOf(openLesson);
   return (
     <Frame
       className={styles.slides}
-      main={{ whole: <ScaledSlide>{(size) => <LessonSlide {...{ openLesson, size, controls, poll }} />}</ScaledSlide> }}
+      main={{
+        whole: (
+          <ScaledSlide>{(size) => <LessonSlide {...{ openLesson, size, controls, optionControls }} />}</ScaledSlide>
+        ),
+      }}
       shortcuts={shortcuts}
       autoDismiss
     />
@@ -51,14 +55,14 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
 }
 
 /** A reader answers by choosing an option, which is recorded as a show of hands with one hand. */
-function readerPollOf(openLesson: OpenLesson): SlidePoll | undefined {
+function readerControlsOf(openLesson: OpenLesson): OptionControls | undefined {
   const { position, handCounts } = openLesson;
   // A shared question has no correct answer to reveal.
   if (currentLessonStep(openLesson).question?.isUngraded) return undefined;
-  if (position.phase !== 'asking') return { handCounts: [], chosenOption: handCounts.indexOf(1) };
+  if (position.phase !== 'asking') return { chosenOption: handCounts.indexOf(1) };
   const onChoose = (chosenOption: number) => {
     handCounts.forEach((_, option) => actions.setHandCount(option, option === chosenOption ? 1 : 0));
     actions.revealAnswer();
   };
-  return { handCounts: [], onChoose };
+  return { onChoose };
 }

@@ -1,5 +1,12 @@
 import { describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
+import {
+  askedQuestionOf,
+  countRounds,
+  pollActions,
+  selectQuestion,
+  usePolls,
+} from '../../store/poll/instructor/index.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
@@ -55,15 +62,16 @@ describe('counting a show of hands', () => {
   test('while a question is open, a digit counts a hand and U undoes the last one', () => {
     const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
     show({ lesson: lessonAtQuestion as unknown as State['lesson'] });
-    press('2');
-    press('2');
-    press('1');
+    pollActions.followQuestion(askedQuestionOf(useStore.getState().lesson!, 5), 'asking');
+    const getCounts = () => countRounds(selectQuestion(usePolls.getState())!);
     // The question has only two answers, so 3 is ignored.
-    press('3');
-    expect(useStore.getState().lesson?.handCounts).toEqual([1, 2]);
+    for (const key of '2213') press(key);
+    expect(getCounts()).toEqual([[1, 2]]);
     press('U');
-    expect(useStore.getState().lesson?.handCounts).toEqual([0, 2]);
+    expect(getCounts()).toEqual([[0, 2]]);
     expect(undo).not.toHaveBeenCalled();
+    pollActions.deleteResults(usePolls.getState().poll!.startedAt);
+    pollActions.followQuestion(null, undefined);
   });
 
   test('without a question, a digit selects a server', () => {

@@ -5,16 +5,13 @@
  * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
  */
 import { actions, useStore, type State } from '../../store/index.ts';
+import { pollActions } from '../../store/poll/instructor/index.ts';
 import { selectIsControlledByHand, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { shortcuts, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
 
 const labels = { usePlayground: 'To change the run, press Shift + P to open the Playground.' } as const;
-
-/** Returns the lesson question that is waiting for an answer, or null if there is none. */
-const getOpenQuestion = ({ lesson }: State) =>
-  lesson?.position.phase === 'asking' ? (lesson.lesson.steps[lesson.position.step]?.question ?? null) : null;
 
 /** Whether no overlay, search or selection is active. */
 const hasNothingToClose = ({
@@ -94,18 +91,12 @@ const pollShortcuts = shortcutsInGroup('presentation', [
   {
     chords: ['1', '2', '3', '4', '5'],
     action: 'countHand',
-    run: ({ state, chord }) => {
-      const option = Number(chord) - 1;
-      if (getOpenQuestion(state) && option < state.lesson!.handCounts.length) actions.countHand(option);
-    },
+    run: ({ chord }) => pollActions.countHand(Number(chord) - 1),
   },
-  { chords: ['U'], action: 'undoHand', run: ({ state }) => getOpenQuestion(state) && actions.undoLastHand() },
-  {
-    chords: ['V'],
-    action: 'typeHands',
-    run: ({ state }) => getOpenQuestion(state) && actions.setTypingHandCounts(true),
-  },
-  { chords: ['Enter'], action: 'reveal', run: actions.revealAnswer },
+  { chords: ['U'], action: 'undoHand', run: pollActions.undoLastHand },
+  { chords: ['V'], action: 'typeHands', run: () => pollActions.setTypingHandCounts(true) },
+  { chords: ['R'], action: 'askAgain', run: pollActions.askAgain },
+  { chords: ['Enter'], action: 'reveal', run: actions.presentAnswer },
 ]);
 
 const liveViewShortcuts = shortcutsInGroup('presentation', [

@@ -3,15 +3,14 @@ import { selectLesson, selectLessonPhase } from '../../components/question/lesso
 import { ScaledSlide } from '../../components/slide/ScaledSlide.tsx';
 import type { ElementSize } from '../../hooks/use-size.ts';
 import { recoverFocus } from '../../kit/controls/index.ts';
-import { actions, type OpenLesson, type State, useStore } from '../../store/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
 import { EndingSlide } from '../../views/projector/EndingSlide.tsx';
 import { FreeRunSlide } from '../../views/projector/FreeRunSlide.tsx';
-import { LessonSlide } from '../../views/projector/LessonSlide.tsx';
 import { ProjectorExplanationPanel } from '../../views/projector/overlays.tsx';
+import { PresentedLesson } from '../../views/projector/PresentedLesson.tsx';
 import { PresenterButtons } from '../../views/projector/PresenterButtons.tsx';
 import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
 import { useWakeLock, useFullScreen, useIdlePointer, useLeaveGuard } from '../../views/projector/screen.ts';
-import { HandCountStatus, useShowOfHands } from '../../views/projector/show-of-hands.tsx';
 import { Frame } from '../frame/Frame.tsx';
 import { closeTopLayer, openNotesWindow, selectProjectorShortcuts } from '../keyboard/projector-shortcuts.ts';
 import { LiveViews } from './LiveViews.tsx';
@@ -66,13 +65,7 @@ function CurrentSlide({ size }: { readonly size: ElementSize }) {
   const openLesson = useStore(selectLesson);
   if (openLesson === null) return <FreeRunSlide {...{ size, controls }}>{liveViews}</FreeRunSlide>;
   if (openLesson.position.phase === 'ended') return <EndingSlide {...{ size, controls }} lesson={openLesson.lesson} />;
-  return <PresentedLesson {...{ size, openLesson }} />;
-}
-
-function PresentedLesson({ openLesson, size }: { readonly openLesson: OpenLesson; readonly size: ElementSize }) {
-  const poll = useShowOfHands(openLesson);
-  const status = openLesson.position.phase === 'asking' && <HandCountStatus handCounts={poll.handCounts} />;
-  return <LessonSlide {...{ openLesson, size, controls, poll, status }} taskControls={taskControls} />;
+  return <PresentedLesson {...{ size, openLesson, controls, taskControls }} />;
 }
 
 /** Prevents a click on a link from navigating away during a presentation. */

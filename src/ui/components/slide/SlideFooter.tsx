@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import type { FooterContent, FooterLayout } from './layout.ts';
+import type { FooterContent, FooterLayout, TextRun } from './layout.ts';
 import styles from './SlideFooter.module.css';
 import { SlideText } from './SlideText.tsx';
 
@@ -17,21 +17,27 @@ export function SlideFooter({ paragraphs, layout: { fontSize, hasColumns }, heig
     <div className={styles.footer} style={{ fontSize, minHeight: height }} data-slide-footer="">
       <div className={hasColumns ? styles.columns : styles.paragraphs}>
         {paragraphs.map((runs, i) => (
-          <p key={i}>
-            {runs.map(({ text, isBold }, j) => {
-              const Tag = isBold ? 'b' : Fragment;
-              return (
-                text !== '' && (
-                  <Tag key={j}>
-                    <SlideText text={text} />{' '}
-                  </Tag>
-                )
-              );
-            })}
-          </p>
+          <Paragraph key={i} runs={runs} />
         ))}
       </div>
       {children}
     </div>
+  );
+}
+
+export function Paragraph({ runs }: { readonly runs: readonly TextRun[] }) {
+  return (
+    <p>
+      {runs.map(({ text, isBold }, i) => {
+        const Tag = isBold ? 'b' : Fragment;
+        return (
+          text !== '' && (
+            <Tag key={i}>
+              <SlideText text={text} />{' '}
+            </Tag>
+          )
+        );
+      })}
+    </p>
   );
 }

@@ -1,4 +1,3 @@
-import { max } from 'd3';
 import type { ReactNode } from 'react';
 import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { questionText } from '../question/text.ts';
@@ -8,9 +7,8 @@ import styles from './SlideFooter.module.css';
 import { SlideText } from './SlideText.tsx';
 import { slideText } from './text.ts';
 
-/** A show of hands. Its counts stay hidden until the answer is revealed, so that they don't sway the class. */
-export interface SlidePoll {
-  readonly handCounts: readonly number[];
+/** The ways to answer on the slide itself. */
+export interface OptionControls {
   /** Makes each option a button that counts a hand. */
   readonly onCountHand?: ((option: number) => void) | undefined;
   /** Makes each option a button, for a reader who answers without a class. */
@@ -25,13 +23,12 @@ interface Props {
   readonly choices: readonly AnswerOption[];
   readonly layout: OptionsLayout;
   readonly isRevealed: boolean;
-  readonly poll: SlidePoll | undefined;
+  readonly controls: OptionControls | undefined;
 }
 
 /** The lettered options of a question. Revealing the answer changes neither their text nor their places. */
-export function SlideOptions({ choices, layout: { fontSize, widths, height }, isRevealed, poll }: Props) {
-  const { handCounts = [], onCountHand, onChoose, chosenOption, renderCountField } = poll ?? {};
-  const highestCount = isRevealed ? (max(handCounts) ?? 0) : 0;
+export function SlideOptions({ choices, layout: { fontSize, widths, height }, isRevealed, controls }: Props) {
+  const { onCountHand, onChoose, chosenOption, renderCountField } = controls ?? {};
   const gridTemplateColumns = widths?.map((width) => `minmax(0, ${width}fr)`).join(' ');
   return (
     <ol
@@ -41,34 +38,11 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
     >
       {choices.map((choice, i) => {
         const isCorrect = isRevealed && choice.right === true;
-        const count = handCounts[i] ?? 0;
         const letter = questionText.optionLetter(i);
         return (
           <li key={i} className={styles.option} data-right={isCorrect || undefined}>
-            <b className={styles.letter}>{letter}</b>{' '}
-            <span className={styles.label} data-log={isListOfTerms(choice.text) || undefined}>
-              {choice.detail ? (
-                <>
-                  <b>
-                    <SlideText text={`${choice.text}.`} />
-                  </b>{' '}
-                  <SlideText text={choice.detail} />
-                </>
-              ) : (
-                <SlideText text={choice.text} />
-              )}
-            </span>
-            {onCountHand && (
-              <button
-                type="button"
-                className={styles.cover}
-                aria-label={questionText.addHand(letter)}
-                title={slideText.countHand}
-                // Keep a click from moving the focus, so that Enter still reveals the answer.
-                onMouseDown={(event) => event.preventDefault()}
-                onClick={() => onCountHand(i)}
-              />
-            )}
+            <b className={styles.letter}>{letter}</b> <OptionLabel choice={choice} />
+            {onCountHand && <CountHandButton option={i} onCountHand={onCountHand} />}
             {onChoose && (
               <button
                 type="button"
@@ -77,22 +51,48 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
                 onClick={() => onChoose(i)}
               />
             )}
-            {highestCount > 0 && <i className={styles.bar} style={{ width: `${(100 * count) / highestCount}%` }} />}
             <span className={styles.result}>
               {renderCountField?.(i)}
               {isCorrect && <TickOrCross isCorrect label={questionText.correct} />}
               {isRevealed && !isCorrect && i === chosenOption && (
                 <TickOrCross isCorrect={false} label={questionText.yourAnswer} />
               )}
-              {highestCount > 0 && (
-                <b role="img" aria-label={questionText.answerCount(count)}>
-                  {count}
-                </b>
-              )}
             </span>
           </li>
         );
       })}
     </ol>
+  );
+}
+
+export function OptionLabel({ choice: { text, detail } }: { readonly choice: AnswerOption }) {
+  return (
+    <span className={styles.label} data-log={isListOfTerms(text) || undefined}>
+      {detail ? (
+        <>
+          <b>
+            <SlideText text={`${text}.`} />
+          </b>{' '}
+          <SlideText text={detail} />
+        </>
+      ) : (
+        <SlideText text={text} />
+      )}
+    </span>
+  );
+}
+
+/** An invisible button that covers its option. */
+export function CountHandButton(props: { readonly option: number; readonly onCountHand: (option: number) => void }) {
+  return (
+    <button
+      type="button"
+      className={styles.cover}
+      aria-label={questionText.addHand(questionText.optionLetter(props.option))}
+      title={slideText.countHand}
+      // Keep a click from moving the focus, so that Enter still reveals the answer.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => props.onCountHand(props.option)}
+    />
   );
 }

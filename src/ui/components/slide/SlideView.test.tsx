@@ -55,13 +55,15 @@ test('revealing the answer marks the correct option, and keeps the full text of 
   expect(textOf('header')).toBe('S1 has no majorityElections (§5.2) · Step 2 of 2');
 });
 
-test('the counts of a show of hands appear with the answer, together with the most common mistake', () => {
-  const poll = { handCounts: [12, 5] };
-  const { rerender } = render(slideView({ slide: question!, poll }));
-  expect(textOf('[data-slide-footer]')).not.toMatch(/12|mistake/);
-  rerender(slideView({ slide: answer!, poll }));
-  expect(screen.getByRole('img', { name: '12 answers' })).toBeDefined();
-  expect(textOf('[data-slide-footer]')).toContain('Most common mistake (A): “Half of the votes win.”');
+test('a poll shows its bars without the correct option, and the answer adds the most common mistake', () => {
+  const poll = { rounds: [[12, 4]], panel: null };
+  const scene = sceneWith({ focus: { views: [] } });
+  const { container, rerender } = render(slideView({ slide: question!, scene, poll }));
+  expect(screen.getByRole('img', { name: 'First round: 12 answers, 75%' })).toBeDefined();
+  expect(screen.queryByRole('img', { name: 'Correct' })).toBeNull();
+  expect(container.textContent).not.toContain('mistake');
+  rerender(slideView({ slide: answer!, scene, poll }));
+  expect(container.textContent).toContain('Most common mistake (A): “Half of the votes win.”');
 });
 
 test('the header reports a violation only if the picture shows it and no question is open', () => {

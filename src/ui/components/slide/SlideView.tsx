@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
+import { pollQuestionText } from '../../../content/lessons/poll-choices.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
@@ -7,9 +8,10 @@ import type { ElementSize } from '../../hooks/use-size.ts';
 import { countPictureParts, Picture } from '../picture/Picture.tsx';
 import { choicesOf, footerContentOf, footerHeightOf } from './footer-content.ts';
 import { layOutFooter, pictureSizeFor, SLIDE_SIZE } from './layout.ts';
+import { PollBody, type SlidePoll } from './PollBody.tsx';
 import { SlideFooter } from './SlideFooter.tsx';
 import { SlideHeader } from './SlideHeader.tsx';
-import { SlideOptions, type SlidePoll } from './SlideOptions.tsx';
+import { type OptionControls, SlideOptions } from './SlideOptions.tsx';
 import styles from './SlideSurface.module.css';
 import { SlideSurface } from './SlideSurface.tsx';
 import { slideText } from './text.ts';
@@ -26,6 +28,8 @@ interface Props {
   readonly controls?: ReactNode;
   /** Appears at the end of the header's second line. */
   readonly status?: ReactNode;
+  readonly optionControls?: OptionControls | undefined;
+  /** Puts a question's options next to the picture, with bars. */
   readonly poll?: SlidePoll | undefined;
   /** A task for the presenter, which follows the caption in bold. */
   readonly instruction?: string;
@@ -47,6 +51,7 @@ export function SlideView({
   size = SLIDE_SIZE,
   controls,
   status,
+  optionControls,
   poll,
   instruction = '',
   isApproaching = false,
@@ -55,7 +60,7 @@ export function SlideView({
   children,
 }: Props) {
   const choices = isApproaching || scene === null ? [] : choicesOf(slide, scene.servers.length);
-  const content = footerContentOf(slide, choices, { handCounts: poll?.handCounts ?? [], instruction });
+  const content = footerContentOf(slide, choices, instruction);
   const footer = layOutFooter(content, size);
   const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
   // A split view shares no positions with the other slides, and it needs all the height that it can get.
@@ -63,6 +68,9 @@ export function SlideView({
   const hidesVerdicts = slide.kind === 'question';
   const violatedProperty = scene === null || hidesVerdicts ? '' : violatedPropertyIn(scene);
   const isComplete = scene !== null && !isBusy && !isApproaching;
+  const isPoll = poll !== undefined && choices.length > 0;
+  // A poll has no footer for its question, so the question becomes the headline.
+  const headline = isPoll && slide.kind === 'question' ? pollQuestionText(slide.question!) : slide.headline;
   return (
     <SlideSurface
       size={size}
@@ -71,30 +79,44 @@ export function SlideView({
     >
       <SlideHeader
         {...{ size, controls, status }}
-        headline={isApproaching ? lesson.title : slide.headline}
+        headline={isApproaching ? lesson.title : headline}
         warning={
           violatedProperty === ''
             ? disabledRulesSummary(scene === null ? [] : rulesDisabledThroughout(scene))
             : slideText.violated(violatedProperty)
         }
-        details={positionTexts(lesson, slide, !isApproaching && slide.headline !== lesson.title)}
+        details={positionTexts(lesson, slide, !isApproaching && headline !== lesson.title)}
         isViolation={violatedProperty !== ''}
       />
-      <div className={styles.picture} data-has-panel={sidePanel ? '' : undefined}>
-        {children ??
-          (scene && (
-            <Picture
-              {...{ scene, hidesVerdicts }}
-              {...pictureSizeFor(size, footerHeight, countPictureParts(scene), Boolean(sidePanel))}
-            />
-          ))}
-        {sidePanel}
-      </div>
-      <SlideFooter paragraphs={isApproaching ? [] : content.paragraphs} layout={footer} height={footerHeight}>
-        {choices.length > 0 && (
-          <SlideOptions {...{ choices, poll }} layout={footer.options} isRevealed={slide.kind === 'answer'} />
-        )}
-      </SlideFooter>
+      {isPoll ? (
+        <PollBody
+          {...{ slide, scene, choices, size, poll, optionControls }}
+          headline={slide.headline === headline || slide.headline === lesson.title ? '' : slide.headline}
+        />
+      ) : (
+        <>
+          <div className={styles.picture} data-has-panel={sidePanel ? '' : undefined}>
+            {children ??
+              (scene && (
+                <Picture
+                  {...{ scene, hidesVerdicts }}
+                  {...pictureSizeFor(size, footerHeight, countPictureParts(scene), Boolean(sidePanel))}
+                />
+              ))}
+            {sidePanel}
+          </div>
+          <SlideFooter paragraphs={isApproaching ? [] : content.paragraphs} layout={footer} height={footerHeight}>
+            {choices.length > 0 && (
+              <SlideOptions
+                choices={choices}
+                controls={optionControls}
+                layout={footer.options}
+                isRevealed={slide.kind === 'answer'}
+              />
+            )}
+          </SlideFooter>
+        </>
+      )}
     </SlideSurface>
   );
 }

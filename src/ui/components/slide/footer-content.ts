@@ -6,25 +6,14 @@ import type { Lesson } from '../../../content/lessons/types.ts';
 import { type AnswerOption, optionText } from '../../../formats/multiple-choice.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
 import { correctAnswerText } from '../question/answers.ts';
-import { questionText } from '../question/text.ts';
-import { asSentence } from '../text/as-sentence.ts';
-import { type FooterContent, layOutFooter, type TextRun } from './layout.ts';
+import { type FooterContent, layOutFooter } from './layout.ts';
 import { slideText } from './text.ts';
 
 export const choicesOf = ({ question }: Slide, serverCount: number): readonly AnswerOption[] =>
   question === null ? [] : pollChoicesFor(question.prompt, serverCount);
 
-/** The parts of a footer that only a live presentation has. */
-interface FooterExtras {
-  readonly handCounts: readonly number[];
-  readonly instruction: string;
-}
-
-export function footerContentOf(
-  slide: Slide,
-  choices: readonly AnswerOption[],
-  { handCounts, instruction }: FooterExtras = { handCounts: [], instruction: '' },
-): FooterContent {
+/** `instruction` is a task for the presenter. */
+export function footerContentOf(slide: Slide, choices: readonly AnswerOption[], instruction = ''): FooterContent {
   const { kind, comparison, question } = slide;
   if (question === null && comparison !== undefined)
     return { paragraphs: [[{ text: slide.caption }], [{ text: comparison.caption }]], options: [], isSplit: true };
@@ -37,19 +26,7 @@ export function footerContentOf(
     return { paragraphs: [[{ text: caption === question.text ? '' : caption }, questionRun, { text: hint }]], options };
   const answer = choices.length === 0 ? slideText.correctAnswer(correctAnswerText(question.prompt)) : '';
   const paragraph = [questionRun, { text: answer, isBold: true }, { text: caption }];
-  return { paragraphs: [paragraph, ...describeCommonMistake(choices, handCounts)], options };
-}
-
-/** Returns one paragraph about the wrong option with the most hands, or none if there is nothing to say. */
-function describeCommonMistake(choices: readonly AnswerOption[], handCounts: readonly number[]): TextRun[][] {
-  const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (handCounts[i] ?? 0)));
-  const highestCount = max(wrongCounts) ?? 0;
-  if (highestCount === 0) return [];
-  const option = wrongCounts.indexOf(highestCount);
-  const { misconception = '', because = '' } = choices[option]!;
-  if (misconception === '' && because === '') return [];
-  const text = misconception === '' ? because : `“${asSentence(misconception)}”`;
-  return [[{ text: slideText.commonMistake(questionText.optionLetter(option)), isBold: true }, { text }]];
+  return { paragraphs: [paragraph], options };
 }
 
 /** Options that depend on the cluster's size are short, so any usual size gives the same height. */

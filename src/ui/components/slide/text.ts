@@ -6,6 +6,7 @@ export const slideText = {
   violated: (property: string) => `${capitalize(property)} is violated`,
   correctAnswer: (answer: string) => `Correct answer: ${answer}.`,
   commonMistake: (letter: string) => `Most common mistake (${letter}):`,
+  round: (number: number) => ['First round', 'Second round'][number - 1] ?? `Round ${number}`,
   choose: (letter: string) => `Choose ${letter}`,
   logOptionsHint: 'Each number is an entry’s term.',
   countHand: 'Click once for each raised hand',

@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
 import { wrongAnswersTo } from '../../../content/lessons/testing/answers.ts';
+import { pollsOf } from '../poll/instructor/polls.ts';
+import { selectQuestion } from '../poll/instructor/state.ts';
+import { countRounds } from '../poll/instructor/rounds.ts';
 import { advanceToPhase, currentLessonPosition, openTestLesson, questionAt, TEST_LESSON } from '../testing/lessons.ts';
 import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
@@ -49,7 +52,9 @@ test('rapid presses have the same effect as slow ones', async () => {
 
 test('the answer follows the outcome directly, and going back keeps the hand counts', async () => {
   const testStore = await presentTestLesson(QUESTION_STEP);
-  testStore.actions.setHandCount(1, 7);
+  pollsOf(testStore.storage).actions.enterHandCount(1, 7);
+  await pressClicker(testStore, '>');
+  expect(phaseOf(testStore), 'Next closes the round').toBe('asking');
   await pressClicker(testStore, '><');
   expect(phaseOf(testStore), 'Previous cancels the reveal').toBe('asking');
   await pressClicker(testStore, '>');
@@ -65,6 +70,21 @@ test('the answer follows the outcome directly, and going back keeps the hand cou
     position: { phase: 'asking' },
     handCounts: expect.arrayContaining([7]),
   });
+});
+
+test('after the first round, Previous asks again, and both rounds survive reopening the lesson', async () => {
+  const testStore = await presentTestLesson(QUESTION_STEP);
+  const { store, actions } = pollsOf(testStore.storage);
+  const getCounts = () => countRounds(selectQuestion(store.getState())!).map((counts) => counts[1]);
+  actions.enterHandCount(1, 7);
+  await pressClicker(testStore, '><');
+  actions.enterHandCount(1, 9);
+  await pressClicker(testStore, '>');
+  expect([phaseOf(testStore), getCounts()]).toEqual(['asking', [7, 9]]);
+  await pressClicker(testStore, '<');
+  expect(store.getState().asked, 'after two rounds, Previous goes back').toBeNull();
+  await testStore.actions.openLesson(TEST_LESSON.id, QUESTION_STEP);
+  expect(getCounts()).toEqual([7, 9]);
 });
 
 test('a presentation that starts at "What did you see?" shows the answer', async () => {

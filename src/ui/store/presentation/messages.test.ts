@@ -107,6 +107,7 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
     },
     runCommand: (command) => calls.push(command),
     setHandCount: (option, count) => calls.push(`hands ${option} ${count}`),
+    getPollNotes: () => ({ hands: [...(state().lesson?.handCounts ?? [])] }),
     getNextLessonTitle: () => '',
     setNotesWindowOpen: (isOpen) => calls.push(isOpen ? 'opened' : 'closed'),
   });

@@ -8,6 +8,17 @@ const text = v.pipe(v.string(), v.maxLength(4000));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(9999));
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 
+const poll = v.object({
+  /** The latest round. */
+  round: v.object({ number: count, isOpen: v.boolean(), total: count }),
+  /** The count of each option, in each round that has an answer. */
+  counts: v.pipe(v.array(v.pipe(v.array(count), v.maxLength(64))), v.maxLength(64)),
+  /** Whether Next closes the round. */
+  closesRound: v.boolean(),
+  /** The number of connected students; null without a connected live poll. */
+  participantCount: v.nullable(count),
+});
+
 const question = v.object({
   /** The text of the question. */
   ask: text,
@@ -16,6 +27,7 @@ const question = v.object({
   hands: v.pipe(v.array(count), v.maxLength(64)),
   /** The explanation of the correct answer. */
   because: v.optional(text, ''),
+  poll: v.optional(poll),
 });
 
 /** The phases of a lesson, plus `free` for no lesson. `going` is moving to a step, and `doing` is doing a task. */
@@ -65,7 +77,17 @@ const projectorMessage = v.variant('kind', [
 ]);
 
 /** `code` toggles the QR code. `start`, `stop` and `reset` control the talk timer. */
-export const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 'start', 'stop', 'reset'] as const;
+export const NOTES_COMMANDS = [
+  'next',
+  'previous',
+  'blank',
+  'code',
+  'reveal',
+  'askAgain',
+  'start',
+  'stop',
+  'reset',
+] as const;
 
 const notesWindowMessage = v.variant('kind', [
   /** The notes window sends this poll every second, and the projector replies with the notes. */
@@ -78,6 +100,7 @@ const notesWindowMessage = v.variant('kind', [
 ]);
 
 export type SpeakerNotes = v.InferOutput<typeof note>;
+export type PollNotes = Pick<v.InferOutput<typeof question>, 'hands' | 'poll'>;
 export type TalkTimer = v.InferOutput<typeof talkTimer>;
 export type NotesCommand = (typeof NOTES_COMMANDS)[number];
 export type ProjectorMessage = v.InferOutput<typeof projectorMessage>;

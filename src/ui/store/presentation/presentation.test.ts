@@ -41,7 +41,7 @@ test('the notes window controls the presentation, and is notified when the page 
     settle()
   );
   presentation.receive({ kind: 'hands', presentation: 'me', option: 1, count: 9 });
-  expect(state().lesson!.handCounts[1]).toBe(9);
+  expect(presentation.sentMessages.at(-1)).toMatchObject({ note: { question: { hands: [0, 9, 0, 0] } } });
   await sendCommand('blank');
   await sendCommand('code');
   expect(state()).toMatchObject({ isScreenBlank: true, dialog: 'qrCode', notesWindowOpen: true });

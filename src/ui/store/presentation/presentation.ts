@@ -11,6 +11,7 @@ import type { Player } from '../playback/player.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import { browserPresentationEnvironment, type PresentationEnvironment } from './environment.ts';
@@ -24,6 +25,8 @@ export interface PresentationActions {
   /** Handles the clicker: goes to the next slide, or to the next key event if no lesson is open. */
   presentNext(): void;
   presentPrevious(): void;
+  /** Closes the question's round and reveals its answer. */
+  presentAnswer(): void;
   /** Leaves the slide for the Playground or the model checker, at the slide's moment. */
   startDetour(page: 'run' | 'modelChecker'): void;
   /** Returns to the slide where the detour started. */
@@ -49,6 +52,7 @@ export interface PresentationDependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly notices: Pick<Notices, 'show'>;
+  readonly storage: DeviceStorage;
   readonly player: Pick<Player, 'pause'>;
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
   readonly pages: Pick<PageActions, 'openModelChecker'>;
@@ -94,6 +98,7 @@ export function createPresentation(
     },
     presentNext: () => withPresenter((presenter) => presenter.press('next')),
     presentPrevious: () => withPresenter((presenter) => presenter.press('previous')),
+    presentAnswer: () => withPresenter((presenter) => presenter.press('reveal')),
     startDetour: (page) => withPresenter((presenter) => presenter.startDetour(page)),
     endDetour: () => withPresenter((presenter) => presenter.endDetour()),
     discardDetour: () => setState({ detour: null }),

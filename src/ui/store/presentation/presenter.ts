@@ -2,9 +2,11 @@
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import type { Syllabus } from '../lessons/syllabus.ts';
-import { createClicker } from './clicker.ts';
+import { pollsOf } from '../poll/instructor/polls.ts';
+import { type Clicker, createClicker } from './clicker.ts';
 import { createDetour } from './detour.ts';
 import type { PresentationEnvironment } from './environment.ts';
+import { linkPolls, pollNotesOf } from './poll-link.ts';
 import type { PresentationDependencies } from './presentation.ts';
 import { createProjectorConnection, type ProjectorCommand, type ProjectorConnection } from './projector-connection.ts';
 import { restorePlace, serializePlace } from './reload.ts';
@@ -16,7 +18,7 @@ export interface Presenter {
   begin(): Promise<void>;
   /** Returns to the place that was saved before a reload. */
   restore(savedPlace: string): Promise<void>;
-  press(direction: 'next' | 'previous'): void;
+  press(button: keyof Clicker): void;
   startDetour(page: 'run' | 'modelChecker'): void;
   endDetour(): void;
   openNotesWindow(): string;
@@ -25,7 +27,9 @@ export interface Presenter {
 export function createPresenter(dependencies: PresentationDependencies, browser: PresentationEnvironment): Presenter {
   const { store, environment, pages, capture, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
-  const clicker = createClicker(dependencies, openNextLesson);
+  const polls = pollsOf(dependencies.storage);
+  const pollLink = linkPolls(store, polls);
+  const clicker = createClicker({ ...dependencies, polls }, openNextLesson);
   const detour = createDetour(dependencies);
   const id = browser.randomToken();
   let connection: ProjectorConnection | null = null;
@@ -61,8 +65,9 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
   const isOnDetour = (): boolean => getState().detour !== null && !getState().presenting;
   const isTalking = (): boolean => !getState().embedded && (getState().presenting || getState().detour !== null);
 
-  function press(direction: 'next' | 'previous'): void {
-    void enqueue(() => (isOnDetour() ? detour.end() : clicker[direction]()));
+  function press(button: keyof Clicker): void {
+    pollLink.takeOver();
+    void enqueue(() => (isOnDetour() ? detour.end() : clicker[button]()));
   }
 
   function runCommand(command: ProjectorCommand): void {
@@ -73,7 +78,8 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
     switch (command) {
       case 'next':
       case 'previous':
-        return press(command);
+        // The QR code covers the slide, so the first press only closes it.
+        return dialog === 'qrCode' ? setState({ dialog: 'none' }) : press(command);
       case 'blank':
         return void enqueue(async () => {
           if (isOnDetour()) await detour.end();
@@ -82,7 +88,9 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
       case 'code':
         return setState({ dialog: dialog === 'qrCode' ? 'none' : 'qrCode' });
       case 'reveal':
-        return lessons.actions.revealAnswer();
+        return press(command);
+      case 'askAgain':
+        return polls.actions.askAgain();
     }
   }
 
@@ -97,7 +105,8 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
       store,
       environment: { ...browser, setTimer: environment.setTimer },
       runCommand,
-      setHandCount: lessons.actions.setHandCount,
+      setHandCount: polls.actions.enterHandCount,
+      getPollNotes: () => pollNotesOf(polls.store.getState()),
       setNotesWindowOpen: (open) => getState().notesWindowOpen !== open && setState({ notesWindowOpen: open }),
       getNextLessonTitle,
     });
@@ -112,6 +121,7 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
   store.subscribe((state, previousState) => {
     if (state.presenting !== previousState.presenting || state.detour !== previousState.detour) updateConnection();
   });
+  polls.store.subscribe(() => connection?.refresh());
   browser.onShow(updateConnection);
   browser.onHide(() => {
     const { lesson, detour: detourPlace } = getState();
@@ -133,7 +143,10 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
   }
 
   return {
-    begin: () => enqueue(begin),
+    begin() {
+      pollLink.begin();
+      return enqueue(begin);
+    },
     restore: (savedPlace) =>
       enqueue(() =>
         restorePlace(dependencies, savedPlace, () => {

@@ -10,6 +10,7 @@ import {
   type NotesCommand,
   parseNotesWindowMessage,
   parseTalkTimer,
+  type PollNotes,
   type ProjectorMessage,
   type TalkTimer,
 } from './messages.ts';
@@ -33,12 +34,15 @@ interface Dependencies {
     Pick<PresentationEnvironment, 'wallClockTime' | 'loadTalkTimer' | 'saveTalkTimer'>;
   readonly runCommand: (command: ProjectorCommand) => void;
   readonly setHandCount: (option: number, count: number) => void;
+  readonly getPollNotes: () => PollNotes;
   readonly setNotesWindowOpen: (open: boolean) => void;
   /** The title of the lesson after the open one; '' if there is none. */
   readonly getNextLessonTitle: () => string;
 }
 
 export interface ProjectorConnection {
+  /** Sends the notes if they have changed. */
+  refresh(): void;
   close(): void;
 }
 
@@ -49,6 +53,7 @@ export function createProjectorConnection({
   environment,
   runCommand,
   setHandCount,
+  getPollNotes,
   setNotesWindowOpen,
   getNextLessonTitle,
 }: Dependencies): ProjectorConnection {
@@ -60,6 +65,7 @@ export function createProjectorConnection({
 
   function sendNotes(evenIfUnchanged: boolean): void {
     const note = buildSpeakerNotes(store.getState(), timer, getNextLessonTitle());
+    if (note.question && !note.detour) note.question = { ...note.question, ...getPollNotes() };
     const json = JSON.stringify(note);
     if (!evenIfUnchanged && json === lastSentJson) return;
     lastSentJson = json;
@@ -87,7 +93,7 @@ export function createProjectorConnection({
     const message = parseNotesWindowMessage(data);
     // Ignore a notes window that follows another tab.
     if (message === null || (message.presentation !== id && message.presentation !== '')) return;
-    // The notes window sends `gone` when it closes, `ask` to poll for the notes, and `hands` to set a vote count.
+    // The notes window sends `gone` when it closes, `ask` to poll for the notes, and `hands` to set an option's hands.
     if (message.kind === 'gone') return markNotesWindowClosed();
     cancelTimeout();
     cancelTimeout = environment.setTimer(TIMEOUT_MS, () => setNotesWindowOpen(false));
@@ -98,9 +104,11 @@ export function createProjectorConnection({
     if (command === 'start' || command === 'stop' || command === 'reset') updateTimer(command);
     else runCommand(command);
   });
-  const unsubscribe = store.subscribe(() => store.getState().notesWindowOpen && sendNotes(false));
+  const refresh = (): void => void (store.getState().notesWindowOpen && sendNotes(false));
+  const unsubscribe = store.subscribe(refresh);
 
   return {
+    refresh,
     close() {
       unsubscribe();
       markNotesWindowClosed();

@@ -21,10 +21,6 @@ export interface PresentationState {
   readonly isProjectorExplanationOpen: boolean;
   /** Whether the presenter has turned the logs on or off; null lets the projector view decide. */
   readonly projectorLogsOverride: boolean | null;
-  /** Whether the presenter is typing a poll's vote counts, instead of clicking once for each raised hand. */
-  readonly isTypingHandCounts: boolean;
-  /** For each raised hand in a class poll, the index of the option that it voted for, in the order counted. */
-  readonly countedHands: readonly number[];
 }
 
 export const initialPresentationState: PresentationState = {
@@ -35,8 +31,6 @@ export const initialPresentationState: PresentationState = {
   notesWindowOpen: false,
   isProjectorExplanationOpen: false,
   projectorLogsOverride: null,
-  isTypingHandCounts: false,
-  countedHands: [],
 };
 
 export const NOT_PRESENTING = {

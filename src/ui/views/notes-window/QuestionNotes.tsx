@@ -1,4 +1,3 @@
-import { sum } from 'd3';
 import { Button } from '../../kit/controls/index.ts';
 import type { SpeakerNotes } from '../../store/presentation/messages.ts';
 import type { NotesConnection } from '../../store/presentation/notes-connection.ts';
@@ -17,9 +16,9 @@ interface Props extends Pick<SpeakerNotes, 'phase'> {
 
 type Options = Props['question']['options'];
 
-/** Shows the question with its correct answer and explanation, which the class can't see yet, and the hand counts. */
+/** Shows the question with its correct answer and explanation, which the class can't see yet, and the counts of its rounds. */
 export function QuestionNotes({
-  question: { ask, options, hands: voteCounts, because },
+  question: { ask, options, hands, because, poll },
   phase,
   connection,
   isConnected,
@@ -31,20 +30,20 @@ export function QuestionNotes({
       <h2>
         <SubscriptText text={ask} />
       </h2>
-      <OptionList
-        options={options}
-        names={names}
-        voteCounts={isCounting || sum(voteCounts) === 0 ? null : voteCounts}
-      />
+      <OptionList options={options} names={names} rounds={poll?.counts ?? []} />
       {isCounting && (
         <>
-          <VoteSteppers options={names} voteCounts={voteCounts} onCountChange={connection.setHandCount} />
+          <VoteSteppers options={names} voteCounts={hands} onCountChange={connection.setHandCount} />
           <p className={styles.row}>
-            <Button variant="primary" onClick={() => connection.sendCommand('reveal')}>
-              {notesWindowText.reveal}
-            </Button>
-            {options.length > 0 && <span role="status">{notesWindowText.total(sum(voteCounts))}</span>}
+            {poll?.closesRound && (
+              <Button onClick={() => connection.sendCommand('next')}>{notesWindowText.closeRound}</Button>
+            )}
+            {poll?.round.isOpen === false && (
+              <Button onClick={() => connection.sendCommand('askAgain')}>{notesWindowText.askAgain}</Button>
+            )}
+            <Button onClick={() => connection.sendCommand('reveal')}>{notesWindowText.reveal}</Button>
           </p>
+          {poll && options.length > 0 && <p>{notesWindowText.roundStatus(poll)}</p>}
         </>
       )}
       {because !== '' && (
@@ -62,16 +61,16 @@ export function QuestionNotes({
 interface ListProps {
   readonly options: Options;
   readonly names: readonly string[];
-  readonly voteCounts: readonly number[] | null;
+  readonly rounds: readonly (readonly number[])[];
 }
 
-function OptionList({ options, names, voteCounts }: ListProps) {
+function OptionList({ options, names, rounds }: ListProps) {
   return (
     <ol className={styles.options}>
       {options.map(({ text, right: isCorrect }, i) => (
         <li key={i}>
           <b>{names[i]}</b> <SubscriptText text={text} />
-          {voteCounts && `: ${notesWindowText.answerCount(voteCounts[i] ?? 0)}`}
+          {rounds.length > 0 && `: ${notesWindowText.counts(rounds.map((counts) => counts[i] ?? 0))}`}
           {isCorrect && <b className={styles.right}> ✓ {notesWindowText.correct}</b>}
         </li>
       ))}

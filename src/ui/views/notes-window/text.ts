@@ -1,3 +1,5 @@
+import type { PollNotes } from '../../store/presentation/messages.ts';
+
 const pad = (n: number) => String(n).padStart(2, '0');
 const answerCount = (n: number) => `${n} ${n === 1 ? 'answer' : 'answers'}`;
 
@@ -45,8 +47,15 @@ export const notesWindowText = {
   },
   detour: 'The slide is not on screen. Press Next or Previous to return to it.',
   explanation: 'Explanation',
-  answerCount,
-  total: (n: number) => `${answerCount(n)}. The class sees only this total until you reveal the answer.`,
+  closeRound: 'Close round',
+  askAgain: 'Ask again',
+  /** Formats an option's count in each round, as in "12 answers, then 30". */
+  counts: ([first = 0, ...later]: readonly number[]) => [answerCount(first), ...later].join(', then '),
+  roundStatus: ({ round, participantCount }: NonNullable<PollNotes['poll']>) =>
+    [
+      `${answerCount(round.total)} in round ${round.number}${participantCount === null ? '' : `, with ${participantCount} connected`}.`,
+      round.isOpen ? 'The class sees only this total until you close the round.' : 'The class sees the bars.',
+    ].join(' '),
   remote: 'Presentation controls',
   previous: 'Previous',
   nextSlide: 'Next',

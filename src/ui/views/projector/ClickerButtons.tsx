@@ -1,5 +1,6 @@
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { selectClosesRound, usePolls } from '../../store/poll/instructor/index.ts';
 import { isOnLastSlide } from '../../store/presentation/slide-positions.ts';
 import styles from './projector.module.css';
 import { nextActionOf } from './next-action.ts';
@@ -7,7 +8,7 @@ import { projectorText } from './text.ts';
 import { useNextLesson } from './use-next-lesson.ts';
 
 /** Keeps a click from moving the focus, so that Enter still reveals the answer. */
-const keepFocus = (event: { preventDefault(): void }) => event.preventDefault();
+export const keepFocus = (event: { preventDefault(): void }): void => event.preventDefault();
 
 /** The previous and next buttons, for presenting without a clicker. */
 export function ClickerButtons() {
@@ -15,7 +16,7 @@ export function ClickerButtons() {
   const endedLessonId = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson.lesson.id : null));
   const isEndOfCourse = useNextLesson(endedLessonId)?.next === null;
   const isEndOfEmbed = useStore(({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson));
-  const [label, name] = projectorText.next[action];
+  const [label, name] = projectorText.next[usePolls(selectClosesRound) ? 'closeRound' : action];
   return (
     <span className={styles.steps}>
       <Button

@@ -1,9 +1,11 @@
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { playbackTargetFor } from '../../../content/lessons/player.ts';
 import { type Slide, slideAt } from '../../../content/lessons/slides.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { SelectableTargets } from '../../components/picture/InteractivePicture.tsx';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
-import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
+import type { SlidePoll } from '../../components/slide/PollBody.tsx';
+import type { OptionControls } from '../../components/slide/SlideOptions.tsx';
 import { SlideView } from '../../components/slide/SlideView.tsx';
 import { useScene } from '../../hooks/use-scene.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
@@ -17,6 +19,9 @@ interface Props {
   readonly controls: ReactNode;
   readonly status?: ReactNode;
   readonly poll?: SlidePoll | undefined;
+  readonly optionControls?: OptionControls | undefined;
+  /** Called when a slide is complete, with its picture. */
+  readonly onShown?: ((slide: Slide, scene: Scene) => void) | undefined;
   /** The controls that appear next to the picture of a step that has a task. Without them, the task is left out. */
   readonly taskControls?: ReactNode;
 }
@@ -28,7 +33,7 @@ const withOneView = (slide: Slide): Slide => ({
 });
 
 /** The current slide of the open lesson. Its picture follows the run. */
-export function LessonSlide({ openLesson, taskControls, ...slideProps }: Props) {
+export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }: Props) {
   const { lesson, position, runs } = openLesson;
   const { step, phase } = position;
   const slide = slideAt(lesson, position);
@@ -44,6 +49,10 @@ export function LessonSlide({ openLesson, taskControls, ...slideProps }: Props) 
   );
   const { scene, isOutdated } = useScene(query);
   const isTaskDone = useStore((state) => state.isConditionMet) && phase === 'reading';
+  const completeScene = isMoving || isOutdated || phase === 'watching' ? null : scene;
+  useEffect(() => {
+    if (completeScene !== null) onShown?.(slide, completeScene);
+  }, [onShown, slide, completeScene]);
   return (
     <SelectableTargets isEnabled={task !== undefined}>
       <SlideView

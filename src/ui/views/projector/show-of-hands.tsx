@@ -1,29 +1,29 @@
-/** Counts a show of hands on a question's slide. The class sees only the total until the answer is revealed. */
-import { sum } from 'd3';
+/** Counts a show of hands on a question's slide. The class sees only the total until the round closes. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { questionText } from '../../components/question/text.ts';
-import type { SlidePoll } from '../../components/slide/SlideOptions.tsx';
+import type { OptionControls } from '../../components/slide/SlideOptions.tsx';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
-import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { actions } from '../../store/index.ts';
+import { pollActions, roundStatusOf, selectQuestion, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
 const MAX_DIGITS = 3;
 
-export function useShowOfHands({ lesson, position, handCounts }: OpenLesson): SlidePoll {
-  const isTyping = useStore((state) => state.isTypingHandCounts);
-  useEffect(() => actions.resetHandCount(), [lesson, position.step]);
-  if (position.phase !== 'asking') return { handCounts };
-  if (isTyping) return { handCounts, renderCountField: (option) => <HandCountField option={option} /> };
-  return { handCounts, onCountHand: actions.countHand };
+export function useHandControls(): OptionControls {
+  const isTyping = usePolls((state) => state.isTypingHandCounts);
+  // In a live poll, a click that only points at an option must not change its count.
+  const countsClicks = usePolls((state) => state.isAsking && selectRoom(state) === null);
+  if (isTyping) return { renderCountField: (option) => <HandCountField option={option} /> };
+  return countsClicks ? { onCountHand: pollActions.countHand } : {};
 }
 
-/** The total of the counted hands, and the buttons that correct it. */
-export function HandCountStatus({ handCounts }: Pick<OpenLesson, 'handCounts'>) {
-  const isTyping = useStore((state) => state.isTypingHandCounts);
+/** The total of the counted hands, unless the poll's panel shows it, and the buttons that correct it. */
+export function HandCountStatus({ showsTotal }: { readonly showsTotal: boolean }) {
+  const isTyping = usePolls((state) => state.isTypingHandCounts);
   // The order of the hands is forgotten when the presenter leaves the question.
-  const canUndo = useStore((state) => state.countedHands.length > 0);
-  const total = sum(handCounts);
+  const canUndo = usePolls((state) => state.countedHands.length > 0);
+  const total = usePolls((state) => (showsTotal ? roundStatusOf(selectQuestion(state)).total : 0));
   // The total stays hidden during typing, because it would reveal the first option's count.
   const message = isTyping ? projectorText.howToType : total > 0 ? questionText.answerCount(total) : '';
   return (
@@ -32,11 +32,11 @@ export function HandCountStatus({ handCounts }: Pick<OpenLesson, 'handCounts'>) 
       {!isTyping && (
         <span className={styles.tools}>
           {canUndo && (
-            <IconButton variant="headline" label={projectorText.undoHand} onClick={actions.undoLastHand}>
+            <IconButton variant="headline" label={projectorText.undoHand} onClick={pollActions.undoLastHand}>
               <icons.Undo />
             </IconButton>
           )}
-          <Button variant="headline" onClick={() => actions.setTypingHandCounts(true)}>
+          <Button variant="headline" onClick={() => pollActions.setTypingHandCounts(true)}>
             {projectorText.typeCounts}
           </Button>
         </span>
@@ -64,7 +64,7 @@ function HandCountField({ option }: { readonly option: number }) {
     event.stopPropagation();
     const nextField = key === 'Enter' ? fields()[option + 1] : undefined;
     if (nextField !== undefined) return nextField.focus();
-    actions.setTypingHandCounts(false);
+    pollActions.setTypingHandCounts(false);
     // Shortcuts are off in a text field, but the clicker must still work.
     if (key === 'PageDown') actions.presentNext();
     if (key === 'PageUp') actions.presentPrevious();
@@ -81,11 +81,11 @@ function HandCountField({ option }: { readonly option: number }) {
       onChange={({ target }) => {
         const typedDigits = target.value.replaceAll(/\D/g, '');
         setDigits(typedDigits);
-        if (typedDigits !== digits) actions.enterHandCount(option, Number(typedDigits));
+        if (typedDigits !== digits) pollActions.enterHandCount(option, Number(typedDigits));
       }}
       onKeyDown={onKeyDown}
       onBlur={({ relatedTarget }) =>
-        fields().some((other) => other === relatedTarget) || actions.setTypingHandCounts(false)
+        fields().some((other) => other === relatedTarget) || pollActions.setTypingHandCounts(false)
       }
     />
   );

@@ -1,3 +1,5 @@
+import type { RoundStatus } from '../../store/poll/instructor/index.ts';
+
 export const projectorText = {
   presentation: 'Presentation',
   showQrCode: 'Show QR code',
@@ -7,6 +9,7 @@ export const projectorText = {
     nextSlide: ['Next', 'Next slide'],
     skipAnimation: ['Skip', 'Skip the animation'],
     skipTask: ['Skip', 'Skip the task'],
+    closeRound: ['Close', 'Close the round'],
     reveal: ['Reveal', 'Reveal the answer'],
     nextLesson: ['Next', 'Next lesson'],
     nextKeyEvent: ['Next', 'Next key event'],
@@ -18,6 +21,18 @@ export const projectorText = {
   typeCounts: 'Type counts',
   howToType: 'Type each count, then Enter',
   undoHand: 'Undo the last hand',
+  poll: {
+    title: 'Poll',
+    answered: (count: number) => `${count} answered`,
+    roundStatus: ({ number, isOpen }: RoundStatus) => `Round ${number} is ${isOpen ? 'open' : 'closed'}`,
+    askAgain: 'Ask again',
+    clickerHint: 'or press Previous',
+    problems: {
+      connecting: 'Poll is reconnecting…',
+      disconnected: 'Poll is disconnected',
+      unsaved: 'Answers are not saved',
+    },
+  },
   blank: 'The screen is blank. Press any key to show it again.',
   why: 'Why?',
   closeWhy: 'Close explanation',

@@ -1,8 +1,9 @@
-import { type CSSProperties, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, type LinkStart, useStore } from '../../store/index.ts';
-import { QR_MAX_READABLE_VERSION, type QrCode, encodeQrCode } from '../../components/sharing/qr-code.ts';
+import { QR_MAX_READABLE_VERSION, encodeQrCode } from '../../components/sharing/qr-code.ts';
+import { QrPicture } from '../../components/sharing/QrPicture.tsx';
 import { DownloadFallback } from './ExportSection.tsx';
 import { BaseUrlSection, LinkTargetPicker } from './LinkSection.tsx';
 import { useShareLink } from '../../hooks/use-share-link.ts';
@@ -33,7 +34,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
   return (
     <div className={styles.codePart}>
       <div className={styles.card} aria-busy={link === ''}>
-        {code ? <QrPicture code={code} /> : link !== '' && <p>{shareText.tooLongForQrCode}</p>}
+        {code ? <QrPicture code={code} label={shareText.qrCode} /> : link !== '' && <p>{shareText.tooLongForQrCode}</p>}
       </div>
       <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showLarge(opensAt)}>
         {shareText.showFullScreen}
@@ -80,7 +81,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
     >
       <div className={styles.codeLayout}>
         <div className={styles.large} aria-busy={isLoading}>
-          {code && <QrPicture code={code} />}
+          {code && <QrPicture code={code} label={shareText.qrCode} />}
           {!code && text !== '' && (
             <>
               <p>{isFileUrl ? shareText.noQrCodeForFile : shareText.tooLongForQrCode}</p>
@@ -112,23 +113,5 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
         </div>
       </div>
     </Dialog>
-  );
-}
-
-/**
- * Draws the code dark on light in every theme, because many phones can't scan an inverted code. For reliable scanning,
- * each module (one square of the code) is a whole number of pixels, and leftover space widens the margin.
- */
-function QrPicture({ code }: { readonly code: QrCode }) {
-  return (
-    <div className={styles.qr} role="img" aria-label={shareText.qrCode}>
-      <svg
-        viewBox={`0 0 ${code.size} ${code.size}`}
-        shapeRendering="crispEdges"
-        style={{ '--modules': code.size } as CSSProperties}
-      >
-        <path className={styles.dark} d={code.path} />
-      </svg>
-    </div>
   );
 }

@@ -1,4 +1,114 @@
+import { useEffect, useId, useState } from 'react';
+import { useAsyncResult } from '../../../components/page/use-async-result.ts';
+import { ConnectionStatus, InstructorKeyForm } from '../../../components/poll/ConnectionStatus.tsx';
+import { JoinInstructions } from '../../../components/poll/JoinInstructions.tsx';
+import { pollText } from '../../../components/poll/text.ts';
+import { Button, icons, recoverFocus } from '../../../kit/controls/index.ts';
+import { hasRelay } from '../../../store/poll/connection/relay-detection.ts';
+import { pollActions, type PollRoom, selectRoom, toResults, usePolls } from '../../../store/poll/instructor/index.ts';
+import { ConfirmDialog } from './ConfirmDialog.tsx';
+import { downloadResults } from './download-results.ts';
+import styles from './LivePollCard.module.css';
+import { PastResults } from './PastResults.tsx';
+import { livePollText } from './text.ts';
+
 /** The Teach page's card for starting and ending a live poll, and for its results. */
 export function LivePollCard() {
-  return null;
+  const id = useId();
+  const room = usePolls(selectRoom);
+  const isUnsaved = usePolls((state) => state.isUnsaved);
+  const [isRelayFound] = useAsyncResult(hasRelay);
+  useEffect(() => pollActions.resume('teachPage'), []);
+  return (
+    <section className={styles.card} aria-labelledby={id}>
+      <h2 id={id}>{livePollText.title}</h2>
+      <p>{room ? livePollText.running : livePollText.description}</p>
+      {room ? <RunningPoll room={room} /> : isRelayFound ? <StartPoll /> : isRelayFound === false && <NoRelay />}
+      {isUnsaved && (
+        <p role="alert" className={styles.problem}>
+          {pollText.unsaved}
+        </p>
+      )}
+      <PastResults />
+    </section>
+  );
+}
+
+function NoRelay() {
+  return (
+    <>
+      <p>{livePollText.noRelay}</p>
+      <code className={styles.command}>{livePollText.command}</code>
+      <p>{livePollText.withoutRelay}</p>
+    </>
+  );
+}
+
+function StartPoll() {
+  const status = usePolls((state) => state.status);
+  const isConnecting = status === 'connecting' || status === 'connected';
+  const needsKey = status === 'wrong-key' || !pollActions.hasInstructorKey();
+  return (
+    <>
+      {status === 'idle' && (
+        <p className={styles.available}>
+          <icons.Check />
+          {livePollText.available(window.location.host)}
+        </p>
+      )}
+      <p role="status" className={isConnecting ? undefined : styles.problem}>
+        {status !== 'idle' && status !== 'connected' && pollText.problems[status]}
+      </p>
+      {needsKey ? (
+        <InstructorKeyForm submitLabel={livePollText.start} />
+      ) : (
+        <div className={styles.buttons}>
+          <Button variant="primary" unavailable={isConnecting} onClick={() => pollActions.connect()}>
+            {livePollText.start}
+          </Button>
+          {isConnecting && <Button onClick={pollActions.endPoll}>{livePollText.cancel}</Button>}
+        </div>
+      )}
+    </>
+  );
+}
+
+function RunningPoll({ room }: { readonly room: PollRoom }) {
+  const results = toResults(usePolls((state) => state.poll)!);
+  const siteUrls = usePolls((state) => state.siteUrls);
+  const [isEnding, setEnding] = useState(false);
+  // The button that started the poll is gone.
+  useEffect(() => void recoverFocus(), []);
+  return (
+    <>
+      <div className={styles.join}>
+        <JoinInstructions room={room} />
+      </div>
+      {siteUrls.length > 1 && (
+        <label className={styles.network}>
+          {livePollText.network}
+          <select value={room.siteUrl} onChange={({ target }) => pollActions.setSiteUrl(target.value)}>
+            {siteUrls.map((url) => (
+              <option key={url}>{url}</option>
+            ))}
+          </select>
+        </label>
+      )}
+      <ConnectionStatus />
+      <div className={styles.buttons}>
+        <Button onClick={() => setEnding(true)}>{livePollText.end}</Button>
+        {results.questions.length > 0 && (
+          <Button onClick={() => downloadResults(results)}>{livePollText.download}</Button>
+        )}
+      </div>
+      {isEnding && (
+        <ConfirmDialog
+          action={livePollText.end}
+          question={livePollText.confirmEnd}
+          onConfirm={pollActions.endPoll}
+          onClose={() => setEnding(false)}
+        />
+      )}
+    </>
+  );
 }

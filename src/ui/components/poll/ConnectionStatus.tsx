@@ -1,0 +1,52 @@
+import { useId } from 'react';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { pollActions, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
+import styles from './poll.module.css';
+import { pollText } from './text.ts';
+
+/** The state of a running poll's connection, with the control that repairs it. */
+export function ConnectionStatus() {
+  const status = usePolls((state) => state.status);
+  const participantCount = usePolls((state) => state.participantCount);
+  const hasSiteUrl = usePolls((state) => selectRoom(state)?.siteUrl !== '');
+  const isInOtherTab = status === 'idle' || status === 'replaced';
+  return (
+    <div className={styles.connection}>
+      {/* A screen reader would otherwise announce every student who joins. */}
+      {status === 'connected' && (
+        <p className={styles.connected}>
+          <icons.Check />
+          {pollText.connected(participantCount)}
+        </p>
+      )}
+      <p role="status">{status === 'connected' ? !hasSiteUrl && pollText.noSiteUrl : pollText.problems[status]}</p>
+      {status === 'wrong-key' && <InstructorKeyForm submitLabel={pollText.reconnect} />}
+      {(isInOtherTab || status === 'full' || status === 'ended') && (
+        <Button onClick={() => pollActions.connect()}>{isInOtherTab ? pollText.useThisTab : pollText.reconnect}</Button>
+      )}
+    </div>
+  );
+}
+
+/** The field is masked, because the screen may already be on the projector. */
+export function InstructorKeyForm({ submitLabel }: { readonly submitLabel: string }) {
+  const id = useId();
+  return (
+    <form className={styles.keyForm} action={(data) => pollActions.connect(String(data.get('key')))}>
+      <label htmlFor={id}>{pollText.key}</label>
+      <input
+        id={id}
+        name="key"
+        type="password"
+        required
+        autoComplete="off"
+        maxLength={200}
+        aria-describedby={`${id}-hint`}
+      />
+      <Button type="submit" variant="primary">
+        {submitLabel}
+      </Button>
+      <p id={`${id}-hint`}>{pollText.keyHint}</p>
+    </form>
+  );
+}

@@ -1,0 +1,27 @@
+import { Fragment, useMemo } from 'react';
+import type { PollRoom } from '../../store/poll/instructor/index.ts';
+import { QrPicture } from '../sharing/QrPicture.tsx';
+import { joinDetailsOf } from './join-details.ts';
+import styles from './poll.module.css';
+import { pollText } from './text.ts';
+
+/** The QR code, the URL and the join code, as two elements that the parent lays out. The text scales with the parent's. */
+export function JoinInstructions({ room }: { readonly room: PollRoom }) {
+  const { qrCode, address, code } = useMemo(() => joinDetailsOf(room), [room]);
+  return (
+    <>
+      {qrCode && <QrPicture code={qrCode} label={pollText.qrCode} />}
+      <p className={styles.join}>
+        <b>
+          {address.split(/(?=\/)/).map((part, i) => (
+            <Fragment key={i}>
+              {part}
+              <wbr />
+            </Fragment>
+          ))}
+        </b>{' '}
+        <span>{pollText.joinCode}</span> <strong>{code}</strong>
+      </p>
+    </>
+  );
+}

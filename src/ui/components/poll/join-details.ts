@@ -1,0 +1,21 @@
+/** The ways to join a poll, as the class sees them. */
+import type { PollRoom } from '../../store/poll/instructor/index.ts';
+import { encodeQrCode, type QrCode } from '../sharing/qr-code.ts';
+
+interface JoinDetails {
+  /** Opens the poll directly. It is null if phones can't reach the site. */
+  readonly qrCode: QrCode | null;
+  /** The URL to type, or ''. */
+  readonly address: string;
+  /** The code in two groups of three digits. */
+  readonly code: string;
+}
+
+export function joinDetailsOf({ siteUrl, code }: PollRoom): JoinDetails {
+  const joinUrl = URL.canParse(siteUrl) ? new URL('join', siteUrl).href : '';
+  return {
+    qrCode: joinUrl === '' ? null : encodeQrCode(`${siteUrl}#join/${code}`),
+    address: joinUrl.replace(/^https?:\/\//, ''),
+    code: `${code.slice(0, 3)} ${code.slice(3)}`,
+  };
+}

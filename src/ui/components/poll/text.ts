@@ -1,0 +1,29 @@
+/** Text for a live poll that the Teach page and the presentation share. */
+import { pluralize } from '../../../narration/index.ts';
+import type { PollState } from '../../store/poll/instructor/index.ts';
+
+type Status = PollState['status'];
+
+const IN_OTHER_TAB = 'The poll is running in another tab.';
+
+export const pollText = {
+  joinCode: 'Join code',
+  qrCode: 'QR code for joining the poll',
+  connected: (count: number) => `${pluralize(count, 'student', 'students')} connected`,
+  noSiteUrl:
+    'Phones can’t reach this computer. Connect it to the classroom’s network, and restart Raftarium with --classroom.',
+  unsaved: 'This browser’s storage is full or blocked. Download the results before you close this tab.',
+  problems: {
+    idle: IN_OTHER_TAB,
+    replaced: IN_OTHER_TAB,
+    connecting: 'Connecting to the poll server…',
+    'wrong-key': 'The poll server rejected the instructor key. It may have printed a new one when it last started.',
+    full: 'The poll server is running as many polls as it can. Try again later.',
+    outdated: 'The poll server runs a different version of Raftarium. Reload this page.',
+    ended: 'The poll server has closed this poll.',
+  } satisfies Record<Exclude<Status, 'connected'>, string>,
+  key: 'Instructor key',
+  keyHint: 'The server prints the key when it starts. On a campus server, ask its administrator.',
+  useThisTab: 'Use this tab',
+  reconnect: 'Reconnect',
+} as const;

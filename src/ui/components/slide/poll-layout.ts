@@ -1,0 +1,100 @@
+/** Divides a poll's slide between the picture, the options and the panel for joining. Lengths are slide units. */
+import { max, sum } from 'd3';
+import { MAX_VIEW_HEIGHT, MIN_VIEW_HEIGHT } from '../../geometry/picture/picture-size.ts';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import { countLines, HEADER_HEIGHT, slideFormOf, slideTextWidth, type TextRun } from './layout.ts';
+
+type Paragraphs = readonly (readonly TextRun[])[];
+
+export interface PollContent {
+  /** The number of parts in the picture, or 0 if the slide has none. */
+  readonly partCount: number;
+  /** The text that describes the picture. */
+  readonly caption: readonly TextRun[];
+  /** The text above the options. */
+  readonly paragraphs: Paragraphs;
+  readonly options: readonly string[];
+  readonly hasPanel: boolean;
+}
+
+export interface PollLayout {
+  /** In a narrow window, the columns are above each other and scroll. */
+  readonly isStacked: boolean;
+  readonly pictureColumnWidth: number;
+  readonly pictureSize: ElementSize;
+  /** Otherwise, the caption goes above the options. */
+  readonly isCaptionBelowPicture: boolean;
+  readonly textSize: number;
+  readonly optionTextSize: number;
+  /** The width of the options' text if their bars are next to it, or null if the bars are below it. */
+  readonly labelWidth: number | null;
+}
+
+/** These lengths match PollBody.module.css. */
+const PANEL_WIDTH = 250;
+const PADDING = 18;
+const LINE_HEIGHT = 1.2;
+const PARAGRAPH_GAP = 8;
+const LEGEND_HEIGHT = 44;
+const LETTER_WIDTH = 50;
+const OPTION_PADDING = 9;
+const BARS_HEIGHT = 50;
+
+const MIN_SIDE_BY_SIDE_WIDTH = 1200;
+const MIN_PICTURE_WIDTH = 600;
+/** A wider picture would put its views side by side. */
+const MAX_PICTURE_WIDTH = 900;
+const MIN_BARS_WIDTH = 180;
+const TEXT_SIZE = 22;
+/** Only an instructor's own long question needs the sizes below 22. */
+const OPTION_TEXT_SIZES = [28, 26, 24, 22, 20, 18, 16];
+
+const heightOf = (runs: readonly TextRun[], width: number, fontSize: number): number =>
+  countLines(runs, width, fontSize) * fontSize * LINE_HEIGHT;
+
+export function layOutPoll(
+  { partCount, caption, paragraphs, options, hasPanel }: PollContent,
+  size: ElementSize,
+): PollLayout {
+  const isStacked = size.width < MIN_SIDE_BY_SIDE_WIDTH;
+  const height = size.height - HEADER_HEIGHT[slideFormOf(size)];
+  const pictureWidth = Math.round(
+    isStacked
+      ? size.width
+      : Math.min(MAX_PICTURE_WIDTH, Math.max(MIN_PICTURE_WIDTH, (size.width - PANEL_WIDTH) * 0.56)),
+  );
+  const pictureColumnWidth = partCount === 0 ? 0 : pictureWidth;
+  const captionHeight = heightOf(caption, pictureWidth - 2 * PADDING, TEXT_SIZE) + PADDING;
+  const isCaptionBelowPicture = partCount === 1 && height - captionHeight >= MIN_VIEW_HEIGHT;
+  const pictureHeight = isStacked
+    ? partCount * MIN_VIEW_HEIGHT
+    : Math.min(
+        partCount * MAX_VIEW_HEIGHT,
+        Math.max(MIN_VIEW_HEIGHT, height - (isCaptionBelowPicture ? captionHeight : 0)),
+      );
+
+  const width = size.width - 2 * PADDING - (isStacked ? 0 : pictureColumnWidth + (hasPanel ? PANEL_WIDTH : 0));
+  const textAbove = isCaptionBelowPicture ? paragraphs : [caption, ...paragraphs];
+  const attempts = OPTION_TEXT_SIZES.flatMap((optionTextSize) => {
+    const textSize = Math.min(TEXT_SIZE, optionTextSize);
+    const longestLabel = Math.ceil(1.08 * max(options, (text) => slideTextWidth(text, optionTextSize, true))!) + 12;
+    const labelWidth = longestLabel <= width - LETTER_WIDTH - MIN_BARS_WIDTH ? longestLabel : null;
+    const labelHeightOf = (text: string) =>
+      labelWidth === null ? heightOf([{ text, isBold: true }], width - LETTER_WIDTH, optionTextSize) : 0;
+    const neededHeight =
+      sum(textAbove, (runs) => heightOf(runs, width, textSize) + PARAGRAPH_GAP) +
+      LEGEND_HEIGHT +
+      sum(options, (text) => OPTION_PADDING + BARS_HEIGHT + labelHeightOf(text));
+    const fits = isStacked ? optionTextSize === TEXT_SIZE : neededHeight <= height;
+    return fits || optionTextSize === OPTION_TEXT_SIZES.at(-1) ? [{ textSize, optionTextSize, labelWidth }] : [];
+  });
+  // Bars are easiest to compare next to their options, which is worth smaller text.
+  const best = attempts.find(({ labelWidth, optionTextSize }) => labelWidth !== null && optionTextSize >= TEXT_SIZE);
+  return {
+    isStacked,
+    pictureColumnWidth,
+    pictureSize: { width: pictureWidth, height: Math.floor(pictureHeight) },
+    isCaptionBelowPicture,
+    ...(best ?? attempts[0]!),
+  };
+}

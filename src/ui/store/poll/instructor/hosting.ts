@@ -1,0 +1,151 @@
+/** Runs a live poll: connects to the relay, sends it the slides, and stores the answers before acknowledging them. */
+import type { PollAnswer } from '../../../../formats/poll/types.ts';
+import { isLocalUrl } from '../../sharing/sharing.ts';
+import type { SliceStore } from '../../slice.ts';
+import type { DeviceStorage } from '../../storage/device-storage.ts';
+import type { InstructorConnection } from '../connection/instructor-connection.ts';
+import { createSecret } from '../connection/secret.ts';
+import type { PollEnvironment } from './environment.ts';
+import type { PollStorage } from './poll-storage.ts';
+import type { AskedQuestion } from './record.ts';
+import { addAnswers, hasAnswer, toBroadcastQuestion } from './rounds.ts';
+import { type PollState, selectRoom } from './state.ts';
+
+interface PhoneSlide<Encoded> {
+  readonly encoded: Encoded;
+  readonly asked: AskedQuestion | null;
+  readonly isRevealed: boolean;
+}
+
+export interface HostingActions {
+  /** Starts a poll, or connects this tab to the one that is running. The key defaults to the last one that worked. */
+  connect(key?: string): void;
+  hasInstructorKey(): boolean;
+  /** Ends the poll, or gives up on starting one. */
+  endPoll(): void;
+  /** Chooses the URL that students open, from `siteUrls`. */
+  setSiteUrl(url: string): void;
+  /** Null tells the phones that no slide is presented. */
+  showOnPhones(slide: PhoneSlide<Promise<string>> | null): Promise<void>;
+}
+
+const INSTRUCTOR_KEY = 'instructorKey';
+/** An unreachable relay gets this long to come back and tell the phones that the poll has ended. */
+const ENDING_TIMEOUT_MS = 60_000;
+
+export function createHosting(
+  store: SliceStore<PollState>,
+  storage: DeviceStorage,
+  pollStorage: PollStorage,
+  environment: PollEnvironment,
+): HostingActions {
+  const { getState, setState } = store;
+  let connection: InstructorConnection | null = null;
+  let key = '';
+  /** Undefined until this tab presents. The relay keeps the slide from before a reload until then. */
+  let slide: PhoneSlide<string> | null | undefined;
+  let lastSlideNumber = 0;
+  let lastBroadcastJson = '';
+
+  const getKey = (): string =>
+    (key ||= storage.load(INSTRUCTOR_KEY, (value) => (typeof value === 'string' ? value : null)) ?? '');
+
+  function broadcast(): void {
+    const { poll } = getState();
+    if (connection === null || poll === null || slide === undefined) return;
+    const question = slide?.asked ? toBroadcastQuestion(poll, slide.asked, slide.isRevealed) : null;
+    const message = { slide: slide?.encoded ?? null, question };
+    const json = JSON.stringify(message);
+    if (json !== lastBroadcastJson) connection.broadcast(message);
+    lastBroadcastJson = json;
+  }
+
+  function storeAnswers(answers: readonly PollAnswer[]): void {
+    const { poll: oldPoll } = getState();
+    if (oldPoll === null) return;
+    const poll = addAnswers(oldPoll, answers, environment.now());
+    if (!pollStorage.save(poll)) return;
+    const counted = new Set(answers.filter((answer) => hasAnswer(poll, answer)));
+    const rejected = answers.filter((answer) => !counted.has(answer));
+    connection?.acknowledge([...counted], true);
+    connection?.acknowledge(rejected, false);
+  }
+
+  function storeRoom(secret: string, code: string, networkUrls: readonly string[]): void {
+    const pageUrl = environment.getPageUrl();
+    const siteUrls = (isLocalUrl(pageUrl) ? networkUrls : [pageUrl]).filter((url) => !isLocalUrl(url));
+    const room = selectRoom(getState());
+    if (room === null) pollStorage.archive();
+    const siteUrl = siteUrls.find((url) => url === room?.siteUrl) ?? siteUrls[0] ?? '';
+    const poll = getState().poll ?? { startedAt: environment.now(), changedAt: 0, questions: [] };
+    setState({ siteUrls });
+    pollStorage.save({ ...poll, room: { secret, code, siteUrl } });
+    storage.save(INSTRUCTOR_KEY, key);
+    environment.setHostTab(true);
+  }
+
+  function disconnect(): void {
+    connection?.close();
+    connection = null;
+    setState({ status: 'idle', participantCount: 0 });
+  }
+
+  function connect(newKey?: string): void {
+    disconnect();
+    pollStorage.load();
+    key = newKey?.trim() ?? getKey();
+    const { secret = createSecret(), code } = selectRoom(getState()) ?? {};
+    // A connection that is ending its poll stays open for a while, and must no longer change the state.
+    const whileCurrent =
+      <Value>(callback: (value: Value) => void) =>
+      (value: Value) =>
+        void (connection === newConnection && callback(value));
+    const newConnection: InstructorConnection = environment.connect({
+      key,
+      secret,
+      code,
+      onStatus: whileCurrent((status) => {
+        if (status === 'replaced') environment.setHostTab(false);
+        setState({ status });
+      }),
+      onHosting: whileCurrent((hosted) => storeRoom(secret, hosted.code, hosted.networkUrls)),
+      onParticipants: whileCurrent((participantCount) => setState({ participantCount })),
+      onAnswers: whileCurrent(storeAnswers),
+    });
+    connection = newConnection;
+    lastBroadcastJson = '';
+    setState({ status: 'connecting' });
+  }
+
+  store.subscribe((state, previousState) => {
+    // Another tab may have ended the poll, or ended it and started a new one.
+    const previousSecret = selectRoom(previousState)?.secret;
+    if (previousSecret !== undefined && previousSecret !== selectRoom(state)?.secret) disconnect();
+    else broadcast();
+  });
+
+  return {
+    connect,
+    hasInstructorKey: () => getKey() !== '',
+    endPoll() {
+      if (selectRoom(getState()) === null) return disconnect();
+      if (getState().status !== 'connected') connect();
+      const endingConnection = connection!;
+      connection = null;
+      endingConnection.end();
+      setTimeout(endingConnection.close, ENDING_TIMEOUT_MS);
+      pollStorage.archive();
+    },
+    setSiteUrl(siteUrl) {
+      const { poll } = getState();
+      if (poll?.room) pollStorage.save({ ...poll, room: { ...poll.room, siteUrl } });
+    },
+    async showOnPhones(shownSlide) {
+      const slideNumber = ++lastSlideNumber;
+      const encodedSlide = shownSlide && { ...shownSlide, encoded: await shownSlide.encoded };
+      if (slideNumber !== lastSlideNumber) return;
+      slide = encodedSlide;
+      broadcast();
+    },
+  };
+}

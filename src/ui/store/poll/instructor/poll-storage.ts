@@ -1,0 +1,68 @@
+/** Keeps the current poll and the past results in the browser's storage. */
+import type { SliceStore } from '../../slice.ts';
+import type { DeviceStorage } from '../../storage/device-storage.ts';
+import { type Poll, type PollResults, readPastResults, readPoll } from './record.ts';
+import { toResults } from './rounds.ts';
+import type { PollState } from './state.ts';
+
+const POLL_KEY = 'poll';
+const RESULTS_KEY = 'pollResults';
+
+export interface PollStorage {
+  /** Reads what another tab may have stored. */
+  load(): void;
+  /** Returns false if the poll could not be stored. */
+  save(poll: Poll): boolean;
+  /** Moves the current poll to the past results. */
+  archive(): void;
+  deleteResults(startedAt: number): void;
+}
+
+export function createPollStorage(
+  { getState, setState }: SliceStore<PollState>,
+  storage: DeviceStorage,
+  now: () => number,
+): PollStorage {
+  /** Stored data must not replace newer data that could not be stored. */
+  const unsavedKeys = new Set<string>();
+
+  function write(key: string, value: unknown): boolean {
+    const isSaved = storage.save(key, value);
+    unsavedKeys[isSaved ? 'delete' : 'add'](key);
+    setState({ isUnsaved: unsavedKeys.size > 0 });
+    return isSaved;
+  }
+
+  const readResults = (): readonly PollResults[] =>
+    unsavedKeys.has(RESULTS_KEY) ? getState().pastResults : (storage.load(RESULTS_KEY, readPastResults) ?? []);
+
+  function writeResults(pastResults: readonly PollResults[]): boolean {
+    setState({ pastResults });
+    return write(RESULTS_KEY, { polls: pastResults });
+  }
+
+  const resultsExcept = (startedAt: number) => readResults().filter((results) => results.startedAt !== startedAt);
+
+  return {
+    load() {
+      setState({ pastResults: readResults() });
+      if (unsavedKeys.size === 0) setState({ poll: storage.load(POLL_KEY, readPoll) });
+    },
+    save(changedPoll) {
+      const poll = { ...changedPoll, changedAt: now() };
+      setState({ poll });
+      return write(POLL_KEY, poll);
+    },
+    archive() {
+      const { poll } = getState();
+      if (poll === null) return;
+      const results = toResults(poll);
+      unsavedKeys.delete(POLL_KEY);
+      setState({ poll: null, isUnsaved: unsavedKeys.size > 0 });
+      // If the results can't be stored, the stored poll stays, so that a reload still finds its answers.
+      if (results.questions.length === 0 || writeResults([...resultsExcept(poll.startedAt), results]))
+        storage.remove(POLL_KEY);
+    },
+    deleteResults: (startedAt) => void writeResults(resultsExcept(startedAt)),
+  };
+}

@@ -1,0 +1,86 @@
+/** Opens and closes the rounds of the question on the projector, and counts raised hands. */
+import type { LessonPhase } from '../../../../content/lessons/player.ts';
+import type { SliceStore } from '../../slice.ts';
+import type { PollStorage } from './poll-storage.ts';
+import type { AskedQuestion, PollQuestion } from './record.ts';
+import { changeQuestion, closeRound, countRounds, isOpen, lastRoundOf, openRound, setHands } from './rounds.ts';
+import { type PollState, selectQuestion, selectRoom } from './state.ts';
+
+export interface QuestionActions {
+  /** Call whenever the presentation moves. Leaving a question keeps its round open, and revealing it closes the round. */
+  followQuestion(asked: AskedQuestion | null, phase: LessonPhase | undefined): void;
+  closeRound(): void;
+  /** Opens another round, if the current one is closed. */
+  askAgain(): void;
+  countHand(option: number): void;
+  undoLastHand(): void;
+  /** Sets an option's hands. They can then be undone one by one, like counted ones. */
+  enterHandCount(option: number, count: number): void;
+  setTypingHandCounts(isTyping: boolean): void;
+}
+
+const MAX_HANDS = 999;
+const NOT_COUNTING = { countedHands: [], isTypingHandCounts: false } as const;
+
+export function createQuestionActions(
+  { getState, setState }: SliceStore<PollState>,
+  pollStorage: PollStorage,
+  now: () => number,
+): QuestionActions {
+  function change(changeRounds: (question: PollQuestion) => PollQuestion): void {
+    const { poll, asked } = getState();
+    if (asked === null) return;
+    const oldPoll = poll ?? { startedAt: now(), changedAt: 0, room: null, questions: [] };
+    const newPoll = changeQuestion(oldPoll, asked, changeRounds);
+    if (newPoll !== oldPoll) pollStorage.save(newPoll);
+  }
+
+  const close = (question: PollQuestion) => closeRound(question, now());
+
+  function getHands(option: number): number {
+    const question = selectQuestion(getState());
+    return (question && lastRoundOf(question).hands[option]) ?? 0;
+  }
+
+  function changeHands(option: number, count: number, countedHands: readonly number[]): void {
+    const { asked, isAsking } = getState();
+    if (!isAsking || asked?.options[option] === undefined || count > MAX_HANDS) return;
+    change((question) => setHands(question, option, count));
+    setState({ countedHands });
+  }
+
+  return {
+    followQuestion(asked, phase) {
+      const isAsking = asked !== null && phase === 'asking';
+      setState({ asked, isAsking, ...NOT_COUNTING });
+      const question = selectQuestion(getState());
+      if (isAsking) {
+        const isUnanswered = question ? countRounds(question).length === 0 : selectRoom(getState()) !== null;
+        // Clicking past a question by accident must not use up its first round.
+        if (isUnanswered) change((old) => ({ ...openRound(old), wasRevealed: false }));
+      } else if (question)
+        change((old) => (phase === 'explaining' ? { ...close(old), wasRevealed: true } : close(old)));
+    },
+    closeRound() {
+      if (selectQuestion(getState())) change(close);
+    },
+    askAgain() {
+      const question = selectQuestion(getState());
+      if (!getState().isAsking || question === undefined || isOpen(question)) return;
+      change(openRound);
+      setState(NOT_COUNTING);
+    },
+    countHand: (option) => changeHands(option, getHands(option) + 1, [...getState().countedHands, option]),
+    undoLastHand() {
+      const { countedHands } = getState();
+      const option = countedHands.at(-1);
+      if (option !== undefined && getHands(option) > 0)
+        changeHands(option, getHands(option) - 1, countedHands.slice(0, -1));
+    },
+    enterHandCount(option, count) {
+      const otherHands = getState().countedHands.filter((countedOption) => countedOption !== option);
+      changeHands(option, count, [...otherHands, ...Array<number>(count).fill(option)]);
+    },
+    setTypingHandCounts: (isTyping) => setState({ isTypingHandCounts: isTyping && getState().isAsking }),
+  };
+}

@@ -1,0 +1,29 @@
+/** Writes a poll's results as CSV, with one row for each option in each round. */
+import { CSV_LINE_END, formatCsvCell } from '../../../../formats/csv.ts';
+import type { PollResults } from './record.ts';
+
+const COLUMNS = ['number', 'lesson', 'question', 'round', 'option', 'text', 'correct', 'answers', 'total', 'percent'];
+/** Excel reads a file as UTF-8 only if it starts with a byte order mark. */
+const BYTE_ORDER_MARK = '\uFEFF';
+
+export function formatPollCsv({ questions }: PollResults): string {
+  const rows = questions.flatMap(({ title, text, options, rounds }, questionIndex) =>
+    rounds.flatMap((counts, roundIndex) => {
+      const total = counts.reduce((sum, n) => sum + n, 0);
+      const isGraded = options.some(({ isCorrect }) => isCorrect);
+      return options.map((option, i) => [
+        questionIndex + 1,
+        title,
+        text,
+        roundIndex + 1,
+        String.fromCharCode(65 + i),
+        option.text,
+        isGraded ? (option.isCorrect ? 'yes' : 'no') : '',
+        counts[i] ?? 0,
+        total,
+        Math.round((100 * (counts[i] ?? 0)) / total),
+      ]);
+    }),
+  );
+  return BYTE_ORDER_MARK + [COLUMNS, ...rows].map((row) => row.map(formatCsvCell).join(',') + CSV_LINE_END).join('');
+}

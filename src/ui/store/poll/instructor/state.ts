@@ -1,0 +1,57 @@
+/** The state of the instructor's polls, and what views derive from it. */
+import type { InstructorStatus } from '../connection/instructor-connection.ts';
+import type { AskedQuestion, Poll, PollQuestion, PollResults, PollRoom } from './record.ts';
+import { countRounds, findQuestion, isOpen, totalOf } from './rounds.ts';
+
+export interface PollState {
+  /** The live poll or the show of hands that is going on. */
+  readonly poll: Poll | null;
+  /** The ended polls, oldest first. */
+  readonly pastResults: readonly PollResults[];
+  /** Storage is blocked or full, so the latest changes exist only in this tab. */
+  readonly isUnsaved: boolean;
+  /** `idle` means that this tab has not tried to connect. */
+  readonly status: InstructorStatus | 'idle';
+  /** The number of connected students. */
+  readonly participantCount: number;
+  /** The URLs at which students may be able to reach this site. */
+  readonly siteUrls: readonly string[];
+  /** The question on the projector, including while its answer is shown. */
+  readonly asked: AskedQuestion | null;
+  /** Whether that question is waiting for the reveal. */
+  readonly isAsking: boolean;
+  /** Whether the presenter is typing the hand counts, instead of clicking once for each hand. */
+  readonly isTypingHandCounts: boolean;
+  /** The option of each hand in the current round, in the order counted. */
+  readonly countedHands: readonly number[];
+}
+
+export const selectRoom = ({ poll }: PollState): PollRoom | null => poll?.room ?? null;
+
+/** Selects the rounds of the question on the projector; undefined if it has none yet. */
+export const selectQuestion = ({ poll, asked }: PollState): PollQuestion | undefined => findQuestion(poll, asked?.key);
+
+/** Whether Next closes a round. Without phones or hands, there are no bars to show, so Next reveals the answer. */
+export function selectClosesRound(state: PollState): boolean {
+  const question = selectQuestion(state);
+  if (!state.isAsking || question === undefined || !isOpen(question)) return false;
+  return selectRoom(state) !== null || countRounds(question).length > 0;
+}
+
+export interface RoundStatus {
+  /** Counted from 1. */
+  readonly number: number;
+  readonly isOpen: boolean;
+  readonly total: number;
+}
+
+/** Describes the open round, or else the last one that has an answer. */
+export function roundStatusOf(question: PollQuestion | undefined): RoundStatus {
+  if (question === undefined) return { number: 1, isOpen: true, total: 0 };
+  const { rounds } = question;
+  const index = Math.max(
+    0,
+    rounds.findLastIndex((round) => round.closedAt === null || totalOf(round) > 0),
+  );
+  return { number: index + 1, isOpen: isOpen(question), total: totalOf(rounds[index]!) };
+}

@@ -1,0 +1,88 @@
+/** Keeps the polls in step with the presentation. */
+import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import { askedQuestionOf } from '../poll/instructor/asked-question.ts';
+import type { Polls } from '../poll/instructor/polls.ts';
+import { countRounds, lastRoundOf } from '../poll/instructor/rounds.ts';
+import {
+  type PollState,
+  roundStatusOf,
+  selectClosesRound,
+  selectQuestion,
+  selectRoom,
+} from '../poll/instructor/state.ts';
+import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { ViewState } from '../view/state.ts';
+import type { PollNotes } from './messages.ts';
+import type { PresentationState } from './state.ts';
+
+type State = ViewState & RunState & LessonState & PresentationState;
+
+export interface PollLink {
+  /** Call when the user starts a presentation, but not when a reload returns to one. */
+  begin(): void;
+  /** Makes this tab the one that hosts the poll. */
+  takeOver(): void;
+}
+
+export function linkPolls(store: SliceStore<State>, polls: Polls): PollLink {
+  const { actions } = polls;
+  /** Each opening of a lesson has its own runs. */
+  let lastPresentedRuns: OpenLesson['runs'] | undefined;
+  /** Identifies the poll whose join code was shown automatically. */
+  let introducedSecret = '';
+
+  const takeOver = (): void => actions.resume('presentation');
+
+  function follow(): void {
+    const { presenting, lesson, serverCount } = store.getState();
+    actions.followQuestion(presenting && lesson ? askedQuestionOf(lesson, serverCount) : null, lesson?.position.phase);
+  }
+
+  store.subscribe((state, previousState) => {
+    const { presenting, lesson, detour } = state;
+    const hasToggled = presenting !== previousState.presenting;
+    if (presenting && hasToggled) takeOver();
+    if (hasToggled || (presenting && lesson?.position !== previousState.lesson?.position)) follow();
+    if (previousState.presenting) lastPresentedRuns = previousState.lesson?.runs;
+    // During a detour, the phones keep the slide, so that students can go on answering.
+    const showsNoSlide = presenting ? lesson?.position.phase === 'ended' || (lesson === null && !hasToggled) : !detour;
+    const hasMoved = hasToggled || detour !== previousState.detour || lesson !== previousState.lesson;
+    if (showsNoSlide && hasMoved) void actions.showOnPhones(null);
+  });
+  // Another tab can start or end a poll during the presentation.
+  polls.store.subscribe((state, previousState) => {
+    if (selectRoom(state)?.secret !== selectRoom(previousState)?.secret) follow();
+  });
+
+  return {
+    takeOver,
+    begin() {
+      const { presenting, lesson, detour } = store.getState();
+      if (!presenting) return;
+      if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
+      takeOver();
+      const { poll } = polls.store.getState();
+      if (poll?.room && poll.questions.length === 0 && poll.room.secret !== introducedSecret) {
+        introducedSecret = poll.room.secret;
+        store.setState({ dialog: 'qrCode' });
+      }
+      follow();
+    },
+  };
+}
+
+/** Describes the current question's rounds for the speaker notes, which also show the counts of an open round. */
+export function pollNotesOf(state: PollState): PollNotes {
+  const question = selectQuestion(state);
+  const isConnected = selectRoom(state) !== null && state.status === 'connected';
+  return {
+    hands: question ? lastRoundOf(question).hands : [],
+    poll: {
+      round: roundStatusOf(question),
+      counts: question ? countRounds(question) : [],
+      closesRound: selectClosesRound(state),
+      participantCount: isConnected ? state.participantCount : null,
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import { useShallow } from 'zustand/react/shallow';
+import { JoinInstructions } from '../../components/poll/JoinInstructions.tsx';
+import { Button } from '../../kit/controls/index.ts';
+import { actions } from '../../store/index.ts';
+import {
+  pollActions,
+  previousAsksAgain,
+  roundStatusOf,
+  selectQuestion,
+  selectRoom,
+  usePolls,
+} from '../../store/poll/instructor/index.ts';
+import { keepFocus } from './ClickerButtons.tsx';
+import styles from './PollPanel.module.css';
+import { projectorText } from './text.ts';
+
+const { poll: text } = projectorText;
+
+/** The column next to a poll's options: how to join, how many have answered, and the button for another round. */
+export function PollPanel() {
+  const room = usePolls(selectRoom);
+  const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));
+  const canAskAgain = usePolls((state) => state.isAsking) && !round.isOpen;
+  const hasClickerHint = usePolls((state) => previousAsksAgain(selectQuestion(state)));
+  const isTyping = usePolls((state) => state.isTypingHandCounts);
+  return (
+    <section className={styles.panel} aria-label={text.title}>
+      {room && <JoinInstructions room={room} />}
+      <div className={styles.round}>
+        {/* The total stays hidden during typing, because it would reveal the first option's count. */}
+        {!isTyping && <b>{text.answered(round.total)}</b>}
+        <p role="status">{text.roundStatus(round)}</p>
+      </div>
+      <div className={styles.action}>
+        {canAskAgain && (
+          <Button onMouseDown={keepFocus} onClick={pollActions.askAgain}>
+            {text.askAgain}
+          </Button>
+        )}
+        {canAskAgain && hasClickerHint && <p>{text.clickerHint}</p>}
+      </div>
+    </section>
+  );
+}
+
+/** Says in a slide's header that the poll needs attention. The dialog with the join code has the details. */
+export function PollProblem({ problem }: { readonly problem: keyof typeof text.problems }) {
+  return (
+    <span role="status" className={styles.problem}>
+      <Button variant="headline" onMouseDown={keepFocus} onClick={() => actions.openDialog('qrCode')}>
+        {text.problems[problem]}
+      </Button>
+    </span>
+  );
+}

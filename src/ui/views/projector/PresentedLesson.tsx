@@ -1,0 +1,58 @@
+import type { ReactNode } from 'react';
+import type { SlidePoll } from '../../components/slide/PollBody.tsx';
+import type { ElementSize } from '../../hooks/use-size.ts';
+import type { OpenLesson } from '../../store/index.ts';
+import {
+  countRounds,
+  type PollState,
+  roundStatusOf,
+  selectQuestion,
+  selectRoom,
+  usePolls,
+} from '../../store/poll/instructor/index.ts';
+import { LessonSlide } from './LessonSlide.tsx';
+import { PollPanel, PollProblem } from './PollPanel.tsx';
+import { HandCountStatus, useHandControls } from './show-of-hands.tsx';
+import { useShowOnPhones } from './use-show-on-phones.ts';
+
+interface Props {
+  readonly openLesson: OpenLesson;
+  readonly size: ElementSize;
+  readonly controls: ReactNode;
+  readonly taskControls: ReactNode;
+}
+
+const panel = <PollPanel />;
+
+/** A lesson's slide in front of a class, which answers on phones or with a show of hands. */
+export function PresentedLesson({ openLesson, ...slideProps }: Props) {
+  const poll = useSlidePoll(openLesson);
+  const problem = usePolls(selectProblem);
+  const countsHands = usePolls((state) => state.isTypingHandCounts || (state.isAsking && selectRoom(state) === null));
+  const status = countsHands ? <HandCountStatus showsTotal={!poll} /> : problem && <PollProblem problem={problem} />;
+  return (
+    <LessonSlide
+      {...{ openLesson, poll, status, ...slideProps }}
+      optionControls={useHandControls()}
+      onShown={useShowOnPhones(openLesson)}
+    />
+  );
+}
+
+function selectProblem(state: PollState) {
+  if (selectRoom(state) === null) return null;
+  if (state.status === 'connected') return state.isUnsaved ? 'unsaved' : null;
+  return state.status === 'connecting' ? 'connecting' : 'disconnected';
+}
+
+/** Returns undefined for a slide with the usual layout. A show of hands keeps that layout until it has bars. */
+function useSlidePoll({ position }: OpenLesson): SlidePoll | undefined {
+  const question = usePolls(selectQuestion);
+  const isLive = usePolls(selectRoom) !== null;
+  if (question === undefined) return undefined;
+  const rounds = countRounds(question);
+  const { number, isOpen } = roundStatusOf(question);
+  const hasBars = rounds.length > 0 && (number > 1 || !isOpen);
+  if (!hasBars && (!isLive || position.phase === 'explaining')) return undefined;
+  return { rounds: isOpen ? [] : rounds, panel };
+}

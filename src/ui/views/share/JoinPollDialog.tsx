@@ -1,0 +1,46 @@
+import { useState } from 'react';
+import { ConnectionStatus } from '../../components/poll/ConnectionStatus.tsx';
+import { JoinInstructions } from '../../components/poll/JoinInstructions.tsx';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { useStore } from '../../store/index.ts';
+import { type PollRoom, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
+import styles from './JoinPollDialog.module.css';
+import { QrCodeDialog } from './QrCodeDialog.tsx';
+import { shareText } from './text.ts';
+import { useCloseOnClicker } from './use-close-on-clicker.ts';
+
+const labels = {
+  title: 'Join the poll on your phone',
+  privacy: 'Scan the QR code, or type the URL and the join code. Your answers are anonymous.',
+  runQrCode: 'Show the QR code for this run',
+} as const;
+
+/** A presentation with a live poll shows the code for joining it first, and otherwise the code for the run. */
+export function PollOrRunQrCodeDialog({ onClose }: { readonly onClose: () => void }) {
+  const room = usePolls(selectRoom);
+  const [showsRun, setShowsRun] = useState(() => !useStore.getState().presenting);
+  if (room === null || showsRun) return <QrCodeDialog onClose={onClose} />;
+  return <JoinPollDialog {...{ room, onClose }} onShowRun={() => setShowsRun(true)} />;
+}
+
+interface Props {
+  readonly room: PollRoom;
+  readonly onClose: () => void;
+  readonly onShowRun: () => void;
+}
+
+function JoinPollDialog({ room, onClose, onShowRun }: Props) {
+  useCloseOnClicker(onClose);
+  return (
+    <Dialog title={labels.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
+      <div className={styles.layout}>
+        <JoinInstructions room={room} />
+        <div className={styles.details}>
+          {room.siteUrl !== '' && <p>{labels.privacy}</p>}
+          <ConnectionStatus />
+          <Button onClick={onShowRun}>{labels.runQrCode}</Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,49 @@
+import { useState } from 'react';
+import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
+import { pollActions, type PollResults, toResults, usePolls } from '../../../store/poll/instructor/index.ts';
+import { ConfirmDialog } from './ConfirmDialog.tsx';
+import { downloadResults } from './download-results.ts';
+import styles from './LivePollCard.module.css';
+import { livePollText } from './text.ts';
+
+/** The results of ended polls and of shows of hands, newest first. */
+export function PastResults() {
+  const poll = usePolls((state) => state.poll);
+  const pastResults = usePolls((state) => state.pastResults);
+  const [toDelete, setToDelete] = useState<PollResults | null>(null);
+  const list = [...pastResults, ...(poll?.room === null ? [toResults(poll)] : [])]
+    .filter(({ questions }) => questions.length > 0)
+    .toReversed();
+  if (list.length === 0) return null;
+  return (
+    <details className={styles.past}>
+      <summary>{livePollText.pastResults(list.length)}</summary>
+      <ul>
+        {list.map((results) => {
+          const title = livePollText.resultsTitle(results);
+          return (
+            <li key={results.startedAt}>
+              <p>
+                <b>{title}</b> {livePollText.resultsSummary(results)}
+              </p>
+              <Button aria-label={livePollText.downloadNamed(title)} onClick={() => downloadResults(results)}>
+                {livePollText.downloadShort}
+              </Button>
+              <IconButton variant="quiet" label={livePollText.deleteNamed(title)} onClick={() => setToDelete(results)}>
+                <icons.Cross />
+              </IconButton>
+            </li>
+          );
+        })}
+      </ul>
+      {toDelete && (
+        <ConfirmDialog
+          action={livePollText.delete}
+          question={livePollText.confirmDelete(livePollText.resultsTitle(toDelete))}
+          onConfirm={() => pollActions.deleteResults(toDelete.startedAt)}
+          onClose={() => setToDelete(null)}
+        />
+      )}
+    </details>
+  );
+}

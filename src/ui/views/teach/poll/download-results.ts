@@ -1,0 +1,6 @@
+import { saveFile } from '../../../components/image-export/files.ts';
+import { formatPollCsv, type PollResults } from '../../../store/poll/instructor/index.ts';
+import { livePollText } from './text.ts';
+
+export const downloadResults = (results: PollResults): void =>
+  saveFile(new Blob([formatPollCsv(results)], { type: 'text/csv' }), livePollText.fileName(results));

@@ -1,0 +1,35 @@
+import { pluralize } from '../../../../narration/index.ts';
+import type { PollResults } from '../../../store/poll/instructor/index.ts';
+
+const formatTime = (time: number) =>
+  new Date(time).toLocaleString('en-US', { dateStyle: 'medium', timeStyle: 'short' });
+
+export const livePollText = {
+  title: 'Live poll',
+  description: 'Students answer on their phones. One join code works for the whole lecture.',
+  noRelay:
+    'This site has no poll server. To get one, run this command on your laptop, and open the URL that it prints:',
+  command: 'npx raftarium --classroom',
+  withoutRelay: 'Without a server, you can type the counts of a show of hands on each question’s slide.',
+  available: (host: string) => `Poll server found at ${host}`,
+  start: 'Start poll',
+  cancel: 'Cancel',
+  close: 'Close',
+  running: 'Now present a lesson or a plan. Each question opens on the phones when you reach it.',
+  network: 'Network address',
+  download: 'Download results (CSV)',
+  end: 'End poll',
+  confirmEnd: 'End the poll? Its results stay here, and its join code stops working.',
+  pastResults: (count: number) => `Past results (${count})`,
+  resultsTitle: ({ startedAt }: PollResults) => formatTime(startedAt),
+  resultsSummary: ({ isShowOfHands, questions }: PollResults) =>
+    `${isShowOfHands ? 'Show of hands' : 'Live poll'} · ${pluralize(questions.length, 'question', 'questions')}`,
+  downloadShort: 'CSV',
+  downloadNamed: (title: string) => `Download the CSV of ${title}`,
+  delete: 'Delete',
+  deleteNamed: (title: string) => `Delete the results of ${title}`,
+  confirmDelete: (title: string) => `Delete the results of ${title}? This can’t be undone.`,
+  /** The Swedish format is the one with the year first. */
+  fileName: ({ startedAt }: PollResults) =>
+    `raftarium-poll-${new Date(startedAt).toLocaleString('sv').slice(0, 16).replace(' ', '-').replace(':', '')}.csv`,
+} as const;
