@@ -15,7 +15,7 @@ import { findLibraryScenario, SCENARIO_LIBRARY } from '../content/scenarios/inde
 import { readLink } from '../formats/link/index.ts';
 import { readEmbedAttributes } from '../ui/app/embed/attributes.ts';
 import { runCli } from './cli.ts';
-import { readListenOptions } from './server/listen-options.mjs';
+import { asksForServer, readListenOptions } from './server/listen-options.mjs';
 import { codeExamples, commandExamples, examplesMarkedAs, splitArguments } from './testing/manual-examples.ts';
 import { createTempFolder, type TempFolder } from './testing/session.ts';
 
@@ -25,7 +25,7 @@ const CHEAPER_COMMANDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** These commands serve the app until they are stopped, so only their options are checked. */
-const startsServer = ({ line }: { readonly line: string }): boolean => /^--(host|port)\b/.test(line);
+const startsServer = ({ line }: { readonly line: string }): boolean => asksForServer(splitArguments(line));
 
 /** These commands need an implementation of Raft, so the tests of the `test` command run them. */
 const testsImplementation = ({ line }: { readonly line: string }): boolean => /^test\b/.test(line);

@@ -14,6 +14,7 @@ const parts = {
   linearizability: './bench/linearizability/linearizability.mjs',
   search: './bench/model-checker/model-checker.mjs',
   logs: './bench/logs/logs.mjs',
+  classroom: './bench/classroom/classroom.mjs',
   page: './bench/page/desktop.mjs',
   phone: './bench/page/phone.mjs',
   size: './bench/page/size.mjs',

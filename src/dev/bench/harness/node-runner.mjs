@@ -9,9 +9,10 @@ import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
 /**
  * Runs `<path>.node.ts` and returns the line of JSON that it prints.
  * @param {string} path relative to the `bench` folder
+ * @param {readonly string[]} [args]
  * @returns {Promise<any>}
  */
-export async function runInNode(path) {
+export async function runInNode(path, args = []) {
   const name = basename(path);
   const outDir = `${repositoryRoot}/node_modules/.cache/bench/${name}`;
   const pendingBuild = build({
@@ -22,7 +23,7 @@ export async function runInNode(path) {
   });
   await withTimeout(LONG_WAIT_MS, `the ${name} benchmark to build`, pendingBuild);
   const file = `${outDir}/${name}.node.js`;
-  const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file], {
+  const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file, ...args], {
     encoding: 'utf8',
     timeout: LONG_WAIT_MS,
   });

@@ -5,14 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../setup/install.mjs';
 import { LONG_WAIT_MS } from '../harness/deadline.mjs';
+import { PRINT_USAGE_ON_EXIT, readUsage } from '../harness/resource-usage.mjs';
 import { LOG_GENERATORS } from './generators.mjs';
 
 export const title = 'Reading a 100 MB log, Node';
 
 const LOG_BYTES = 100_000_000;
 const WRITE_BYTES = 1_000_000;
-/** Makes the CLI print its resource usage as the last line of standard error. */
-const PRINT_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
 
 export async function measure() {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
@@ -58,9 +57,9 @@ function writeLog(path, lines) {
 function runCli(...args) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ['--import', PRINT_USAGE, `${repositoryRoot}/src/dev/raftarium.mjs`, ...args],
+    [...PRINT_USAGE_ON_EXIT, `${repositoryRoot}/src/dev/raftarium.mjs`, ...args],
     { encoding: 'utf8', timeout: LONG_WAIT_MS },
   );
   if (status !== 0) throw new Error(`The CLI exited with ${status}.\n${stdout}${stderr}`);
-  return JSON.parse(stderr.trimEnd().split('\n').at(-1) ?? '');
+  return readUsage(stderr);
 }

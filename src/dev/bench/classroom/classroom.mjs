@@ -1,0 +1,43 @@
+// Measures `raftarium --classroom` with thousands of phones on the loopback interface.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { buildCli, buildPage } from '../../package/build.mjs';
+import { runInNode } from '../harness/node-runner.mjs';
+
+export const title = 'Live polls on the loopback interface, Node';
+
+export async function measure() {
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
+  try {
+    await buildCli(folder);
+    await buildPage(folder);
+    /** @type {import('./classroom.node.ts').LectureResult[]} */
+    const results = await runInNode('classroom/classroom', [join(folder, 'raftarium.js')]);
+    return results.flatMap(({ rooms, studentsPerRoom, slideMs, countedAnswers, givenAnswers, relayBytes }) => {
+      const size = `${rooms} x ${studentsPerRoom} students`;
+      return [
+        {
+          metric: `${size}: slowest slide reaches 95% of the phones`,
+          value: `${Math.round(slideMs)} ms`,
+          target: '<= 500 ms',
+          isTargetMet: slideMs <= 500,
+        },
+        {
+          metric: `${size}: answers counted`,
+          value: `${countedAnswers} of ${givenAnswers}`,
+          target: 'all',
+          isTargetMet: countedAnswers === givenAnswers,
+        },
+        {
+          metric: `${size}: peak memory of the relay`,
+          value: `${Math.round(relayBytes / 1e6)} MB`,
+          target: '< 300 MB',
+          isTargetMet: relayBytes < 300e6,
+        },
+      ];
+    });
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
