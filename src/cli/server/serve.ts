@@ -52,8 +52,11 @@ async function serveClassroom(
   });
   // The polls continue even if nothing reads the log any more.
   process.stdout.on('error', () => {});
+  // Under npm, Ctrl+C arrives twice.
   for (const signal of ['SIGINT', 'SIGTERM'])
-    process.once(signal, () => void web.close().then(() => log('The server has stopped.')));
+    process.on(signal, () => {
+      if (web.server.listening) void web.close().then(() => log('The server has stopped.'));
+    });
 
   const joinUrls = web.networkUrls().map((url) => `${url}join`);
   const noNetwork = trustsProxy
