@@ -1,5 +1,5 @@
 import { CONFIGURATION_SUBSCRIPT, SubscriptText } from '../../components/text/SubscriptText.tsx';
-import { splitAtMatches } from './text-search.ts';
+import { splitAtMatches } from '../../components/text/text-search.ts';
 import styles from './SearchDialog.module.css';
 
 interface HighlightProps {

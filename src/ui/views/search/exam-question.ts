@@ -2,7 +2,7 @@
  * Recognizes exam questions about logs, such as which server can win or which entries are safe. The log editor answers
  * those.
  */
-import { containsAllTerms } from './text-search.ts';
+import { containsAllTerms } from '../../components/text/text-search.ts';
 
 /** Matches the terms of a log, such as "1 1 2" or "1, 1, 2". */
 const LOG_PATTERN = /\b\d{1,2}(?:[\s,|]+\d{1,2}){2}/;

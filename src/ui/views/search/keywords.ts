@@ -1,5 +1,5 @@
 /** Ranks entries by keywords, for queries that are whole questions. */
-import { containsAllTerms } from './text-search.ts';
+import { containsAllTerms } from '../../components/text/text-search.ts';
 import type { SearchEntry } from './entries.ts';
 
 /** Words that are too common to identify a topic. */

@@ -1,5 +1,11 @@
 /** The search itself: turns a query into a glossary topic and ranked results, grouped by kind. */
-import { startsWithTerms, startsWithWholeTerms, isSamePhrase, containsAllTerms, searchTermsOf } from './text-search.ts';
+import {
+  startsWithTerms,
+  startsWithWholeTerms,
+  isSamePhrase,
+  containsAllTerms,
+  searchTermsOf,
+} from '../../components/text/text-search.ts';
 import type { GlossarySection, GlossaryEntry } from '../../../content/glossary/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { SearchEntry, SearchEntryKind } from './entries.ts';

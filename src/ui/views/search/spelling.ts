@@ -1,5 +1,5 @@
 /** Spelling correction: replaces an unknown word with the closest word in the index. */
-import { containsAllTerms } from './text-search.ts';
+import { containsAllTerms } from '../../components/text/text-search.ts';
 import { editDistance } from '../../../formats/scenario/values/suggestions.ts';
 
 /** The maximum number of suggestions when there are no results. */
