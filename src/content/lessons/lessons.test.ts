@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../../sim/conditions/parse.ts';
 import { markerOfStep, runNameOfStep, playbackTargetFor } from './player.ts';
 import { gradeAnswer } from './grading.ts';
-import { LESSONS, SYLLABUS_TOPICS, LESSON_PLANS, type LessonQuestion, tour } from './index.ts';
+import { LESSONS, SYLLABUS_TOPICS, type LessonQuestion, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 import { gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import {
@@ -49,19 +49,6 @@ test('lessons have unique ids and are ordered by topic', () => {
   const topicIds = SYLLABUS_TOPICS.map(({ id }) => id);
   const topicIndexes = LESSONS.map(({ topic }) => topicIds.indexOf(topic));
   expect(topicIndexes).toEqual([...topicIndexes].sort((a, b) => a - b));
-});
-
-test('lesson plans list existing lessons and allow enough time for them', () => {
-  const ids = LESSONS.map(({ id }) => id);
-  for (const { lessonIds, minutes } of LESSON_PLANS) {
-    expect(lessonIds.length).toBeGreaterThan(0);
-    for (const id of lessonIds) expect(ids).toContain(id);
-    const lessonMinutes = LESSONS.filter(({ id }) => lessonIds.includes(id)).reduce(
-      (sum, lesson) => sum + lesson.minutes,
-      0,
-    );
-    expect(minutes).toBeGreaterThanOrEqual(lessonMinutes);
-  }
 });
 
 describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (id, lesson) => {

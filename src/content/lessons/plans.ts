@@ -1,8 +1,15 @@
 /**
- * The lesson plans. A plan's time beyond the length of its lessons is for polls and discussion. `lessonIds` are
- * released ids, so some differ from the lessons' titles. The lessons are in `syllabus`.
+ * The ready-made lesson plans. Each one skips enough steps to fit into its class with polls and discussion. `lessonIds`
+ * are released ids, so some differ from the lessons' titles. The lessons are in `syllabus`.
  */
 import type { Lesson, LessonPlan } from './types.ts';
+
+const CORE_SKIPPED_STEPS = {
+  'normal-election': ['next-election'],
+  'log-replication': ['who-applied'],
+  'minority-partition': ['who-can-win'],
+  'figure-8-rule': ['s5-tries'],
+};
 
 const CLASS_PLANS: readonly LessonPlan[] = [
   {
@@ -13,6 +20,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     minutes: 50,
     classMinutes: 50,
     lessonIds: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
+    skippedSteps: CORE_SKIPPED_STEPS,
   },
   {
     id: 'two-classes',
@@ -25,6 +33,13 @@ const CLASS_PLANS: readonly LessonPlan[] = [
       ...['normal-election', 'split-vote', 'log-replication', 'leader-crashes', 'minority-partition'],
       ...['figure-7', 'figure-8', 'figure-8-rule', 'lost-promises', 'sizes'],
     ],
+    skippedSteps: {
+      ...CORE_SKIPPED_STEPS,
+      'leader-crashes': ['heartbeat'],
+      'figure-7': ['refusals'],
+      'lost-promises': ['what-is-removed'],
+      sizes: ['three', 'three-write', 'halves', 'no-winner'],
+    },
   },
   {
     id: 'second-class',
@@ -34,18 +49,27 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     minutes: 50,
     classMinutes: 50,
     lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
+    skippedSteps: {
+      'back-with-term-17': ['who-can-win'],
+      'deaf-leader': ['loyal-voters'],
+      'half-of-the-links': ['next-leader'],
+      'what-may-go': ['sent-again'],
+    },
   },
   {
     id: 'third-class',
     title: 'Class 3: Membership changes',
     summary: 'Joint consensus and single-server changes',
-    goal: 'This class covers joint consensus, the single-server change bug found in 2015, and how to add, replace and remove servers.',
+    goal: 'This class covers why majorities must overlap, joint consensus, and how to add, replace and remove servers.',
     minutes: 50,
     classMinutes: 50,
-    lessonIds: [
-      ...['two-majorities', 'both-must-agree', 'bug-of-2015'],
-      ...['a-new-server', 'replacing-a-server', 'removing-the-leader'],
-    ],
+    lessonIds: ['two-majorities', 'both-must-agree', 'a-new-server', 'replacing-a-server', 'removing-the-leader'],
+    skippedSteps: {
+      'both-must-agree': ['not-a-member', 'earlier'],
+      'a-new-server': ['counts-at-once', 'does-not-know', 'your-turn'],
+      'replacing-a-server': ['old-name'],
+      'removing-the-leader': ['too-early'],
+    },
   },
   {
     id: 'fourth-class',
@@ -55,10 +79,16 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     minutes: 50,
     classMinutes: 50,
     lessonIds: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
+    skippedSteps: {
+      'stale-read': ['properties', 'your-turn'],
+      'ask-a-majority': ['cost'],
+      'send-it-again': ['snapshot', 'expired'],
+      leases: ['paused', 'stalled', 'disloyal', 'no-drift', 'restarted'],
+    },
   },
   {
     id: 'two-minutes',
-    title: 'Membership changes in two minutes',
+    title: 'Membership changes in brief',
     summary: 'A short demo',
     goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
     minutes: 2,

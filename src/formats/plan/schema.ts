@@ -3,6 +3,14 @@ import * as v from 'valibot';
 import { isRecord } from '../../sim/util/validation.ts';
 import { formatJsonPath, type JsonPath } from '../scenario/file/json-parser.ts';
 import { STORY_LIMITS } from '../scenario/file/limits.ts';
+import {
+  booleanSchema,
+  integerSchema,
+  listSchema,
+  multilineTextSchema,
+  objectSchema,
+  textSchema,
+} from '../scenario/values/schemas.ts';
 import type { Plan, PlanResult } from './types.ts';
 
 export const PLAN_LIMITS = {
@@ -26,67 +34,52 @@ const VERSION = 1;
 export const NOT_A_PLAN = `This is not a plan. A plan starts with “{ "${VERSION_FIELD}": ${VERSION}, ... }”.`;
 export const TOO_LARGE = `A plan can have at most ${PLAN_LIMITS.size} characters, including its scenarios.`;
 
-const textUpTo = (length: number) =>
-  v.pipe(v.string('Expected text.'), v.maxLength(length, `The text can have at most ${length} characters.`));
-const requiredText = (length: number, message: string) => v.pipe(textUpTo(length), v.regex(/\S/, message));
+const requiredText = (label: string, length: number) =>
+  v.pipe(multilineTextSchema(label, length), v.regex(/\S/, `${label} must not be empty.`));
 
-function integerIn(min: number, max: number) {
-  const message = `Expected a whole number from ${min} to ${max}.`;
-  return v.pipe(v.number(message), v.integer(message), v.minValue(min, message), v.maxValue(max, message));
-}
+/** Any characters are allowed, because the text is a name or has its own reader. */
+const rawText = (label: string, length: number) =>
+  v.pipe(textSchema(label), v.maxLength(length, `${label} can have at most ${length} characters.`));
 
-/** Checks the length first, so that a huge list is rejected without looking at its items. */
-const listOf = <Item extends v.GenericSchema>(item: Item, maxLength: number, message: string) =>
-  v.pipe(
-    v.unknown(),
-    v.check((value) => !Array.isArray(value) || value.length <= maxLength, message),
-    v.array(item, 'Expected a list.'),
-  );
+const id = rawText('An id', MAX_ID_LENGTH);
+const link = rawText('A link', PLAN_LIMITS.size);
+const skippedSteps = v.exactOptional(listSchema('“skippedSteps”', id, MAX_SKIPPED_STEPS));
 
-const objectOf = <Entries extends v.ObjectEntries>(entries: Entries) =>
-  v.strictObject(entries, ({ expected, received }) => {
-    if (expected === 'never') return `Unknown field. The fields are ${Object.keys(entries).join(', ')}.`;
-    return received === 'undefined' ? 'This field is required.' : 'Expected an object.';
-  });
-
-const id = textUpTo(MAX_ID_LENGTH);
-const longText = textUpTo(PLAN_LIMITS.size);
-const skippedSteps = v.exactOptional(
-  listOf(id, MAX_SKIPPED_STEPS, `At most ${MAX_SKIPPED_STEPS} steps can be skipped.`),
-);
-const ANSWER_COUNT = `A question needs 2 to ${PLAN_LIMITS.answerCount} answers.`;
-
-const answer = objectOf({
-  text: requiredText(PLAN_LIMITS.answer, 'Enter the answer.'),
-  right: v.optional(v.boolean('Expected true or false.'), false),
-  because: v.optional(textUpTo(PLAN_LIMITS.explanation), ''),
+const answer = objectSchema('An answer', {
+  text: requiredText('An answer', PLAN_LIMITS.answer),
+  right: v.optional(booleanSchema('“right”'), false),
+  because: v.optional(multilineTextSchema('An explanation', PLAN_LIMITS.explanation), ''),
 });
 
 const item = v.variant(
   'kind',
   [
-    objectOf({ kind: v.picklist(['lesson', 'scenario']), id, skippedSteps }),
-    objectOf({ kind: v.literal('scenarioFile'), text: longText, skippedSteps }),
-    objectOf({ kind: v.literal('run'), link: longText, skippedSteps }),
-    objectOf({ kind: v.literal('quiz'), id, variant: v.optional(integerIn(1, 99), 1) }),
-    objectOf({
+    objectSchema('An item', { kind: v.picklist(['lesson', 'scenario']), id, skippedSteps }),
+    objectSchema('An item', {
+      kind: v.literal('scenarioFile'),
+      text: rawText('A scenario', PLAN_LIMITS.size),
+      skippedSteps,
+    }),
+    objectSchema('An item', { kind: v.literal('run'), link, skippedSteps }),
+    objectSchema('An item', { kind: v.literal('quiz'), id, variant: v.optional(integerSchema('“variant”', 1, 99), 1) }),
+    objectSchema('A question', {
       kind: v.literal('question'),
-      text: requiredText(PLAN_LIMITS.question, 'Enter the question.'),
+      text: requiredText('A question', PLAN_LIMITS.question),
       answers: v.pipe(
-        listOf(answer, PLAN_LIMITS.answerCount, ANSWER_COUNT),
-        v.minLength(2, ANSWER_COUNT),
+        listSchema('The list of answers', answer, PLAN_LIMITS.answerCount),
+        v.minLength(2, 'A question needs at least two answers.'),
         v.someItem(({ right }) => right, 'Mark at least one answer as correct.'),
       ),
-      picture: v.exactOptional(longText),
+      picture: v.exactOptional(link),
     }),
   ],
-  'An item’s kind must be lesson, scenario, scenarioFile, run, quiz or question.',
+  'An item’s “kind” must be lesson, scenario, scenarioFile, run, quiz or question.',
 );
 
-const planSchema = objectOf({
-  title: textUpTo(PLAN_LIMITS.title),
-  classMinutes: v.optional(integerIn(0, PLAN_LIMITS.classMinutes), 0),
-  items: listOf(item, PLAN_LIMITS.items, `A plan can have at most ${PLAN_LIMITS.items} items.`),
+const planSchema = objectSchema('A plan', {
+  title: rawText('The title', PLAN_LIMITS.title),
+  classMinutes: v.optional(integerSchema('“classMinutes”', 0, PLAN_LIMITS.classMinutes), 0),
+  items: listSchema('A plan', item, PLAN_LIMITS.items),
 });
 
 /** `path` leads to the invalid value, and is empty if the problem concerns the whole plan. */

@@ -64,7 +64,7 @@ export function ProjectorLayout() {
 function CurrentSlide({ size }: { readonly size: ElementSize }) {
   const openLesson = useStore(selectLesson);
   if (openLesson === null) return <FreeRunSlide {...{ size, controls }}>{liveViews}</FreeRunSlide>;
-  if (openLesson.position.phase === 'ended') return <EndingSlide {...{ size, controls }} lesson={openLesson.lesson} />;
+  if (openLesson.position.phase === 'ended') return <EndingSlide {...{ size, controls, openLesson }} />;
   return <PresentedLesson {...{ size, openLesson, controls, taskControls }} />;
 }
 

@@ -1,7 +1,9 @@
-/** Saves the slides of a lesson or a scenario as a PDF, with one slide per page. */
+/** Saves the slides of a lesson, a scenario or a plan as a PDF, with one slide per page. */
 import { lessonFromScenario } from '../../../content/lessons/from-scenario.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
 import type { Lesson, LessonRunSource } from '../../../content/lessons/types.ts';
+import { planText } from '../../../content/plans/text.ts';
+import type { Plan } from '../../../formats/plan/types.ts';
 import { actions } from '../../store/index.ts';
 import { stillSceneQuery } from '../../store/lessons/slide-queries.ts';
 import { saveFile, slugify } from '../image-export/files.ts';
@@ -11,23 +13,38 @@ import { paintSlide } from './slide-painter.ts';
 import { fileExportText } from './text.ts';
 import { type ExportJob, ExportProblem } from './use-export-job.ts';
 
-export type SlidesSource = { readonly lesson: Lesson } | LessonRunSource;
+export type SlidesSource = { readonly lesson: Lesson } | { readonly plan: Plan } | LessonRunSource;
 
 /** Resolves with the file's name. The open run doesn't change. */
 export async function saveSlidesPdf(source: SlidesSource, { signal, reportProgress }: ExportJob): Promise<string> {
-  const lesson = 'lesson' in source ? source.lesson : await fetchScenarioLesson(source);
-  const [runs, pdf] = await Promise.all([actions.fetchLessonRuns(lesson), createPdfDocument(lesson.title)]);
-  const slides = slidesOf(lesson);
-  for (const [i, slide] of slides.entries()) {
-    const scene = runs && (await actions.fetchScene(stillSceneQuery(slide, runs)));
-    if (scene === null) throw new ExportProblem(fileExportText.simulationFailed);
-    await pdf.addPage(paintSlide(<SlideView {...{ lesson, slide, scene }} />));
-    signal.throwIfAborted();
-    reportProgress(i + 1, slides.length);
+  const { title, lessons } = await fetchLessons(source);
+  const pdf = await createPdfDocument(title);
+  const pageCount = lessons.flatMap(slidesOf).length;
+  let savedCount = 0;
+  for (const lesson of lessons) {
+    const runs = await actions.fetchLessonRuns(lesson);
+    for (const slide of slidesOf(lesson)) {
+      const scene = runs && (await actions.fetchScene(stillSceneQuery(slide, runs)));
+      if (scene === null) throw new ExportProblem(fileExportText.simulationFailed);
+      await pdf.addPage(paintSlide(<SlideView {...{ lesson, slide, scene }} />));
+      signal.throwIfAborted();
+      reportProgress(++savedCount, pageCount);
+    }
   }
-  const name = `${['raftarium', slugify(lesson.title), 'slides'].filter(Boolean).join('-')}.pdf`;
+  const name = `${['raftarium', slugify(title), 'slides'].filter(Boolean).join('-')}.pdf`;
   saveFile(pdf.finish(), name);
   return name;
+}
+
+async function fetchLessons(source: SlidesSource): Promise<{ title: string; lessons: readonly Lesson[] }> {
+  if (!('plan' in source)) {
+    const lesson = 'lesson' in source ? source.lesson : await fetchScenarioLesson(source);
+    return { title: lesson.title, lessons: [lesson] };
+  }
+  const { resolvePlan } = await import('../../../content/plans/resolve.ts');
+  const { lessons } = await resolvePlan(source.plan, actions.fetchPlayedScenario);
+  if (lessons.length === 0) throw new ExportProblem(planText.nothingToPresent);
+  return { title: source.plan.title, lessons };
 }
 
 async function fetchScenarioLesson(source: LessonRunSource): Promise<Lesson> {

@@ -125,10 +125,14 @@ export function SlideView({
 const rulesDisabledThroughout = ({ disabledRules, comparison }: Scene): Scene['disabledRules'] =>
   disabledRules.filter((rule) => comparison?.scene.disabledRules.includes(rule) ?? true);
 
-/** Says where in the lesson the slide is, longest variant first. */
-function positionTexts({ title, sections, steps }: Lesson, slide: Slide, includesTitle: boolean): readonly string[] {
-  const step = slideText.step(slide.step + 1, steps.length);
-  if (!includesTitle) return [step];
+/** Says where in the lesson and its plan the slide is, longest variant first. */
+function positionTexts(
+  { title, sections, steps, planPosition }: Lesson,
+  slide: Slide,
+  includesTitle: boolean,
+): readonly string[] {
+  const part = planPosition && slideText.planPart(planPosition.part, planPosition.total);
+  const step = part && steps.length === 1 ? '' : slideText.step(slide.step + 1, steps.length);
   const titles = sections.length > 0 ? [`${title} (${sections.join(', ')})`, title] : [title];
-  return [...titles.map((text) => `${text} · ${step}`), step];
+  return [...(includesTitle ? titles : []), ''].map((text) => [part, text, step].filter(Boolean).join(' · '));
 }

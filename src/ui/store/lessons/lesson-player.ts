@@ -70,8 +70,8 @@ export interface LessonPlayer {
   openAt(id: string, step: string, openMode: LessonOpenMode): Promise<string>;
   /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
   openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string>;
-  /** Opens the plan's current part at a step. Resolves like `openAt`. */
-  openPlanPart(plan: OpenPlan, step: number, openMode: LessonOpenMode): Promise<string>;
+  /** Opens the plan's current part, by default at its start. Resolves like `openAt`. */
+  openPlanPart(plan: OpenPlan, openMode: LessonOpenMode, position?: LessonPosition): Promise<string>;
   /** Opens a lesson with this state, whichever run is open now. Resolves like `openAt`. */
   open(openLesson: OpenLesson, openMode: LessonOpenMode): Promise<string>;
   /** Moves the open lesson directly to a position. */
@@ -220,11 +220,16 @@ export function createLessonPlayer({
     void control.setPlaybackLimit(null);
   }
 
-  async function start(lesson: Lesson, step: number, origin: Origin, openMode: LessonOpenMode): Promise<string> {
+  async function start(
+    lesson: Lesson,
+    at: number | LessonPosition,
+    origin: Origin,
+    openMode: LessonOpenMode,
+  ): Promise<string> {
     const lessonRuns = await loadLessonRuns(lesson, scenarios);
     // Leave the state unchanged if the lesson's runs can't be loaded.
     if (lessonRuns === null) return lessonText.simulationStopped;
-    const position = startLesson(lesson, step);
+    const position = typeof at === 'number' ? startLesson(lesson, at) : at;
     return open(
       { lesson, runs: lessonRuns, ...origin, position, answerDraft: null, grade: null, handCounts: [] },
       openMode,
@@ -314,9 +319,9 @@ export function createLessonPlayer({
     return start(lesson, lesson.steps.length - 1, { isFromScenario: true, sharedLinkHash }, openMode);
   }
 
-  function openPlanPart(plan: OpenPlan, step: number, openMode: LessonOpenMode): Promise<string> {
+  function openPlanPart(plan: OpenPlan, openMode: LessonOpenMode, position?: LessonPosition): Promise<string> {
     const isFromScenario = plan.source.items[plan.itemIndexes[plan.part]!]!.kind !== 'lesson';
-    return start(plan.lessons[plan.part]!, step, { isFromScenario, plan }, openMode);
+    return start(plan.lessons[plan.part]!, position ?? 0, { isFromScenario, plan }, openMode);
   }
 
   function continueLesson(): void {

@@ -1,16 +1,10 @@
 /** Prepares a plan for presenting. This module loads on demand. */
 import type { ScenarioPlayer } from '../../../content/plans/linked-moment.ts';
 import { resolvePlan } from '../../../content/plans/resolve.ts';
+import { planText } from '../../../content/plans/text.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
-import { pluralize } from '../../../narration/index.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { LessonPlayer } from './lesson-player.ts';
-
-const text = {
-  nothingToPresent: 'This plan has no slides to present. Add a lesson, a scenario or a question.',
-  leftOut: (count: number) =>
-    `${pluralize(count, 'item', 'items')} of this plan cannot be presented and will be skipped. Teach shows why.`,
-};
 
 interface Dependencies {
   readonly notices: Pick<Notices, 'show'>;
@@ -29,9 +23,9 @@ export async function openPlan(
   const part = itemIndexes.findIndex((i) => i >= firstItem);
   const problem =
     part < 0
-      ? text.nothingToPresent
-      : await openPlanPart({ source, lessons, itemIndexes, part }, 0, 'pushHistoryEntry');
+      ? planText.nothingToPresent
+      : await openPlanPart({ source, lessons, itemIndexes, part }, 'pushHistoryEntry');
   if (problem !== '') notices.show('problem', problem);
-  else if (lessons.length < items.length) notices.show('info', text.leftOut(items.length - lessons.length));
+  else if (lessons.length < items.length) notices.show('info', planText.leftOut(items.length - lessons.length));
   return problem === '';
 }

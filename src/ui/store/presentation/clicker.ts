@@ -1,17 +1,19 @@
 /** Handles clicker presses: goes to the next or previous slide, or key event if no lesson is open. */
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
-import type { LessonState, OpenLesson } from '../lessons/state.ts';
+import type { LessonState, OpenLesson, OpenPlan } from '../lessons/state.ts';
+import type { Notices } from '../notices/notices.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
 import { countRounds, previousAsksAgain } from '../poll/instructor/rounds.ts';
 import { selectClosesRound, selectQuestion } from '../poll/instructor/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
-import { isOnLastSlide, previousSlidePosition } from './slide-positions.ts';
+import { isOnLastSlide, lastSlidePosition, previousSlidePosition } from './slide-positions.ts';
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState>;
   readonly lessons: LessonPlayer;
+  readonly notices: Pick<Notices, 'show'>;
   readonly polls: Polls;
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
 }
@@ -20,12 +22,12 @@ export interface Clicker {
   /** Does one thing: finishes an animation, closes a round, reveals an answer, or goes on to the next slide. */
   next(): void | Promise<void>;
   /** Goes back one slide, except after a question's first round, where it asks the question again. */
-  previous(): void;
+  previous(): void | Promise<void>;
   reveal(): void;
 }
 
 export function createClicker(
-  { store, lessons, search, polls }: Dependencies,
+  { store, lessons, notices, search, polls }: Dependencies,
   openNextLesson: (currentLesson: OpenLesson) => Promise<void>,
 ): Clicker {
   function reveal(): void {
@@ -38,6 +40,16 @@ export function createClicker(
     lessons.actions.revealAnswer();
   }
 
+  /** Opens the next part of a plan at its first slide, or the previous one at its last slide. */
+  async function changePart(plan: OpenPlan, offset: 1 | -1): Promise<void> {
+    const part = plan.part + offset;
+    const lesson = plan.lessons[part];
+    if (lesson === undefined) return;
+    const position = offset === 1 ? undefined : lastSlidePosition({ lesson }, lesson.steps.length - 1);
+    const problem = await lessons.openPlanPart({ ...plan, part }, 'keepHistoryEntry', position);
+    if (problem !== '') notices.show('problem', problem);
+  }
+
   return {
     reveal,
     next() {
@@ -45,6 +57,8 @@ export function createClicker(
       if (lesson === null) return search.nextKeyEvent();
       // An embed shows only the lesson that its author chose.
       if (embedded && isOnLastSlide(lesson)) return;
+      const { plan } = lesson;
+      if (plan && plan.part < plan.lessons.length - 1 && isOnLastSlide(lesson)) return changePart(plan, 1);
       switch (lesson.position.phase) {
         case 'doingTask':
           return lessons.actions.skipTask();
@@ -62,7 +76,8 @@ export function createClicker(
       const pollState = polls.store.getState();
       if (pollState.isAsking && previousAsksAgain(selectQuestion(pollState))) return polls.actions.askAgain();
       const position = previousSlidePosition(lesson);
-      if (position !== null) lessons.jumpTo(position);
+      if (position !== null) return lessons.jumpTo(position);
+      return lesson.plan && changePart(lesson.plan, -1);
     },
   };
 }

@@ -93,8 +93,8 @@ export function createPresentation(
     leavePresentation() {
       setState(NOT_PRESENTING);
       const { lesson } = getState();
-      // Close a lesson that was built from the scenario, but keep a question that came from a shared link.
-      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined) lessons.actions.leaveLesson();
+      // Close a lesson that was built from the scenario, but keep a shared question and the place in a plan.
+      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.plan) lessons.actions.leaveLesson();
     },
     presentNext: () => withPresenter((presenter) => presenter.press('next')),
     presentPrevious: () => withPresenter((presenter) => presenter.press('previous')),

@@ -1,5 +1,5 @@
 /** Carries out what a presenter does, and connects the projector view to the notes window. It loads on demand. */
-import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
+import { findFollowingLesson } from '../lessons/following-lesson.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import type { Syllabus } from '../lessons/syllabus.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';
@@ -43,8 +43,8 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
     return result;
   }
 
-  const getNextLesson = ({ lesson }: OpenLesson) =>
-    syllabus && findNextLesson(syllabus, lesson.id, getState().progress.plan ?? '').next;
+  const getNextLesson = (lesson: OpenLesson) =>
+    syllabus && findFollowingLesson(lesson, syllabus, getState().progress.plan ?? '').next;
 
   async function loadSyllabus(): Promise<void> {
     syllabus ??= await syllabusActions.fetchSyllabus();
@@ -135,8 +135,8 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
     if (!presenting) return;
     updateConnection();
     if (lesson === null) return scenario?.story.length ? lessons.actions.openScenarioAsLesson() : undefined;
-    // Presenting another lesson of the syllabus moves the talk on, so there is no earlier slide to return to.
-    if (!lesson.isFromScenario) setState({ detour: null });
+    // Presenting another lesson of the syllabus or a plan moves the talk on, so there is no earlier slide to return to.
+    if (!lesson.isFromScenario || lesson.plan) setState({ detour: null });
     const { step, phase } = lesson.position;
     // Only self-study has these phases.
     if (phase === 'observing' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));

@@ -1,17 +1,7 @@
 import { expect, test } from 'vitest';
 import { eventually } from '../testing/lessons.ts';
-import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
-import { startTestStore, type TestStore } from '../testing/test-store.ts';
-
-async function reload({ environment: { presentation, hash } }: TestStore): Promise<TestStore> {
-  presentation.closePage();
-  const testStore = await startTestStore((environment) => {
-    environment.hash = hash;
-    environment.presentation.savedPosition = presentation.savedPosition;
-  });
-  await settle();
-  return testStore;
-}
+import { presentTestLesson, pressClicker, reload, settle, shownSlide } from '../testing/presentation.ts';
+import { startTestStore } from '../testing/test-store.ts';
 
 test.each([false, true])('a reload returns to the same answer slide; during a detour: %s', async (takesDetour) => {
   const testStore = await presentTestLesson('s3-is-asked-twice');

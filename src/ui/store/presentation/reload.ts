@@ -1,5 +1,6 @@
 /** Saves the place of a presentation when the page closes, and returns to it after a reload. */
 import * as v from 'valibot';
+import { readPlanJson, toPlanJson } from '../../../formats/plan/schema.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
@@ -11,7 +12,7 @@ import type { PresentationPlace } from './state.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** The stored value is a `StoredRun` with this field added. A lesson from the syllabus needs only this field. */
+/** The stored value is a `StoredRun` with this field added. A lesson from the syllabus or a plan needs only this field. */
 const storedSlide = v.object({
   slide: v.object({
     /** '' for a lesson that was built from a scenario. */
@@ -19,19 +20,21 @@ const storedSlide = v.object({
     step: count,
     phase: v.fallback(v.picklist(['movingToStep', 'explaining', 'ended']), 'movingToStep'),
     handCounts: v.record(v.string(), v.array(count)),
+    plan: v.optional(v.object({ json: v.unknown(), item: count })),
   }),
 });
 
 export function serializePlace({ lesson: openLesson, run }: PresentationPlace): string {
   if (openLesson === null) return JSON.stringify(run);
-  const { lesson, isFromScenario, position, handCounts, earlierHandCounts } = openLesson;
+  const { lesson, isFromScenario, position, handCounts, earlierHandCounts, plan } = openLesson;
   const slide = {
     lessonId: isFromScenario ? '' : lesson.id,
     step: position.step,
     phase: position.phase,
     handCounts: { ...earlierHandCounts, ...(handCounts.length > 0 && { [position.step]: handCounts }) },
+    plan: plan && { json: toPlanJson(plan.source), item: plan.itemIndexes[plan.part] },
   };
-  return JSON.stringify({ ...(isFromScenario && run), slide });
+  return JSON.stringify({ ...(isFromScenario && !plan && run), slide });
 }
 
 interface Dependencies {
@@ -51,8 +54,15 @@ export async function restorePlace(
   const parsed = v.safeParse(storedSlide, value);
   const slide = parsed.success ? parsed.output.slide : null;
   await lessons.whenSettled();
+  const storedPlan = readPlanJson(slide?.plan?.json);
+  if (slide?.plan && 'plan' in storedPlan) {
+    // Go to the slide before presenting, so that a question at the start of the item doesn't open a round.
+    if (await lessons.actions.openPlan(storedPlan.plan, slide.plan.item))
+      lessons.jumpTo(slidePosition(getState().lesson!, slide.step, slide.phase));
+    await lessons.whenSettled();
+  }
   // After a reload during a detour, the URL names something other than the lesson.
-  if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id)
+  else if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id)
     await lessons.openAt(slide.lessonId, '', 'keepHistoryEntry');
   else if (run !== null && !getState().lesson?.isFromScenario) {
     if (getState().lesson !== null) lessons.actions.leaveLesson();

@@ -4,7 +4,10 @@ import { slideAt, slidesOf } from '../../../content/lessons/slides.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 
 /** Returns the position of the step's last slide, which is its answer if it has one. */
-export function lastSlidePosition({ lesson, earlierHandCounts }: OpenLesson, step: number): LessonPosition {
+export function lastSlidePosition(
+  { lesson, earlierHandCounts }: Pick<OpenLesson, 'lesson' | 'earlierHandCounts'>,
+  step: number,
+): LessonPosition {
   const position = startLesson(lesson, step);
   const { question } = lesson.steps[position.step]!;
   if (question === undefined || question.isUngraded) return position;

@@ -3,7 +3,7 @@ import { vi } from 'vitest';
 import { slideAt, slidesOf } from '../../../content/lessons/slides.ts';
 import { flushPromises } from './environment.ts';
 import { openTestLesson } from './lessons.ts';
-import type { TestStore } from './test-store.ts';
+import { startTestStore, type TestStore } from './test-store.ts';
 
 /** Lets the store finish everything that needs no animation frame. */
 export async function settle(): Promise<void> {
@@ -14,6 +14,16 @@ export async function settle(): Promise<void> {
 export async function presentTestLesson(step = ''): Promise<TestStore> {
   const testStore = await openTestLesson(step);
   testStore.actions.startPresentation();
+  await settle();
+  return testStore;
+}
+
+export async function reload({ environment: { presentation, hash } }: TestStore): Promise<TestStore> {
+  presentation.closePage();
+  const testStore = await startTestStore((environment) => {
+    environment.hash = hash;
+    environment.presentation.savedPosition = presentation.savedPosition;
+  });
   await settle();
   return testStore;
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { correctExplanation, gradeOption } from '../../../formats/multiple-choice.ts';
 import { Button } from '../../kit/controls/index.ts';
-import { findNextLesson, TOUR_ID } from '../../../content/lessons/next-lesson.ts';
+import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
@@ -12,17 +12,21 @@ import { Prose } from '../../components/text/Prose.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
+import { findFollowingLesson } from '../../store/lessons/following-lesson.ts';
 import styles from './LessonPanel.module.css';
 
 /** More review questions than this would feel like an exam. */
 const MAX_REVIEW_QUESTIONS = 2;
 
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
-export function LessonSummary({ openLesson: { lesson, isFromScenario }, children }: LessonPhaseProps) {
+export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
+  const { lesson, isFromScenario, plan: openPlan } = openLesson;
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
   const planId = useStore((state) => state.progress.plan ?? '');
-  const { next: nextLesson = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, planId) : {};
+  const { next: nextLesson = null, plan = null } = syllabus ? findFollowingLesson(openLesson, syllabus, planId) : {};
+  const openNext = (id: string) =>
+    openPlan ? actions.openPlan(openPlan.source, openPlan.itemIndexes[openPlan.part + 1]) : actions.openLesson(id);
   // Only the latest answer to each of this lesson's questions counts.
   const correctByQuestion = new Map(
     answers
@@ -48,7 +52,7 @@ export function LessonSummary({ openLesson: { lesson, isFromScenario }, children
       {children}
       <StepFooter hidesBackButton>
         {nextLesson && (
-          <Button variant="primary" onClick={() => void actions.openLesson(nextLesson.id)}>
+          <Button variant="primary" onClick={() => void openNext(nextLesson.id)}>
             <SubscriptText text={lessonPlayerText.nextLesson(nextLesson.title)} />
           </Button>
         )}

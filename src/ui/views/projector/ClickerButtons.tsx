@@ -13,8 +13,8 @@ export const keepFocus = (event: { preventDefault(): void }): void => event.prev
 /** The previous and next buttons, for presenting without a clicker. */
 export function ClickerButtons() {
   const action = useStore(({ lesson }) => nextActionOf(lesson));
-  const endedLessonId = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson.lesson.id : null));
-  const isEndOfCourse = useNextLesson(endedLessonId)?.next === null;
+  const endedLesson = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson : null));
+  const isEndOfCourse = useNextLesson(endedLesson)?.next === null;
   const isEndOfEmbed = useStore(({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson));
   const [label, name] = projectorText.next[usePolls(selectClosesRound) ? 'closeRound' : action];
   return (

@@ -1,32 +1,33 @@
 import type { ReactNode } from 'react';
-import type { Lesson } from '../../../content/lessons/types.ts';
 import { SlideHeader } from '../../components/slide/SlideHeader.tsx';
 import { SlideSurface } from '../../components/slide/SlideSurface.tsx';
 import { SlideText } from '../../components/slide/SlideText.tsx';
 import type { ElementSize } from '../../hooks/use-size.ts';
 import { Button } from '../../kit/controls/index.ts';
-import { actions } from '../../store/index.ts';
+import { actions, type OpenLesson } from '../../store/index.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 import { useNextLesson } from './use-next-lesson.ts';
 
 interface Props {
-  readonly lesson: Lesson;
+  readonly openLesson: OpenLesson;
   readonly size: ElementSize;
   readonly controls: ReactNode;
 }
 
 /** The slide after a lesson's last step, which introduces the next lesson. */
-export function EndingSlide({ lesson, size, controls }: Props) {
+export function EndingSlide({ openLesson, size, controls }: Props) {
   const { ending } = projectorText;
-  const { next: nextLesson, plan } = useNextLesson(lesson.id) ?? {};
+  const { lesson } = openLesson;
+  const { next: nextLesson, plan } = useNextLesson(openLesson) ?? {};
+  const finishedPlan = openLesson.plan?.lessons.at(-1) === lesson ? openLesson.plan.source : null;
   const details = plan ? [`${lesson.title} (${ending.inPlan(plan.position, plan.total)})`] : [];
   return (
     <SlideSurface size={size}>
       <SlideHeader
         {...{ size, controls }}
-        headline={ending.end}
-        details={[...details, lesson.title]}
+        headline={finishedPlan ? ending.planEnd : ending.end}
+        details={finishedPlan ? [finishedPlan.title, ''] : [...details, lesson.title]}
         isViolation={false}
       />
       <section className={styles.ending} aria-label={ending.end} role="status">
@@ -46,7 +47,7 @@ export function EndingSlide({ lesson, size, controls }: Props) {
             </p>
           </>
         )}
-        {nextLesson === null && <h2>{ending.wasLastLesson}</h2>}
+        {nextLesson === null && <h2>{finishedPlan ? ending.wasLastSlide : ending.wasLastLesson}</h2>}
       </section>
     </SlideSurface>
   );

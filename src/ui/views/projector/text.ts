@@ -41,6 +41,8 @@ export const projectorText = {
     next: (title: string) => `Next: ${title}`,
     open: 'Start lesson',
     keyboardHint: 'You can also press Page Down.',
+    planEnd: 'End of the plan',
+    wasLastSlide: 'That was the last slide.',
     wasLastLesson: 'That was the last lesson.',
     inPlan: (at: number, total: number) => `lesson ${at} of ${total} in the lesson plan`,
   },

@@ -1,10 +1,11 @@
-import { type NextLesson, findNextLesson } from '../../../content/lessons/next-lesson.ts';
-import { useStore } from '../../store/index.ts';
+import type { NextLesson } from '../../../content/lessons/next-lesson.ts';
+import { type OpenLesson, useStore } from '../../store/index.ts';
+import { findFollowingLesson } from '../../store/lessons/following-lesson.ts';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 
-/** Returns the lesson that follows `id`, or undefined until the syllabus has loaded. A null `id` loads nothing. */
-export function useNextLesson(id: string | null): NextLesson | undefined {
-  const syllabus = useSyllabus(id !== null);
+/** Returns the lesson that follows the open one, or undefined until the syllabus has loaded. Null loads nothing. */
+export function useNextLesson(openLesson: OpenLesson | null): NextLesson | undefined {
+  const syllabus = useSyllabus(openLesson !== null);
   const planId = useStore(({ progress }) => progress.plan ?? '');
-  return id === null ? undefined : syllabus && findNextLesson(syllabus, id, planId);
+  return openLesson === null ? undefined : syllabus && findFollowingLesson(openLesson, syllabus, planId);
 }

@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { readLink } from '../../formats/link/index.ts';
+import { writePageLink } from '../../formats/link/page-paths.ts';
+import { addItems, moveItem } from '../../formats/plan/editing.ts';
+import { readPlanFile } from '../../formats/plan/file.ts';
+import { writePlanLink } from '../../formats/plan/link.ts';
+import { writePlanFile } from '../../formats/plan/schema.ts';
+import { LESSON_PLANS, LESSONS } from '../lessons/index.ts';
+import { slidesOf } from '../lessons/slides.ts';
+import type { Lesson } from '../lessons/types.ts';
+import { itemsOfLink, loadLinkedPlan } from './links.ts';
+import { toPlan } from './ready-made.ts';
+import { resolveItem, resolvePlan, withStepShown } from './resolve.ts';
+import { ANSWERS, createMixedPlan, linkToQuestion } from './testing/mixed-plan.ts';
+import { trimLesson } from './trimming.ts';
+
+const noScenarios = () => Promise.resolve(null);
+const plan = await createMixedPlan();
+
+test('every ready-made plan skips only existing steps, and fits into its class with time to spare', async () => {
+  for (const readyMadePlan of LESSON_PLANS) {
+    const { items, time } = await resolvePlan(toPlan(readyMadePlan), noScenarios);
+    expect(items.map(({ problem }) => problem).join('')).toBe('');
+    const skippedCount = items.flatMap(({ steps }) => steps).filter(({ isShown }) => !isShown).length;
+    expect(skippedCount).toBe(Object.values(readyMadePlan.skippedSteps ?? {}).flat().length);
+    expect(time.minutes, readyMadePlan.id).toBeLessThan(readyMadePlan.classMinutes || Infinity);
+  }
+});
+
+test('skipping a step changes no other slide', () => {
+  const picturesOf = (lesson: Lesson) =>
+    slidesOf(lesson).map(({ step, kind, headline, runName, marker, since, focus, comparison }) =>
+      JSON.stringify([lesson.steps[step]!.id, kind, headline, runName, marker, since, focus, comparison]),
+    );
+  for (const lesson of LESSONS) {
+    const pictures = new Set(picturesOf(lesson));
+    const trimmedPictures = lesson.steps.flatMap(({ id }) => picturesOf(trimLesson(lesson, [id])));
+    expect(trimmedPictures.filter((picture) => !pictures.has(picture))).toEqual([]);
+  }
+});
+
+test('a step about the result of a task is skipped and shown together with the task', async () => {
+  const item = await resolveItem({ kind: 'lesson', id: 'heals-itself', skippedSteps: ['your-turn'] }, noScenarios);
+  expect(item.steps.filter(({ isShown }) => !isShown).map(({ id }) => id)).toEqual(['your-turn', 'healed']);
+  expect(withStepShown(item, 'healed', true)).toEqual({ kind: 'lesson', id: 'heals-itself' });
+});
+
+test('a plan survives its file and its link, even after an email program has changed the link', async () => {
+  expect(readPlanFile(`\uFEFF${writePlanFile(plan)}`)).toEqual({ plan });
+  const link = await writePlanLink(plan);
+  const target = await readLink(link);
+  expect(target.kind === 'page' && writePageLink(target.page, target.section)).toBe(link);
+  const mailedLink = `<https://example.org/raft/${link.slice(0, 60)}\r\n${link.slice(60)}>.`;
+  expect(await loadLinkedPlan(mailedLink)).toEqual({ plan });
+  expect(await loadLinkedPlan(link.slice(0, -9))).toEqual({ problem: expect.stringContaining('truncated') });
+});
+
+test('a ready-made plan has a short link', async () => {
+  expect(await loadLinkedPlan('#Plan/One-Class?fbclid=1')).toEqual({ plan: toPlan(LESSON_PLANS[0]!) });
+  expect(await loadLinkedPlan('#plan/fifth-class')).toEqual({ problem: expect.stringContaining('“fifth-class”') });
+  expect(await loadLinkedPlan('#teach')).toBeNull();
+});
+
+test.each([
+  ['{ "raftarium": 1 }', 'This is not a plan.'],
+  ['{ "raftariumPlan": 2 }', 'newer version'],
+  ['{ "raftariumPlan": 1,\n"title": }', 'Line 2: '],
+  ['{ "raftariumPlan": 1, "title": "", "items": [\n{ "kind": "video" }] }', 'Line 2, items[0].kind: An item’s'],
+  ['{ "raftariumPlan": 1, "title": "", "items": [{ "kind": "lesson" }] }', 'requires the field “id”'],
+  [' '.repeat(1_000_001), 'at most 1000000 characters'],
+])('an invalid file is rejected with the cause and its place: %#', (text, problem) => {
+  expect(readPlanFile(text)).toEqual({ problem: expect.stringContaining(problem) });
+});
+
+test('editing keeps a plan valid', () => {
+  expect(moveItem(plan, 0, 1).items.slice(0, 2)).toEqual([plan.items[1], plan.items[0]]);
+  expect(addItems(plan, Array(100).fill(plan.items[1]))).toMatchObject({ problem: expect.stringContaining('100') });
+  const answers = [ANSWERS[0]!, ANSWERS[0]!];
+  expect(addItems(plan, [{ kind: 'question', text: 'Why?', answers }])).toMatchObject({
+    problem: 'Mark at least one answer as correct.',
+  });
+});
+
+test('a pasted link becomes an item, or the reason why it cannot', async () => {
+  const read = (link: string) => itemsOfLink(link, noScenarios);
+  expect(await read(' https://example.org/#lesson/leases/over ')).toEqual({
+    items: [{ kind: 'lesson', id: 'leases' }],
+  });
+  const link = await linkToQuestion(ANSWERS);
+  expect(await read(`https://example.org/${link}`)).toEqual({ items: [{ kind: 'run', link }] });
+  expect(await read(await linkToQuestion([ANSWERS[0]!, ANSWERS[0]!]))).toEqual({
+    problem: expect.stringContaining('link for students'),
+  });
+  expect(await read('#help')).toEqual({ problem: expect.stringContaining('does not open') });
+});

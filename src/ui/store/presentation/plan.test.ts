@@ -1,0 +1,53 @@
+/** @module-tag slow */
+import { expect, test } from 'vitest';
+import { slidesOf } from '../../../content/lessons/slides.ts';
+import { createMixedPlan } from '../../../content/plans/testing/mixed-plan.ts';
+import { eventually } from '../testing/lessons.ts';
+import { pressClicker, reload, settle, shownSlide } from '../testing/presentation.ts';
+import { startTestStore, type TestStore } from '../testing/test-store.ts';
+
+const placeIn = (testStore: TestStore) => ({ part: testStore.state().lesson!.plan?.part, ...shownSlide(testStore) });
+
+async function presentPlan(firstItem: number): Promise<TestStore> {
+  const testStore = await startTestStore();
+  expect(await testStore.actions.openPlan(await createMixedPlan(), firstItem)).toBe(true);
+  testStore.actions.startPresentation();
+  await settle();
+  return testStore;
+}
+
+test('the clicker goes through every slide of a plan in both directions, and skips an unknown item', async () => {
+  const testStore = await presentPlan(0);
+  const { state } = testStore;
+  expect(JSON.stringify(state().notices)).toContain('skips an item');
+  const places = state().lesson!.plan!.lessons.flatMap((lesson, part) =>
+    slidesOf(lesson).map((_, index) => ({ part, index, isAtMoment: true })),
+  );
+  expect(places.at(-1)!.part).toBe(6);
+  for (const place of places) {
+    expect(placeIn(testStore)).toEqual(place);
+    await pressClicker(testStore, '>');
+    if (/movingToStep|watching/.test(state().lesson!.position.phase)) await pressClicker(testStore, '>');
+  }
+  await pressClicker(testStore, '>');
+  expect(state().lesson).toMatchObject({ plan: { part: 6 }, position: { phase: 'ended' } });
+  for (const place of [...places.toReversed(), places[0]]) {
+    await pressClicker(testStore, '<');
+    expect(placeIn(testStore)).toEqual(place);
+  }
+});
+
+test.each([1, 3])('item %i keeps its slide through a detour, an exit and a reload', async (firstItem) => {
+  const testStore = await presentPlan(firstItem + 1);
+  const { actions, environment } = testStore;
+  await pressClicker(testStore, '<');
+  const place = placeIn(testStore);
+  actions.startDetour('run');
+  await pressClicker(testStore, '>');
+  actions.leavePresentation();
+  actions.startPresentation();
+  await environment.advance(600);
+  expect(placeIn(testStore)).toEqual(place);
+  const reloaded = await reload(testStore);
+  await eventually(() => expect([reloaded.state().presenting, placeIn(reloaded)]).toEqual([true, place]));
+});
