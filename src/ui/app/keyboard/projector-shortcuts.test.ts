@@ -1,12 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
-import {
-  askedQuestionOf,
-  countRounds,
-  pollActions,
-  selectQuestion,
-  usePolls,
-} from '../../store/poll/instructor/index.ts';
+import { countRounds, pollActions, selectQuestion, usePolls } from '../../store/poll/instructor/index.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
@@ -62,7 +56,8 @@ describe('counting a show of hands', () => {
   test('while a question is open, a digit counts a hand and U undoes the last one', () => {
     const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
     show({ lesson: lessonAtQuestion as unknown as State['lesson'] });
-    pollActions.followQuestion(askedQuestionOf(useStore.getState().lesson!, 5), 'asking');
+    const options = question.prompt.answers.map(({ text }) => ({ text, isCorrect: false }));
+    pollActions.followQuestion({ key: '', title: '', text: '', options }, 'asking');
     const getCounts = () => countRounds(selectQuestion(usePolls.getState())!);
     // The question has only two answers, so 3 is ignored.
     for (const key of '2213') press(key);

@@ -1,20 +1,15 @@
-import { max } from 'd3';
 import type { ReactNode } from 'react';
-import { pollQuestionText } from '../../../content/lessons/poll-choices.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import { type AnswerOption, optionText } from '../../../formats/multiple-choice.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
 import { countPictureParts, Picture } from '../picture/Picture.tsx';
-import { questionText } from '../question/text.ts';
-import { asSentence } from '../text/as-sentence.ts';
-import type { TextRun } from './layout.ts';
 import styles from './PollBody.module.css';
+import { type PollHeadings, pollTextOf } from './poll-content.ts';
 import { layOutPoll } from './poll-layout.ts';
 import { PollOptions } from './PollOptions.tsx';
 import { Paragraph } from './SlideFooter.tsx';
 import type { OptionControls } from './SlideOptions.tsx';
-import { slideText } from './text.ts';
 
 export interface SlidePoll {
   /** The count of each option in each round. It is empty while a round is open, so that it doesn't sway the class. */
@@ -28,28 +23,20 @@ interface Props {
   readonly scene: Scene | null;
   readonly choices: readonly AnswerOption[];
   readonly size: ElementSize;
-  readonly poll: SlidePoll;
+  readonly poll: SlidePoll | undefined;
   readonly optionControls: OptionControls | undefined;
-  /** The slide's headline, if the header doesn't show it. */
-  readonly headline: string;
+  readonly headings: PollHeadings;
 }
 
 /** Everything below the header of a poll's question or answer: the picture, and the options next to it. */
-export function PollBody({ slide, scene, choices, size, poll: { rounds, panel }, optionControls, headline }: Props) {
-  const question = slide.question!;
+export function PollBody({ slide, scene, choices, size, poll, optionControls, headings }: Props) {
   const isRevealed = slide.kind === 'answer';
-  const captions = [slide.caption === question.text ? '' : slide.caption, slide.comparison?.caption];
-  const hint = question.prompt.kind === 'log' && !isRevealed ? slideText.logOptionsHint : '';
-  const caption = [
-    { text: headline && asSentence(headline), isBold: true },
-    { text: [...captions, hint].filter(Boolean).join(' ') },
-  ];
-  const paragraphs = isRevealed
-    ? [[{ text: pollQuestionText(question), isBold: true }], ...describeCommonMistake(choices, rounds.at(-1) ?? [])]
-    : [];
-  const partCount = scene === null ? 0 : countPictureParts(scene);
+  const rounds = poll?.rounds ?? [];
+  const hasPanel = poll !== undefined && !isRevealed;
+  const { caption, paragraphs } = pollTextOf(slide, headings, choices, rounds.at(-1) ?? []);
+  const partCount = scene === null || slide.focus.views.length === 0 ? 0 : countPictureParts(scene);
   const options = choices.map(optionText);
-  const layout = layOutPoll({ partCount, caption, paragraphs, options, hasPanel: !isRevealed }, size);
+  const layout = layOutPoll({ partCount, caption, paragraphs, options, hasPanel }, size);
   const { isStacked, pictureColumnWidth, pictureSize, isCaptionBelowPicture, textSize } = layout;
   return (
     <div className={styles.body} data-stacked={isStacked || undefined}>
@@ -67,19 +54,7 @@ export function PollBody({ slide, scene, choices, size, poll: { rounds, panel },
         ))}
         <PollOptions {...{ choices, rounds, layout, isRevealed }} controls={optionControls} />
       </div>
-      {!isRevealed && <div className={styles.panel}>{panel}</div>}
+      {hasPanel && <div className={styles.panel}>{poll.panel}</div>}
     </div>
   );
-}
-
-/** Returns one paragraph about the wrong option with the most answers, or none if there is nothing to say. */
-function describeCommonMistake(choices: readonly AnswerOption[], counts: readonly number[]): TextRun[][] {
-  const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (counts[i] ?? 0)));
-  const highestCount = max(wrongCounts) ?? 0;
-  if (highestCount === 0) return [];
-  const option = wrongCounts.indexOf(highestCount);
-  const { misconception = '', because = '' } = choices[option]!;
-  if (misconception === '' && because === '') return [];
-  const text = misconception === '' ? because : `“${asSentence(misconception)}”`;
-  return [[{ text: slideText.commonMistake(questionText.optionLetter(option)), isBold: true }, { text }]];
 }

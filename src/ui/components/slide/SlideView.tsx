@@ -1,5 +1,4 @@
 import { type ReactNode, useMemo } from 'react';
-import { pollQuestionText } from '../../../content/lessons/poll-choices.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
@@ -8,6 +7,7 @@ import type { ElementSize } from '../../hooks/use-size.ts';
 import { countPictureParts, Picture } from '../picture/Picture.tsx';
 import { choicesOf, footerContentOf, footerHeightOf } from './footer-content.ts';
 import { layOutFooter, pictureSizeFor, SLIDE_SIZE } from './layout.ts';
+import { pollHeadingsOf } from './poll-content.ts';
 import { PollBody, type SlidePoll } from './PollBody.tsx';
 import { SlideFooter } from './SlideFooter.tsx';
 import { SlideHeader } from './SlideHeader.tsx';
@@ -68,9 +68,10 @@ export function SlideView({
   const hidesVerdicts = slide.kind === 'question';
   const violatedProperty = scene === null || hidesVerdicts ? '' : violatedPropertyIn(scene);
   const isComplete = scene !== null && !isBusy && !isApproaching;
-  const isPoll = poll !== undefined && choices.length > 0;
-  // A poll has no footer for its question, so the question becomes the headline.
-  const headline = isPoll && slide.kind === 'question' ? pollQuestionText(slide.question!) : slide.headline;
+  // Without a picture, the options fill the slide as they do in a poll.
+  const isPoll = choices.length > 0 && (poll !== undefined || slide.focus.views.length === 0);
+  const pollHeadings = isPoll ? pollHeadingsOf(lesson, slide) : null;
+  const headline = pollHeadings?.headline ?? slide.headline;
   return (
     <SlideSurface
       size={size}
@@ -88,11 +89,8 @@ export function SlideView({
         details={positionTexts(lesson, slide, !isApproaching && headline !== lesson.title)}
         isViolation={violatedProperty !== ''}
       />
-      {isPoll ? (
-        <PollBody
-          {...{ slide, scene, choices, size, poll, optionControls }}
-          headline={slide.headline === headline || slide.headline === lesson.title ? '' : slide.headline}
-        />
+      {pollHeadings ? (
+        <PollBody {...{ slide, scene, choices, size, poll, optionControls }} headings={pollHeadings} />
       ) : (
         <>
           <div className={styles.picture} data-has-panel={sidePanel ? '' : undefined}>

@@ -40,14 +40,17 @@ const LETTER_WIDTH = 50;
 const OPTION_PADDING = 9;
 const BARS_HEIGHT = 50;
 
+/** A headline on two lines makes the header this much taller. */
+const WRAPPED_HEADLINE_EXCESS = 4;
 const MIN_SIDE_BY_SIDE_WIDTH = 1200;
 const MIN_PICTURE_WIDTH = 600;
 /** A wider picture would put its views side by side. */
 const MAX_PICTURE_WIDTH = 900;
 const MIN_BARS_WIDTH = 180;
 const TEXT_SIZE = 22;
+const TEXT_SIZE_WITHOUT_PICTURE = 28;
 /** Only an instructor's own long question needs the sizes below 22. */
-const OPTION_TEXT_SIZES = [28, 26, 24, 22, 20, 18, 16];
+const OPTION_TEXT_SIZES = [32, 28, 26, 24, 22, 20, 18, 16];
 
 const heightOf = (runs: readonly TextRun[], width: number, fontSize: number): number =>
   countLines(runs, width, fontSize) * fontSize * LINE_HEIGHT;
@@ -57,7 +60,7 @@ export function layOutPoll(
   size: ElementSize,
 ): PollLayout {
   const isStacked = size.width < MIN_SIDE_BY_SIDE_WIDTH;
-  const height = size.height - HEADER_HEIGHT[slideFormOf(size)];
+  const height = size.height - HEADER_HEIGHT[slideFormOf(size)] - WRAPPED_HEADLINE_EXCESS;
   const pictureWidth = Math.round(
     isStacked
       ? size.width
@@ -76,13 +79,13 @@ export function layOutPoll(
   const width = size.width - 2 * PADDING - (isStacked ? 0 : pictureColumnWidth + (hasPanel ? PANEL_WIDTH : 0));
   const textAbove = isCaptionBelowPicture ? paragraphs : [caption, ...paragraphs];
   const attempts = OPTION_TEXT_SIZES.flatMap((optionTextSize) => {
-    const textSize = Math.min(TEXT_SIZE, optionTextSize);
+    const textSize = Math.min(partCount === 0 ? TEXT_SIZE_WITHOUT_PICTURE : TEXT_SIZE, optionTextSize);
     const longestLabel = Math.ceil(1.08 * max(options, (text) => slideTextWidth(text, optionTextSize, true))!) + 12;
-    const labelWidth = longestLabel <= width - LETTER_WIDTH - MIN_BARS_WIDTH ? longestLabel : null;
+    const labelWidth = longestLabel <= width - LETTER_WIDTH - Math.max(MIN_BARS_WIDTH, width / 3) ? longestLabel : null;
     const labelHeightOf = (text: string) =>
       labelWidth === null ? heightOf([{ text, isBold: true }], width - LETTER_WIDTH, optionTextSize) : 0;
     const neededHeight =
-      sum(textAbove, (runs) => heightOf(runs, width, textSize) + PARAGRAPH_GAP) +
+      sum(textAbove, (runs) => heightOf(runs, width, textSize) && heightOf(runs, width, textSize) + PARAGRAPH_GAP) +
       LEGEND_HEIGHT +
       sum(options, (text) => OPTION_PADDING + BARS_HEIGHT + labelHeightOf(text));
     const fits = isStacked ? optionTextSize === TEXT_SIZE : neededHeight <= height;

@@ -7,15 +7,19 @@ import { askedQuestionOf, pollActions, selectRoom, usePolls } from '../../store/
 import { encodeSlide } from '../../store/poll/slide/encoding.ts';
 
 /** Returns a function that sends a slide of this lesson to the phones, or undefined without a live poll. */
-export function useShowOnPhones({ lesson, position }: OpenLesson): ((slide: Slide, scene: Scene) => void) | undefined {
+export function useShowOnPhones({
+  lesson,
+  position,
+  runs,
+}: OpenLesson): ((slide: Slide, scene: Scene) => void) | undefined {
   const secret = usePolls((state) => selectRoom(state)?.secret);
   return useMemo(() => {
     if (secret === undefined) return undefined;
     return (slide, scene) =>
       void pollActions.showOnPhones({
         encoded: encodeSlide(slide, choicesOf(slide, scene.servers.length), scene),
-        asked: askedQuestionOf({ lesson, position }, scene.servers.length),
+        asked: askedQuestionOf({ lesson, position, runs }, scene.servers.length),
         isRevealed: slide.kind === 'answer',
       });
-  }, [secret, lesson, position]);
+  }, [secret, lesson, position, runs]);
 }

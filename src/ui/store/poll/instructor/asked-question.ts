@@ -1,4 +1,5 @@
 /** Describes a lesson's current question for a poll. */
+import { markerOfStep, runNameOfStep } from '../../../../content/lessons/player.ts';
 import { pollChoicesFor, pollQuestionText } from '../../../../content/lessons/poll-choices.ts';
 import { optionText } from '../../../../formats/multiple-choice.ts';
 import type { OpenLesson } from '../../lessons/state.ts';
@@ -9,7 +10,7 @@ const KEY_SERVER_COUNT = 5;
 
 /** Returns null unless the lesson shows a question that has options, its outcome or its answer. */
 export function askedQuestionOf(
-  { lesson, position }: Pick<OpenLesson, 'lesson' | 'position'>,
+  { lesson, position, runs }: Pick<OpenLesson, 'lesson' | 'position' | 'runs'>,
   serverCount: number,
 ): AskedQuestion | null {
   const { id, question } = lesson.steps[position.step]!;
@@ -21,10 +22,9 @@ export function askedQuestionOf(
     }));
   const [options, text] = [optionsFor(serverCount), pollQuestionText(question)];
   if (options.length === 0) return null;
-  return {
-    key: JSON.stringify([lesson.title, id, text, optionsFor(KEY_SERVER_COUNT)]),
-    title: lesson.title,
-    text,
-    options,
-  };
+  // A plan can ask the same question about different runs or moments.
+  const run = runs[runNameOfStep(lesson, position.step)]!;
+  const picture = [run.storedRun.run.seed, run.momentOf(markerOfStep(lesson, position.step))];
+  const key = JSON.stringify([lesson.title, id, picture, text, optionsFor(KEY_SERVER_COUNT)]);
+  return { key, title: lesson.title, text, options };
 }
