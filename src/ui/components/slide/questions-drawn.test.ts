@@ -5,28 +5,18 @@ import { describe, expect, test } from 'vitest';
 import { lessonFromScenario } from '../../../content/lessons/from-scenario.ts';
 import { LESSONS } from '../../../content/lessons/index.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
-import { findLibraryScenario, SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
-import { createSimulationService } from '../../../workers/simulation/service.ts';
-import { loadLessonRuns } from '../../store/lessons/lesson-runs.ts';
-import { stillSceneQuery } from '../../store/lessons/slide-queries.ts';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { SlideView } from './SlideView.tsx';
+import { createSceneLoader, loadRun } from './testing/lesson-scenes.ts';
 import { drawnTokens, findMessageMentions, findStateMentions, findUndrawn } from './testing/mentions.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
-import type { AnswerPrompt, Lesson, LessonRunSource } from '../../../content/lessons/types.ts';
-
-const callWorker = createSimulationService(() => 0);
-
-async function load(source: LessonRunSource) {
-  const text = 'text' in source ? source.text : findLibraryScenario(source.scenario)!.text;
-  const scenario = (await callWorker({ type: 'playScenario', text })).value!;
-  return 'result' in scenario ? { ...scenario, text } : null;
-}
+import type { AnswerPrompt, Lesson } from '../../../content/lessons/types.ts';
 
 /** Returns a function that draws one of the lesson's slides and lists what its picture shows. */
 async function createSlideReader(lesson: Lesson) {
-  const runs = (await loadLessonRuns(lesson, { load }))!;
+  const loadScene = await createSceneLoader(lesson);
   return async (slide: Slide) => {
-    const scene = (await callWorker({ type: 'getScene', query: stillSceneQuery(slide, runs) })).value!;
+    const scene = await loadScene(slide);
     return drawnTokens(renderToStaticMarkup(createElement(SlideView, { lesson, slide, scene })));
   };
 }
@@ -74,7 +64,7 @@ describe('everything that a question mentions is drawn', { tags: ['slow'] }, () 
   });
 
   test.each(SCENARIO_LIBRARY)('in the scenario $name', async ({ text }) => {
-    const scenario = (await load({ text }))!;
+    const scenario = (await loadRun({ text }))!;
     const problems = await findProblems(lessonFromScenario(scenario, text, scenario.result)!);
     expect(problems, problems.join('; ')).toEqual([]);
   });

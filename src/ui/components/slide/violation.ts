@@ -1,6 +1,7 @@
-/** Decides whether a slide's header reports a violation. */
+/** Decides whether a slide reports a violation or a disabled rule. */
 import type { FocusView } from '../../../formats/focus.ts';
 import { checkName } from '../../../narration/index.ts';
+import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import type { Violation } from '../../../sim/state/types.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { mainViolation } from '../../store/catalog.ts';
@@ -22,4 +23,13 @@ export function violatedPropertyIn({ focus, violations, linearizability, compari
     linearizability?.kind === 'notLinearizable' &&
     focus.clients?.includes(linearizability.conflict.offendingOperation.client);
   return drawsConflict ? slideText.linearizability : '';
+}
+
+/** Names the violated property, or else the disabled rules. Returns '' if there are neither. */
+export function warningOf(scene: Scene, hidesVerdicts: boolean): string {
+  const violatedProperty = hidesVerdicts ? '' : violatedPropertyIn(scene);
+  if (violatedProperty !== '') return slideText.violated(violatedProperty);
+  // A rule that is off in only one half of a split view is named by that half's title.
+  const { disabledRules, comparison } = scene;
+  return disabledRulesSummary(disabledRules.filter((rule) => comparison?.scene.disabledRules.includes(rule) ?? true));
 }

@@ -1,4 +1,4 @@
-/** Finds the times at which two leaders both hold a lease, so that one of them can serve a stale read. */
+/** Finds the leases that last too long, and the times at which two leaders both hold one and can serve a stale read. */
 import type { LeasePeriod } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 
@@ -13,3 +13,12 @@ export const leaseOverlaps = (leases: readonly LeasePeriod[]): readonly LeaseOve
     const until = Math.min(later.until, Math.max(...leases.slice(0, i).map((earlier) => earlier.until)));
     return until > later.at ? [{ at: later.at, until }] : [];
   });
+
+/** Rounding in the clocks can make a lease this much longer than its duration. */
+export const LEASE_TOLERANCE: Micros = 1000;
+
+/** Whether a slow or stopped clock made the lease last longer in real time than it should. */
+export const isStretched = (
+  { renewedAt, until }: { readonly renewedAt: Micros | null; readonly until: Micros },
+  { leaseDuration }: { readonly leaseDuration: Micros },
+): boolean => renewedAt !== null && until - renewedAt > leaseDuration + LEASE_TOLERANCE;

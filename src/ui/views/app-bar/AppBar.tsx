@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { pageText } from '../../components/page/text.ts';
 import { icons, useTooltip } from '../../kit/controls/index.ts';
+import { Logo } from '../../kit/glyphs/Logo.tsx';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions } from '../../store/index.ts';
 import styles from './AppBar.module.css';
@@ -85,15 +86,5 @@ function Menu() {
         {hasOpened && <MenuContent popoverId={id} />}
       </div>
     </>
-  );
-}
-
-/** The Raftarium logo: a rhombus with a horizontal bar, modeled on a railway signal. */
-function Logo() {
-  return (
-    <svg width="24" height="24" viewBox="0 0 26 26" aria-hidden="true">
-      <path d="M13 1.5L24.5 13 13 24.5 1.5 13z" fill="none" stroke="currentColor" strokeWidth="2.2" />
-      <path d="M4 13h18" stroke="currentColor" strokeWidth="5" />
-    </svg>
   );
 }

@@ -1,9 +1,11 @@
 import { useEffect, useMemo, useState } from 'react';
+import { GiftExportButton } from '../../components/gift-export/GiftExportButton.tsx';
 import { Page } from '../../components/page/Page.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import type { QuizSection } from '../../components/question/quiz-topics.ts';
 import { buttonClassName, icons } from '../../kit/controls/index.ts';
 import { actions, type DueQuizItem, type State, type Syllabus, useStore } from '../../store/index.ts';
 import {
@@ -22,7 +24,6 @@ import {
   OVERVIEW_ID,
   positionOfQuestion,
   type QuizPosition,
-  type QuizSection,
   quizSections,
   startingQuestion,
 } from './sections.ts';
@@ -168,6 +169,9 @@ function Questions(content: Content) {
           />
         )}
         <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
+        <p className={styles.export}>
+          <GiftExportButton>{quizText.exportQuestions}</GiftExportButton>
+        </p>
       </div>
     </>
   );

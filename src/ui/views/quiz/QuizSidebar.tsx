@@ -1,7 +1,8 @@
 import { PageSidebar, SidebarList } from '../../components/page-sidebar/PageSidebar.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
+import type { QuizSection } from '../../components/question/quiz-topics.ts';
 import { actions, type DueQuizItem, type LessonProgress } from '../../store/index.ts';
-import { DUE_SECTION_ID, OVERVIEW_ID, type QuizSection, tallyForQuestion } from './sections.ts';
+import { DUE_SECTION_ID, OVERVIEW_ID, tallyForQuestion } from './sections.ts';
 import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
 

@@ -1,14 +1,8 @@
 /** Groups the quiz questions into sections, counts the user's answers, and picks the next question. */
 import { quizVariantKey } from '../../../content/quiz/review-schedule.ts';
-import type { QuizItem } from '../../../content/quiz/types.ts';
+import { type QuizSection, quizTopics } from '../../components/question/quiz-topics.ts';
 import type { DueQuizItem, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
 import { quizText } from './text.ts';
-
-export interface QuizSection {
-  readonly id: string;
-  readonly title: string;
-  readonly questions: readonly DueQuizItem[];
-}
 
 /** A question's section, and its zero-based index in that section. */
 export interface QuizPosition {
@@ -19,32 +13,12 @@ export interface QuizPosition {
 export const DUE_SECTION_ID = 'due';
 /** The page that lists all questions, which is not a section of its own. */
 export const OVERVIEW_ID = 'all';
-const OTHER_TOPIC_ID = 'other';
 
 /** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
-export function quizSections(
-  { topics: syllabusTopics, lessons, quiz }: Syllabus,
-  due: readonly DueQuizItem[],
-): readonly QuizSection[] {
-  const topicIdOf = ({ id }: QuizItem): string =>
-    lessons.find((lesson) => lesson.quizItemIds.includes(id))?.topic ?? OTHER_TOPIC_ID;
-  const topics = [...syllabusTopics, { id: OTHER_TOPIC_ID, title: quizText.other }].map(({ id, title }) => ({
-    id,
-    title,
-    questions: variantsOf(quiz.filter((item) => topicIdOf(item) === id)),
-  }));
-  return [{ id: DUE_SECTION_ID, title: quizText.due, questions: due }, ...topics].filter(
-    ({ questions }) => questions.length > 0,
-  );
-}
-
-/** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
-function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
-  const variants = items.flatMap((item) =>
-    item.variants.map((variant, variantIndex): DueQuizItem => ({ item, variantIndex, variant })),
-  );
-  return variants.sort((a, b) => a.variantIndex - b.variantIndex);
-}
+export const quizSections = (syllabus: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] => [
+  ...(due.length > 0 ? [{ id: DUE_SECTION_ID, title: quizText.due, questions: due }] : []),
+  ...quizTopics(syllabus),
+];
 
 /** Finds a variant of a quiz item in the topic sections. `variantIndex` is the variant's zero-based index. */
 export function positionOfQuestion(

@@ -9,7 +9,7 @@ export const quizText = {
   due: 'Due for review',
   topics: 'Quiz topics',
   topic: 'Topic',
-  other: 'Other',
+  exportQuestions: 'Export the questions for Moodle',
   answeredCount: (answered: number, total: number) => `${answered} of ${total} questions answered`,
   all: 'All questions',
 

@@ -4,10 +4,9 @@ import { barLabels } from '../../../../narration/linearizability/operation-text.
 import type { SceneLease, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { hasPeriods, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
-import { type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
+import { isStretched, type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
 import type { PictureViewProps } from '../types.ts';
 import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layers.tsx';
-import { isStretched } from './lease-layers.tsx';
 import { STATE_MACHINE_ROOM } from './server-layers.tsx';
 import { clockLines } from './text.ts';
 

@@ -1,13 +1,13 @@
 /** Draws the periods that a clock measures: leases, their overlaps, leader stickiness and election timers. */
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
-import type { SceneLease, SceneTimeline, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
+import type { SceneLease, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { fittingTextSize, lineWidth } from '../../../geometry/picture/text.ts';
 import { type LabelSpot, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
-import type { LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
+import { isStretched, LEASE_TOLERANCE, type LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
 import { timelineText } from '../../timeline/text.ts';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
@@ -28,15 +28,9 @@ const MIN_LABELED_BAR = 150;
 const MIN_EARLIER_WIDTH = 40;
 /** A shorter timer may have its label above it. */
 const MIN_LABELED_TIMER = 260;
-/** Rounding in the clocks can make a lease this much longer than its duration. */
-const TOLERANCE = 1000;
 
 export const leaseHalfHeight = ({ serverPitch }: TimelinePlot): number =>
   Math.max(17, Math.min(30, 0.24 * serverPitch));
-
-/** Whether a slow or stopped clock made the lease last longer in real time than it should. */
-export const isStretched = ({ renewedAt, until }: SceneLease, { leaseDuration }: SceneTimeline): boolean =>
-  renewedAt !== null && until - renewedAt > leaseDuration + TOLERANCE;
 
 /** A period that outlasts the axis runs to the right edge. */
 function spanOf(
@@ -140,7 +134,7 @@ export function leaseLayer(
   const whole = { ...spanOf(plot, lease.at, lease.until), ...band };
   const renewal = { ...whole, left: Math.max(whole.left, accurateSpan.left) };
   // A lease that was given up early, or that a fast clock shortened, doesn't have the usual length.
-  const hasFullLength = lease.renewedAt !== null && lease.until - renewedAt >= timeline.leaseDuration - TOLERANCE;
+  const hasFullLength = lease.renewedAt !== null && lease.until - renewedAt >= timeline.leaseDuration - LEASE_TOLERANCE;
   const showsRenewal = lease === timeline.leases[0] && hasFullLength && lease.at <= renewedAt;
   const isSlow = (server.clockRate ?? 100) < 100;
   const lengthTexts = stretched

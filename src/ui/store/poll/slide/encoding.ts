@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { pollQuestionText } from '../../../../content/lessons/poll-choices.ts';
 import type { Slide } from '../../../../content/lessons/slides.ts';
-import { packValue, unpackValue } from '../../../../formats/link/pages/packed-value.ts';
+import { fromBase64url, toBase64url } from '../../../../formats/link/payload/base64url.ts';
+import { deflate, inflate } from '../../../../formats/link/payload/deflate.ts';
 import type { AnswerOption } from '../../../../formats/multiple-choice.ts';
 import { MAX_SLIDE_LENGTH } from '../../../../formats/poll/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -46,14 +47,29 @@ export async function encodeSlide(
       detail,
       because: kind === 'answer' ? because : '',
     })),
-    scene: scene !== null && kind === 'question' ? withoutVerdicts(scene) : scene,
+    scene:
+      scene === null || scene.focus.views.length === 0 ? null : kind === 'question' ? withoutVerdicts(scene) : scene,
   };
-  const text = await packValue(slide);
-  return text.length <= MAX_SLIDE_LENGTH ? text : packValue({ ...slide, scene: 'too-large' });
+  const text = await pack(slide);
+  return text.length <= MAX_SLIDE_LENGTH ? text : pack({ ...slide, scene: 'too-large' });
 }
 
 /** Returns null if the text is damaged. */
 export async function decodeSlide(text: string): Promise<PhoneSlide | null> {
-  const unpacked = await unpackValue(text);
-  return 'value' in unpacked && v.is(PhoneSlide, unpacked.value) ? unpacked.value : null;
+  const inflated = await inflate(fromBase64url(text));
+  try {
+    return typeof inflated === 'string' ? null : v.parse(PhoneSlide, JSON.parse(inflated.text, unwrapNumber));
+  } catch {
+    return null;
+  }
 }
+
+const pack = async (slide: PhoneSlide): Promise<string> =>
+  toBase64url(await deflate(JSON.stringify(slide, wrapNumber)));
+
+/** JSON has no Infinity, which a scene uses for a period that has not ended. */
+const wrapNumber = (_key: string, value: unknown): unknown =>
+  typeof value === 'number' && !Number.isFinite(value) ? { nonFinite: String(value) } : value;
+
+const unwrapNumber = (_key: string, value: unknown): unknown =>
+  typeof value === 'object' && value !== null && 'nonFinite' in value ? Number(value.nonFinite) : value;

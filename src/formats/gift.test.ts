@@ -1,0 +1,64 @@
+/** @module-tag slow */
+import { type Category, type MultipleChoice, parse } from 'gift-pegjs';
+import { expect, test } from 'vitest';
+import { QUIZ } from '../content/quiz/index.ts';
+import { writeGift } from './gift.ts';
+import type { MultipleChoiceQuestion } from './multiple-choice.ts';
+
+function readBack(questions: readonly MultipleChoiceQuestion[], path = ['Raft']) {
+  const [category, ...rest] = parse(writeGift([{ path, questions }]));
+  return { category: category as Category, parsed: rest as MultipleChoice[] };
+}
+
+const NAMED_ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"' };
+const shownText = (html: string): string =>
+  html
+    .replaceAll(/<sub>/g, '_')
+    .replaceAll(/<[^>]*>/g, '')
+    .replaceAll(/&(#?)(\w+);/g, (_, isCode: string, name: string) =>
+      isCode ? String.fromCharCode(Number(name)) : NAMED_ENTITIES[name]!,
+    );
+
+test('a GIFT parser reads every quiz question back, with its feedback', () => {
+  const questions = QUIZ.flatMap(({ variants }) => variants);
+  const { parsed } = readBack(questions);
+  expect(parsed).toHaveLength(questions.length);
+  for (const [i, { text, answers }] of questions.entries()) {
+    const { type, stem, choices } = parsed[i]!;
+    expect([type, shownText(stem.text)]).toEqual(['MC', text]);
+    expect(choices.map((choice) => [shownText(choice.text.text), choice.isCorrect])).toEqual(
+      answers.map((answer) => [answer.text, answer.right === true]),
+    );
+    for (const [j, { because }] of answers.entries()) expect(shownText(choices[j]!.feedback!.text)).toContain(because);
+  }
+});
+
+test.each([
+  'x=1 {S1, S2} ~ #1 a::b ####',
+  String.raw`C:\new \{ ends with \ `.trim(),
+  '%50% of them',
+  '[markdown] <b>bold</b> & "it\'s" a -> b',
+  '// $CATEGORY: other',
+  'TRUE',
+])('keeps the text %s', (text) => {
+  const answers = [
+    { text, because: text },
+    { text, right: true },
+  ];
+  const { stem, choices } = readBack([{ text, answers }]).parsed[0]!;
+  const texts = [stem, choices[0]!.text, choices[0]!.feedback!, choices[1]!.text];
+  expect(texts.map((each) => shownText(each.text))).toEqual([text, text, text, text]);
+  expect(choices.map(({ isCorrect }) => isCorrect)).toEqual([false, true]);
+});
+
+test('joins lines, cleans up category names, and leaves out a question without a correct option', () => {
+  const { category, parsed } = readBack(
+    [
+      { text: 'Opinion?', answers: [{ text: 'Yes' }, { text: 'No' }] },
+      { text: 'One\n\ntwo?', answers: [{ text: 'Yes', right: true }, { text: 'No' }] },
+    ],
+    ['Raft', 'Week 3/4\n\nreview', ''],
+  );
+  expect(category.title).toBe('Raft/Week 3 4 review');
+  expect(parsed.map(({ stem }) => stem.text)).toEqual(['One two?']);
+});

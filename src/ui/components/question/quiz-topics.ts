@@ -1,0 +1,28 @@
+/** Groups the quiz questions by the topics of the syllabus. */
+import type { QuizItem } from '../../../content/quiz/types.ts';
+import type { DueQuizItem, Syllabus } from '../../store/index.ts';
+
+export interface QuizSection {
+  readonly id: string;
+  readonly title: string;
+  readonly questions: readonly DueQuizItem[];
+}
+
+const OTHER_TOPIC = { id: 'other', title: 'Other' };
+
+/** Returns the topics that have questions. */
+export function quizTopics({ topics, lessons, quiz }: Syllabus): readonly QuizSection[] {
+  const topicIdOf = ({ id }: QuizItem): string =>
+    lessons.find((lesson) => lesson.quizItemIds.includes(id))?.topic ?? OTHER_TOPIC.id;
+  return [...topics, OTHER_TOPIC]
+    .map(({ id, title }) => ({ id, title, questions: variantsOf(quiz.filter((item) => topicIdOf(item) === id)) }))
+    .filter(({ questions }) => questions.length > 0);
+}
+
+/** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
+function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
+  const variants = items.flatMap((item) =>
+    item.variants.map((variant, variantIndex): DueQuizItem => ({ item, variantIndex, variant })),
+  );
+  return variants.sort((a, b) => a.variantIndex - b.variantIndex);
+}

@@ -1,0 +1,21 @@
+/** Builds the scenes of a lesson's slides with the real worker. */
+import type { Slide } from '../../../../content/lessons/slides.ts';
+import type { Lesson, LessonRunSource } from '../../../../content/lessons/types.ts';
+import { findLibraryScenario } from '../../../../content/scenarios/index.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { createSimulationService } from '../../../../workers/simulation/service.ts';
+import { loadLessonRuns } from '../../../store/lessons/lesson-runs.ts';
+import { stillSceneQuery } from '../../../store/lessons/slide-queries.ts';
+
+const callWorker = createSimulationService(() => 0);
+
+export async function loadRun(source: LessonRunSource) {
+  const text = 'text' in source ? source.text : findLibraryScenario(source.scenario)!.text;
+  const scenario = (await callWorker({ type: 'playScenario', text })).value!;
+  return 'result' in scenario ? { ...scenario, text } : null;
+}
+
+export async function createSceneLoader(lesson: Lesson): Promise<(slide: Slide) => Promise<Scene>> {
+  const runs = (await loadLessonRuns(lesson, { load: loadRun }))!;
+  return async (slide) => (await callWorker({ type: 'getScene', query: stillSceneQuery(slide, runs) })).value!;
+}

@@ -1,0 +1,70 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { Button, buttonClassName } from '../../kit/controls/index.ts';
+import { createStudentPoll } from '../../store/poll/student/student-poll.ts';
+import { CodeForm } from './CodeForm.tsx';
+import styles from './Join.module.css';
+import { PhoneSlideView } from './PhoneSlideView.tsx';
+import { hintText, mainStatusText, problemText } from './status-text.ts';
+import { joinText } from './text.ts';
+
+interface Props {
+  readonly code: string;
+  readonly onJoin: (code: string) => void;
+}
+
+/** The service worker would serve the same version again. */
+async function loadNewestVersion(): Promise<void> {
+  if ('serviceWorker' in navigator) await (await navigator.serviceWorker.getRegistration())?.unregister();
+  location.reload();
+}
+
+/** The current slide and the state of the student's answer, or the reason that there is no slide. */
+export function JoinedPoll({ code, onJoin }: Props) {
+  const [poll] = useState(() => createStudentPoll(code));
+  useEffect(() => poll.join(), [poll]);
+  const state = useStore(poll.store);
+  const { status, slide, question, answers } = state;
+  if (status === 'wrong-code') return <CodeForm wrongCode={code} onJoin={onJoin} />;
+  const isRunning = status === 'connected' || status === 'connecting' || status === 'waiting';
+  const problem = problemText(state);
+  if (isRunning && slide !== null)
+    return (
+      <>
+        <PhoneSlideView {...{ slide, question, answers }} onChoose={poll.choose} />
+        <footer className={styles.footer}>
+          <div role="status">
+            <b>{mainStatusText(state)}</b>
+            <p className={problem === '' ? undefined : styles.problem}>{problem || hintText(state)}</p>
+          </div>
+        </footer>
+      </>
+    );
+  const [heading, explanation] = joinText.screens[status];
+  return (
+    <main className={styles.message}>
+      <div role="status">
+        <h1>{heading}</h1>
+        <p>{explanation}</p>
+      </div>
+      {status === 'outdated' && (
+        <Button variant="primary" onClick={() => void loadNewestVersion()}>
+          {joinText.update}
+        </Button>
+      )}
+      {(status === 'no-relay' || status === 'full') && (
+        <Button variant="primary" onClick={() => onJoin(code)}>
+          {joinText.retry}
+        </Button>
+      )}
+      {status === 'ended' && (
+        <a className={buttonClassName('primary')} href="#learn">
+          {joinText.openApp}
+        </a>
+      )}
+      <a className={buttonClassName()} href="#join">
+        {joinText.otherCode}
+      </a>
+    </main>
+  );
+}

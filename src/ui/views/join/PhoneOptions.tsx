@@ -1,0 +1,59 @@
+import type { BroadcastQuestion } from '../../../formats/poll/types.ts';
+import { questionText } from '../../components/question/text.ts';
+import { isListOfTerms } from '../../components/slide/layout.ts';
+import { SlideText } from '../../components/slide/SlideText.tsx';
+import { icons } from '../../kit/controls/index.ts';
+import type { PhoneSlide } from '../../store/poll/slide/encoding.ts';
+import styles from './PhoneSlide.module.css';
+import { joinText } from './text.ts';
+
+interface Props {
+  readonly options: PhoneSlide['options'];
+  readonly question: BroadcastQuestion | null;
+  /** The student's answer in each round, if any. */
+  readonly chosenOptions: readonly (number | undefined)[];
+  readonly onChoose: (option: number) => void;
+}
+
+/** The options are buttons instead of radio buttons, because choosing one sends it immediately. */
+export function PhoneOptions({ options, question, chosenOptions, onChoose }: Props) {
+  return (
+    <ol className={styles.options} aria-label={questionText.options}>
+      {options.map(({ text, detail }, i) => {
+        const rounds = chosenOptions.flatMap((option, round) => (option === i ? [round] : []));
+        const isCorrect = question?.correctOptions?.includes(i) === true;
+        return (
+          <li key={i}>
+            <button
+              type="button"
+              className={styles.option}
+              aria-pressed={chosenOptions.at(-1) === i}
+              aria-disabled={!question?.isOpen}
+              data-correct={isCorrect || undefined}
+              onClick={() => onChoose(i)}
+            >
+              <span className={styles.letter}>{questionText.optionLetter(i)}</span>{' '}
+              <span className={styles.label} data-log={isListOfTerms(text) || undefined}>
+                <SlideText text={text} />{' '}
+                {detail !== '' && (
+                  <small>
+                    <SlideText text={detail} />
+                  </small>
+                )}
+              </span>{' '}
+              <small className={styles.marks}>
+                {isCorrect && (
+                  <b>
+                    <icons.Check /> {questionText.correct}
+                  </b>
+                )}{' '}
+                {rounds.length > 0 &&
+                  (chosenOptions.length > 1 ? joinText.yourAnswerIn(rounds) : questionText.yourAnswer)}
+              </small>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,70 @@
+import { Component, type ReactNode, useRef } from 'react';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { countPictureParts, Picture } from '../../components/picture/Picture.tsx';
+import { warningOf } from '../../components/slide/violation.ts';
+import { fitPicture } from '../../geometry/picture/picture-size.ts';
+import { useWidth } from '../../hooks/use-size.ts';
+import styles from './PhoneSlide.module.css';
+import { joinText } from './text.ts';
+
+interface Props {
+  readonly scene: Scene | 'too-large';
+  readonly hidesVerdicts: boolean;
+}
+
+const note = <p className={styles.note}>{joinText.noPicture}</p>;
+
+/** The slide's picture, at the smallest size that keeps its text readable. */
+export function PhonePicture({ scene, hidesVerdicts }: Props) {
+  const element = useRef<HTMLDivElement>(null);
+  const boxWidth = useWidth(element, 360);
+  return (
+    <div ref={element} className={styles.picture}>
+      {scene === 'too-large' ? (
+        note
+      ) : (
+        <PictureBoundary scene={scene}>
+          <Drawing {...{ scene, hidesVerdicts, boxWidth }} />
+        </PictureBoundary>
+      )}
+    </div>
+  );
+}
+
+function Drawing(props: { readonly scene: Scene; readonly hidesVerdicts: boolean; readonly boxWidth: number }) {
+  const { scene, hidesVerdicts, boxWidth } = props;
+  // The page can scroll, so each view of a split view gets its full height.
+  const partCount = countPictureParts(scene) * (scene.comparison ? countPictureParts(scene.comparison.scene) : 1);
+  const { width, height } = fitPicture({ width: boxWidth, height: 0 }, partCount);
+  const warning = warningOf(scene, hidesVerdicts);
+  return (
+    <>
+      {warning !== '' && <p className={styles.warning}>{warning}</p>}
+      <div style={{ aspectRatio: width / height }}>
+        <Picture {...{ scene, width, height, hidesVerdicts }} />
+      </div>
+    </>
+  );
+}
+
+interface BoundaryProps {
+  readonly scene: Scene;
+  readonly children: ReactNode;
+}
+
+/** A scene comes from the network, so drawing it can fail. The rest of the slide must stay usable. */
+class PictureBoundary extends Component<BoundaryProps, { readonly scene: Scene; readonly hasFailed: boolean }> {
+  override state = { scene: this.props.scene, hasFailed: false };
+
+  static getDerivedStateFromProps({ scene }: BoundaryProps, state: { readonly scene: Scene }) {
+    return scene === state.scene ? null : { scene, hasFailed: false };
+  }
+
+  static getDerivedStateFromError() {
+    return { hasFailed: true };
+  }
+
+  override render() {
+    return this.state.hasFailed ? note : this.props.children;
+  }
+}

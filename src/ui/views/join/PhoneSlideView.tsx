@@ -1,0 +1,70 @@
+import { useEffect } from 'react';
+import { questionText } from '../../components/question/text.ts';
+import { isListOfTerms } from '../../components/slide/layout.ts';
+import { SlideText } from '../../components/slide/SlideText.tsx';
+import { slideText } from '../../components/slide/text.ts';
+import type { PhoneSlide } from '../../store/poll/slide/encoding.ts';
+import { answerIn } from '../../store/poll/student/joined-polls.ts';
+import type { StudentState } from '../../store/poll/student/student-poll.ts';
+import { PhoneOptions } from './PhoneOptions.tsx';
+import { PhonePicture } from './PhonePicture.tsx';
+import styles from './PhoneSlide.module.css';
+import { joinText } from './text.ts';
+
+interface Props extends Pick<StudentState, 'question' | 'answers'> {
+  readonly slide: PhoneSlide | 'damaged';
+  readonly onChoose: (option: number) => void;
+}
+
+/** A student can still answer by letter, and read the options on the projector. */
+const DAMAGED_SLIDE: PhoneSlide = {
+  kind: 'question',
+  headline: joinText.damagedSlide,
+  caption: '',
+  question: '',
+  options: Array.from({ length: 5 }, () => ({ text: '', detail: '', because: '' })),
+  scene: null,
+};
+
+export function PhoneSlideView({ slide, question, answers, onChoose }: Props) {
+  const { kind, headline, caption, question: text, options, scene } = slide === 'damaged' ? DAMAGED_SLIDE : slide;
+  useEffect(() => scrollTo(0, 0), [headline, text]);
+  const chosenOptions = question?.rounds.map((round) => answerIn(answers, round)?.option) ?? [];
+  const lastChoice = chosenOptions.findLast((option) => option !== undefined) ?? -1;
+  const mistake = question?.correctOptions?.includes(lastChoice) === false && options[lastChoice]?.because;
+  const captionElement = caption !== '' && (
+    <p className={kind === 'question' ? styles.context : undefined}>
+      <SlideText text={caption} />
+    </p>
+  );
+  return (
+    <main className={styles.slide} data-has-picture={scene === null ? undefined : ''}>
+      <div className={styles.heading} aria-live="polite">
+        <h1>
+          <SlideText text={headline} />
+        </h1>
+        {kind === 'question' && captionElement}
+      </div>
+      {scene !== null && <PhonePicture scene={scene} hidesVerdicts={kind === 'question'} />}
+      <div className={styles.details}>
+        {text !== '' && text !== headline && (
+          <h2>
+            <SlideText text={text} />
+          </h2>
+        )}
+        {options.some((option) => isListOfTerms(option.text)) && (
+          <p className={styles.context}>{slideText.logOptionsHint}</p>
+        )}
+        {options.length > 0 && (slide !== 'damaged' || question !== null) && (
+          <PhoneOptions {...{ options, question, chosenOptions, onChoose }} />
+        )}
+        {kind !== 'question' && captionElement}
+        {mistake && (
+          <p>
+            <b>{joinText.whyWrong(questionText.optionLetter(lastChoice))}</b> <SlideText text={mistake} />
+          </p>
+        )}
+      </div>
+    </main>
+  );
+}

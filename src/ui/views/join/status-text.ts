@@ -1,0 +1,42 @@
+/** Tells a student what to do now, and what has become of their answer. */
+import { questionText } from '../../components/question/text.ts';
+import { answerIn } from '../../store/poll/student/joined-polls.ts';
+import type { StudentState } from '../../store/poll/student/student-poll.ts';
+import { joinText } from './text.ts';
+
+const { optionLetter } = questionText;
+
+export function mainStatusText({ slide, question, answers }: StudentState): string {
+  if (slide !== 'damaged' && slide?.kind === 'question' && slide.options.length === 0) return joinText.answerInClass;
+  if (question === null) return joinText.following;
+  const { rounds, isOpen, correctOptions } = question;
+  if (correctOptions !== null) {
+    const answer = rounds.map((round) => answerIn(answers, round)).findLast(Boolean);
+    if (correctOptions.length === 0) return joinText.closed;
+    if (answer && correctOptions.includes(answer.option)) return joinText.answerIsCorrect(optionLetter(answer.option));
+    const correct = joinText.correctAnswer(correctOptions.map(optionLetter));
+    return answer ? `${correct} ${joinText.answered(optionLetter(answer.option))}` : correct;
+  }
+  if (rounds.length === 0) return joinText.notOpen;
+  const answer = answerIn(answers, rounds.at(-1));
+  if (answer?.status === 'sending') return joinText.sending(optionLetter(answer.option));
+  if (!isOpen)
+    return `${joinText.closed} ${answer ? joinText.answered(optionLetter(answer.option)) : joinText.notAnswered}`;
+  if (answer) return joinText.received(optionLetter(answer.option));
+  return rounds.length > 1 ? joinText.chooseAgain(rounds.length - 1) : joinText.choose;
+}
+
+/** Returns the most important problem, or '' if there is none. */
+export function problemText({ status, question, answers, hasStorageProblem }: StudentState): string {
+  if (status !== 'connected') {
+    const isSending = answers.some(({ round }) => answerIn(answers, round)?.status === 'sending');
+    const cause = status === 'waiting' ? joinText.instructorAway : joinText.reconnecting;
+    return isSending ? `${cause} ${joinText.keepOpen}` : cause;
+  }
+  const newest = answers.findLast(({ round }) => round === question?.rounds.at(-1));
+  if (newest?.status === 'late') return joinText.late(optionLetter(newest.option));
+  return hasStorageProblem ? joinText.storageProblem : '';
+}
+
+export const hintText = ({ question, answers }: StudentState): string =>
+  question?.isOpen && answerIn(answers, question.rounds.at(-1)) ? joinText.canChange : joinText.anonymous;
