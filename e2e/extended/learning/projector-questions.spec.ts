@@ -84,22 +84,19 @@ test('hands are counted privately in the presentation and the notes, then reveal
     await page.keyboard.press('Enter');
     await expect(presentation.revealButton).toBeHidden();
     await presentation.advanceTo('explaining');
-    await expect(presentation.options).toHaveText([/^A .*12$/, /^B .*3$/, /^C .*0$/]);
+    await expect(presentation.options).toHaveText([/^A .*80%$/, /^B .*20%$/, /^C .*0%$/]);
     await expect(presentation.options.first().getByRole('img', { name: 'Correct' })).toBeVisible();
     await expectAccessible(page);
   });
 });
 
-test('typed counts are kept however a field is left, and Next reveals the answer', async ({ page }) => {
+test('typed counts are kept however a field is left, and Next shows their bars before the answer', async ({ page }) => {
   const presentation = new Presentation(page);
   await presentation.presentLesson('normal-election/who-campaigns');
   await presentation.advanceTo('asking');
   const headline = presentation.root.getByRole('heading', { level: 1 });
   await expect(headline).not.toContainText('S4');
-  const measureOptions = () =>
-    presentation.options.evaluateAll((options) => options.map((option) => option.getBoundingClientRect().toJSON()));
   await expect(presentation.options).toHaveCount(5);
-  const boxesBefore: unknown = await measureOptions();
 
   // The total is hidden during typing, because it would reveal the first count.
   await page.keyboard.press('v');
@@ -111,11 +108,12 @@ test('typed counts are kept however a field is left, and Next reveals the answer
   // The clicker works even while a count has the focus.
   await page.keyboard.press('v');
   await expect(page.getByLabel('Hands for A')).toBeFocused();
+  await page.keyboard.press('PageDown');
+  await expect(presentation.options).toHaveText(['A S1 15%', 'B S2 73%', 'C S3 4%', 'D S4 9%', 'E S5 0%']);
+  await expect(headline).not.toContainText('S4');
   await presentation.advanceTo('explaining');
   await expect(headline).toContainText('S4');
-  await expect(presentation.options).toHaveText(['A S112', 'B S260', 'C S33', 'D S47', 'E S50']);
   await expect(presentation.root.getByText('Most common mistake (B):')).toBeVisible();
-  expect(await measureOptions()).toEqual(boxesBefore);
 });
 
 test('after the last step the presentation names the next lesson, and one more press opens it', async ({ page }) => {

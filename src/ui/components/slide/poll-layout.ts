@@ -34,7 +34,7 @@ export interface PollLayout {
 const PANEL_WIDTH = 250;
 const PADDING = 18;
 const LINE_HEIGHT = 1.2;
-const PARAGRAPH_GAP = 8;
+const PARAGRAPH_GAP = 10;
 const LEGEND_HEIGHT = 44;
 const LETTER_WIDTH = 50;
 const OPTION_PADDING = 9;
@@ -48,6 +48,7 @@ const MIN_PICTURE_WIDTH = 600;
 const MAX_PICTURE_WIDTH = 900;
 const MIN_BARS_WIDTH = 180;
 const TEXT_SIZE = 22;
+const MAX_SIZE_NEXT_TO_PICTURE = 26;
 const TEXT_SIZE_WITHOUT_PICTURE = 28;
 /** Only an instructor's own long question needs the sizes below 22. */
 const OPTION_TEXT_SIZES = [32, 28, 26, 24, 22, 20, 18, 16];
@@ -78,7 +79,8 @@ export function layOutPoll(
 
   const width = size.width - 2 * PADDING - (isStacked ? 0 : pictureColumnWidth + (hasPanel ? PANEL_WIDTH : 0));
   const textAbove = isCaptionBelowPicture ? paragraphs : [caption, ...paragraphs];
-  const attempts = OPTION_TEXT_SIZES.flatMap((optionTextSize) => {
+  const sizes = OPTION_TEXT_SIZES.filter((fontSize) => partCount === 0 || fontSize <= MAX_SIZE_NEXT_TO_PICTURE);
+  const attempts = sizes.flatMap((optionTextSize) => {
     const textSize = Math.min(partCount === 0 ? TEXT_SIZE_WITHOUT_PICTURE : TEXT_SIZE, optionTextSize);
     const longestLabel = Math.ceil(1.08 * max(options, (text) => slideTextWidth(text, optionTextSize, true))!) + 12;
     const labelWidth = longestLabel <= width - LETTER_WIDTH - Math.max(MIN_BARS_WIDTH, width / 3) ? longestLabel : null;

@@ -219,6 +219,7 @@ const CLICKER_KEYS: Readonly<Record<string, 'next' | 'previous' | 'blank'>> = {
   PageUp: 'previous',
   ArrowLeft: 'previous',
   '.': 'blank',
+  b: 'blank',
 };
 
 /** A presentation clicker sends its keys to the focused window, so this window forwards them to the presentation. */

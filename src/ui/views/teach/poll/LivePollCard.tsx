@@ -39,7 +39,14 @@ function NoRelay() {
     <>
       <p>{livePollText.noRelay}</p>
       <code className={styles.command}>{livePollText.command}</code>
-      <p>{livePollText.withoutRelay}</p>
+      <p>
+        {livePollText.withoutRelay} {/* The single-file build has no manual next to it. */}
+        {!import.meta.env['VITE_SINGLE'] && (
+          <a href="manual/hosting.html#live-polls" target="_blank">
+            {livePollText.setup}
+          </a>
+        )}
+      </p>
     </>
   );
 }
@@ -47,6 +54,7 @@ function NoRelay() {
 function StartPoll() {
   const status = usePolls((state) => state.status);
   const isConnecting = status === 'connecting' || status === 'connected';
+  const lastResults = usePolls((state) => state.pastResults.findLast(({ isShowOfHands }) => !isShowOfHands));
   const needsKey = status === 'wrong-key' || !pollActions.hasInstructorKey();
   return (
     <>
@@ -67,6 +75,9 @@ function StartPoll() {
             {livePollText.start}
           </Button>
           {isConnecting && <Button onClick={pollActions.endPoll}>{livePollText.cancel}</Button>}
+          {!isConnecting && lastResults && (
+            <Button onClick={() => downloadResults(lastResults)}>{livePollText.download}</Button>
+          )}
         </div>
       )}
     </>

@@ -1,0 +1,60 @@
+/** The text on a poll's slide. */
+import { max } from 'd3';
+import { pollQuestionText } from '../../../content/lessons/poll-choices.ts';
+import type { Slide } from '../../../content/lessons/slides.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { AnswerOption } from '../../../formats/multiple-choice.ts';
+import { questionText } from '../question/text.ts';
+import { asSentence } from '../text/as-sentence.ts';
+import type { TextRun } from './layout.ts';
+import type { PollContent } from './poll-layout.ts';
+import { slideText } from './text.ts';
+
+export interface PollHeadings {
+  readonly headline: string;
+  /** The bold start of the caption, or ''. */
+  readonly captionTitle: string;
+  /** The question above the options, or '' if it is the headline. */
+  readonly question: string;
+}
+
+/** This many characters fit on two lines of the header. */
+const MAX_HEADLINE_LENGTH = 130;
+
+/** A poll has no footer for its question, so the question becomes the headline until an answer has its own. */
+export function pollHeadingsOf(lesson: Lesson, slide: Slide): PollHeadings {
+  const question = pollQuestionText(slide.question!);
+  const hasOwnHeadline = slide.headline !== lesson.title && slide.headline !== question;
+  if (question.length > MAX_HEADLINE_LENGTH || (slide.kind === 'answer' && hasOwnHeadline))
+    return { headline: slide.headline, captionTitle: '', question };
+  return { headline: question, captionTitle: hasOwnHeadline ? asSentence(slide.headline) : '', question: '' };
+}
+
+/** `counts` are those of the last round. */
+export function pollTextOf(
+  slide: Slide,
+  { captionTitle, question }: PollHeadings,
+  choices: readonly AnswerOption[],
+  counts: readonly number[],
+): Pick<PollContent, 'caption' | 'paragraphs'> {
+  const { text, prompt } = slide.question!;
+  const isRevealed = slide.kind === 'answer';
+  const hint = prompt.kind === 'log' && !isRevealed ? slideText.logOptionsHint : '';
+  const sentences = [slide.caption === text ? '' : slide.caption, slide.comparison?.caption, hint];
+  return {
+    caption: [{ text: captionTitle, isBold: true }, { text: sentences.filter(Boolean).join(' ') }],
+    paragraphs: [[{ text: question, isBold: true }], ...(isRevealed ? describeCommonMistake(choices, counts) : [])],
+  };
+}
+
+/** Returns one paragraph about the wrong option with the most answers, or none if there is nothing to say. */
+function describeCommonMistake(choices: readonly AnswerOption[], counts: readonly number[]): TextRun[][] {
+  const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (counts[i] ?? 0)));
+  const highestCount = max(wrongCounts) ?? 0;
+  if (highestCount === 0) return [];
+  const option = wrongCounts.indexOf(highestCount);
+  const { misconception = '', because = '' } = choices[option]!;
+  if (misconception === '' && because === '') return [];
+  const text = misconception === '' ? because : `“${asSentence(misconception)}”`;
+  return [[{ text: slideText.commonMistake(questionText.optionLetter(option)), isBold: true }, { text }]];
+}
