@@ -7,7 +7,7 @@ import { defaultRun, stateHash } from '../sim/index.ts';
 import { simulateCombinedRun } from '../sim/random-runs/combined-runs.ts';
 import { simulateFaultRun } from '../sim/random-runs/fault-runs.ts';
 import { readTraceHeader, replayTrace, traceLines } from '../formats/trace/index.ts';
-import { playInput } from './playback.ts';
+import { playInput } from '../grading/replay/playback.ts';
 import { readSource } from './input.ts';
 import { callCli, createTempFolder, scenarioText } from './testing/session.ts';
 

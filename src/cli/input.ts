@@ -5,28 +5,25 @@ import { buffer } from 'node:stream/consumers';
 import { readLink, type SharedRun } from '../formats/link/index.ts';
 import { decodeText, type DecodedText } from '../formats/scenario/file/encoding.ts';
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
-import { readScenario, type Scenario, type TextProblem } from '../formats/scenario/index.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../content/scenarios/index.ts';
-import type { Moment } from '../history/index.ts';
-import { defaultRun, parseRun, type Run } from '../sim/index.ts';
-import { looksLikeTrace, readTraceHeader } from '../formats/trace/index.ts';
+import { formatProblem, parseReplayInput, type ReplayInput } from '../grading/replay/input.ts';
+import { defaultRun } from '../sim/index.ts';
 import { UsageError } from './options.ts';
-
-export type CliInput =
-  | { readonly kind: 'scenario'; readonly name: string; readonly text: string; readonly scenario: Scenario }
-  /** `end` is null if the input does not say where the run ends. `title` is '' if there is no title. */
-  | { readonly kind: 'run'; readonly title: string; readonly run: Run; readonly end: Moment | null };
 
 /** The limit is high because traces and runs printed by tests can be very long. */
 const MAX_BYTES = 500_000_000;
 
 /** An existing file takes precedence over a built-in scenario of the same name. Throws `UsageError`. */
-export async function readSource(name: string): Promise<CliInput> {
+export async function readSource(name: string): Promise<ReplayInput> {
   const path = resolveUserPath(name);
   const stats = name === '' ? undefined : statUserPath(path);
-  if (stats?.isDirectory() === false) return readFile(name, path, stats);
+  if (stats?.isDirectory() === false)
+    return parseText(
+      name,
+      textOf(name, stats.size, () => readFileSync(path)),
+    );
   const entry = findLibraryScenario(name);
-  if (entry !== undefined) return readScenarioText(name, entry.text);
+  if (entry !== undefined) return parseText(name, entry.text);
   if (stats !== undefined) throw new UsageError(`${name} is a directory. Specify a file instead.`);
   if (/[\\/.]|^$/.test(name) && !/[#?]/.test(name)) throw new UsageError(`File not found: “${name}”.`);
   return readLinkInput(name);
@@ -72,46 +69,13 @@ function textOf(name: string, size: number, read: () => Uint8Array): string {
   return decoded.text;
 }
 
-/** Reads a trace, a run or a scenario from a file or a named pipe. */
-function readFile(name: string, path: string, { size }: Stats): CliInput {
-  const text = textOf(name, size, () => readFileSync(path));
-  if (looksLikeTrace(text)) return readTraceText(name, text);
-  return readRunText(name, text) ?? readScenarioText(name, text);
+function parseText(name: string, text: string): ReplayInput {
+  const input = parseReplayInput(name, text);
+  if ('problems' in input) throw new UsageError(input.problems);
+  return input;
 }
 
-function readTraceText(name: string, text: string): CliInput {
-  const [line = ''] = text.trimStart().split('\n', 1);
-  const parsed = readTraceHeader(line);
-  if (!parsed.ok) throw new UsageError(`${name}:1: ${parsed.problem}`);
-  return { kind: 'run', title: '', run: parsed.header.run, end: parsed.header.end };
-}
-
-/** Parses a bare run in JSON, as failing tests print it. Returns null if the text does not look like a run. */
-function readRunText(name: string, text: string): CliInput | null {
-  if (!/^\s*\{\s*"simulatorVersion"/.test(text)) return null;
-  let raw: unknown;
-  try {
-    raw = JSON.parse(text);
-  } catch {
-    throw new UsageError(`${name}: The file looks like a saved run, but it is not valid JSON.`);
-  }
-  const parsed = parseRun(raw);
-  if (!parsed.ok) throw new UsageError(`${name}: ${parsed.problem}`);
-  return { kind: 'run', title: '', run: parsed.run, end: null };
-}
-
-function readScenarioText(name: string, text: string): CliInput {
-  const read = readScenario(text);
-  if (!read.ok) throw new UsageError(read.problems.map((problem) => formatProblem(name, problem)));
-  return { kind: 'scenario', name, text, scenario: read.scenario };
-}
-
-/** Formats a problem as `file:line:column: ...`, which editors turn into a link. */
-function formatProblem(name: string, { line, column, path, problem }: TextProblem): string {
-  return `${name}${line > 0 ? `:${line}:${column}` : ''}: ${path === '' ? '' : `${path}: `}${problem}`;
-}
-
-async function readLinkInput(link: string): Promise<CliInput> {
+async function readLinkInput(link: string): Promise<ReplayInput> {
   const parsedLink = await readLink(link);
   switch (parsedLink.kind) {
     case 'run':
@@ -121,7 +85,7 @@ async function readLinkInput(link: string): Promise<CliInput> {
       const names = SCENARIO_LIBRARY.map(({ name }) => name);
       if (entry === undefined)
         throw new UsageError(unknownNameMessage('There is no file or scenario named', parsedLink.name, names));
-      return readScenarioText(parsedLink.name, entry.text);
+      return parseText(parsedLink.name, entry.text);
     }
     case 'cluster':
       return {
@@ -142,6 +106,6 @@ async function readLinkInput(link: string): Promise<CliInput> {
   }
 }
 
-function inputFromSharedRun({ run, end, title }: SharedRun): CliInput {
+function inputFromSharedRun({ run, end, title }: SharedRun): ReplayInput {
   return { kind: 'run', title, run, end };
 }

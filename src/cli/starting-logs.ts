@@ -48,9 +48,6 @@ export function readLogs(text: string, terminal: Terminal): readonly (readonly T
   return logs.map(({ log }) => log);
 }
 
-/** Adds the "Warning:" prefix, unless the text is empty. */
-export const asWarning = (text: string): string => (text === '' ? '' : `Warning: ${text}`);
-
 export function printStartingLogs({ nodes }: World, terminal: Terminal): void {
   const logs = nodes.map(({ server }) => logText(server.persistent.log));
   printLogs('Starting logs', logs, terminal);

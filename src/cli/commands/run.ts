@@ -9,7 +9,7 @@ import { traceLines } from '../../formats/trace/index.ts';
 import { clientLines } from '../client-report.ts';
 import { optionsFlagHelp } from '../option-help.ts';
 import { UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
-import { playInput } from '../playback.ts';
+import { playInput } from '../../grading/replay/playback.ts';
 import { resolveUserPath, readSource } from '../input.ts';
 import { timeText } from '../../sim/util/time.ts';
 import { stateHashText, summaryLines } from '../summary.ts';

@@ -1,5 +1,6 @@
 /** Replaces `workers.ts` in the single-file build, where the workers' code has to be inlined in the page. */
 import ExperimentWorker from '../../workers/experiment/entry.ts?worker&inline';
+import GradingWorker from '../../workers/grading/entry.ts?worker&inline';
 import HistoryWorker from '../../workers/history-check/entry.ts?worker&inline';
 import LogViewerWorker from '../../workers/log-viewer/entry.ts?worker&inline';
 import ModelCheckerWorker from '../../workers/model-checker/entry.ts?worker&inline';
@@ -11,3 +12,4 @@ export const startExperimentWorker = (): WorkerLike => new ExperimentWorker();
 export const startModelCheckerWorker = (): WorkerLike => new ModelCheckerWorker();
 export const startHistoryWorker = (): WorkerLike => new HistoryWorker();
 export const startLogViewerWorker = (): WorkerLike => new LogViewerWorker();
+export const startGradingWorker = (): WorkerLike => new GradingWorker();

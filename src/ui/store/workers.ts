@@ -16,3 +16,6 @@ export const startHistoryWorker = (): WorkerLike =>
 
 export const startLogViewerWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/log-viewer/entry.ts', import.meta.url), { type: 'module' });
+
+export const startGradingWorker = (): WorkerLike =>
+  new Worker(new URL('../../workers/grading/entry.ts', import.meta.url), { type: 'module' });

@@ -1,21 +1,16 @@
 /** `check`: runs scenarios and checks them against their expectations. */
-import { locateFailure } from '../../../formats/scenario/file/failure-location.ts';
-import type { History } from '../../../history/index.ts';
-import { checkClients, VERDICT_LABELS } from '../../client-report.ts';
-import { type Submission, findSubmissions } from './submissions.ts';
-import { UsageError, readOptions } from '../../options.ts';
-import { playInput } from '../../playback.ts';
-import { readSource, type CliInput } from '../../input.ts';
-import { stateHashText } from '../../summary.ts';
-import { forbiddenChanges } from './task-changes.ts';
-import { startDifferences } from './task-start.ts';
-import { readTask, type HomeworkTask, type TaskFailure, unmetExpectations } from './task.ts';
+import type { ReplayInput } from '../../../grading/replay/input.ts';
+import { playInput } from '../../../grading/replay/playback.ts';
+import { readSource } from '../../input.ts';
+import { readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
+import { gradeCommand } from './grade.ts';
+import { printRunResult, printUnreadable } from './run-result.ts';
 
 export const checkHelp = `Check scenarios against their expectations, or grade homework.
 
 Usage: raftarium check <scenario>...
-       raftarium check <submission>... --expect <file>
+       raftarium check <submission>... --expect <file> [--csv <file>]
 
 Runs each scenario and prints one line with its result. Each failure is reported with
 its file, its line, and the expected and actual values. If clients send reads or retry
@@ -24,17 +19,22 @@ linearizable history, add "linearizable": true to the scenario's expectations.
 
 Arguments:
   <scenario>        A scenario file, a link, or the name of a built-in scenario
-  <submission>      A link, a file that contains links, or a directory of such files.
-                    Each link specifies a time in a run. Later events are not graded.
+  <submission>      A link, a list of names and links (CSV or text), or a directory or
+                    zip file, such as a download from Moodle, Canvas or Blackboard
 
   Put links in quotes, because the shell treats # as the start of a comment.
 
 Options:
-  --expect <file>   Grade each submission against the task in this scenario file
+  --expect <file>   Grade each submission against the task in this file
+  --csv <file>      Save each student's name, score and reason as CSV
   -h, --help        Print help
 
 Grading:
-  A submission must start from the task's cluster and follow the task's steps. If the
+  The report lists the students by name. Without --csv, plain links to runs get one
+  result per link instead, with the line of the task that each failure concerns.
+  A quiz or a log puzzle has one point per question. A run has one point per goal, and
+  is graded at the time where its link opens.
+  A run must start from the task's cluster and follow the task's steps. If the
   task has questions, only the steps up to the last question are required. The final
   state must satisfy the task's "expect" field.
   A submission must keep the options and settings that the task specifies.
@@ -45,7 +45,7 @@ Grading:
 
 Examples:
   raftarium check lessons/*.json
-  raftarium check submissions --expect task.json
+  raftarium check submissions --expect task.json --csv grades.csv
 
 Exit codes:
   0   All checks passed
@@ -54,67 +54,26 @@ Exit codes:
   2   An argument is invalid, or an input could not be read`;
 
 export async function checkCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { positionals: names, values } = readOptions(args, ['expect'], terminal);
+  const { positionals: names, values } = readOptions(args, ['expect', 'csv'], terminal);
   if (names.length === 0) throw new UsageError('The check command requires at least one file, link or scenario name.');
-  const task = values['expect'] === undefined ? undefined : await readTask(values['expect']);
-  const submissions =
-    task === undefined
-      ? names.map((name): Submission => ({ name, read: () => readSource(name) }))
-      : names.flatMap(findSubmissions);
+  if (values['expect'] !== undefined) return gradeCommand(names, values['expect'], values['csv'], terminal);
+  if (values['csv'] !== undefined) throw new UsageError('--csv requires --expect with the task to grade against.');
   let exitCode = 0;
-  for (const [i, submission] of submissions.entries()) {
-    terminal.progress(`Checking ${i + 1} of ${submissions.length}: ${submission.name}`);
-    exitCode = Math.max(exitCode, await checkOne(submission, task, terminal));
+  for (const [i, name] of names.entries()) {
+    terminal.progress(`Checking ${i + 1} of ${names.length}: ${name}`);
+    exitCode = Math.max(exitCode, await checkScenario(name, terminal));
   }
   terminal.progress('');
   return exitCode;
 }
 
-async function checkOne(
-  { name, read }: Submission,
-  task: HomeworkTask | undefined,
-  terminal: Terminal,
-): Promise<0 | 1 | 2> {
-  let source: CliInput;
+async function checkScenario(name: string, terminal: Terminal): Promise<number> {
+  let input: ReplayInput;
   try {
-    source = await read();
+    input = await readSource(name);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    terminal.err(`UNREADABLE ${name}`);
-    for (const line of error.lines) terminal.err(`  ${line}`);
-    return 2;
+    return printUnreadable(name, error.lines, terminal);
   }
-  // `notice` is a warning about the input, such as a different simulator version, or an empty string.
-  const { history, failures, notice } = playInput(source, { task: task?.scenario });
-  const failureLines = [
-    ...failures.map((failure) => formatFailure(source, name, failure)),
-    ...(task === undefined ? [] : grade(history, task).map((failure) => formatFailure(task, task.name, failure))),
-  ];
-  const lines = [...failureLines, notice].filter((line) => line !== '').map((line) => `  ${line}`);
-  if (failureLines.length > 0) {
-    for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
-    return 1;
-  }
-  const verdict = task !== undefined || expectsSomething(source) ? 'ok' : 'no expectations in';
-  const clients = checkClients(history.end);
-  const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
-  const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
-  for (const line of [result, ...lines]) terminal.out(line);
-  return 0;
-}
-
-function grade(history: History, task: HomeworkTask): TaskFailure[] {
-  const differences = startDifferences(history.end, task);
-  const deviations = differences.length > 0 ? differences : forbiddenChanges(history, task);
-  return [...deviations, ...unmetExpectations(history, task)];
-}
-
-const expectsSomething = (source: CliInput): boolean =>
-  source.kind === 'scenario' && [source.scenario, ...source.scenario.steps].some(({ expect }) => expect.length > 0);
-
-/** Formats a failure as `file:line:column: ...`, like a compiler error. Omits the position if there is none. */
-function formatFailure(source: CliInput, name: string, failure: TaskFailure): string {
-  const [position] = source.kind === 'scenario' ? locateFailure(source.text, [failure]) : [];
-  if (position === undefined || position.line === 0) return `${name}: ${failure.problem}`;
-  return `${name}:${position.line}:${position.column}: ${position.path}: ${failure.problem}`;
+  return printRunResult(name, { ...playInput(input), input }, null, terminal);
 }

@@ -1,61 +1,76 @@
-/** Finds the submissions that students hand in: links, files and folders. */
+/** Finds the submissions in the arguments: links, files and folders. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { readLink } from '../../../formats/link/index.ts';
-import { detectEncoding } from '../../../formats/scenario/file/encoding.ts';
+import { isJunk } from '../../../grading/submissions/documents.ts';
+import { findSubmissions } from '../../../grading/submissions/finder.ts';
+import { linksIn, repairLinks } from '../../../grading/submissions/links.ts';
+import type { FoundSubmission, SubmittedContent, SubmittedFile } from '../../../grading/types.ts';
+import { readSource, resolveUserPath, statUserPath } from '../../input.ts';
 import { UsageError } from '../../options.ts';
-import { statUserPath, resolveUserPath, readSource, type CliInput } from '../../input.ts';
 
-export interface Submission {
-  readonly name: string;
-  /** Throws `UsageError` if the submission cannot be read. */
-  read(): Promise<CliInput>;
-}
-
-/** `name` can be a link, a file that contains links, a scenario, a trace, or a directory of such files. */
-export function findSubmissions(name: string): readonly Submission[] {
-  const stats = name === '' ? undefined : statUserPath(resolveUserPath(name));
-  if (stats === undefined) return [{ name, read: () => readSubmittedLink(name) }];
-  if (!stats.isDirectory()) return submissionsInFile(name);
-  const files = readdirSync(resolveUserPath(name), { recursive: true, encoding: 'utf8' })
-    .filter((path) => !/(^|[\\/])\./.test(path) && statUserPath(join(resolveUserPath(name), path))?.isFile() === true)
-    .sort();
-  if (files.length === 0) throw new UsageError(`The directory ${name} contains no files.`);
-  return files.flatMap((path) => submissionsInFile(join(name, path)));
-}
-
-/** Finds the links to runs in a line of any text format, such as CSV or HTML. Such links contain `#1` and data. */
-const linksIn = (line: string): readonly string[] =>
-  (line.match(/[^\s"'<>]+/g) ?? []).filter((word) => /(#|%23)1.{9}/.test(word));
-
-/** Returns one submission per distinct link, named after its line. A JSON file is a single submission. */
-function submissionsInFile(name: string): readonly Submission[] {
-  const text = readTextOrEmpty(name);
-  if (/^\s*(\{|\/[/*])/.test(text)) return [{ name, read: () => readSource(name) }];
-  const seenLinks = new Set<string>();
-  const submissions = text.split('\n').flatMap((line, i) =>
-    linksIn(line)
-      .filter((link) => !seenLinks.has(link) && seenLinks.add(link))
-      .map((link): Submission => ({ name: `${name}:${i + 1}`, read: () => readSubmittedLink(link) })),
-  );
-  if (submissions.length > 0) return submissions;
-  return [{ name, read: () => Promise.reject(new UsageError('The file does not contain a link to a run.')) }];
-}
-
-/** Returns '' if the file cannot be read. */
-function readTextOrEmpty(name: string): string {
-  try {
-    const bytes = readFileSync(resolveUserPath(name));
-    return new TextDecoder(detectEncoding(bytes)).decode(bytes);
-  } catch {
-    return '';
+/** `ownFiles` are the task and the grades, which are skipped if they are in a folder of submissions. */
+export async function collectSubmissions(
+  names: readonly string[],
+  ownFiles: readonly string[],
+): Promise<FoundSubmission[]> {
+  const ownPaths = ownFiles.map(resolveUserPath);
+  const submissions: FoundSubmission[] = [];
+  // Files that follow each other are read together, because one student can have several.
+  let paths: string[] = [];
+  const readFiles = (): void => {
+    for (const submission of findSubmissions(paths.map(lazyFile))) submissions.push(submission);
+    paths = [];
+  };
+  for (const name of names) {
+    const stats = name === '' ? undefined : statUserPath(resolveUserPath(name));
+    if (stats?.isDirectory() === false) {
+      paths.push(name);
+      continue;
+    }
+    readFiles();
+    if (stats === undefined) submissions.push({ name: '', source: name, content: await readArgument(name) });
+    else paths = filesIn(name).filter((path) => !ownPaths.includes(resolveUserPath(path)));
+    readFiles();
   }
+  readFiles();
+  return submissions;
 }
 
-/** Reads a link only up to the point where it opens. Later actions in the link are not part of the submission. */
-export async function readSubmittedLink(link: string): Promise<CliInput> {
-  const parsed = await readLink(link);
-  if (parsed.kind !== 'run') return readSource(link);
-  const { run, title, moment } = parsed.sharedRun;
-  return { kind: 'run', title, run, end: moment };
+const withSlashes = (path: string): string => path.replaceAll(sep, '/');
+
+function filesIn(folder: string): string[] {
+  const paths = readdirSync(resolveUserPath(folder), { recursive: true, encoding: 'utf8' })
+    .filter((path) => !isJunk(withSlashes(path)))
+    .sort()
+    .map((path) => join(folder, path))
+    .filter((path) => statUserPath(resolveUserPath(path))?.isFile() === true);
+  if (paths.length === 0) throw new UsageError(`The directory ${folder} contains no files.`);
+  return paths;
+}
+
+/** The file is read on demand, so that a large folder is never in memory as a whole. An unreadable file is empty. */
+const lazyFile = (path: string): SubmittedFile => ({
+  path: withSlashes(path),
+  get bytes() {
+    try {
+      return readFileSync(resolveUserPath(path));
+    } catch {
+      return new Uint8Array();
+    }
+  },
+});
+
+/** An argument that is not a path is a link or the name of a built-in scenario. */
+async function readArgument(name: string): Promise<SubmittedContent> {
+  if ((await readLink(name)).kind === 'run') return { kind: 'link', link: name };
+  const [link] = linksIn(repairLinks(name));
+  if (link !== undefined) return { kind: 'link', link };
+  try {
+    const input = await readSource(name);
+    return { kind: 'file', text: input.kind === 'scenario' ? input.text : JSON.stringify(input.run) };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { kind: 'missing', problem: error.lines.join(' ') };
+  }
 }

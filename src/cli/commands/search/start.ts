@@ -14,8 +14,8 @@ import { seekTime } from '../../../history/index.ts';
 import { commandRejectionText, executeCommand, forkWorld, parseRun, type World } from '../../../sim/index.ts';
 import { readSubmittedLink } from '../check/submissions.ts';
 import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from '../../options.ts';
-import { playInput } from '../../playback.ts';
-import { asWarning, logsError, readLogs } from '../../starting-logs.ts';
+import { playInput } from '../../../grading/replay/playback.ts';
+import { logsError, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
 
 export async function readSearchStart(
@@ -71,7 +71,7 @@ function worldFromLogs(text: string | undefined, servers: string | undefined, te
 }
 
 function warn(text: string, terminal: Terminal): void {
-  if (text !== '') terminal.out(asWarning(text));
+  if (text !== '') terminal.out(`Warning: ${text}`);
 }
 
 /** Returns the reasons why Raft cannot produce these logs with any current terms. Empty if no reason is known. */

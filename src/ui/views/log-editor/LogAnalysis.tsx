@@ -6,7 +6,8 @@ import type { Electability, ServerLog, EntrySafetyRange } from '../../../narrati
 import { DraftCell } from './DraftCell.tsx';
 import type { DraftAnalysis, DraftProblem } from './draft.ts';
 import { actions } from '../../store/index.ts';
-import { gradeAttempt, type PuzzleAnswers } from './puzzle-answers.ts';
+import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
+import { gradeAttempt } from './puzzle-answers.ts';
 import { PuzzleQuestions } from './PuzzleQuestions.tsx';
 import { voteRejectionText } from './vote-rejections.ts';
 import { analysisLines, logEditorText } from './text.ts';

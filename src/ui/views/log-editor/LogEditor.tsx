@@ -19,7 +19,7 @@ import {
   DRAFT_SIZES,
 } from './draft.ts';
 import { type PastedLogs, pasteLogs } from './paste.ts';
-import type { PuzzleAnswers } from './puzzle-answers.ts';
+import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
 import { EntryKey } from './EntryKey.tsx';
 import { PasteNotice } from './PasteNotice.tsx';
 import { ServerRow } from './ServerRow.tsx';

@@ -1,4 +1,5 @@
 /** The state of the log editor's form, and the analysis of that state. */
+import { MAX_PUZZLE_ENTRIES } from '../../../formats/assignment/puzzle.ts';
 import type { LogPuzzle } from '../../../formats/link/types.ts';
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 import {
@@ -33,8 +34,6 @@ export type LogsDraft = readonly DraftRow[];
 
 /** The same limits as for a new run. */
 export const DRAFT_SIZES = { min: 1, max: 9 };
-/** The number of entries that fit in a row. */
-export const MAX_DRAFT_ENTRIES = 12;
 
 export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, isDown: false });
 const example = (logs: readonly string[]): LogsDraft =>
@@ -99,7 +98,7 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
   const currentTerms = draft.map(({ term }) => term);
   const parsedLogs = parseLogs(
     draft.map(({ text }) => text),
-    { maxEntries: MAX_DRAFT_ENTRIES, firstIndex, currentTerms },
+    { maxEntries: MAX_PUZZLE_ENTRIES, firstIndex, currentTerms },
   );
   const logs = withCurrentTerms(
     parsedLogs.map(({ log }) => log),

@@ -1,6 +1,7 @@
 /** Applies a pasted table of logs to the form. */
 import { formatLog, type ParsedLogTable, parseLogs, parseLogTable } from '../../../narration/log-text.ts';
-import { type LogEditorForm, MAX_DRAFT_ENTRIES, resizeForm, DRAFT_SIZES } from './draft.ts';
+import { MAX_PUZZLE_ENTRIES } from '../../../formats/assignment/puzzle.ts';
+import { type LogEditorForm, resizeForm, DRAFT_SIZES } from './draft.ts';
 import { logEditorText } from './text.ts';
 
 export interface PastedLogs {
@@ -80,6 +81,6 @@ function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
  * message.
  */
 function normalizeLogText(text: string): string {
-  const { log, problem, note } = parseLogs([text], { maxEntries: MAX_DRAFT_ENTRIES, firstIndex: 1 })[0]!;
+  const { log, problem, note } = parseLogs([text], { maxEntries: MAX_PUZZLE_ENTRIES, firstIndex: 1 })[0]!;
   return problem === '' && note === '' ? formatLog(log) : text;
 }

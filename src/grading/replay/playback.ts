@@ -1,9 +1,9 @@
-/** Simulates the input of a command to its end, or to a given time. */
-import { impossibleStartWarning } from '../narration/safety/impossible-logs.ts';
-import { isCoveredBy } from '../formats/scenario/check-names.ts';
-import { versionNotice } from '../formats/scenario/file/version.ts';
-import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../formats/scenario/index.ts';
-import { catchUp, createHistory, type History, type Moment } from '../history/index.ts';
+/** Simulates a scenario or a run to its end, or to a given time. */
+import { impossibleStartWarning } from '../../narration/safety/impossible-logs.ts';
+import { isCoveredBy } from '../../formats/scenario/check-names.ts';
+import { versionNotice } from '../../formats/scenario/file/version.ts';
+import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../../formats/scenario/index.ts';
+import { catchUp, createHistory, type History, type Moment } from '../../history/index.ts';
 import {
   type Micros,
   type OptionId,
@@ -12,10 +12,9 @@ import {
   SIMULATOR_VERSION,
   toArray,
   violationSentence,
-} from '../sim/index.ts';
-import { checkName } from '../sim/checks/index.ts';
-import type { CliInput } from './input.ts';
-import { asWarning } from './starting-logs.ts';
+} from '../../sim/index.ts';
+import { checkName } from '../../sim/checks/index.ts';
+import type { ReplayInput } from './input.ts';
 
 export interface PlayedInput {
   readonly history: History;
@@ -33,6 +32,8 @@ export interface PlayOverrides {
   readonly until?: Micros | undefined;
   /** A homework task, whose expected violations replace those of the input. */
   readonly task?: Scenario | undefined;
+  /** Stops the run after this many events. */
+  readonly maxEvents?: number;
   /** Called periodically during a long run. */
   readonly onProgress?: (moment: Moment) => void;
 }
@@ -42,7 +43,7 @@ const DEFAULT_EXTRA_TIME: Micros = 5_000_000;
 
 export function playInput(
   source: CliInput,
-  { seed, enabledOptions, until, task, onProgress }: PlayOverrides = {},
+  { seed, enabledOptions, until, task, maxEvents, onProgress }: PlayOverrides = {},
 ): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.initialRun : source.run;
   const optionValues = enabledOptions && Object.fromEntries(OPTIONS.map(({ id }) => [id, enabledOptions.includes(id)]));
@@ -50,21 +51,22 @@ export function playInput(
   const run = { ...start, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? start.seed, options };
   const playResult =
     source.kind === 'scenario'
-      ? playScenario({ ...source.scenario, initialRun: run })
-      : playRun(source, run, until, onProgress);
+      ? playScenario({ ...source.scenario, initialRun: run }, maxEvents)
+      : playRun(source, run, until, maxEvents ?? Infinity, onProgress);
   if (until !== undefined) playUntil(playResult.history, { events: Infinity, now: until }, onProgress);
   const { failures, history } = playResult;
   const expectations = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
   const expected = expectations === undefined ? [] : expectedViolations(expectations);
+  const warning = impossibleStartWarning(run);
   return {
     history,
     failures: [...failures, ...unexpectedViolations(history, expected)],
-    notice: [versionNotice(start.simulatorVersion), asWarning(impossibleStartWarning(run))].filter(Boolean).join(' '),
+    notice: [versionNotice(start.simulatorVersion), warning && `Warning: ${warning}`].filter(Boolean).join(' '),
   };
 }
 
-function playScenario(scenario: Scenario): Omit<PlayedInput, 'notice'> {
-  const { result, history } = runScenarioWithHistory(scenario);
+function playScenario(scenario: Scenario, maxEvents: number | undefined): Omit<PlayedInput, 'notice'> {
+  const { result, history } = runScenarioWithHistory(scenario, maxEvents === undefined ? {} : { maxEvents });
   return { history, failures: result.failures };
 }
 
@@ -72,11 +74,12 @@ function playRun(
   source: CliInput & { kind: 'run' },
   run: Run,
   until: Micros | undefined,
+  maxEvents: number,
   onProgress: PlayOverrides['onProgress'],
 ): Omit<PlayedInput, 'notice'> {
   const history = createHistory(run);
   const now = until ?? (run.commands.at(-1)?.at ?? 0) + DEFAULT_EXTRA_TIME;
-  playUntil(history, source.end ?? { events: Infinity, now }, onProgress);
+  playUntil(history, source.end ?? { events: maxEvents, now }, onProgress);
   return { history, failures: [] };
 }
 

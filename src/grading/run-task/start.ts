@@ -1,12 +1,11 @@
 /** Compares the start of a submission with the cluster and the opening steps of its task. */
-import { isDeepStrictEqual } from 'node:util';
-import { standardName, withStandardKeys } from '../../../formats/former-names.ts';
-import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
-import { NOBODY } from '../../../raft/core/types.ts';
-import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
-import { formatSetting, OPTIONS, type Run, type RunCommand, SETTINGS, type World } from '../../../sim/index.ts';
-import { pluralize } from '../../../sim/util/english.ts';
-import { timeText } from '../../../sim/util/time.ts';
+import { standardName, withStandardKeys } from '../../formats/former-names.ts';
+import { MUTANT_IDS } from '../../raft/mutants/index.ts';
+import { NOBODY } from '../../raft/core/types.ts';
+import { DEFAULT_READ_MODE } from '../../sim/settings/read-modes.ts';
+import { formatSetting, OPTIONS, type Run, type RunCommand, SETTINGS, type World } from '../../sim/index.ts';
+import { pluralize } from '../../sim/util/english.ts';
+import { timeText } from '../../sim/util/time.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** `end` is the world at the end of the submission. */
@@ -95,7 +94,7 @@ function openingDifference(end: World, openingWorld: World): string | null {
   const expectedCommands = openingWorld.run.commands;
   // A link also contains the commands after the point where it opens, and those don't count.
   const executedCommands = end.run.commands.slice(0, end.nextCommandIndex);
-  const index = expectedCommands.findIndex((command, i) => !isDeepStrictEqual(command, executedCommands[i]));
+  const index = expectedCommands.findIndex((command, i) => commandKey(command) !== commandKey(executedCommands[i]));
   const actual = executedCommands[index < 0 ? expectedCommands.length : index];
   if (index >= 0) {
     const actualText = actual === undefined ? 'no further actions' : actionText(actual);
@@ -111,6 +110,17 @@ function openingDifference(end: World, openingWorld: World): string | null {
   }
   return null;
 }
+
+/** Equal commands have the same key, whatever the order of their arguments. */
+const commandKey = (command: RunCommand | undefined): string =>
+  command === undefined
+    ? ''
+    : JSON.stringify([
+        command.name,
+        command.at,
+        command.after,
+        Object.entries(command.args).sort(([a], [b]) => (a < b ? -1 : 1)),
+      ]);
 
 /** Describes an action with its exact time, because two actions may differ only in that. */
 function actionText({ name, args, at, after }: RunCommand): string {

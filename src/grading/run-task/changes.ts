@@ -1,8 +1,8 @@
 /** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
-import { standardName } from '../../../formats/former-names.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
-import { optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
-import { eventsFrom, type History } from '../../../history/index.ts';
+import { standardName } from '../../formats/former-names.ts';
+import type { MutantId } from '../../raft/mutants/index.ts';
+import { optionsRequiredBy } from '../../sim/settings/read-modes.ts';
+import { eventsFrom, type History } from '../../history/index.ts';
 import {
   createWorld,
   findSetting,
@@ -10,7 +10,7 @@ import {
   type ReadModeId,
   type RunCommand,
   type World,
-} from '../../../sim/index.ts';
+} from '../../sim/index.ts';
 import {
   OPTIONS,
   PRESET_OPTIONS,
@@ -18,8 +18,8 @@ import {
   presetNamed,
   type OptionValues,
   optionValuesOf,
-} from '../../../sim/settings/options.ts';
-import { timeText } from '../../../sim/util/time.ts';
+} from '../../sim/settings/options.ts';
+import { timeText } from '../../sim/util/time.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 
 /** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */

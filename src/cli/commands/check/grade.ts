@@ -1,0 +1,111 @@
+/** `check --expect`: grades submissions against a task. */
+import { writeFileSync } from 'node:fs';
+import { readAssignment } from '../../../formats/assignment/file.ts';
+import type { Assignment } from '../../../formats/assignment/types.ts';
+import { gradeSubmission, prepareTask } from '../../../grading/grader.ts';
+import { formatProblem, parseReplayInput } from '../../../grading/replay/input.ts';
+import { createReport, type GradeReport, STATUS_LABELS, writeGradesCsv } from '../../../grading/report.ts';
+import type { HomeworkTask } from '../../../grading/run-task/task.ts';
+import { NO_LINK_IN_FILE, NO_LINK_IN_ROW } from '../../../grading/submissions/finder.ts';
+import type { FoundSubmission, GradeRow } from '../../../grading/types.ts';
+import { errorLine } from '../../escape-controls.mjs';
+import { readSource, readTextFile, resolveUserPath, statUserPath } from '../../input.ts';
+import { UsageError } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { formatFailure, printRunResult, printUnreadable } from './run-result.ts';
+import { collectSubmissions } from './submissions.ts';
+
+const EXIT_CODES: Readonly<Record<GradeRow['status'], number>> = { passed: 0, failed: 1, unreadable: 2 };
+const MAX_NAME_WIDTH = 32;
+
+export async function gradeCommand(
+  names: readonly string[],
+  taskName: string,
+  csvName: string | undefined,
+  terminal: Terminal,
+): Promise<number> {
+  const task = prepareTask(await readTask(taskName));
+  if (csvName !== undefined && [taskName, ...names].some((name) => resolveUserPath(name) === resolveUserPath(csvName)))
+    throw new UsageError(`--csv would overwrite the input ${csvName}. Choose another file name.`);
+  const submissions = await collectSubmissions(names, csvName === undefined ? [taskName] : [taskName, csvName]);
+  if (submissions.length === 0) throw new UsageError('No submissions were found.');
+  const hasSubmissionLinks = submissions.some(
+    ({ content }) => content.kind === 'link' && content.link.startsWith('#submission/'),
+  );
+  if (task.kind === 'run' && csvName === undefined && !hasSubmissionLinks)
+    return checkRuns(submissions, task, taskName, terminal);
+
+  const rows: GradeRow[] = [];
+  for (const [i, submission] of submissions.entries()) {
+    terminal.progress(`Grading ${i + 1} of ${submissions.length}`);
+    rows.push((await gradeSubmission(task, submission)).row);
+  }
+  terminal.progress('');
+  const report = createReport(rows);
+  printReport(report, terminal);
+  if (csvName !== undefined) saveCsv(csvName, report, terminal);
+  return rows.reduce((code, { status }) => Math.max(code, EXIT_CODES[status]), 0);
+}
+
+/** The task can also be a built-in scenario. Throws `UsageError`. */
+async function readTask(name: string): Promise<Assignment> {
+  if (/#assignment\//i.test(name))
+    throw new UsageError('--expect requires the task’s file. The link for students does not contain the answers.');
+  const isFile = name !== '' && statUserPath(resolveUserPath(name))?.isDirectory() === false;
+  const text = isFile ? await readTextFile(name) : '';
+  const input = isFile ? parseReplayInput(name, text) : await readSource(name);
+  if ('run' in input) throw new UsageError(`--expect requires a scenario file, but “${name}” is a recorded run.`);
+  const read = readAssignment('text' in input ? input.text : text);
+  if (!read.ok) throw new UsageError(read.problems.map((problem) => formatProblem(name, problem)));
+  return read.assignment;
+}
+
+/** Prints one result per run, without names or scores. Scripts rely on this output for plain links to runs. */
+async function checkRuns(
+  submissions: readonly FoundSubmission[],
+  task: HomeworkTask,
+  taskName: string,
+  terminal: Terminal,
+): Promise<number> {
+  const runs = submissions.filter(({ content }) => content.kind !== 'missing' || content.problem !== NO_LINK_IN_ROW);
+  if (runs.length === 0)
+    return printUnreadable(submissions[0]!.source.replace(/:\d+$/, ''), [NO_RUN_IN_FILE], terminal);
+  let exitCode = 0;
+  for (const [i, submission] of runs.entries()) {
+    const { source } = submission;
+    terminal.progress(`Checking ${i + 1} of ${runs.length}: ${source}`);
+    const { row, outcome } = await gradeSubmission(task, submission);
+    exitCode = Math.max(exitCode, EXIT_CODES[row.status]);
+    if ('problems' in outcome)
+      printUnreadable(source, row.reason === NO_LINK_IN_FILE ? [NO_RUN_IN_FILE] : outcome.problems, terminal);
+    if ('history' in outcome) {
+      const taskLines = outcome.taskFailures.map((failure) => formatFailure(taskName, task.text, failure));
+      printRunResult(source, outcome, taskLines, terminal);
+    }
+  }
+  terminal.progress('');
+  return exitCode;
+}
+
+const NO_RUN_IN_FILE = 'The file does not contain a link to a run.';
+
+function printReport({ rows, total }: GradeReport, terminal: Terminal): void {
+  const nameWidth = rows.reduce((width, { name }) => Math.max(width, Math.min(name.length, MAX_NAME_WIDTH)), 0);
+  for (const { name, score, maxScore, status, reason, notes, source } of rows) {
+    const scoreText = `${String(score).padStart(String(maxScore).length)}/${maxScore}`;
+    const place = status === 'unreadable' && source !== name ? [`(${source})`] : [];
+    const label = STATUS_LABELS[status].padEnd(STATUS_LABELS.unreadable.length);
+    terminal.out([name.padEnd(nameWidth), scoreText, label, [reason, ...notes, ...place].join(' ')].join('  '));
+  }
+  terminal.out('');
+  terminal.out(total);
+}
+
+function saveCsv(name: string, report: GradeReport, terminal: Terminal): void {
+  try {
+    writeFileSync(resolveUserPath(name), writeGradesCsv(report));
+  } catch (error) {
+    throw new UsageError(`Cannot write ${name}: ${errorLine(error)}`);
+  }
+  terminal.out(`Grades: ${name}`);
+}

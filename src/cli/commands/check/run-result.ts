@@ -1,0 +1,46 @@
+/** Prints the result of one run, with the file and line of each failure. Each function returns an exit code. */
+import { locateFailure } from '../../../formats/scenario/file/failure-location.ts';
+import type { ReplayInput } from '../../../grading/replay/input.ts';
+import type { PlayedInput } from '../../../grading/replay/playback.ts';
+import type { TaskFailure } from '../../../grading/run-task/task.ts';
+import { checkClients, VERDICT_LABELS } from '../../client-report.ts';
+import { stateHashText } from '../../summary.ts';
+import type { Terminal } from '../../terminal.ts';
+
+export function printUnreadable(name: string, problems: readonly string[], terminal: Terminal): 2 {
+  terminal.err(`UNREADABLE ${name}`);
+  for (const line of problems) terminal.err(`  ${line}`);
+  return 2;
+}
+
+/** `taskLines` are the formatted failures of a homework task, or null if there is no task. */
+export function printRunResult(
+  name: string,
+  { input, history, failures, notice }: PlayedInput & { readonly input: ReplayInput },
+  taskLines: readonly string[] | null,
+  terminal: Terminal,
+): 0 | 1 {
+  const text = input.kind === 'scenario' ? input.text : '';
+  const failureLines = [...failures.map((failure) => formatFailure(name, text, failure)), ...(taskLines ?? [])];
+  const lines = [...failureLines, notice].filter((line) => line !== '').map((line) => `  ${line}`);
+  if (failureLines.length > 0) {
+    for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
+    return 1;
+  }
+  const verdict = taskLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
+  const clients = checkClients(history.end);
+  const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
+  const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
+  for (const line of [result, ...lines]) terminal.out(line);
+  return 0;
+}
+
+const expectsSomething = (input: ReplayInput): boolean =>
+  input.kind === 'scenario' && [input.scenario, ...input.scenario.steps].some(({ expect }) => expect.length > 0);
+
+/** Formats a failure as `file:line:column: ...`, like a compiler error. Omits the position if there is none. */
+export function formatFailure(name: string, text: string, failure: TaskFailure): string {
+  const [position] = locateFailure(text, [failure]);
+  if (position === undefined || position.line === 0) return `${name}: ${failure.problem}`;
+  return `${name}:${position.line}:${position.column}: ${position.path}: ${failure.problem}`;
+}

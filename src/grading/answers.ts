@@ -1,0 +1,37 @@
+/** Scores the answers to a log puzzle or a quiz. Each question is worth one point. */
+import type { PuzzleAnswers } from '../formats/assignment/types.ts';
+import type { MultipleChoiceQuestion } from '../formats/multiple-choice.ts';
+import { formatList, plural, serverNames } from '../sim/util/english.ts';
+import type { Grade } from './types.ts';
+
+/** A puzzle asks for the possible winners and for the last safe index. */
+export const PUZZLE_POINTS = 2;
+
+function gradeOf(score: number, maxScore: number, mistakes: readonly string[]): Grade {
+  const status = score === maxScore ? 'passed' : 'failed';
+  return { status, score, maxScore, reason: mistakes.join(' ') || 'All answers are correct.' };
+}
+
+export function gradePuzzle(key: PuzzleAnswers, answers: PuzzleAnswers): Grade {
+  const mistake = (label: string, textOf: (answers: PuzzleAnswers) => string): string[] =>
+    textOf(key) === textOf(answers) ? [] : [`${label}: expected ${textOf(key)}, got ${textOf(answers)}.`];
+  const mistakes = [
+    ...mistake('Servers that can win', ({ winners }) => (winners.length === 0 ? 'none' : serverNames(winners))),
+    ...mistake('Last safe index', ({ lastSafeIndex }) => String(lastSafeIndex || 'none')),
+  ];
+  return gradeOf(PUZZLE_POINTS - mistakes.length, PUZZLE_POINTS, mistakes);
+}
+
+export function gradeQuiz(questions: readonly MultipleChoiceQuestion[], choices: readonly (number | null)[]): Grade {
+  const chosenOptions = questions.map(({ answers }, i) => answers[choices[i] ?? -1]);
+  const wrong = chosenOptions.flatMap((option, i) => (option !== undefined && option.right !== true ? `${i + 1}` : []));
+  const skipped = chosenOptions.flatMap((option, i) => (option === undefined ? `${i + 1}` : []));
+  const mistake = (label: string, numbers: readonly string[]): string[] =>
+    numbers.length === 0
+      ? []
+      : [`${label} ${plural(numbers.length, 'question', 'questions')} ${formatList(numbers, 'and')}.`];
+  return gradeOf(questions.length - wrong.length - skipped.length, questions.length, [
+    ...mistake('Wrong answer to', wrong),
+    ...mistake('No answer to', skipped),
+  ]);
+}

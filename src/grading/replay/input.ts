@@ -1,0 +1,48 @@
+/** Reads the text of a file that can be replayed: a scenario, a trace or a run. */
+import { readScenario, type Scenario, type TextProblem } from '../../formats/scenario/index.ts';
+import { looksLikeTrace, readTraceHeader } from '../../formats/trace/index.ts';
+import type { Moment } from '../../history/index.ts';
+import { parseRun, type Run } from '../../sim/index.ts';
+
+export type ReplayInput =
+  | { readonly kind: 'scenario'; readonly name: string; readonly text: string; readonly scenario: Scenario }
+  /** `end` is null if the input does not say where the run ends. `title` is '' if there is no title. */
+  | { readonly kind: 'run'; readonly title: string; readonly run: Run; readonly end: Moment | null };
+
+export interface InputProblems {
+  readonly problems: readonly string[];
+}
+
+/** Each problem starts with `name`. */
+export function parseReplayInput(name: string, text: string): ReplayInput | InputProblems {
+  if (looksLikeTrace(text)) return parseTrace(name, text);
+  if (/^\s*\{\s*"simulatorVersion"/.test(text)) return parseBareRun(name, text);
+  const read = readScenario(text);
+  if (!read.ok) return { problems: read.problems.map((problem) => formatProblem(name, problem)) };
+  return { kind: 'scenario', name, text, scenario: read.scenario };
+}
+
+function parseTrace(name: string, text: string): ReplayInput | InputProblems {
+  const [line = ''] = text.trimStart().split('\n', 1);
+  const parsed = readTraceHeader(line);
+  if (!parsed.ok) return { problems: [`${name}:1: ${parsed.problem}`] };
+  return { kind: 'run', title: '', run: parsed.header.run, end: parsed.header.end };
+}
+
+/** Parses a run in JSON, as failing tests print it. */
+function parseBareRun(name: string, text: string): ReplayInput | InputProblems {
+  let raw: unknown;
+  try {
+    raw = JSON.parse(text);
+  } catch {
+    return { problems: [`${name}: The file looks like a saved run, but it is not valid JSON.`] };
+  }
+  const parsed = parseRun(raw);
+  if (!parsed.ok) return { problems: [`${name}: ${parsed.problem}`] };
+  return { kind: 'run', title: '', run: parsed.run, end: null };
+}
+
+/** Formats a problem as `file:line:column: ...`, which editors turn into a link. */
+export function formatProblem(name: string, { line, column, path, problem }: TextProblem): string {
+  return `${name}${line > 0 ? `:${line}:${column}` : ''}: ${path === '' ? '' : `${path}: `}${problem}`;
+}

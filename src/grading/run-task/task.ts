@@ -1,0 +1,58 @@
+/** A task that starts from a run: where submissions must start, what they may change, and what must be true at their end. */
+import { openingSteps, statedCluster } from '../../formats/assignment/run-task.ts';
+import type { RunAssignment } from '../../formats/assignment/types.ts';
+import { formerName, withStandardKeys } from '../../formats/former-names.ts';
+import { findExpectation } from '../../formats/scenario/expectations/index.ts';
+import {
+  runScenarioWithHistory,
+  type ScenarioExpectation,
+  type ScenarioFailure,
+} from '../../formats/scenario/index.ts';
+import type { History } from '../../history/index.ts';
+import type { World } from '../../sim/index.ts';
+import { timeText } from '../../sim/util/time.ts';
+
+export interface HomeworkTask extends RunAssignment {
+  /** The fields of `cluster` and `cluster.settings` that the file specifies, by their internal ids. */
+  readonly statedFields: ReadonlySet<string>;
+  /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
+  readonly definesStart: boolean;
+  /** The world after the opening steps, where the student takes over; null if there are no opening steps. */
+  readonly openingWorld: World | null;
+  /** The names of the expectations that don't hold yet when the student takes over. Each is worth one point. */
+  readonly openGoals: readonly string[];
+}
+
+/** One reason why a submission fails. `path` is the related JSON path in the task's file, or empty. */
+export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
+
+/** Plays the opening steps. */
+export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
+  const { scenario, text } = assignment;
+  const cluster = statedCluster(text);
+  const steps = openingSteps(scenario.steps);
+  const { history } = runScenarioWithHistory({ ...scenario, steps, expect: [] });
+  const { settings, ...fields } = withStandardKeys(cluster ?? {});
+  return {
+    ...assignment,
+    statedFields: new Set(
+      Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field),
+    ),
+    definesStart: cluster !== undefined || steps.length > 0,
+    openingWorld: steps.length === 0 ? null : history.end,
+    openGoals: scenario.expect.filter((goal) => mismatchText(history, goal) !== '').map(({ name }) => name),
+  };
+}
+
+const mismatchText = (history: History, { name, value }: ScenarioExpectation): string =>
+  findExpectation(name)?.check(history, value as never) ?? '';
+
+/** The task's expectations that do not hold at the end of a submission. */
+export function unmetExpectations(history: History, { scenario }: HomeworkTask): TaskFailure[] {
+  return scenario.expect.flatMap((goal) => {
+    const problem = mismatchText(history, goal);
+    return problem === ''
+      ? []
+      : [{ path: ['expect', goal.name], problem: `At ${timeText(history.world.now)}: ${problem}` }];
+  });
+}

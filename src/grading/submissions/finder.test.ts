@@ -1,0 +1,164 @@
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { wrapBytes } from '../../formats/link/payload/envelope.ts';
+import { findSubmissions } from './finder.ts';
+
+/** These hashes have a valid header, and contain `-` and `_`. */
+const [A, B] = [1, 2].map((seed) =>
+  wrapBytes(Uint8Array.from({ length: 90 }, (_, i) => (i < 6 ? [251, 239, 255][i % 3]! : i * 37 + seed))).replace(
+    '#',
+    '#submission/',
+  ),
+) as [string, string];
+const [a, b] = [A, B].map((hash) => `https://example.org/raft/${hash}`) as [string, string];
+
+type Files = Readonly<Record<string, string | Uint8Array>>;
+const toBytes = (contents: string | Uint8Array) =>
+  typeof contents === 'string' ? new Uint8Array(strToU8(contents)) : contents;
+const zip = (files: Files) =>
+  zipSync(Object.fromEntries(Object.entries(files).map(([path, contents]) => [path, toBytes(contents)])));
+const find = (files: Files) =>
+  findSubmissions(Object.entries(files).map(([path, contents]) => ({ path, bytes: toBytes(contents) })));
+
+/** Describes each submission by its name and by which link it has. */
+const summaryOf = (files: Files) =>
+  find(files).map(({ name, content }) => {
+    const link = content.kind === 'link' ? ({ [A]: 'A', [B]: 'B' }[content.link] ?? content.link) : content.kind;
+    return `${name}: ${link}`;
+  });
+
+const CLASS = ['Student 1: A', 'Student 2: missing', 'Student 3: B'];
+
+describe('lists', () => {
+  const table = (separator: string) =>
+    [
+      `Name${separator}Link`,
+      `Student 1${separator}${a}`,
+      `Student 2${separator}`,
+      `Student 3${separator}${b}`,
+      separator,
+    ].join('\r\n');
+
+  test.each<[string, string | Uint8Array]>([
+    ['commas', table(',')],
+    ['semicolons and a byte order mark', `\ufeff${table(';')}`],
+    ['tabs in UTF-16', Buffer.from(`\ufeff${table('\t')}`, 'utf16le')],
+    ['a stated delimiter', `sep=|\n${table('|')}`],
+    ['old Mac line ends', table(',').replaceAll('\n', '')],
+    ['no header', `Student 1;${a}\nStudent 2;\nStudent 3;${b}`],
+    ['the link first', `${a},Student 1\n,Student 2\n${b},Student 3`],
+    ['a title above the header', `Week 3,\n${table(',')}`],
+    ['split names', `Link,ID,Last name,First name\n${a},7,1,Student\n,8,2,Student\n${b},9,3,Student`],
+    [
+      'a form’s columns',
+      `Timestamp,Email,What is your name?,Answer\n1/2/26,a@example.org,Student 1,"Mine, at last:\n${a}"\n1/2/26,b@example.org,Student 2,sorry\n1/2/26,c@example.org,Student 3,${b}`,
+    ],
+    ['a stray quotation mark', `name,link,note\nStudent 1,${a},"oops\nStudent 2,,\nStudent 3,${b},"fine"`],
+    ['spaces', `Name Link\nStudent 1   ${a}\nStudent 2\nStudent 3: <${b}>.`],
+    ['numbered lines', `Handed in:\n1. Student 1 - ${a}\n2. Student 2\n3. Student 3 - ${b}`],
+    ['names above links', `Student 1\n${a}\n\nStudent 2\n\nStudent 3:\n${b}`],
+  ])('reads a list with %s, as a file and as pasted text', (_, text) => {
+    expect(summaryOf({ 'list.csv': text })).toEqual(CLASS);
+    expect(summaryOf({ '': text })).toEqual(CLASS);
+  });
+
+  test('keeps commas, quotation marks and accents in names', () => {
+    for (const text of [
+      `name,link\n"1, Student",${a}`,
+      `name,link\n1, Student,${a}`,
+      `1, Student;${a}`,
+      `1, Student\t${a}`,
+    ])
+      expect(summaryOf({ 'list.csv': text })).toEqual(['1, Student: A']);
+    const windowsText = Buffer.from(`name;link\n"Étudiant ""1""";${a}`, 'latin1');
+    expect(summaryOf({ 'list.csv': windowsText })).toEqual(['Étudiant "1": A']);
+  });
+
+  test('keeps the same link under two names', () => {
+    expect(summaryOf({ '': `X,${a}\nY,${a}\nY,${a}` })).toEqual(['X: A', 'Y: A']);
+  });
+
+  test.each([
+    ['wrapped', a.replaceAll(/.{60}/g, '$&\n')],
+    ['quoted in a reply', a.replaceAll(/.{60}/g, '$&\n> ')],
+    ['sent as quoted-printable', a.replaceAll(/.{60}/g, '$&=\n')],
+    ['redirected by Safe Links', `https://safelinks.example.org/?url=${encodeURIComponent(a)}&data=05%7C01`],
+    ['redirected by URL Defense 3', `https://urldefense.com/v3/__${a.replace('#', '*')}__;Iw!!abc$`],
+    [
+      'redirected by URL Defense 2',
+      `https://urldefense.proofpoint.com/v2/url?u=${a.replaceAll('-', '-2D').replaceAll('_', '-5F').replace('#', '-23').replace(':', '-3A').replaceAll('/', '_')}&d=Dw`,
+    ],
+  ])('restores a link that was %s', (_, link) => {
+    const text = `Student 1 ${link}\nStudent 3 ${b}`;
+    expect(summaryOf({ '': text })).toEqual(['Student 1: A', 'Student 3: B']);
+    expect(find({ '': text })[1]!.source).toBe(`Line ${text.split('\n').length}`);
+  });
+});
+
+describe('downloads', () => {
+  const page = (link: string) => `<p style="color:#1a73e8ff"><a href="${link}">${link.slice(0, 70)}...</a></p>`;
+  const receipt = (n: number, text: string) =>
+    `Name: Student ${n} (s${n})\nAssignment: HW 1\n\nSubmission Field:\n${text}`;
+  const canvasPage = (n: number, body: string) => `<html><title>HW: Student ${n}</title><body>${body}</body></html>`;
+  const attempt = 'attempt_2026-10-05-14-30-00';
+
+  test.each<[string, Files]>([
+    [
+      'Moodle',
+      {
+        'Student 1_11_assignsubmission_file_/shot.png': '\0',
+        'Student 1_11_assignsubmission_onlinetext_/onlinetext.html': page(a),
+        'Student 2_12_assignsubmission_onlinetext_/onlinetext.html': '<p>Sorry</p>',
+        'Student 3_13_assignsubmission_file_work.zip': zip({ 'link.url': `[InternetShortcut]\r\nURL=${b}` }),
+        '__MACOSX/._x': '\0',
+        'Thumbs.db': '\0',
+      },
+    ],
+    [
+      'Blackboard',
+      {
+        [`HW_1_s1_${attempt}.txt`]: receipt(1, `<p>${a.replace('#', '&#35;').replace(/.{20}$/, '<wbr>$&')}&nbsp;</p>`),
+        [`HW_1_s2_${attempt}.txt`]: receipt(2, ''),
+        [`HW_1_s3_${attempt}_work.docx`]: zip({
+          'word/document.xml': `<w:p><w:r><w:t>${b.replace(/.{50}$/, '</w:t></w:r><w:r><w:t>$&')}</w:t></w:r></w:p>`,
+        }),
+        [`HW_1_s3_${attempt}.txt`]: receipt(3, ''),
+      },
+    ],
+    [
+      'Canvas',
+      {
+        '1student_11_link.html': canvasPage(1, `<meta http-equiv="Refresh" content="0; url=${a}" />`),
+        '2student_LATE_12_text.html': canvasPage(2, 'Sorry'),
+        '3student_13_4711_link.webloc': `bplist00\0${b}\b\0`,
+        '3student_13_text.html': canvasPage(3, 'See the file.'),
+      },
+    ],
+    [
+      'a file per student',
+      { 'Student 1.txt': `Hello,\nhere it is: ${a}\nThanks`, 'Student 2.txt': '', 'Student 3.html': page(b) },
+    ],
+    [
+      'a folder per student',
+      { 'Student 1/a.txt': a, 'Student 1/b.png': '\0', 'Student 2/a.zip': 'broken', 'Student 3/a.txt': b },
+    ],
+  ])('reads %s, as a folder and as a zip file', (_, files) => {
+    expect(summaryOf(Object.fromEntries(Object.entries(files).map(([path, text]) => [`hw/${path}`, text])))).toEqual(
+      CLASS,
+    );
+    expect(summaryOf({ 'hw.zip': zip(files) })).toEqual(CLASS);
+  });
+
+  test('explains why a file cannot be used', () => {
+    const files = {
+      'a.xlsx': zip({}),
+      'b.zip': zip({ 'c.zip': zip({ 'd.zip': zip({ 'e.txt': a }) }) }),
+      'f.docx': 'text',
+    };
+    expect(find(files).map(({ content }) => content)).toMatchObject([
+      { problem: expect.stringContaining('as CSV') },
+      { problem: expect.stringContaining('too deeply nested') },
+      { problem: expect.stringContaining('damaged') },
+    ]);
+  });
+});

@@ -1,0 +1,117 @@
+/** Finds each student's submission in a set of files. */
+import type { FoundSubmission, SubmittedFile } from '../types.ts';
+import { isJunk, isSpreadsheet, openFile, type SubmittedDocument } from './documents.ts';
+import { countLineBreaks, distinctLinks, linksIn } from './links.ts';
+import { type ListEntry, readList } from './list.ts';
+import { findLmsStudent, type LmsStudent } from './lms.ts';
+import { cleanName } from './text.ts';
+
+export const NO_LINK_IN_FILE = 'The file does not contain a link to a submission.';
+export const NO_LINK_IN_ROW = 'There is no link to a submission for this name.';
+
+const MAX_LIST_ROWS = 10_000;
+const MAX_LINKS_PER_STUDENT = 20;
+
+const missing = (name: string, source: string, problem: string): FoundSubmission => ({
+  name,
+  source,
+  content: { kind: 'missing', problem },
+});
+
+/** Returns the submissions in the order of their files. */
+export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmission[] {
+  const root = commonFolder(files);
+  const documents = files.filter(({ path }) => !isJunk(path.slice(root.length))).flatMap((file) => openFile(file));
+  const rootLength = commonFolder(documents).length;
+  const groups = new Map<unknown, { readonly students: LmsStudent[]; readonly documents: SubmittedDocument[] }>();
+  for (const document of documents) {
+    const student = findLmsStudent(document);
+    const folder = isSpreadsheet(document.path) ? '' : folderOf(document.path.slice(rootLength));
+    const key = student?.key ?? (folder || document);
+    const group = groups.get(key) ?? { students: [], documents: [] };
+    groups.set(key, group);
+    group.documents.push(document);
+    if (student !== null) group.students.push(student);
+  }
+  return [...groups].flatMap(([key, group]) => {
+    const student = group.students.find(({ isFullName }) => isFullName) ?? group.students[0];
+    if (student !== undefined) return submissionsOfStudent(student.name, group.documents);
+    // A folder with one submission belongs to a student. A folder with several has a file for each student.
+    const inFolder = typeof key === 'string' ? submissionsOfStudent(baseName(key), group.documents) : [];
+    if (inFolder.length === 1) return inFolder;
+    return group.documents.flatMap((document) => submissionsInFile(document, documents.length === 1));
+  });
+}
+
+const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
+
+/** The name of a file or a folder, without its extension. */
+const baseName = (path: string): string =>
+  path
+    .replace(/\/$/, '')
+    .split('/')
+    .at(-1)!
+    .replace(/\.(txt|zip|x?html?|url|webloc|docx?|odt|rtf|pdf|md|eml|(nd)?json)$/i, '');
+
+function commonFolder(files: readonly { readonly path: string }[]): string {
+  let folder = folderOf(files[0]?.path ?? '');
+  for (const { path } of files) while (!path.startsWith(folder)) folder = folderOf(folder.slice(0, -1));
+  return folder;
+}
+
+function submissionsInFile(document: SubmittedDocument, isOnlyFile: boolean): FoundSubmission[] {
+  const { path, kind, text, title } = document;
+  if (kind !== 'text') return submissionsOfStudent(baseName(path), [document]);
+  if (countLineBreaks(text) > 10 * MAX_LIST_ROWS) return [tooManyRows(path)];
+  const entries = readList(text, isSpreadsheet(path));
+  const namedLinks = entries.filter(({ name, links }) => name !== '' && links.length > 0);
+  const hasSeveralStudents = title === undefined && new Set(namedLinks.map(({ links }) => links[0])).size > 1;
+  const hasSeveralLinks = distinctLinks(linksIn(text).map((link) => ({ link }))).length > MAX_LINKS_PER_STUDENT;
+  const isList =
+    path === '' || isSpreadsheet(path) || hasSeveralStudents || hasSeveralLinks || (isOnlyFile && /\.txt$/i.test(path));
+  if (!isList) return submissionsOfStudent(baseName(path), [document]);
+  const submissions = submissionsInList(path, entries);
+  if (submissions.length > MAX_LIST_ROWS) return [tooManyRows(path)];
+  return submissions.length > 0 ? submissions : [missing('', path || 'Pasted text', NO_LINK_IN_FILE)];
+}
+
+const tooManyRows = (path: string): FoundSubmission =>
+  missing('', path || 'Pasted text', `The list is too long. The limit is ${MAX_LIST_ROWS} submissions.`);
+
+function submissionsInList(path: string, entries: readonly ListEntry[]): FoundSubmission[] {
+  const seenEntries = new Set<string>();
+  return entries.flatMap(({ line, name, links }) => {
+    const source = path === '' ? `Line ${line}` : `${path}:${line}`;
+    if (links.length === 0) return missing(name, source, NO_LINK_IN_ROW);
+    return links
+      .filter((link) => !seenEntries.has(name + link) && seenEntries.add(name + link))
+      .map((link): FoundSubmission => ({ name, source, content: { kind: 'link', link } }));
+  });
+}
+
+/** A student's other files, such as screenshots, are ignored if any file has a submission. */
+function submissionsOfStudent(rawName: string, documents: readonly SubmittedDocument[]): FoundSubmission[] {
+  const name = cleanName(rawName);
+  const links = distinctLinks(documents.filter(({ kind }) => kind === 'text').flatMap(linksWithSources));
+  const submissions = [
+    ...links.map(({ link, source }): FoundSubmission => ({ name, source, content: { kind: 'link', link } })),
+    ...documents
+      .filter(({ kind }) => kind === 'json')
+      .map(({ path, text }): FoundSubmission => ({
+        name,
+        source: path || 'Pasted text',
+        content: { kind: 'file', text },
+      })),
+  ];
+  if (submissions.length > MAX_LINKS_PER_STUDENT) {
+    const problem = `Only the first ${MAX_LINKS_PER_STUDENT} of this student’s ${submissions.length} submissions are graded.`;
+    return [...submissions.slice(0, MAX_LINKS_PER_STUDENT), missing(name, documents[0]!.path, problem)];
+  }
+  if (submissions.length > 0) return submissions;
+  const unreadable = documents.find(({ kind }) => kind === 'unreadable');
+  return [missing(name, (unreadable ?? documents[0]!).path, unreadable?.text ?? NO_LINK_IN_FILE)];
+}
+
+function linksWithSources({ path, text }: SubmittedDocument): { readonly link: string; readonly source: string }[] {
+  return text.split(/[\n\v]/).flatMap((line, i) => linksIn(line).map((link) => ({ link, source: `${path}:${i + 1}` })));
+}

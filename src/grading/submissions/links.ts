@@ -1,0 +1,78 @@
+/** Finds the links to runs, submissions and assignments in any text. */
+import { cleanUpHash } from '../../formats/link/cleanup.ts';
+import { decodeUint24 } from '../../formats/link/payload/base64url.ts';
+
+/** The base64url digits, and the characters that other programs replace them with or insert between them. */
+const DIGIT = String.raw`[\w%+/\u2010-\u2014\u2212\p{Cf}-]`;
+/** The digit after the version is the first of the link's length. Requiring a letter rules out "#1234567890". */
+const LINK = new RegExp(
+  String.raw`(?:#|%(?:25){0,3}23)(?:(submission|assignment)(?:/|%(?:25){0,3}2F))?(1[A-I]${DIGIT}{7}${DIGIT}*)`,
+  'giu',
+);
+/** The next word, after any soft line break or quotation mark of an email. */
+const CONTINUATION = /(=?\s[\s>]{0,40})([\w-]+)/y;
+/** A shorter word continues a link only if it completes the link. */
+const MIN_WRAPPED_LINE = 20;
+
+/** It stands for a line break that was removed from a link, so that the later lines keep their numbers. */
+const REMOVED_LINE_BREAK = '\v';
+
+export const countLineBreaks = (text: string): number => text.match(/[\n\v]/g)?.length ?? 0;
+
+/** The number of characters after `#` that the link's header announces. */
+const statedLength = (digits: string): number => decodeUint24(digits.slice(1, 5)) - 1;
+
+/** Undoes the changes of Proofpoint's mail filter. Other filters use percent escapes, which `linksIn` accepts. */
+function unwrapRedirects(text: string): string {
+  return text.replaceAll(/urldefense\.[a-z.]{1,20}\/v([23])\/[^\s"<>,;]+/g, (url, version: string) =>
+    version === '3'
+      ? url.replace(/\*(?=submission\/|assignment\/|1A)/, '#')
+      : url.replaceAll('_', '/').replaceAll(/-(?=[\dA-F]{2})/g, '%'),
+  );
+}
+
+/** Restores the links that a mail program has redirected or wrapped over several lines. */
+export function repairLinks(rawText: string): string {
+  const text = unwrapRedirects(rawText);
+  let repaired = '';
+  let position = 0;
+  for (const match of text.matchAll(LINK)) {
+    let end = match.index + match[0].length;
+    const digits = cleanUpHash(match[2]!);
+    let missingCount = statedLength(digits) - digits.length;
+    let lineBreakCount = 0;
+    repaired += text.slice(position, end);
+    while (missingCount > 0) {
+      CONTINUATION.lastIndex = end;
+      const [gapAndWord, gap = '', word = ''] = CONTINUATION.exec(text) ?? [];
+      if (word.length > missingCount || word.length < Math.min(missingCount, MIN_WRAPPED_LINE)) break;
+      repaired += word;
+      missingCount -= word.length;
+      lineBreakCount += countLineBreaks(gap);
+      end += gapAndWord!.length;
+    }
+    repaired += REMOVED_LINE_BREAK.repeat(lineBreakCount);
+    position = end;
+  }
+  return repaired + text.slice(position);
+}
+
+/** Returns each link as a hash, without the text that follows it. */
+export function linksIn(text: string): string[] {
+  return Array.from(text.matchAll(LINK), ([, path, rawDigits]) => {
+    const digits = cleanUpHash(rawDigits!);
+    // A damaged header can state any length, and the link's reader explains what is wrong with it.
+    const payload = digits.slice(0, Math.max(statedLength(digits), 9));
+    return path === undefined ? `#${payload}` : `#${path.toLowerCase()}/${payload}`;
+  });
+}
+
+/** Drops one student's repeated links, the shortened text of a hyperlink, and a quoted link to the assignment. */
+export function distinctLinks<Item extends { readonly link: string }>(items: readonly Item[]): Item[] {
+  // In sorted order, a link directly precedes any longer link that starts with it.
+  const sortedLinks = [...new Set(items.map(({ link }) => link))].sort();
+  const wholeLinks = sortedLinks.filter((link, i) => sortedLinks[i + 1]?.startsWith(link) !== true);
+  const submittedLinks = wholeLinks.filter((link) => !link.startsWith('#assignment/'));
+  const remainingLinks = new Set(submittedLinks.length > 0 ? submittedLinks : wholeLinks);
+  return items.filter(({ link }) => remainingLinks.delete(link));
+}

@@ -1,0 +1,107 @@
+/** Reads a list of names and links: a spreadsheet's export, or lines of text. */
+import { distinctLinks, linksIn } from './links.ts';
+import { readTable, type TableRow } from './table.ts';
+import { cleanName } from './text.ts';
+
+export interface ListEntry {
+  readonly line: number;
+  /** '' if the list doesn't say. */
+  readonly name: string;
+  /** Empty if the student has handed in no link. */
+  readonly links: readonly string[];
+}
+
+const FIRST_NAME = /^(first|given|fore)[ _-]?names?$|^(first|vorname|prénom)$/i;
+const LAST_NAME = /^(last|family|sur)[ _-]?names?$|^(last|nachname|nom de famille|apellidos?)$/i;
+/** The headings of a column that identifies the student, best first. */
+const NAME_HEADINGS = [
+  /^((full|student|your)[ _-]?)?names?$|^(students?|nom|nombre|nome|naam|vollständiger name|nom complet)$/i,
+  /^(?!.*(file|user|assignment|course)).{0,30}\bname\b.{0,30}$/i,
+  /^(user ?name|login|e-?mail( address)?|(student[ _]?)?id)$/i,
+];
+const LINK_HEADING = /^((submission|your)[ _])?(links?|url|lien|enlace|submission)$/i;
+
+export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
+  const allRows = readTable(text, isSpreadsheet);
+  const firstLinkRow = allRows.find(({ linkColumn }) => linkColumn >= 0);
+  const header = allRows.find((row) => row.line < (firstLinkRow?.line ?? Infinity) && isHeader(row));
+  const rows = allRows.filter(({ line }) => line > (header?.line ?? 0));
+  const nameColumns = findNameColumns(header?.cells ?? []);
+  const entries = rows.map((row) => ({
+    line: row.line,
+    name: cleanName(
+      nameColumns.length > 0
+        ? nameInColumns(row, nameColumns, header!.cells.length)
+        : guessName(row, firstLinkRow?.linkColumn ?? 1),
+    ),
+    links: distinctLinks(row.cells.flatMap(linksIn).map((link) => ({ link }))).map(({ link }) => link),
+  }));
+  const isTable = isSpreadsheet || (firstLinkRow ?? header)?.cells[1] !== undefined;
+  return (isTable ? entries : entriesOfProse(entries)).filter(({ name, links }) => name !== '' || links.length > 0);
+}
+
+function isHeader({ cells }: TableRow): boolean {
+  const headings = cells.length > 1 ? cells : cells[0]!.split(/ +/, 3);
+  const isLinkHeading = headings.some((heading) => LINK_HEADING.test(heading));
+  return cells.length > 1
+    ? isLinkHeading || findNameColumns(cells).length > 0
+    : isLinkHeading && findNameColumns(headings).length > 0;
+}
+
+function findNameColumns(headings: readonly string[]): number[] {
+  const columnsOf = (pattern: RegExp): number[] =>
+    headings.flatMap((heading, i) => (pattern.test(heading) ? i : [])).slice(0, 1);
+  const fullName = NAME_HEADINGS.flatMap(columnsOf);
+  const [firstName, lastName] = [columnsOf(FIRST_NAME), columnsOf(LAST_NAME)];
+  // Next to a column of first names, the heading "Name" means the last name.
+  const parts = [...firstName, ...lastName, ...(firstName.length > 0 ? columnsOf(NAME_HEADINGS[0]!) : [])];
+  return parts.length > 1 ? parts.slice(0, 2) : fullName.slice(0, 1);
+}
+
+function nameInColumns({ cells, linkColumn }: TableRow, columns: readonly number[], columnCount: number): string {
+  // "Last, First" without quotation marks pushes the link beyond the last column.
+  const extraCount = columns.length === 1 ? Math.max(0, linkColumn + 1 - columnCount) : 0;
+  const name = columns.map((column) => cells.slice(column, column + 1 + extraCount).join(', ')).join(' ');
+  return withoutUrls(name);
+}
+
+/** Without a header, the name is the text before the link, or else after it. An email address or a number is a last resort. */
+function guessName({ cells, linkColumn }: TableRow, usualLinkColumn: number): string {
+  const column = linkColumn >= 0 ? linkColumn : usualLinkColumn;
+  const texts = cells.map((cell) => withoutUrls(cell));
+  const isName = (text: string): boolean => /\p{L}/u.test(text) && !/\S@|^\d+[/.-]\d/.test(text);
+  const namesBefore = texts.slice(0, column).filter(isName);
+  return namesBefore.slice(0, 2).join(', ') || (texts.find(isName) ?? texts.find((text) => text !== '') ?? '');
+}
+
+const isUrl = (word: string): boolean => /:\/\/|^www\./.test(word) || linksIn(word).length > 0;
+
+/** Returns the words before the first URL, or else those after it, without list markers and separators. */
+function withoutUrls(text: string): string {
+  const words = text.replaceAll(/([,;:|(<])(?=https?:|#)/g, '$1 ').split(/\s+/);
+  const urlIndex = words.findIndex(isUrl);
+  if (urlIndex < 0) return text.replace(/^(\d{1,4}[.)]|[-*•]) /, '');
+  const trim = (part: readonly string[]): string =>
+    cleanName(part.filter((word) => !isUrl(word)).join(' '))
+      .replace(/^(\d{1,4}[.)]|[-–*•>:|])( |$)/, '')
+      .replace(/[\s,;:|(<–—-]+$/, '');
+  return trim(words.slice(0, urlIndex)) || trim(words.slice(urlIndex));
+}
+
+const MAX_NAME_WORDS = 6;
+
+/** A line without a link is the name for the link on the next line, a student without a link, or other text. */
+function entriesOfProse(lines: readonly ListEntry[]): ListEntry[] {
+  const isBareLink = (entry: ListEntry | undefined): boolean => entry?.name === '' && entry.links.length > 0;
+  const isNameOnly = (entry: ListEntry | undefined): boolean =>
+    entry?.links.length === 0 &&
+    entry.name.split(' ').length <= MAX_NAME_WORDS &&
+    !/^#|[!?,]$|\w{3}\.$/.test(entry.name);
+  const entries = lines.flatMap((entry, i): ListEntry | [] => {
+    if (isBareLink(entry) && isNameOnly(lines[i - 1])) return { ...entry, name: lines[i - 1]!.name.replace(/:$/, '') };
+    const isStudent = isNameOnly(entry) && !isBareLink(lines[i + 1]) && !entry.name.endsWith(':');
+    return entry.links.length > 0 || isStudent ? entry : [];
+  });
+  const linkEntries = entries.filter(({ links }) => links.length > 0);
+  return linkEntries.length > 0 && linkEntries.every(({ name }) => name !== '') ? entries : linkEntries;
+}

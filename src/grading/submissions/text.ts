@@ -1,0 +1,64 @@
+/** Turns the bytes and the markup of a submitted file into plain text. */
+import { ASSIGNMENT_LIMITS } from '../../formats/assignment/limits.ts';
+import { detectEncoding } from '../../formats/scenario/file/encoding.ts';
+
+/** Older spreadsheets save Windows-1252, which is also a harmless way to read a binary file. */
+export function decodeLeniently(bytes: Uint8Array): string {
+  const encoding = detectEncoding(bytes);
+  let text: string;
+  try {
+    text = new TextDecoder(encoding, { fatal: encoding === 'utf-8' }).decode(bytes);
+  } catch {
+    text = new TextDecoder('windows-1252', { fatal: false }).decode(bytes);
+  }
+  return text.replaceAll(/\r\n?/g, '\n');
+}
+
+const NAMED_ENTITIES = new Map(
+  Object.entries({
+    amp: '&',
+    quot: '"',
+    apos: "'",
+    lt: '<',
+    gt: '>',
+    nbsp: ' ',
+    shy: '',
+    ndash: '–',
+    mdash: '—',
+    num: '#',
+    sol: '/',
+  }),
+);
+
+export function decodeEntities(text: string): string {
+  return text.replaceAll(
+    /&(?:#(\d{1,6})|#x([\da-f]{1,5})|([a-z]{2,5}));/gi,
+    (entity, decimal?: string, hex?: string, name?: string) =>
+      name === undefined
+        ? String.fromCodePoint(decimal === undefined ? Number.parseInt(hex!, 16) : Number(decimal))
+        : (NAMED_ENTITIES.get(name) ?? entity),
+  );
+}
+
+/** Editors put these tags in the middle of a word, so removing them must not leave a space. */
+const INLINE_TAG = /^<\/?(span|wbr|b|i|u|em|strong|font|w:(?!br|tab)\w+|text:span)\b/i;
+
+/** Removes the tags of HTML or XML. It keeps the line breaks, and the text of any tag that may contain a link. */
+export function stripMarkup(markup: string): string {
+  const text = markup.replaceAll(/<[a-z/!?][^<>]*>/gi, (tag) => {
+    const lineBreaks = tag.replaceAll(/[^\n]+/g, '');
+    if (/^<\/(w|text):p>/.test(tag)) return '\n';
+    if (INLINE_TAG.test(tag)) return lineBreaks;
+    return ` ${(tag.match(/(?<=(?:href|content|target)=["'])[^"'\n]*|(?<=^<)https?:[^\s>]*/gi) ?? []).join(' ')} ${lineBreaks}`;
+  });
+  return decodeEntities(text);
+}
+
+/** Returns one short line without control characters. */
+export const cleanName = (text: string): string =>
+  text
+    .slice(0, 10 * ASSIGNMENT_LIMITS.studentName)
+    .normalize()
+    .replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ')
+    .trim()
+    .slice(0, ASSIGNMENT_LIMITS.studentName);

@@ -1,0 +1,36 @@
+/** The methods of the grading worker. */
+import { readAssignment } from '../../formats/assignment/file.ts';
+import {
+  evaluate,
+  gradeSubmission,
+  inputAtMoment,
+  type PreparedTask,
+  prepareTask,
+  toGrade,
+} from '../../grading/grader.ts';
+import { findSubmissions } from '../../grading/submissions/finder.ts';
+import { createRpcHandler, RpcError } from '../rpc/server.ts';
+import type { RpcCall } from '../rpc/types.ts';
+import type { GradingApi, GradingErrorKind } from './protocol.ts';
+
+export function createGradingService(): RpcCall<GradingApi, GradingErrorKind> {
+  // Preparing a task plays its opening steps, so the latest one is kept for the next submission.
+  let latest: { readonly text: string; readonly task: PreparedTask } | null = null;
+  function taskOf(text: string): PreparedTask {
+    if (latest?.text === text) return latest.task;
+    const read = readAssignment(text);
+    if (!read.ok) throw new RpcError<GradingErrorKind>('invalidTask', read.problems[0]!.problem);
+    latest = { text, task: prepareTask(read.assignment) };
+    return latest.task;
+  }
+
+  return createRpcHandler<GradingApi, GradingErrorKind>({
+    findSubmissions: ({ files }) => findSubmissions(files),
+    gradeSubmission: async ({ task, submission }) => (await gradeSubmission(taskOf(task), submission)).row,
+    gradeRun: ({ task, run, moment }) => toGrade(taskOf(task), evaluate(taskOf(task), inputAtMoment({ run, moment }))),
+    startMeetsGoals({ task }) {
+      const prepared = taskOf(task);
+      return prepared.kind === 'run' && prepared.openGoals.length === 0;
+    },
+  });
+}
