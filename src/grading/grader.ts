@@ -2,10 +2,10 @@
 import { assignmentId } from '../formats/assignment/file.ts';
 import { readSubmissionLink } from '../formats/assignment/links.ts';
 import type { Assignment, PuzzleAssignment, QuizAssignment, Submission } from '../formats/assignment/types.ts';
-import { readLink, type SharedRun } from '../formats/link/index.ts';
+import { readLink } from '../formats/link/index.ts';
 import { pluralize } from '../sim/util/english.ts';
 import { gradePuzzle, gradeQuiz, PUZZLE_POINTS } from './answers.ts';
-import { type InputProblems, parseReplayInput, type ReplayInput } from './replay/input.ts';
+import { inputAtMoment, type InputProblems, parseReplayInput, type ReplayInput } from './replay/input.ts';
 import { type GradedRun, gradeRun, maxRunScore } from './run-task/grade.ts';
 import { type HomeworkTask, prepareRunTask } from './run-task/task.ts';
 import { cleanName } from './submissions/text.ts';
@@ -64,14 +64,6 @@ async function readContent({ source, content }: FoundSubmission): Promise<Submis
   if (parsed.kind === 'run') return inputAtMoment(parsed.sharedRun);
   return { problems: [parsed.kind === 'unreadable' ? parsed.problem : 'This link does not contain a submission.'] };
 }
-
-/** A link counts only up to the point where it opens. Later actions in the link are not part of the submission. */
-export const inputAtMoment = ({ run, moment }: Pick<SharedRun, 'run' | 'moment'>): ReplayInput => ({
-  kind: 'run',
-  title: '',
-  run,
-  end: moment,
-});
 
 export function evaluate(task: PreparedTask, submitted: Submission | ReplayInput): Outcome {
   const work = 'work' in submitted ? submitted.work : submitted;

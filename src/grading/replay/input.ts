@@ -1,4 +1,5 @@
 /** Reads the text of a file that can be replayed: a scenario, a trace or a run. */
+import type { SharedRun } from '../../formats/link/types.ts';
 import { readScenario, type Scenario, type TextProblem } from '../../formats/scenario/index.ts';
 import { looksLikeTrace, readTraceHeader } from '../../formats/trace/index.ts';
 import type { Moment } from '../../history/index.ts';
@@ -12,6 +13,14 @@ export type ReplayInput =
 export interface InputProblems {
   readonly problems: readonly string[];
 }
+
+/** A link counts only up to the point where it opens. Later actions in the link are ignored. */
+export const inputAtMoment = ({ run, moment }: Pick<SharedRun, 'run' | 'moment'>): ReplayInput => ({
+  kind: 'run',
+  title: '',
+  run,
+  end: moment,
+});
 
 /** Each problem starts with `name`. */
 export function parseReplayInput(name: string, text: string): ReplayInput | InputProblems {

@@ -42,7 +42,7 @@ export interface PlayOverrides {
 const DEFAULT_EXTRA_TIME: Micros = 5_000_000;
 
 export function playInput(
-  source: CliInput,
+  source: ReplayInput,
   { seed, enabledOptions, until, task, maxEvents, onProgress }: PlayOverrides = {},
 ): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.initialRun : source.run;
@@ -71,7 +71,7 @@ function playScenario(scenario: Scenario, maxEvents: number | undefined): Omit<P
 }
 
 function playRun(
-  source: CliInput & { kind: 'run' },
+  source: ReplayInput & { kind: 'run' },
   run: Run,
   until: Micros | undefined,
   maxEvents: number,

@@ -36,7 +36,7 @@ export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
     ),
     links: distinctLinks(row.cells.flatMap(linksIn).map((link) => ({ link }))).map(({ link }) => link),
   }));
-  const isTable = isSpreadsheet || (firstLinkRow ?? header)?.cells[1] !== undefined;
+  const isTable = (firstLinkRow ?? header)?.cells[1] !== undefined;
   return (isTable ? entries : entriesOfProse(entries)).filter(({ name, links }) => name !== '' || links.length > 0);
 }
 

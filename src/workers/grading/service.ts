@@ -1,13 +1,7 @@
 /** The methods of the grading worker. */
 import { readAssignment } from '../../formats/assignment/file.ts';
-import {
-  evaluate,
-  gradeSubmission,
-  inputAtMoment,
-  type PreparedTask,
-  prepareTask,
-  toGrade,
-} from '../../grading/grader.ts';
+import { evaluate, gradeSubmission, type PreparedTask, prepareTask, toGrade } from '../../grading/grader.ts';
+import { inputAtMoment } from '../../grading/replay/input.ts';
 import { findSubmissions } from '../../grading/submissions/finder.ts';
 import { createRpcHandler, RpcError } from '../rpc/server.ts';
 import type { RpcCall } from '../rpc/types.ts';
