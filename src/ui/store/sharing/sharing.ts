@@ -50,7 +50,7 @@ export interface SharingActions {
 /** The storage key of the base URL. */
 const KEY = 'address';
 /** Some chat apps limit a message to this many characters. */
-const MAX_LINK_LENGTH = 2000;
+export const MAX_LINK_LENGTH = 2000;
 /** The number of characters in one chunk of a trace. */
 const TRACE_CHUNK_SIZE = 400_000;
 

@@ -1,6 +1,7 @@
 /** The scenarios that the user saves on this device, and the editor's draft. */
 import type { StorageLike } from '../environment.ts';
 import { UNREADABLE_SUFFIX } from './device-storage.ts';
+import { freeName } from './free-name.ts';
 
 /** A scenario's source text under a unique name. */
 export interface SavedScenario {
@@ -70,14 +71,14 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
       const takenNames = new Set(list.map((entry) => entry.name));
       const versionsFromOtherTab = list
         .filter((entry) => entry.name === name && entry.text !== text && !isSeen(entry))
-        .map((entry) => ({ name: freeName(name, takenNames), text: entry.text }));
+        .map((entry) => ({ name: freeName(name, takenNames, MAX_NAME_LENGTH), text: entry.text }));
       return Promise.resolve(
         nameProblem(name) || write([...scenariosExcept(name), { name, text }, ...versionsFromOtherTab]),
       );
     },
     addScenario: (title, text) => {
       const list = loadScenarios();
-      const name = freeName(title, new Set(list.map((entry) => entry.name)));
+      const name = freeName(title, new Set(list.map((entry) => entry.name)), MAX_NAME_LENGTH);
       return Promise.resolve({ name, problem: write([...list, { name, text }]) });
     },
     renameSavedScenario: (name, untrimmedName) => {
@@ -101,14 +102,6 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
         }, errorText.full),
       ),
   };
-}
-
-function freeName(title: string, takenNames: ReadonlySet<string>): string {
-  for (let n = 1; ; n++) {
-    const suffix = n === 1 ? '' : ` (${n})`;
-    const name = `${title.slice(0, MAX_NAME_LENGTH - suffix.length).trim()}${suffix}`;
-    if (!takenNames.has(name)) return name;
-  }
 }
 
 function nameProblem(name: string): string {

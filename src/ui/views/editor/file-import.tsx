@@ -27,10 +27,10 @@ export function watchFileDrops(): () => void {
   };
 }
 
-/** Any file that is not a history or a log goes to the editor, which also reports unreadable files. */
+/** Any file that is not a plan, a history or a log goes to the editor, which also reports unreadable files. */
 async function openFiles(files: readonly File[]): Promise<void> {
-  const isOpened = await import('./histories-and-logs.ts')
-    .then(({ openHistoryOrLog }) => openHistoryOrLog(files))
+  const isOpened = await import('./other-files.ts')
+    .then(({ openOtherFile }) => openOtherFile(files))
     .catch(() => false);
   if (!isOpened) openFileInEditor(files[0]!);
 }

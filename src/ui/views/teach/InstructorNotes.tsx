@@ -1,15 +1,14 @@
 import { useState } from 'react';
-import { cx, icons } from '../../kit/controls/index.ts';
+import { icons } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 import { readPreference, savePreference } from '../../components/preferences.ts';
 import { MaterialRow } from './MaterialRow.tsx';
 import type { MaterialList } from './materials.ts';
-import { PlanFooter } from './PlanFooter.tsx';
+import { PanelHeader } from './plan/PanelHeader.tsx';
+import { ReadyMadePlanFooter } from './ReadyMadePlanFooter.tsx';
 import { teachText } from './text.ts';
 import styles from './InstructorNotes.module.css';
-import pageStyles from './Teach.module.css';
-
-export const NOTES_HEADING_ID = 'instructor-notes-heading';
+import panelStyles from './plan/Panel.module.css';
 
 /** The lessons of a plan, or the lessons and scenarios of a topic, each with its notes for instructors. */
 export function InstructorNotes(props: { readonly lists: readonly MaterialList[]; readonly shownList: MaterialList }) {
@@ -21,11 +20,8 @@ export function InstructorNotes(props: { readonly lists: readonly MaterialList[]
       </option>
     ));
   return (
-    <section className={cx(pageStyles.card, styles.notes)} aria-label={teachText.instructorNotes}>
-      <div className={styles.header}>
-        <h2 id={NOTES_HEADING_ID} tabIndex={-1}>
-          {shownList.title}
-        </h2>
+    <section className={panelStyles.panel} aria-label={teachText.instructorNotes}>
+      <PanelHeader title={shownList.title} text={shownList.goal}>
         <div className={styles.picker}>
           <span aria-hidden="true">{teachText.picker}</span>
           <icons.ChevronDown />
@@ -38,10 +34,9 @@ export function InstructorNotes(props: { readonly lists: readonly MaterialList[]
             <optgroup label={teachText.plans}>{optionsOf(lists.filter(({ plan }) => plan))}</optgroup>
           </select>
         </div>
-        <p>{shownList.goal}</p>
-      </div>
+      </PanelHeader>
       <MaterialRows key={shownList.id} list={shownList} />
-      {shownList.plan && <PlanFooter list={shownList} plan={shownList.plan} />}
+      {shownList.plan && <ReadyMadePlanFooter list={shownList} lessonPlan={shownList.plan} />}
     </section>
   );
 }

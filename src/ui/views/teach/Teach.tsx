@@ -1,26 +1,39 @@
 import { useMemo } from 'react';
+import { PLAN_SECTION_PREFIX } from '../../../formats/link/page-paths.ts';
 import { useStore } from '../../store/index.ts';
 import { type CatalogContent, fetchCatalogContent } from '../../components/page/catalog-content.ts';
 import { Page } from '../../components/page/Page.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { AssignmentsCard } from '../assignments/AssignmentsCard.tsx';
 import { CurrentRunCard } from './CurrentRunCard.tsx';
 import { InstructorNotes } from './InstructorNotes.tsx';
 import { materialListsOf } from './materials.ts';
-import { PlanList } from './PlanList.tsx';
+import { LinkedPlan } from './plan/LinkedPlan.tsx';
+import { focusPanel } from './plan/plan-actions.ts';
+import { PlanEditor } from './plan/PlanEditor.tsx';
 import { LivePollCard } from './poll/LivePollCard.tsx';
+import { ReadyMadePlans } from './ReadyMadePlans.tsx';
 import { teachText } from './text.ts';
 import styles from './Teach.module.css';
+
+/** Escape in a text field cancels the typing, and must not leave the page. */
+const isTyping = () => document.activeElement?.matches('input:not([type=checkbox])') ?? false;
 
 /** The page for instructors: lesson plans, the notes for every lesson and scenario, and tools for the classroom. */
 export function Teach() {
   const [content, retry] = useAsyncResult(fetchCatalogContent);
   return (
-    <Page className={styles.page} title={teachText.title}>
+    <Page className={styles.page} title={teachText.title} onEscape={isTyping}>
       <div className={styles.header}>
         <h1>{teachText.title}</h1>
         <p>{teachText.sentence}</p>
+        {content && (
+          <PageLink page="teach" section={content.syllabus.topics[0]!.id} onClick={focusPanel}>
+            {teachText.allNotes}
+          </PageLink>
+        )}
         {/* The single-file build has no manual next to it. */}
         {!import.meta.env['VITE_SINGLE'] && (
           <a href="manual/teaching.html" target="_blank">
@@ -44,11 +57,17 @@ export function Teach() {
 function Columns({ content }: { readonly content: CatalogContent }) {
   const lists = useMemo(() => materialListsOf(content), [content]);
   const section = useStore((state) => state.pageSection);
-  const shownList = lists.find(({ id }) => id === section) ?? lists[0]!;
+  const shownList = lists.find(({ id }) => id === section);
   return (
     <div className={styles.columns}>
-      <PlanList lists={lists} shownList={shownList} />
-      <InstructorNotes lists={lists} shownList={shownList} />
+      <ReadyMadePlans plans={content.syllabus.plans} />
+      {section.startsWith(PLAN_SECTION_PREFIX) ? (
+        <LinkedPlan key={section} fragment={section} />
+      ) : shownList ? (
+        <InstructorNotes lists={lists} shownList={shownList} />
+      ) : (
+        <PlanEditor content={content} />
+      )}
       <div className={styles.tools}>
         <LivePollCard />
         <AssignmentsCard />

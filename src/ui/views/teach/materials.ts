@@ -103,10 +103,3 @@ export async function printMaterial(material: TeachingMaterial): Promise<void> {
   const { printHandout } = await import('../print/print-job.tsx');
   if (await tryToOpen(material)) await printHandout();
 }
-
-/** Presents a plan from the first lesson that has not been completed on this device, so that a course can resume. */
-export function presentPlan({ plan, materials }: MaterialList): void {
-  const { lessons } = useStore.getState().progress;
-  const firstUnfinished = plan?.lessonIds.findIndex((id) => !lessons[id]?.done) ?? 0;
-  void presentMaterial(materials[Math.max(firstUnfinished, 0)]!);
-}

@@ -3,17 +3,18 @@ import { pluralize } from '../../../narration/index.ts';
 export const teachText = {
   title: 'Teach',
   sentence: 'Plan a lecture, poll the class, and grade assignments. No account is needed.',
+  allNotes: 'Notes and handouts',
   guide: 'Instructor guide',
   loading: 'Loading lesson plans…',
   failed: 'The lesson plans could not be loaded. Check your connection and try again.',
 
   plans: 'Ready-made plans',
-  plansHint: 'Present a plan as is, or read its notes first.',
+  plansHint: 'Present a plan as is, or customize a copy.',
   planFacts: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson', 'lessons')} · ${minutes}\u00a0min`,
   notes: 'Notes',
   notesFor: (title: string) => `Notes for ${title}`,
   present: 'Present',
-  presentNamed: (title: string) => `Present ${title}`,
+  customize: 'Customize',
 
   instructorNotes: 'Instructor notes',
   picker: 'Plans and topics',
@@ -31,8 +32,6 @@ export const teachText = {
   openPaused: 'Open paused',
   handout: 'Print a handout',
 
-  lessonTime: (minutes: number) => `${minutes} min of lessons`,
-  discussionTime: (minutes: number) => `${minutes} min for polls and discussion`,
   startPlan: 'Start without presenting',
   continuePlan: (lessonNumber: number) => `Continue with lesson ${lessonNumber}`,
   restartPlan: 'Restart the plan',

@@ -1,6 +1,7 @@
 /** Recognizes the files that are not scenarios. This module is loaded when a file is dropped or opened. */
 import { looksLikeHistory } from '../../../formats/history-file/syntax.ts';
 import { isRecordingHeader } from '../../../formats/lockstep/recording.ts';
+import { isPlanFile } from '../../../formats/plan/file.ts';
 import { detectEncoding } from '../../../formats/scenario/file/encoding.ts';
 import { historyActions } from '../../store/history-check/index.ts';
 import { actions, useStore } from '../../store/index.ts';
@@ -9,11 +10,16 @@ import { openLogFiles } from '../../store/your-raft/index.ts';
 const HEAD_BYTES = 65_536;
 const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
 
-/** Opens a history in its dialog, or logs in Your Raft. The first file decides. Returns false if it is neither. */
-export async function openHistoryOrLog(files: readonly File[]): Promise<boolean> {
+/** Opens a plan in Teach, a history in its dialog, or logs in Your Raft. The first file decides. Returns false for any other file. */
+export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   const file = files[0]!;
   const firstBytes = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
   const head = new TextDecoder(detectEncoding(firstBytes)).decode(firstBytes);
+  if (isPlanFile(head)) {
+    await (await import('../../store/plans/index.ts')).planActions.importFile(file);
+    actions.setPage('teach');
+    return true;
+  }
   const isLog =
     isRecordingHeader(head) ||
     head.includes('RAFT {') ||

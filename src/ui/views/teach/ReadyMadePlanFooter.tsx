@@ -1,0 +1,40 @@
+import { useMemo } from 'react';
+import type { LessonPlan } from '../../../content/lessons/types.ts';
+import { toPlan } from '../../../content/plans/ready-made.ts';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import type { MaterialList } from './materials.ts';
+import { useResolvedItems } from './plan/items.ts';
+import { customizePlan, presentPlan } from './plan/plan-actions.ts';
+import { TimeBar } from './plan/TimeBar.tsx';
+import { teachText } from './text.ts';
+import styles from './plan/PlanFooter.module.css';
+
+/** A ready-made plan's time, and buttons that customize it, present it, or open its first unfinished lesson. */
+export function ReadyMadePlanFooter(props: { readonly list: MaterialList; readonly lessonPlan: LessonPlan }) {
+  const { list, lessonPlan } = props;
+  const { id, lessonIds } = lessonPlan;
+  const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
+  const times = useResolvedItems(plan).flatMap((resolved) => resolved?.time ?? []);
+  const nextIndex = useStore(({ progress }) => lessonIds.findIndex((lessonId) => !progress.lessons[lessonId]?.done));
+  const start = () => (nextIndex < 0 ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextIndex]!, '', id));
+  return (
+    <div className={styles.footer}>
+      <TimeBar times={times} classMinutes={plan.classMinutes} />
+      <div className={styles.buttons}>
+        <Button onClick={() => void start()}>
+          {nextIndex < 0
+            ? teachText.restartPlan
+            : nextIndex === 0
+              ? teachText.startPlan
+              : teachText.continuePlan(nextIndex + 1)}
+        </Button>
+        <Button onClick={() => customizePlan(plan)}>{teachText.customize}</Button>
+        <Button variant="primary" onClick={() => void presentPlan(plan)}>
+          <icons.Play />
+          {teachText.presentPlan}
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+import { useId, useMemo } from 'react';
+import type { LessonPlan } from '../../../content/lessons/types.ts';
+import { toPlan } from '../../../content/plans/ready-made.ts';
+import { totalTime } from '../../../content/plans/timing.ts';
+import { writeReadyMadePlanLink } from '../../../formats/plan/link.ts';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { CopyLinkButton } from '../../components/sharing/CopyLinkButton.tsx';
+import { Button } from '../../kit/controls/index.ts';
+import { useResolvedItems } from './plan/items.ts';
+import { customizePlan, focusPanel, presentPlan } from './plan/plan-actions.ts';
+import { teachText } from './text.ts';
+import styles from './Teach.module.css';
+
+export function ReadyMadePlans({ plans }: { readonly plans: readonly LessonPlan[] }) {
+  const headingId = useId();
+  return (
+    <section className={styles.plans} aria-labelledby={headingId}>
+      <h2 id={headingId}>{teachText.plans}</h2>
+      <p>{teachText.plansHint}</p>
+      <ul>
+        {plans.map((lessonPlan) => (
+          <ReadyMadePlan key={lessonPlan.id} lessonPlan={lessonPlan} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function ReadyMadePlan({ lessonPlan }: { readonly lessonPlan: LessonPlan }) {
+  const { id, title, summary } = lessonPlan;
+  const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
+  const { minutes } = totalTime(useResolvedItems(plan).flatMap((resolved) => resolved?.time ?? []));
+  return (
+    <li>
+      <h3>
+        <PageLink page="teach" section={id} aria-label={teachText.notesFor(title)} onClick={focusPanel}>
+          {title}
+        </PageLink>
+      </h3>
+      <div className={styles.summary}>
+        <p>{summary}</p>
+        <CopyLinkButton fragment={writeReadyMadePlanLink(id).slice(1)} title={title} appearance="text" />
+      </div>
+      <div className={styles.buttons}>
+        <span>{teachText.planFacts(plan.items.length, minutes)}</span>
+        <Button aria-label={`${teachText.customize} ${title}`} onClick={() => customizePlan(plan)}>
+          {teachText.customize}
+        </Button>
+        <Button aria-label={`${teachText.present} ${title}`} onClick={() => void presentPlan(plan)}>
+          {teachText.present}
+        </Button>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,78 @@
+import { useRef, useState } from 'react';
+import { PLAN_LIMITS } from '../../../../formats/plan/schema.ts';
+import { IconButton, icons, NumberField } from '../../../kit/controls/index.ts';
+import { planActions, usePlans } from '../../../store/plans/index.ts';
+import { MyPlansMenu } from './MyPlansMenu.tsx';
+import { PANEL_HEADING_ID } from './plan-actions.ts';
+import { planText } from './text.ts';
+import styles from './Panel.module.css';
+
+function setClassMinutes(classMinutes: number): string {
+  return Number.isInteger(classMinutes) && classMinutes >= 0 && classMinutes <= PLAN_LIMITS.classMinutes
+    ? planActions.edit((plan) => ({ ...plan, classMinutes }))
+    : planText.invalidClassLength(PLAN_LIMITS.classMinutes);
+}
+
+/** The open plan's title and class length, and whether it is saved. */
+export function EditorHeader() {
+  const { plans, openId, openPlan, hasUnsavedChanges, unreadableCount } = usePlans();
+  return (
+    <div className={styles.header}>
+      <PlanTitle title={openPlan.title} />
+      <div className={styles.controls}>
+        <MyPlansMenu />
+      </div>
+      <div className={styles.facts}>
+        {hasUnsavedChanges ? (
+          <p className={styles.problem}>{planText.notSaved}</p>
+        ) : (
+          <p>{plans.has(openId) ? planText.saved : planText.savedOnChange}</p>
+        )}
+        <NumberField
+          key={openId}
+          label={planText.classLength}
+          unit={planText.minutesUnit}
+          value={openPlan.classMinutes}
+          onCommit={setClassMinutes}
+        />
+        {unreadableCount > 0 && <p className={styles.problem}>{planText.unreadable(unreadableCount)}</p>}
+      </div>
+    </div>
+  );
+}
+
+function PlanTitle({ title }: { readonly title: string }) {
+  const [isRenaming, setIsRenaming] = useState(false);
+  const renameButton = useRef<HTMLButtonElement>(null);
+  const finishRenaming = (text: string) => {
+    setIsRenaming(false);
+    const newTitle = text.trim();
+    if (newTitle !== '' && newTitle !== title) planActions.edit((plan) => ({ ...plan, title: newTitle }));
+  };
+  return (
+    <div className={styles.title}>
+      <h2 id={PANEL_HEADING_ID} tabIndex={-1} className={isRenaming ? 'visually-hidden' : undefined}>
+        {planText.heading(title || planText.untitled)}
+      </h2>
+      {isRenaming && (
+        <input
+          autoFocus
+          aria-label={planText.titleLabel}
+          defaultValue={title}
+          maxLength={PLAN_LIMITS.title}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+          onBlur={({ currentTarget }) => finishRenaming(currentTarget.value)}
+          onKeyDown={(event) => {
+            if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+            event.preventDefault();
+            if (event.key === 'Escape') event.currentTarget.value = title;
+            renameButton.current!.focus();
+          }}
+        />
+      )}
+      <IconButton ref={renameButton} label={planText.rename} variant="quiet" onClick={() => setIsRenaming(true)}>
+        <icons.Pencil />
+      </IconButton>
+    </div>
+  );
+}

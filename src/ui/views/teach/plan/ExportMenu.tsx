@@ -1,0 +1,63 @@
+import type { ResolvedItem } from '../../../../content/plans/resolve.ts';
+import type { MultipleChoiceQuestion } from '../../../../formats/multiple-choice.ts';
+import { writePlanFile } from '../../../../formats/plan/schema.ts';
+import type { Plan } from '../../../../formats/plan/types.ts';
+import { ExportStatus } from '../../../components/file-export/ExportStatus.tsx';
+import { type ExportJob, useExportJob } from '../../../components/file-export/use-export-job.ts';
+import { saveFile, slugify } from '../../../components/image-export/files.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { planText } from './text.ts';
+import { useMenu } from './use-menu.tsx';
+import styles from './PlanFooter.module.css';
+
+/** Saves a plan's file, slides or questions. While an export runs, the same button cancels it. */
+export function ExportMenu(props: { readonly plan: Plan; readonly presentableItems: readonly ResolvedItem[] }) {
+  const { plan, presentableItems } = props;
+  const { state, isRunning, start, cancel } = useExportJob();
+  const questions = presentableItems.flatMap(standaloneQuestionsOf);
+  const savePlanFile = () => {
+    const name = `${['raftarium', slugify(plan.title), 'plan'].filter(Boolean).join('-')}.json`;
+    saveFile(new Blob([writePlanFile(plan)], { type: 'application/json' }), name);
+    return Promise.resolve(name);
+  };
+  const saveSlides = async (job: ExportJob) =>
+    (await import('../../../components/file-export/slides-pdf.tsx')).saveSlidesPdf({ plan }, job);
+  const saveQuestions = async () =>
+    (await import('../../../components/gift-export/download.ts')).downloadGift(plan.title, questions);
+  const { buttonProps, menu } = useMenu(
+    planText.export,
+    [
+      { label: planText.planFile, run: () => void start(savePlanFile) },
+      {
+        label: planText.slides,
+        disabledReason: presentableItems.length === 0 ? planText.noSlides : '',
+        run: () => void start(saveSlides),
+      },
+      {
+        label: planText.questions,
+        disabledReason: questions.length === 0 ? planText.noQuestions : '',
+        run: () => void start(saveQuestions),
+      },
+    ],
+    true,
+  );
+  return (
+    <>
+      <Button {...(isRunning ? { onClick: cancel } : buttonProps)}>
+        {isRunning ? planText.cancelExport : planText.export}
+        {!isRunning && <icons.ChevronDown />}
+      </Button>
+      {menu}
+      <div className={isRunning || state.message !== '' ? styles.exportStatus : 'visually-hidden'}>
+        <ExportStatus {...state} />
+      </div>
+    </>
+  );
+}
+
+/** A GIFT file has no pictures, so it can have only the questions that need none. */
+function standaloneQuestionsOf({ item, lesson }: ResolvedItem): readonly MultipleChoiceQuestion[] {
+  if (item.kind === 'question') return item.picture === undefined ? [item] : [];
+  const question = item.kind === 'quiz' ? lesson?.steps[0]?.question : undefined;
+  return question?.prompt.kind === 'choice' ? [{ text: question.text, answers: question.prompt.answers }] : [];
+}

@@ -1,0 +1,126 @@
+import { type RefObject, useEffect, useRef, useState } from 'react';
+import type { ResolvedItem } from '../../../../content/plans/resolve.ts';
+import { moveItem, removeItem } from '../../../../formats/plan/editing.ts';
+import type { Plan } from '../../../../formats/plan/types.ts';
+import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
+import { planActions, usePlans } from '../../../store/plans/index.ts';
+import { ItemHandle } from './ItemHandle.tsx';
+import { keyOf } from './items.ts';
+import { ItemSteps } from './ItemSteps.tsx';
+import { ItemTitle } from './ItemTitle.tsx';
+import { focusPanel, presentPlan } from './plan-actions.ts';
+import type { QuestionTarget } from './QuestionDialog.tsx';
+import { planText } from './text.ts';
+import { useRowDrag } from './use-row-drag.ts';
+import styles from './ItemList.module.css';
+
+/** The items of a plan in order. With `onEditQuestion`, the plan is the one in the editor, and can be changed. */
+export function ItemList(props: {
+  readonly plan: Plan;
+  readonly resolvedItems: readonly (ResolvedItem | undefined)[];
+  readonly onEditQuestion?: (target: QuestionTarget) => void;
+}) {
+  const { plan, resolvedItems, onEditQuestion } = props;
+  const isEditable = onEditQuestion !== undefined;
+  const count = plan.items.length;
+  const list = useRef<HTMLOListElement>(null);
+  const [unfoldedKey, setUnfoldedKey] = useState<number | null>(null);
+  const { drag, startDrag } = useRowDrag(list, move);
+  useScrollToAddedItem(list, count);
+
+  function move(from: number, to: number): void {
+    planActions.edit((openPlan) => moveItem(openPlan, from, to));
+    planActions.showMessage({ text: planText.moved(to + 1, count) });
+    requestAnimationFrame(() => list.current?.children[to]?.scrollIntoView({ block: 'nearest' }));
+  }
+
+  function remove(index: number, title: string): void {
+    const neighbor = list.current!.children[index + 1] ?? list.current!.children[index - 1];
+    if (neighbor) neighbor.querySelector('button')!.focus();
+    else focusPanel();
+    planActions.edit((openPlan) => removeItem(openPlan, index));
+    planActions.showMessage({ text: planText.removed(title), undo: () => planActions.edit(() => plan) });
+  }
+
+  return (
+    <ol ref={list} className={styles.list} aria-label={planText.items}>
+      {plan.items.map((item, index) => {
+        const key = keyOf(item);
+        const resolved = resolvedItems[index];
+        const title = resolved?.title ?? planText.loading;
+        const isUnfolded = key === unfoldedKey;
+        const toggleLabel = isEditable ? planText.trim : planText.steps;
+        const isDropTarget = drag?.to === index && drag.from !== index;
+        return (
+          <li
+            key={key}
+            data-unfolded={isUnfolded || undefined}
+            data-dragged={drag?.from === index || undefined}
+            data-drop={isDropTarget ? (drag.from < index ? 'below' : 'above') : undefined}
+          >
+            <div className={styles.row}>
+              {isEditable && (
+                <ItemHandle
+                  {...{ title, index, count }}
+                  onPointerDown={(event) => startDrag(event, index)}
+                  onMove={(to) => move(index, to)}
+                  onPresent={resolved?.lesson ? () => void presentPlan(plan, index) : null}
+                />
+              )}
+              <b className={styles.number} aria-hidden="true">
+                {index + 1}
+              </b>
+              <ItemTitle {...{ item, resolved, isEditable }} />
+              <span className={styles.minutes}>{resolved?.lesson && planText.minutes(resolved.time.minutes)}</span>
+              <div className={styles.toggle}>
+                {item.kind === 'question' && isEditable && (
+                  <Button
+                    variant="quiet"
+                    aria-label={`${planText.edit} ${title}`}
+                    onClick={() => onEditQuestion({ index, item })}
+                  >
+                    {planText.edit}
+                  </Button>
+                )}
+                {resolved && (resolved.steps.length > 1 || resolved.steps[0]?.isShown === false) && (
+                  <Button
+                    variant="quiet"
+                    aria-label={`${toggleLabel}: ${title}`}
+                    aria-expanded={isUnfolded}
+                    onClick={() => setUnfoldedKey(isUnfolded ? null : key)}
+                  >
+                    {toggleLabel}
+                    {isUnfolded ? <icons.ChevronUp /> : <icons.ChevronDown />}
+                  </Button>
+                )}
+              </div>
+              {isEditable && (
+                <IconButton
+                  label={planText.remove(title)}
+                  tooltip=""
+                  variant="quiet"
+                  onClick={() => remove(index, title)}
+                >
+                  <icons.Cross />
+                </IconButton>
+              )}
+            </div>
+            {isUnfolded && resolved && <ItemSteps resolved={{ ...resolved, item }} {...{ index, isEditable }} />}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** A new item goes to the end of the list, which may be out of view. */
+function useScrollToAddedItem(list: RefObject<HTMLElement | null>, count: number): void {
+  const openId = usePlans((state) => state.openId);
+  const previous = useRef({ openId, count });
+  useEffect(() => {
+    const element = list.current!;
+    if (openId !== previous.current.openId) element.scrollTop = 0;
+    else if (count > previous.current.count) element.scrollTop = element.scrollHeight;
+    previous.current = { openId, count };
+  }, [list, openId, count]);
+}

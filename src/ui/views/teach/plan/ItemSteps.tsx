@@ -1,0 +1,42 @@
+import { useEffect, useRef } from 'react';
+import { type ResolvedItem, withStepShown } from '../../../../content/plans/resolve.ts';
+import { proseToPlainText } from '../../../components/text/Prose.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { planActions } from '../../../store/plans/index.ts';
+import { updateItem } from './items.ts';
+import { planText } from './text.ts';
+import styles from './ItemList.module.css';
+
+/** A checkbox for each step of an item. A step that is cleared has no slide. */
+export function ItemSteps(props: {
+  readonly resolved: ResolvedItem;
+  readonly index: number;
+  readonly isEditable: boolean;
+}) {
+  const { resolved, index, isEditable } = props;
+  const list = useRef<HTMLUListElement>(null);
+  useEffect(() => {
+    list.current!.parentElement!.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const setShown = (stepId: string, isShown: boolean) => {
+    const problem = updateItem(index, withStepShown(resolved, stepId, isShown));
+    if (problem !== '') planActions.showMessage({ text: problem, isProblem: true });
+  };
+  return (
+    <ul ref={list} className={styles.steps} aria-label={planText.stepsOf(resolved.title)}>
+      {resolved.steps.map(({ id, title, kind, isShown }) => (
+        <li key={id}>
+          <label>
+            <input type="checkbox" checked={isShown} disabled={!isEditable} onChange={() => setShown(id, !isShown)} />
+            <span>
+              <span data-skipped={!isShown || undefined}>
+                <SubscriptText text={proseToPlainText(title)} />
+              </span>{' '}
+              {kind !== 'statement' && <span className={styles.badge}>{planText.stepKinds[kind]}</span>}
+            </span>
+          </label>
+        </li>
+      ))}
+    </ul>
+  );
+}

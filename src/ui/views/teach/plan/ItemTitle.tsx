@@ -1,0 +1,35 @@
+import { toItemLink } from '../../../../content/plans/links.ts';
+import type { ResolvedItem } from '../../../../content/plans/resolve.ts';
+import type { PlanItem } from '../../../../formats/plan/types.ts';
+import { proseToPlainText } from '../../../components/text/Prose.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { planText } from './text.ts';
+import styles from './ItemList.module.css';
+
+/** An item's title and size, or its problem. The title of a lesson, a scenario or a run is a link to it. */
+export function ItemTitle(props: {
+  readonly item: PlanItem;
+  readonly resolved: ResolvedItem | undefined;
+  readonly isEditable: boolean;
+}) {
+  const { item, resolved, isEditable } = props;
+  const { title = planText.loading, steps = [], problem = '' } = resolved ?? {};
+  const kind = item.kind === 'question' && !isEditable ? planText.sharedQuestion : planText.kinds[item.kind];
+  const shownCount = steps.filter(({ isShown }) => isShown).length;
+  const href = resolved?.lesson ? linkOf(item) : undefined;
+  const text = <SubscriptText text={proseToPlainText(title)} />;
+  return (
+    <div className={styles.title}>
+      <b>{href === undefined ? text : <a href={href}>{text}</a>}</b>{' '}
+      <span>{steps.length > 1 ? `${kind} · ${planText.stepCount(shownCount, steps.length)}` : kind}</span>
+      {problem !== '' && <p>{problem}</p>}
+    </div>
+  );
+}
+
+/** Always starts with "#", because a run's link in somebody else's plan could lead to another site. */
+function linkOf(item: PlanItem): string | undefined {
+  if (item.kind === 'lesson') return `#lesson/${item.id}`;
+  if (item.kind === 'scenario') return `#${item.id}`;
+  return item.kind === 'run' ? toItemLink(item.link) : undefined;
+}

@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { PANEL_HEADING_ID, showPanel } from './plan-actions.ts';
+import { planText } from './text.ts';
+import styles from './Panel.module.css';
+
+/** The top of a middle column that is shown instead of the editor, with a button that leads back to the editor. */
+export function PanelHeader(props: { readonly title: string; readonly text: string; readonly children?: ReactNode }) {
+  return (
+    <div className={styles.header}>
+      <h2 id={PANEL_HEADING_ID} tabIndex={-1}>
+        {props.title}
+      </h2>
+      <div className={styles.controls}>
+        {props.children}
+        <Button onClick={() => showPanel('')}>
+          <icons.ChevronLeft />
+          {planText.backToEditor}
+        </Button>
+      </div>
+      <p>{props.text}</p>
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+import { useRef, useState } from 'react';
+import type { CatalogContent } from '../../../components/page/catalog-content.ts';
+import { Button, cx, icons } from '../../../kit/controls/index.ts';
+import { usePlans } from '../../../store/plans/index.ts';
+import { AddItemField } from './AddItemField.tsx';
+import { EditorHeader } from './EditorHeader.tsx';
+import { useResolvedItems } from './items.ts';
+import { ItemList } from './ItemList.tsx';
+import { focusPanel } from './plan-actions.ts';
+import { PlanFooter } from './PlanFooter.tsx';
+import { QuestionDialog, type QuestionTarget } from './QuestionDialog.tsx';
+import { planText } from './text.ts';
+import styles from './Panel.module.css';
+
+/** Edits the open one of the user's own plans. */
+export function PlanEditor({ content }: { readonly content: CatalogContent }) {
+  const plan = usePlans((state) => state.openPlan);
+  const resolvedItems = useResolvedItems(plan);
+  const [question, setQuestion] = useState<QuestionTarget | null>(null);
+  const addField = useRef<HTMLInputElement>(null);
+  const browse = () => {
+    addField.current!.focus();
+    addField.current!.click();
+  };
+  return (
+    <section className={styles.panel} aria-label={planText.editor}>
+      <EditorHeader />
+      <AddItemField ref={addField} content={content} plan={plan} onWriteQuestion={(text) => setQuestion({ text })} />
+      {plan.items.length === 0 ? (
+        <div className={styles.empty}>
+          <h3>{planText.emptyTitle}</h3>
+          <p>{planText.emptyText}</p>
+          <div className={styles.controls}>
+            <Button variant="primary" onClick={browse}>
+              <icons.Book />
+              {planText.browse}
+            </Button>
+            <Button onClick={() => setQuestion({ text: '' })}>
+              <icons.Pencil />
+              {planText.writeQuestion}
+            </Button>
+          </div>
+        </div>
+      ) : (
+        <ItemList plan={plan} resolvedItems={resolvedItems} onEditQuestion={setQuestion} />
+      )}
+      <LatestMessage />
+      {plan.items.length > 0 && <PlanFooter plan={plan} resolvedItems={resolvedItems} />}
+      {question && <QuestionDialog target={question} onClose={() => setQuestion(null)} />}
+    </section>
+  );
+}
+
+/** A confirmation is only for screen readers, because the list already shows the change. */
+function LatestMessage() {
+  const message = usePlans((state) => state.message);
+  const undo = () => {
+    message?.undo?.();
+    focusPanel();
+  };
+  return (
+    <div className={message?.isProblem || message?.undo ? styles.message : 'visually-hidden'}>
+      <p role="status" className={cx(message?.isProblem && styles.problem)}>
+        {message?.text}
+      </p>
+      {message?.undo && (
+        <Button onClick={undo}>
+          <icons.Undo />
+          {planText.undo}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/** Identifies the items of a plan while they move and change, and looks up their titles, steps and times. */
+import { useEffect, useState } from 'react';
+import { type ResolvedItem, resolveItem } from '../../../../content/plans/resolve.ts';
+import { replaceItem } from '../../../../formats/plan/editing.ts';
+import type { Plan, PlanItem } from '../../../../formats/plan/types.ts';
+import { actions } from '../../../store/index.ts';
+import { planActions } from '../../../store/plans/index.ts';
+
+const keys = new WeakMap<PlanItem, number>();
+let lastKey = 0;
+
+/** An item has no id, but its row needs a key to keep the focus. */
+export function keyOf(item: PlanItem): number {
+  if (!keys.has(item)) keys.set(item, ++lastKey);
+  return keys.get(item)!;
+}
+
+/** Replaces an item of the open plan, in the same row. Returns '', or the reason why it was rejected. */
+export function updateItem(index: number, item: PlanItem): string {
+  return planActions.edit((plan) => {
+    const previousItem = plan.items[index];
+    if (previousItem === undefined) return plan;
+    keys.set(item, keyOf(previousItem));
+    return replaceItem(plan, index, item);
+  });
+}
+
+/** Resolving an item can simulate a scenario, so a change to a plan must not resolve its other items again. */
+const resolutions = new WeakMap<PlanItem, Promise<ResolvedItem>>();
+
+function resolveOnce(item: PlanItem): Promise<ResolvedItem> {
+  if (!resolutions.has(item)) resolutions.set(item, resolveItem(item, actions.fetchPlayedScenario));
+  return resolutions.get(item)!;
+}
+
+/** Returns one entry per item, which is undefined at first. A changed item keeps its old entry until the new one is ready. */
+export function useResolvedItems({ items }: Plan): readonly (ResolvedItem | undefined)[] {
+  const [resolvedByKey, setResolvedByKey] = useState<ReadonlyMap<number, ResolvedItem>>(new Map());
+  useEffect(() => {
+    let isCurrent = true;
+    for (const item of items)
+      void resolveOnce(item).then((resolved) => {
+        if (isCurrent) setResolvedByKey((previous) => new Map(previous).set(keyOf(item), resolved));
+      });
+    return () => void (isCurrent = false);
+  }, [items]);
+  return items.map((item) => resolvedByKey.get(keyOf(item)));
+}

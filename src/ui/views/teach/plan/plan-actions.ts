@@ -1,0 +1,26 @@
+/** What a user can do with any plan, whether it is ready-made, linked or their own. */
+import type { Plan } from '../../../../formats/plan/types.ts';
+import { actions } from '../../../store/index.ts';
+import { planActions } from '../../../store/plans/index.ts';
+
+/** The id of the middle column's heading. */
+export const PANEL_HEADING_ID = 'teach-panel-heading';
+
+/** Changes the middle column, where '' is the editor. The focus follows, because a narrow screen shows one column. */
+export function showPanel(section: string): void {
+  actions.setPage('teach', section);
+  focusPanel();
+}
+
+/** Waits for the next frame, because the column may be about to change. */
+export const focusPanel = (): void =>
+  void requestAnimationFrame(() => document.getElementById(PANEL_HEADING_ID)?.focus());
+
+export function customizePlan(plan: Plan): void {
+  planActions.addCopy(plan);
+  showPanel('');
+}
+
+export async function presentPlan(plan: Plan, firstItem = 0): Promise<void> {
+  if (await actions.openPlan(plan, firstItem)) actions.startPresentation();
+}

@@ -1,0 +1,71 @@
+/** Reorders the rows of a list by dragging. It uses pointer events, because HTML drag and drop ignores most touch screens. */
+import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
+
+/** The pointer must move this many pixels before a press becomes a drag. */
+const DRAG_THRESHOLD = 5;
+/** The list scrolls by this many pixels per frame while the pointer is above or below it. */
+const SCROLL_SPEED = 8;
+
+export interface RowDrag {
+  readonly from: number;
+  /** The row's index if it were dropped now. */
+  readonly to: number;
+}
+
+export function useRowDrag(
+  list: RefObject<HTMLElement | null>,
+  onDrop: (from: number, to: number) => void,
+): { readonly drag: RowDrag | null; readonly startDrag: (event: PointerEvent, from: number) => void } {
+  const [drag, setDrag] = useState<RowDrag | null>(null);
+  const listeners = useRef<AbortController>(null);
+  useEffect(() => () => listeners.current?.abort(), []);
+
+  function startDrag({ button, clientY: startY }: PointerEvent, from: number): void {
+    if (button !== 0) return;
+    listeners.current?.abort();
+    const controller = (listeners.current = new AbortController());
+    const options = { signal: controller.signal, capture: true };
+    const element = list.current!;
+    let y = startY;
+    let isDragging = false;
+    const findTarget = () => [...element.children].filter((row, i) => i !== from && middleOf(row) < y).length;
+    const update = () => {
+      if (controller.signal.aborted) return;
+      const { top, bottom } = element.getBoundingClientRect();
+      element.scrollTop += y < top ? -SCROLL_SPEED : y > bottom ? SCROLL_SPEED : 0;
+      const to = findTarget();
+      setDrag((previous) => (previous?.to === to ? previous : { from, to }));
+      requestAnimationFrame(update);
+    };
+    const stop = () => {
+      controller.abort();
+      setDrag(null);
+    };
+    const onMove = ({ clientY }: globalThis.PointerEvent) => {
+      y = clientY;
+      if (isDragging || Math.abs(y - startY) < DRAG_THRESHOLD) return;
+      isDragging = true;
+      update();
+    };
+    const onRelease = () => {
+      stop();
+      if (isDragging && findTarget() !== from) onDrop(from, findTarget());
+    };
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      event.preventDefault();
+      stop();
+    };
+    window.addEventListener('pointermove', onMove, options);
+    window.addEventListener('pointerup', onRelease, options);
+    window.addEventListener('pointercancel', stop, options);
+    window.addEventListener('keydown', onKeyDown, options);
+  }
+
+  return { drag, startDrag };
+}
+
+function middleOf(row: Element): number {
+  const { top, height } = row.getBoundingClientRect();
+  return top + height / 2;
+}
