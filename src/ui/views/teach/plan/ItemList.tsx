@@ -119,8 +119,8 @@ function useScrollToAddedItem(list: RefObject<HTMLElement | null>, count: number
   const previous = useRef({ openId, count });
   useEffect(() => {
     const element = list.current!;
-    if (openId !== previous.current.openId) element.scrollTop = 0;
-    else if (count > previous.current.count) element.scrollTop = element.scrollHeight;
+    if (openId !== previous.current.openId) element.scrollTo({ top: 0 });
+    else if (count > previous.current.count) element.scrollTo({ top: element.scrollHeight });
     previous.current = { openId, count };
   }, [list, openId, count]);
 }

@@ -3,6 +3,7 @@ import { addItems } from '../../../../formats/plan/editing.ts';
 import { PLAN_LIMITS } from '../../../../formats/plan/schema.ts';
 import type { OwnQuestionItem } from '../../../../formats/plan/types.ts';
 import type { ScenarioAnswer } from '../../../../formats/scenario/types.ts';
+import { questionText } from '../../../components/question/text.ts';
 import { Button, Dialog, icons } from '../../../kit/controls/index.ts';
 import { markInitialFocus } from '../../../kit/focus/initial-focus.ts';
 import { actions } from '../../../store/index.ts';
@@ -67,7 +68,7 @@ export function QuestionDialog({ target, onClose }: { readonly target: QuestionT
           onChange={({ currentTarget }) => change({ text: currentTarget.value })}
         />
         {draft.options.map(({ text, right }, i) => {
-          const letter = String.fromCodePoint('A'.codePointAt(0)! + i);
+          const letter = questionText.optionLetter(i);
           return (
             <div key={i} className={styles.line}>
               <b aria-hidden="true">{letter}</b>
