@@ -100,7 +100,7 @@ test('on a phone, Learn has a topic picker, and the controls of Learn and Teach 
   await expect(page).toHaveURL(/#lesson\/what-may-go/);
 
   await cluster.goToPage('Teach');
-  await cluster.button(/^Notes for Class 3/).tap();
+  await page.getByRole('link', { name: /^Notes for Class 3/ }).tap();
   const notes = page.getByRole('region', { name: 'Instructor notes' });
   await expect(notes.getByRole('heading', { name: 'Class 3: Membership changes' })).toBeInViewport();
   await notes.getByRole('button', { name: /^Joint consensus/ }).tap();

@@ -14,6 +14,7 @@ const isPresenting = () => document.querySelector('[data-presenting]') !== null;
 
 test('has notes for every lesson and scenario', async () => {
   await renderApp('#teach');
+  await user.click(screen.getByRole('link', { name: 'Notes and handouts' }));
   let rowCount = 0;
   for (const { title } of SYLLABUS_TOPICS) {
     await showList(title);
@@ -23,14 +24,14 @@ test('has notes for every lesson and scenario', async () => {
 });
 
 test('notes start folded, and stay as the user left them on other lists', async () => {
-  await renderApp('#teach');
+  await renderApp('#teach/one-class');
   expect(notes()).not.toHaveTextContent('Common misconception');
   await user.click(rows()[1]!);
   expect(notes()).toHaveTextContent(LESSONS.find(({ id }) => id === 'split-vote')!.goal);
   await showList('Safety');
   expect(rows()[0]).toHaveAttribute('aria-expanded', 'true');
   await user.click(rows()[0]!);
-  await user.click(button('Notes for Class 3: Membership changes'));
+  await user.click(screen.getByRole('link', { name: 'Notes for Class 3: Membership changes' }));
   expect(within(notes()).getByRole('heading')).toHaveTextContent('Class 3: Membership changes');
   expect(rows()[0]).toHaveAttribute('aria-expanded', 'false');
 });
@@ -57,8 +58,8 @@ test('a scenario opens paused, or prints its handout', async () => {
 });
 
 test('a plan is presented from its own first lesson, and the QR code links to the current step', async () => {
-  await renderApp('#teach');
-  expect(notes()).toHaveTextContent(/50 min \d+ min of lessons \d+ min for polls and discussion/);
+  await renderApp('#teach/one-class');
+  expect(notes()).toHaveTextContent(/\d+ of 50 min \d+ min of slides \d+ min for polls and discussion/);
   await user.click(button('Present Class 1: Core Raft'));
   expect(isPresenting()).toBe(true);
 

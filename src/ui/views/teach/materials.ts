@@ -1,5 +1,7 @@
 /** Describes lessons and scenarios in one form, so that the Teach page can list, open and present both. */
 import type { Lesson, LessonPlan } from '../../../content/lessons/types.ts';
+import { teachingTimeOf } from '../../../content/plans/timing.ts';
+import { trimLesson } from '../../../content/plans/trimming.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
 import type { SlidesSource } from '../../components/file-export/slides-pdf.tsx';
 import type { CatalogContent } from '../../components/page/catalog-content.ts';
@@ -48,7 +50,7 @@ export function materialListsOf({ syllabus, library }: CatalogContent): readonly
       plan,
       materials: plan.lessonIds
         .flatMap((id) => lessons.filter((lesson) => lesson.id === id))
-        .map((lesson) => lessonMaterial(lesson, plan.id)),
+        .map((lesson) => lessonMaterial(lesson, plan)),
     })),
     ...topics.map((topic) => ({
       ...topic,
@@ -61,19 +63,20 @@ export function materialListsOf({ syllabus, library }: CatalogContent): readonly
   ];
 }
 
-function lessonMaterial(lesson: Lesson, planId?: string): TeachingMaterial {
+function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
   const { id, steps, sections } = lesson;
   const prompts = steps.flatMap(({ question, task }) => question?.text ?? task?.instruction ?? []);
   return {
     ...lesson,
     fragment: `lesson/${id}`,
     facts: teachText.lessonFacts(steps.length),
+    minutes: teachingTimeOf(trimLesson(lesson, plan?.skippedSteps?.[id] ?? [])).minutes,
     correction: '',
     activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
     references: sections,
     slidesSource: { lesson },
     openLabel: teachText.openFromStart,
-    open: () => actions.openLesson(id, steps[0]?.id, planId),
+    open: () => actions.openLesson(id, steps[0]?.id, plan?.id),
   };
 }
 

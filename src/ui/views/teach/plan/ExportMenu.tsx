@@ -1,9 +1,11 @@
 import type { ResolvedItem } from '../../../../content/plans/resolve.ts';
+import { fitsGift } from '../../../../formats/gift.ts';
 import type { MultipleChoiceQuestion } from '../../../../formats/multiple-choice.ts';
 import { writePlanFile } from '../../../../formats/plan/schema.ts';
 import type { Plan } from '../../../../formats/plan/types.ts';
 import { ExportStatus } from '../../../components/file-export/ExportStatus.tsx';
 import { type ExportJob, useExportJob } from '../../../components/file-export/use-export-job.ts';
+import { downloadGift } from '../../../components/gift-export/download.ts';
 import { saveFile, slugify } from '../../../components/image-export/files.ts';
 import { Button, icons } from '../../../kit/controls/index.ts';
 import { planText } from './text.ts';
@@ -14,7 +16,7 @@ import styles from './PlanFooter.module.css';
 export function ExportMenu(props: { readonly plan: Plan; readonly presentableItems: readonly ResolvedItem[] }) {
   const { plan, presentableItems } = props;
   const { state, isRunning, start, cancel } = useExportJob();
-  const questions = presentableItems.flatMap(standaloneQuestionsOf);
+  const questions = presentableItems.flatMap(standaloneQuestionsOf).filter(fitsGift);
   const savePlanFile = () => {
     const name = `${['raftarium', slugify(plan.title), 'plan'].filter(Boolean).join('-')}.json`;
     saveFile(new Blob([writePlanFile(plan)], { type: 'application/json' }), name);
@@ -22,8 +24,6 @@ export function ExportMenu(props: { readonly plan: Plan; readonly presentableIte
   };
   const saveSlides = async (job: ExportJob) =>
     (await import('../../../components/file-export/slides-pdf.tsx')).saveSlidesPdf({ plan }, job);
-  const saveQuestions = async () =>
-    (await import('../../../components/gift-export/download.ts')).downloadGift(plan.title, questions);
   const { buttonProps, menu } = useMenu(
     planText.export,
     [
@@ -36,7 +36,7 @@ export function ExportMenu(props: { readonly plan: Plan; readonly presentableIte
       {
         label: planText.questions,
         disabledReason: questions.length === 0 ? planText.noQuestions : '',
-        run: () => void start(saveQuestions),
+        run: () => downloadGift(plan.title || planText.untitled, questions),
       },
     ],
     true,

@@ -50,6 +50,7 @@ export function ItemList(props: {
         const title = resolved?.title ?? planText.loading;
         const isUnfolded = key === unfoldedKey;
         const toggleLabel = isEditable ? planText.trim : planText.steps;
+        const present = resolved?.lesson ? () => void presentPlan(plan, index) : null;
         const isDropTarget = drag?.to === index && drag.from !== index;
         return (
           <li
@@ -64,7 +65,7 @@ export function ItemList(props: {
                   {...{ title, index, count }}
                   onPointerDown={(event) => startDrag(event, index)}
                   onMove={(to) => move(index, to)}
-                  onPresent={resolved?.lesson ? () => void presentPlan(plan, index) : null}
+                  onPresent={present}
                 />
               )}
               <b className={styles.number} aria-hidden="true">
@@ -105,7 +106,9 @@ export function ItemList(props: {
                 </IconButton>
               )}
             </div>
-            {isUnfolded && resolved && <ItemSteps resolved={{ ...resolved, item }} {...{ index, isEditable }} />}
+            {isUnfolded && resolved && (
+              <ItemSteps resolved={{ ...resolved, item }} {...{ index, isEditable }} onPresent={present} />
+            )}
           </li>
         );
       })}

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { type ResolvedItem, withStepShown } from '../../../../content/plans/resolve.ts';
 import { proseToPlainText } from '../../../components/text/Prose.tsx';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { Button, icons } from '../../../kit/controls/index.ts';
 import { planActions } from '../../../store/plans/index.ts';
 import { updateItem } from './items.ts';
 import { planText } from './text.ts';
@@ -12,8 +13,10 @@ export function ItemSteps(props: {
   readonly resolved: ResolvedItem;
   readonly index: number;
   readonly isEditable: boolean;
+  /** Null if the item cannot be presented. */
+  readonly onPresent: (() => void) | null;
 }) {
-  const { resolved, index, isEditable } = props;
+  const { resolved, index, isEditable, onPresent } = props;
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
     list.current!.parentElement!.scrollIntoView({ block: 'nearest' });
@@ -37,6 +40,14 @@ export function ItemSteps(props: {
           </label>
         </li>
       ))}
+      {onPresent && (
+        <li>
+          <Button variant="quiet" onClick={onPresent}>
+            <icons.Play />
+            {planText.presentFromHere}
+          </Button>
+        </li>
+      )}
     </ul>
   );
 }
