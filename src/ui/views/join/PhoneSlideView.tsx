@@ -3,6 +3,7 @@ import { questionText } from '../../components/question/text.ts';
 import { isListOfTerms } from '../../components/slide/layout.ts';
 import { SlideText } from '../../components/slide/SlideText.tsx';
 import { slideText } from '../../components/slide/text.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
 import type { PhoneSlide } from '../../store/poll/slide/encoding.ts';
 import { answerIn } from '../../store/poll/student/joined-polls.ts';
 import type { StudentState } from '../../store/poll/student/student-poll.ts';
@@ -28,26 +29,27 @@ const DAMAGED_SLIDE: PhoneSlide = {
 
 export function PhoneSlideView({ slide, question, answers, onChoose }: Props) {
   const { kind, headline, caption, question: text, options, scene } = slide === 'damaged' ? DAMAGED_SLIDE : slide;
-  useEffect(() => scrollTo(0, 0), [headline, text]);
+  useEffect(() => void scrollTo(0, 0), [headline, text]);
   const chosenOptions = question?.rounds.map((round) => answerIn(answers, round)?.option) ?? [];
   const lastChoice = chosenOptions.findLast((option) => option !== undefined) ?? -1;
   const mistake = question?.correctOptions?.includes(lastChoice) === false && options[lastChoice]?.because;
-  const captionElement = caption !== '' && (
-    <p className={kind === 'question' ? styles.context : undefined}>
-      <SlideText text={caption} />
-    </p>
-  );
+  const isAsking = kind === 'question' && text !== '';
+  const context = `${headline === text ? '' : asSentence(headline)} ${caption}`.trim();
   return (
     <main className={styles.slide} data-has-picture={scene === null ? undefined : ''}>
       <div className={styles.heading} aria-live="polite">
         <h1>
-          <SlideText text={headline} />
+          <SlideText text={isAsking ? text : headline} />
         </h1>
-        {kind === 'question' && captionElement}
+        {isAsking && context !== '' && (
+          <p className={styles.context}>
+            <SlideText text={context} />
+          </p>
+        )}
       </div>
       {scene !== null && <PhonePicture scene={scene} hidesVerdicts={kind === 'question'} />}
       <div className={styles.details}>
-        {text !== '' && text !== headline && (
+        {kind === 'answer' && text !== headline && (
           <h2>
             <SlideText text={text} />
           </h2>
@@ -58,7 +60,11 @@ export function PhoneSlideView({ slide, question, answers, onChoose }: Props) {
         {options.length > 0 && (slide !== 'damaged' || question !== null) && (
           <PhoneOptions {...{ options, question, chosenOptions, onChoose }} />
         )}
-        {kind !== 'question' && captionElement}
+        {!isAsking && caption !== '' && (
+          <p>
+            <SlideText text={caption} />
+          </p>
+        )}
         {mistake && (
           <p>
             <b>{joinText.whyWrong(questionText.optionLetter(lastChoice))}</b> <SlideText text={mistake} />
