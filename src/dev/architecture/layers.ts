@@ -77,6 +77,7 @@ const SIMULATION_LAYERS = ['raft', 'sim', 'history'];
 
 /** The views that contain other views. Anything else that two views share belongs in `ui/components`. */
 const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
+  assignments: ['log-editor'],
   branches: ['dialogs'],
   dialogs: ['side-panel'],
   headline: ['spacetime'],

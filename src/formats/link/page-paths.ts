@@ -11,6 +11,9 @@ export const PAGE_PATHS = {
   modelChecker: 'model-checker',
   game: 'break-it',
   teach: 'teach',
+  assignments: 'assignments',
+  assignment: 'assignment',
+  submission: 'submission',
   yourRaft: 'your-raft',
   help: 'help',
 } as const;

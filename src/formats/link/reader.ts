@@ -23,6 +23,9 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
   if (text === '') return { kind: 'none' };
   if (text.toLowerCase().startsWith(PLAN_SECTION_PREFIX))
     return { kind: 'page', page: 'teach', section: PLAN_SECTION_PREFIX + text.slice(PLAN_SECTION_PREFIX.length) };
+  // These pages read their own section, which is case-sensitive.
+  const [, page, section] = /^(assignment|submission)\/(.+)/i.exec(text) ?? [];
+  if (page && section) return { kind: 'page', page: page.toLowerCase() as 'assignment' | 'submission', section };
   const version = text.charAt(0);
   if (version === LINK_VERSION) return readRun(text.slice(1));
   return /[2-9]/.test(version)

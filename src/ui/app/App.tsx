@@ -15,6 +15,7 @@ import { findFirstControl, focusPlay } from './frame/first-control.ts';
 import { Frame, LoadingPlaceholder } from './frame/Frame.tsx';
 import { LiveRegions } from './frame/Notices.tsx';
 import { OpenPage } from './pages/OpenPage.tsx';
+import { loadAssignmentViews } from './pages/registry.ts';
 import { RunLayout } from './run/RunLayout.tsx';
 import { appText } from './text.ts';
 import { useAppearance } from './use-appearance.ts';
@@ -32,6 +33,9 @@ const ProjectorLayout = lazyComponent(async () => (await import('./projector/Pro
 
 /** Offers the way back to a slide that the presenter has left. */
 const DetourBar = lazyComponent(async () => (await import('./detour/DetourBar.tsx')).DetourBar);
+
+/** Shows the goals of the assignment that the run belongs to. */
+const TaskBar = lazyComponent(async () => (await loadAssignmentViews()).TaskBar);
 
 /** During a presentation, a lesson that was built from a scenario appears only in the projector view. */
 const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.isFromScenario);
@@ -72,6 +76,7 @@ function Workspace() {
   const page = useStore((state) => state.page);
   const isPhone = useIsNarrowWindow();
   const isOnDetour = useStore((state) => state.detour !== null);
+  const assignmentLink = useStore((state) => state.scenario?.assignment);
   return (
     <div className={styles.workspace}>
       {page === 'run' && (
@@ -81,6 +86,7 @@ function Workspace() {
       )}
       {isOnDetour && <DetourBar />}
       <AppBar showsNavigation={!isPhone} />
+      {page === 'run' && assignmentLink && <TaskBar link={assignmentLink} />}
       <div className={styles.content}>
         {/* The Playground keeps its state, such as scroll positions, while another page is open. */}
         <Activity mode={page === 'run' ? 'visible' : 'hidden'}>

@@ -15,7 +15,7 @@ import { createSyllabus, type SyllabusActions } from './lessons/syllabus.ts';
 import { createAutosave } from './lifecycle/autosave.ts';
 import { type CrashRecoveryActions, createCrashRecovery } from './lifecycle/crash-recovery.ts';
 import { createPreviousRun } from './lifecycle/previous-run.ts';
-import { createRunCapture } from './lifecycle/run-capture.ts';
+import { createRunCapture, type RunCapture } from './lifecycle/run-capture.ts';
 import { createRuns, type RunActions, type Runs } from './lifecycle/runs.ts';
 import type { LinkResolver } from './links/link-target.ts';
 import { createRunHashWriter } from './links/link-writer.ts';
@@ -87,6 +87,7 @@ export interface AppStore {
   readonly session: WorkerSession;
   readonly player: Player;
   readonly runs: Runs;
+  readonly capture: RunCapture;
 }
 
 export function createAppStore(
@@ -242,5 +243,5 @@ export function createAppStore(
     urlSync.start();
   }
 
-  return { store, live, actions, start, storage, session, player, runs };
+  return { store, live, actions, start, storage, session, player, runs, capture };
 }

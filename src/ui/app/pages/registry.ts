@@ -3,11 +3,17 @@ import type { State } from '../../store/index.ts';
 
 const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.tsx')).Learn);
 
+/** The views share most of their code, and each further import would add a list of files to the first download. */
+export const loadAssignmentViews = () => import('../../views/assignments/index.ts');
+
 /** The component of every page but the Playground. Each one loads when its page is first opened. */
 export const pages: Readonly<Record<Exclude<State['page'], 'run'>, LazyComponent<object>>> = {
   learn: Learn,
   savedScenarios: Learn,
   teach: lazyComponent(async () => (await import('../../views/teach/Teach.tsx')).Teach),
+  assignments: lazyComponent(async () => (await loadAssignmentViews()).AssignmentsPage),
+  assignment: lazyComponent(async () => (await loadAssignmentViews()).StudentPage),
+  submission: lazyComponent(async () => (await loadAssignmentViews()).SubmissionPage),
   yourRaft: lazyComponent(async () => (await import('../../views/your-raft/YourRaft.tsx')).YourRaft),
   editor: lazyComponent(async () => (await import('../../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
   practice: lazyComponent(async () => (await import('../../views/practice/Practice.tsx')).Practice),

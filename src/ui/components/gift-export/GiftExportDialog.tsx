@@ -1,17 +1,14 @@
 import { useState } from 'react';
 import { Button, Dialog } from '../../kit/controls/index.ts';
-import { actions } from '../../store/index.ts';
 import { PageLoadStatus } from '../page/PageLoadStatus.tsx';
 import { useAsyncResult } from '../page/use-async-result.ts';
-import { type QuizSection, quizTopics } from '../question/quiz-topics.ts';
+import { fetchQuizTopics, type QuizSection } from '../question/quiz-topics.ts';
 import { downloadGiftCategories } from './download.ts';
 import styles from './GiftExport.module.css';
 import { giftText } from './text.ts';
 
-const fetchTopics = async (): Promise<readonly QuizSection[]> => quizTopics(await actions.fetchSyllabus());
-
 export function GiftExportDialog({ onClose }: { readonly onClose: () => void }) {
-  const [topics, retry] = useAsyncResult(fetchTopics);
+  const [topics, retry] = useAsyncResult(fetchQuizTopics);
   return (
     <Dialog title={giftText.title} closeLabel={giftText.close} onClose={onClose}>
       <p>{giftText.introduction}</p>

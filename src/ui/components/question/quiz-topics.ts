@@ -1,6 +1,6 @@
 /** Groups the quiz questions by the topics of the syllabus. */
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import type { DueQuizItem, Syllabus } from '../../store/index.ts';
+import { actions, type DueQuizItem, type Syllabus } from '../../store/index.ts';
 
 export interface QuizSection {
   readonly id: string;
@@ -26,3 +26,5 @@ function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
   );
   return variants.sort((a, b) => a.variantIndex - b.variantIndex);
 }
+
+export const fetchQuizTopics = async (): Promise<readonly QuizSection[]> => quizTopics(await actions.fetchSyllabus());

@@ -48,6 +48,10 @@ const entryKindOf = (state: State): EntryKind =>
 
 const userCommandsOf = ({ run }: State): readonly RunCommand[] => withoutDemoWrites(run?.commands ?? []);
 
+/** A task's URL leads to the saved work, which is current even while the run plays. */
+const taskHashOf = ({ scenario }: State): string | undefined =>
+  scenario?.assignment && `assignment/${scenario.assignment}/run`;
+
 /** The hash of the run that a URL without a hash opens. */
 const DEFAULT_HASH = writeClusterLink(DEFAULT_SEED, defaultRun(DEFAULT_SEED).options.servers).slice(1);
 
@@ -215,7 +219,7 @@ export function createUrlSync({
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
     state.page === 'run'
-      ? (writeLessonHash(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }))
+      ? (writeLessonHash(state) ?? taskHashOf(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }))
       : writeRunHash({ state, branches, opensAt: 'page' });
 
   const fetchShownHash = async (): Promise<string> => {

@@ -88,6 +88,8 @@ export interface OpenScenario {
   readonly text: string;
   /** The branch that the story belongs to. Defaults to the first branch. */
   readonly branch?: BranchId;
+  /** If the run is a student's work on a task: the text after `#assignment/` in the task's link. */
+  readonly assignment?: string;
 }
 
 /** The headline that summarizes the current state, and its supporting line. */

@@ -89,12 +89,20 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
     story = legacyStory,
     acts: scenarioCommands,
     branch,
+    assignment,
   } = (value ?? {}) as Record<string, unknown>;
   if (typeof name !== 'string' || typeof title !== 'string' || typeof text !== 'string') return null;
   const parsed = parseRun({ ...run, commands: scenarioCommands });
   const steps = Array.isArray(story) ? story.map(readStoryStep) : [null];
   const isReadable = steps.every((step) => step !== null);
-  const scenario = { name, title, text, story: isReadable ? steps : [], acts: parsed.ok ? parsed.run.commands : [] };
+  const scenario = {
+    name,
+    title,
+    text,
+    story: isReadable ? steps : [],
+    acts: parsed.ok ? parsed.run.commands : [],
+    ...(typeof assignment === 'string' && { assignment }),
+  };
   return isNonNegativeInteger(branch) ? { ...scenario, branch } : scenario;
 }
 

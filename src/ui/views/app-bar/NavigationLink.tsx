@@ -16,6 +16,9 @@ const ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
   modelChecker: 'practice',
   game: 'practice',
   teach: 'teach',
+  assignments: 'teach',
+  assignment: 'practice',
+  submission: 'teach',
   yourRaft: 'yourRaft',
   help: 'help',
 };

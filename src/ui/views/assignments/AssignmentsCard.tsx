@@ -1,6 +1,72 @@
-import type { ReactElement } from 'react';
+import { type ReactNode, useId } from 'react';
+import { pluralize } from '../../../narration/index.ts';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { CopyLinkButton } from '../../components/sharing/CopyLinkButton.tsx';
+import { Button, buttonClassName, icons } from '../../kit/controls/index.ts';
+import { type SavedAssignment, useSavedAssignments } from '../../store/assignments/index.ts';
+import styles from './AssignmentsCard.module.css';
+import { downloadGrades } from './shared/downloads.ts';
+import layout from './shared/layout.module.css';
+import { describeKind } from './shared/text.ts';
+import { useStudentLink } from './shared/use-links.ts';
 
 /** The instructor's assignments, as a card on the Teach page. */
-export function AssignmentsCard(): ReactElement {
-  return <section aria-label="Assignments" />;
+export function AssignmentsCard(): ReactNode {
+  const id = useId();
+  const list = useSavedAssignments((state) => state.list);
+  return (
+    <section aria-labelledby={id}>
+      <div className={styles.header}>
+        <h2 id={id}>Assignments</h2>
+        <PageLink page="assignments" className={buttonClassName()} aria-label="New assignment">
+          <icons.Plus />
+          New
+        </PageLink>
+      </div>
+      <p className={layout.hint}>
+        {list.length === 0
+          ? 'Set a task in the simulator, a log puzzle or quiz questions. Students hand in a link, and you grade all links here.'
+          : 'Students hand in a link. Grading replays it from your starting state.'}
+      </p>
+      <ul>
+        {list.map((saved) => (
+          <AssignmentItem key={saved.id} saved={saved} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNode {
+  const { id, assignment, grades } = saved;
+  const link = useStudentLink(assignment);
+  const passedCount = grades.filter(({ status }) => status === 'passed').length;
+  const isGraded = grades.length > 0;
+  const result = isGraded
+    ? `${passedCount} of ${pluralize(grades.length, 'submission', 'submissions')} passed`
+    : 'Not graded yet';
+  return (
+    <li className={styles.item}>
+      <h3>{assignment.title}</h3>
+      <p className={layout.hint}>
+        {describeKind(assignment)} · {result}
+      </p>
+      {isGraded && (
+        <div className={styles.bar}>
+          <div style={{ width: `${(100 * passedCount) / grades.length}%` }} />
+        </div>
+      )}
+      <div className={layout.row}>
+        {!isGraded && <CopyLinkButton fragment={link} title={assignment.title} />}
+        <PageLink page="assignments" section={id} className={buttonClassName()} aria-description={assignment.title}>
+          {isGraded ? 'Review' : 'Grade submissions'}
+        </PageLink>
+        {isGraded && (
+          <Button aria-description={assignment.title} onClick={() => downloadGrades(saved)}>
+            Download grades (CSV)
+          </Button>
+        )}
+      </div>
+    </li>
+  );
 }

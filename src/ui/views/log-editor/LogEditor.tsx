@@ -195,6 +195,13 @@ export function LogEditor() {
               ? logEditorText.fixProblemsFirst(problems.map(({ server }) => server))
               : logEditorText.startNote(logs.some(({ currentTerm }) => currentTerm > 0))}
           </p>
+          <Button
+            className={styles.assign}
+            unavailable={problems.length > 0 || typedCount === 0}
+            onClick={() => actions.setPage('assignments', 'puzzle')}
+          >
+            {logEditorText.createAssignment}
+          </Button>
         </footer>
       </div>
       <AnalysisAnnouncement text={isSolving ? '' : analysisSummary(analysis)} />

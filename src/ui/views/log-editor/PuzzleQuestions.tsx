@@ -8,29 +8,57 @@ import styles from './PuzzleQuestions.module.css';
 
 const labels = logEditorText.puzzle;
 
-interface PuzzleQuestionsProps {
+interface Puzzle {
   readonly electability: Electability;
   readonly logs: readonly ServerLog[];
   readonly firstIndex: number;
+}
+
+interface PuzzleQuestionsProps extends Puzzle {
   /** Receives the student's answers, or null if the student only wants to see the solution. */
   readonly onReveal: (attempt: PuzzleAnswers | null) => void;
 }
 
-/** The two questions of a log puzzle, which replace the analysis while the answers are hidden. */
-export function PuzzleQuestions({ electability, logs, firstIndex, onReveal }: PuzzleQuestionsProps) {
-  const [chosenServers, setChosenServers] = useState<readonly number[]>([]);
-  const [chosenIndex, setChosenIndex] = useState(0);
-  const candidateIds = electability.candidates.map(({ id }) => id);
-  const indexes = range(firstIndex, Math.max(...logs.map(({ log }) => log.length)) + 1);
+const choicesOf = ({ electability, logs, firstIndex }: Puzzle) => ({
+  candidateIds: electability.candidates.map(({ id }) => id),
+  indexes: range(firstIndex, Math.max(...logs.map(({ log }) => log.length)) + 1),
+});
+
+/** The form that replaces the analysis while the answers are hidden. */
+export function PuzzleQuestions({ onReveal, ...puzzle }: PuzzleQuestionsProps) {
+  const [chosen, setChosen] = useState<PuzzleAnswers>({ winners: [], lastSafeIndex: 0 });
+  const { candidateIds, indexes } = choicesOf(puzzle);
   // The logs may have changed since the student chose, so use only the choices that still exist.
-  const lastSafeIndex = indexes.includes(chosenIndex) ? chosenIndex : 0;
+  const answers = {
+    winners: chosen.winners.filter((id) => candidateIds.includes(id)),
+    lastSafeIndex: indexes.includes(chosen.lastSafeIndex) ? chosen.lastSafeIndex : 0,
+  };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    onReveal({ winners: candidateIds.filter((id) => chosenServers.includes(id)), lastSafeIndex });
+    onReveal(answers);
   };
   return (
     <form className={styles.questions} onSubmit={submit}>
       <h2>{labels.title}</h2>
+      <PuzzleFields {...puzzle} answers={answers} onChange={setChosen} />
+      <div className={styles.actions}>
+        <Button variant="primary" type="submit">
+          {labels.check}
+        </Button>
+        <Button onClick={() => onReveal(null)}>{labels.showAnswers}</Button>
+      </div>
+    </form>
+  );
+}
+
+/** The two questions of a log puzzle. */
+export function PuzzleFields(
+  props: Puzzle & { readonly answers: PuzzleAnswers; readonly onChange: (answers: PuzzleAnswers) => void },
+) {
+  const { electability, firstIndex, answers, onChange } = props;
+  const { candidateIds, indexes } = choicesOf(props);
+  return (
+    <div className={styles.questions}>
       <fieldset>
         <legend>{labels.winnersQuestion}</legend>
         <p>{labels.winnersHint(electability.term)}</p>
@@ -39,9 +67,12 @@ export function PuzzleQuestions({ electability, logs, firstIndex, onReveal }: Pu
             <label key={id}>
               <input
                 type="checkbox"
-                checked={chosenServers.includes(id)}
+                checked={answers.winners.includes(id)}
                 onChange={({ currentTarget: { checked } }) =>
-                  setChosenServers(checked ? [...chosenServers, id] : chosenServers.filter((other) => other !== id))
+                  onChange({
+                    ...answers,
+                    winners: candidateIds.filter((other) => (other === id ? checked : answers.winners.includes(other))),
+                  })
                 }
               />
               S{id}
@@ -54,8 +85,8 @@ export function PuzzleQuestions({ electability, logs, firstIndex, onReveal }: Pu
         <p>{labels.safetyHint}</p>
         <select
           aria-label={labels.safetyQuestion}
-          value={lastSafeIndex}
-          onChange={({ currentTarget }) => setChosenIndex(Number(currentTarget.value))}
+          value={answers.lastSafeIndex}
+          onChange={({ currentTarget }) => onChange({ ...answers, lastSafeIndex: Number(currentTarget.value) })}
         >
           {[0, ...indexes].map((index) => (
             <option key={index} value={index}>
@@ -64,12 +95,6 @@ export function PuzzleQuestions({ electability, logs, firstIndex, onReveal }: Pu
           ))}
         </select>
       </fieldset>
-      <div className={styles.actions}>
-        <Button variant="primary" type="submit">
-          {labels.check}
-        </Button>
-        <Button onClick={() => onReveal(null)}>{labels.showAnswers}</Button>
-      </div>
-    </form>
+    </div>
   );
 }

@@ -57,6 +57,7 @@ export const logEditorText = {
 
   checkReachable: 'Can Raft produce these logs?',
   start: 'Start from here',
+  createAssignment: 'Create an assignment',
   /** `hasVoted` is false if every server is in term 0, which has no election. */
   startNote: (hasVoted: boolean) =>
     `The run starts paused. Every server is a follower${hasVoted ? ' and has already voted in its current term' : ''}. Use Undo to return to the previous run.`,

@@ -65,6 +65,11 @@ const PAGES: readonly SearchablePage[] = [
     description: 'Find lesson plans, instructor notes and handouts for teachers, and present them to a class.',
   },
   {
+    page: 'assignments',
+    title: 'New assignment',
+    description: 'Set homework from a run, a log puzzle or quiz questions, and grade the submissions.',
+  },
+  {
     page: 'yourRaft',
     title: 'Your Raft',
     description:

@@ -77,6 +77,7 @@ const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State):
     disabledReason: redoLabel === '' ? transportText.nothingToRedo : '',
   },
   menuItem('notes', 'Q', () => actions.openPanel('notes')),
+  menuItem('assignment', '', () => actions.setPage('assignments')),
   menuItem('bookmark', 'B', () => actions.addBookmark()),
   {
     ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),

@@ -54,6 +54,7 @@ export const transportText = {
     undo: 'Undo',
     redo: 'Redo',
     notes: 'Add a note or question…',
+    assignment: 'Create an assignment…',
     bookmark: 'Add a bookmark',
     bookmarks: 'Bookmarks…',
     branches: 'Branches…',

@@ -1,11 +1,11 @@
 import { type ReactNode, useEffect } from 'react';
 import { Page } from '../../components/page/Page.tsx';
 import { pageText } from '../../components/page/text.ts';
+import { useDroppedAndPasted } from '../../hooks/use-dropped-and-pasted.ts';
 import { useStore } from '../../store/index.ts';
-import { useYourRaft, yourRaftActions } from '../../store/your-raft/index.ts';
+import { openLogFiles, openLogText, useYourRaft, yourRaftActions } from '../../store/your-raft/index.ts';
 import { ResultView } from './result/ResultView.tsx';
 import { StartView } from './start/StartView.tsx';
-import { useDroppedAndPastedLogs } from './use-dropped-and-pasted-logs.ts';
 import styles from './YourRaft.module.css';
 
 /** The page that draws and checks the log of any Raft implementation. The URL's section names a sample. */
@@ -14,7 +14,7 @@ export function YourRaft(): ReactNode {
   const isEmpty = useYourRaft((state) => state.fileNames.length === 0);
   const section = useStore((state) => state.pageSection);
   useEffect(() => yourRaftActions.showSample(section), [section]);
-  const isDraggingFiles = useDroppedAndPastedLogs();
+  const isDraggingFiles = useDroppedAndPasted({ onFiles: openLogFiles, onText: openLogText });
   return (
     // The button that closes a log or cancels reading disappears. The key makes the page take the focus again.
     <Page key={String(isEmpty)} className={styles.page} title={pageText.names.yourRaft}>

@@ -1,8 +1,14 @@
-import { useEffect, useState } from 'react';
-import { openLogFiles, openLogText } from '../../store/your-raft/index.ts';
+import { useEffect, useEffectEvent, useState } from 'react';
 
-/** Opens whatever is dropped or pasted anywhere on the page. Returns whether files are being dragged over the page. */
-export function useDroppedAndPastedLogs(): boolean {
+interface Handlers {
+  readonly onFiles: (files: File[]) => void;
+  readonly onText?: (text: string) => void;
+}
+
+/** Takes whatever is dropped or pasted anywhere on the page. Returns whether files are being dragged over the page. */
+export function useDroppedAndPasted(handlers: Handlers): boolean {
+  const onFiles = useEffectEvent(handlers.onFiles);
+  const onPaste = useEffectEvent((event: ClipboardEvent) => readClipboard(event, handlers));
   const [isDragging, setIsDragging] = useState(false);
   useEffect(() => {
     const controller = new AbortController();
@@ -17,23 +23,23 @@ export function useDroppedAndPastedLogs(): boolean {
       if (!event.dataTransfer?.files.length) return;
       event.preventDefault();
       event.stopPropagation();
-      void listDroppedFiles(event.dataTransfer).then(openLogFiles);
+      void listDroppedFiles(event.dataTransfer).then((files) => onFiles(files));
     };
     window.addEventListener('dragover', onDragOver, options);
     window.addEventListener('dragleave', onDragLeave, options);
     window.addEventListener('drop', onDrop, options);
-    window.addEventListener('paste', openClipboard, options);
+    window.addEventListener('paste', (event) => onPaste(event), options);
     return () => controller.abort();
   }, []);
   return isDragging;
 }
 
-function openClipboard({ clipboardData, target }: ClipboardEvent): void {
+function readClipboard({ clipboardData, target }: ClipboardEvent, { onFiles, onText }: Handlers): void {
   const isInField = target instanceof Element && target.closest('textarea, input:not([type=radio])') !== null;
   if (clipboardData === null || isInField || document.querySelector('dialog[open]')) return;
   const text = clipboardData.getData('text/plain');
-  if (clipboardData.files.length > 0) openLogFiles([...clipboardData.files]);
-  else if (text.trim() !== '') openLogText(text);
+  if (clipboardData.files.length > 0) onFiles([...clipboardData.files]);
+  else if (text.trim() !== '') onText?.(text);
 }
 
 /** Replaces each dropped folder with its files. */

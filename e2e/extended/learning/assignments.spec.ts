@@ -1,0 +1,71 @@
+import { readFile } from 'node:fs/promises';
+import { ClusterPage } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
+
+test('an instructor sets assignments, a student hands them in, and the instructor grades them', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const link = (name: string) => page.getByRole('link', { name, exact: true });
+  const dialog = page.getByRole('dialog', { name: 'Hand in' });
+  async function handIn(verdict: string): Promise<string> {
+    await cluster.button('Hand in').click();
+    await expect(dialog).toContainText(verdict);
+    const field = dialog.getByRole('textbox', { name: 'Link to your submission' });
+    await expect(field).toHaveValue(/#submission\/1/);
+    const submission = await field.inputValue();
+    await page.keyboard.press('Escape');
+    return submission;
+  }
+  async function create(): Promise<string> {
+    await cluster.button('Create assignment').click();
+    await expect(link('Try it as a student')).toHaveAttribute('href', /^#assignment\/1/);
+    const reviewUrl = page.url();
+    await link('Try it as a student').click();
+    return reviewUrl;
+  }
+  async function grade(reviewUrl: string, list: string): Promise<void> {
+    await page.goto(reviewUrl);
+    await page.getByRole('textbox', { name: 'List of names and links' }).fill(list);
+    await cluster.button('Grade the list').click();
+  }
+
+  await test.step('a task from a run', async () => {
+    await cluster.open({ servers: 3 });
+    await page.goto('./#assignments');
+    await expect(page.getByText('students have work to do')).toBeVisible();
+    await page.getByRole('combobox', { name: 'Goal 1', exact: true }).selectOption('A server’s role');
+    await expect(page.getByText('The start already meets the goals')).toBeVisible();
+    await page.getByRole('combobox', { name: 'Value of goal 1' }).selectOption('down');
+    const reviewUrl = await create();
+
+    await cluster.button('Start the task').click();
+    await expect(page.getByRole('region', { name: 'Your task' })).toContainText('S1 is down.');
+    const unsolved = await handIn('doesn’t solve the task yet');
+    await cluster.server(1).dblclick();
+    await expect(cluster.server(1)).toHaveAccessibleName(/down/);
+    await page.reload();
+    await expect(cluster.server(1)).toHaveAccessibleName(/down/);
+    const solved = await handIn('meets every goal');
+
+    await grade(reviewUrl, `name;link\nStudent 1;${solved}\n=Student 2;${unsolved}\nStudent 3;`);
+    await expect(page.getByText('1 of 3 submissions passed')).toBeVisible();
+    const download = page.waitForEvent('download');
+    await cluster.button('Download grades (CSV)').click();
+    expect(await readFile(await (await download).path(), 'utf8')).toMatch(
+      /'=Student 2,0,1,Failed.*Student 1,1,1,Passed/s,
+    );
+    await link('Open the submission of Student 1').click();
+    await cluster.button('Open the run').click();
+    await expect(cluster.server(1)).toHaveAccessibleName(/down/);
+  });
+
+  await test.step('a log puzzle', async () => {
+    await page.goto('./#log-puzzles?logs=1.1,1,empty');
+    await cluster.button('Create an assignment').click();
+    await expect(page.getByText('Answer key: S1 and S2 can win')).toBeVisible();
+    const reviewUrl = await create();
+    await page.getByRole('checkbox', { name: 'S1' }).check();
+    await page.getByRole('checkbox', { name: 'S2' }).check();
+    await grade(reviewUrl, `Student 1 ${await handIn('S1 and S2 can win')}`);
+    await expect(page.getByRole('row', { name: /^Student 1/ })).toContainText('1 of 2');
+  });
+});

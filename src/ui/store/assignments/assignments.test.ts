@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import type { QuizAssignment } from '../../../formats/assignment/types.ts';
+import { createDeviceStorage } from '../storage/device-storage.ts';
+import { createSavedAssignments } from './saved-assignments.ts';
+import { createStudentWork } from './student-work.ts';
+
+const quiz = (title: string): QuizAssignment => ({
+  kind: 'quiz',
+  title,
+  instructions: '',
+  questions: [{ text: 'Can two leaders share a term?', answers: [{ text: 'Yes' }, { text: 'No', right: true }] }],
+});
+
+function createBrowser() {
+  const items = new Map<string, string>();
+  const browser = { items, isFull: false, notices: [] as string[] };
+  const storage = createDeviceStorage({
+    notices: { show: (_, text) => void browser.notices.push(text) },
+    environment: {
+      isEmbeddedPage: () => false,
+      storage: () => ({
+        getItem: (key) => items.get(key) ?? null,
+        removeItem: (key) => void items.delete(key),
+        setItem(key, value) {
+          if (browser.isFull) throw new Error('The quota is exceeded.');
+          items.set(key, value);
+        },
+      }),
+    },
+  });
+  return { browser, storage };
+}
+
+const summarize = ({ useSavedAssignments }: ReturnType<typeof createSavedAssignments>) =>
+  useSavedAssignments.getState().list.map(({ assignment, isStored }) => [assignment.title, isStored]);
+
+test('two tabs keep each other’s assignments, and the same file is saved only once', () => {
+  const { storage } = createBrowser();
+  const [first, second] = [createSavedAssignments(storage), createSavedAssignments(storage)];
+  const id = first.addAssignment(quiz('A'));
+  second.addAssignment(quiz('B'));
+  expect(second.addAssignment(quiz('A'))).toBe(id);
+  expect(summarize(createSavedAssignments(storage))).toEqual([
+    ['B', true],
+    ['A', true],
+  ]);
+});
+
+test('an assignment that storage refuses stays available, and is stored with the next change', () => {
+  const { browser, storage } = createBrowser();
+  const assignments = createSavedAssignments(storage);
+  browser.isFull = true;
+  assignments.addAssignment(quiz('A'));
+  expect(summarize(assignments)).toEqual([['A', false]]);
+  browser.isFull = false;
+  assignments.removeAssignment(assignments.addAssignment(quiz('B')));
+  expect(summarize(createSavedAssignments(storage))).toEqual([['A', true]]);
+});
+
+test('damaged assignments are backed up and reported', () => {
+  const { browser, storage } = createBrowser();
+  browser.items.set('raftarium.assignments', '{"a":{"task":"{","grades":[]}}');
+  expect(summarize(createSavedAssignments(storage))).toEqual([]);
+  expect([...browser.items.keys()]).toEqual(['raftarium.assignments.unreadable']);
+  expect(browser.notices).toHaveLength(1);
+});
+
+test('a student’s answers survive a second tab and full storage', () => {
+  const { browser, storage } = createBrowser();
+  const [first, second] = [createStudentWork(storage), createStudentWork(storage)];
+  const answer = (tab: typeof first, question: number) =>
+    tab.updateWork('quiz', ({ choices }) => ({ choices: { ...choices, [question]: 1 } }));
+  answer(first, 0);
+  answer(second, 1);
+  browser.isFull = true;
+  answer(first, 2);
+  answer(first, 3);
+  expect(first.loadWork('quiz').choices).toEqual({ 0: 1, 1: 1, 2: 1, 3: 1 });
+});

@@ -1,0 +1,112 @@
+/** Grades a batch of files in a worker, one submission at a time, and adds the results to an assignment's grades. */
+import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { writeAssignment } from '../../../formats/assignment/file.ts';
+import type { GradeRow, SubmittedFile } from '../../../grading/types.ts';
+import { pluralize } from '../../../sim/util/english.ts';
+import type { GradingApi, GradingErrorKind } from '../../../workers/grading/protocol.ts';
+import { connectWorkerOnDemand, type RpcClient } from '../../../workers/rpc/client.ts';
+import type { WorkerLike } from '../../../workers/rpc/port.ts';
+import type { NoticeActions } from '../notices/notices.ts';
+import type { SavedAssignment, SavedAssignments } from './saved-assignments.ts';
+
+export type GradingClient = RpcClient<GradingApi, GradingErrorKind>;
+
+export interface GradingState {
+  /** The saved assignment that the other fields are about, or ''. */
+  readonly id: string;
+  /** Null unless a batch is being graded. `total` is 0 while the files are being read. */
+  readonly progress: { readonly done: number; readonly total: number } | null;
+  readonly problem: string;
+}
+
+export interface Grading {
+  readonly useGrading: UseBoundStore<StoreApi<GradingState>>;
+  /** Cancels any other batch. A string is pasted text. */
+  gradeBatch(saved: SavedAssignment, input: readonly File[] | string): Promise<void>;
+  /** Leaves the grades as they were before the batch. */
+  cancelGrading(): void;
+}
+
+const MAX_MEGABYTES = 200;
+const IDLE: GradingState = { id: '', progress: null, problem: '' };
+
+const text = {
+  tooLarge: `The files are larger than ${MAX_MEGABYTES} MB in total. Choose only the files that contain links.`,
+  unreadable: (path: string) => `The browser could not read “${path}”. If it was changed or moved, choose it again.`,
+  stopped: 'Grading stopped unexpectedly. Try again, or use the “raftarium check” command.',
+  nothingFound: 'No submissions were found. Each student needs a file or a line with the link from “Hand in”.',
+  crashed: 'The simulator stopped while it replayed this submission.',
+  replaced: (count: number) => `The new grades replace ${pluralize(count, 'row', 'rows')} with the same name.`,
+};
+
+export function createGrading(
+  { useSavedAssignments, saveAssignment, reloadAssignments }: SavedAssignments,
+  { showNotice }: Pick<NoticeActions, 'showNotice'>,
+  startWorker: () => WorkerLike,
+): Grading {
+  const useGrading = create<GradingState>()(() => IDLE);
+  let activeClient: GradingClient | null = null;
+
+  function stop(state: GradingState): void {
+    activeClient?.close();
+    activeClient = null;
+    useGrading.setState(state);
+  }
+
+  async function gradeBatch({ id, assignment }: SavedAssignment, input: readonly File[] | string): Promise<void> {
+    stop({ id, progress: { done: 0, total: 0 }, problem: '' });
+    const client: GradingClient = (activeClient = connectWorkerOnDemand(startWorker));
+    const fail = (problem: string) => void (client === activeClient && stop({ id, progress: null, problem }));
+    const files = await readInput(input);
+    if (client !== activeClient) return;
+    if ('problem' in files) return fail(files.problem);
+    const found = await client.request({ type: 'findSubmissions', files });
+    if (!found?.ok) return fail(text.stopped);
+    if (found.value.length === 0) return fail(text.nothingFound);
+    const task = writeAssignment(assignment);
+    const rows: GradeRow[] = [];
+    for (const submission of found.value) {
+      useGrading.setState({ progress: { done: rows.length, total: found.value.length } });
+      const reply = await client.request({ type: 'gradeSubmission', task, submission });
+      if (client !== activeClient) return;
+      if (reply?.error?.kind === 'invalidTask') return fail(reply.error.message);
+      // A submission that crashes the worker doesn't stop the rest, because the next request starts a new worker.
+      const { name, source } = submission;
+      const ungraded = { status: 'unreadable', score: 0, maxScore: 0, reason: text.crashed } as const;
+      rows.push(reply?.value ?? { ...ungraded, name: name || source, source, link: '', notes: [] });
+    }
+    addGrades(id, rows);
+    stop(IDLE);
+  }
+
+  function addGrades(id: string, rows: readonly GradeRow[]): void {
+    reloadAssignments();
+    const saved = useSavedAssignments.getState().list.find((item) => item.id === id);
+    if (saved === undefined) return;
+    const newKeys = new Set(rows.map(studentKey));
+    const keptRows = saved.grades.filter((row) => !newKeys.has(studentKey(row)));
+    saveAssignment({ ...saved, grades: [...keptRows, ...rows] });
+    const replacedCount = saved.grades.length - keptRows.length;
+    if (replacedCount > 0)
+      showNotice(text.replaced(replacedCount), { label: 'Undo', run: () => saveAssignment(saved) });
+  }
+
+  return { useGrading, gradeBatch, cancelGrading: () => stop(IDLE) };
+}
+
+/** A row without a name is named after its source, such as a line number, which says nothing about the student. */
+const studentKey = ({ name, source, link }: GradeRow): string =>
+  name === source ? link || source : name.toLowerCase();
+
+async function readInput(input: readonly File[] | string): Promise<SubmittedFile[] | { readonly problem: string }> {
+  if (typeof input === 'string') return [{ path: '', bytes: new TextEncoder().encode(input) }];
+  if (input.reduce((sum, { size }) => sum + size, 0) > MAX_MEGABYTES * 1_000_000) return { problem: text.tooLarge };
+  const files: SubmittedFile[] = [];
+  for (const file of input) {
+    const path = file.webkitRelativePath || file.name;
+    const buffer = await file.arrayBuffer().catch(() => null);
+    if (buffer === null) return { problem: text.unreadable(path) };
+    files.push({ path, bytes: new Uint8Array(buffer) });
+  }
+  return files;
+}

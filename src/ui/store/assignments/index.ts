@@ -1,0 +1,39 @@
+/** The stores of the assignment pages. Only their views import this module, which keeps it out of the first download. */
+import { connectWorkerOnDemand } from '../../../workers/rpc/client.ts';
+import { appStore } from '../instance.ts';
+import { startGradingWorker } from '../workers.ts';
+import { createGrading, type GradingClient } from './grading.ts';
+import { createSavedAssignments } from './saved-assignments.ts';
+import { createStudentWork } from './student-work.ts';
+import { readTaskFile } from './task-file.ts';
+import { createTaskRuns } from './task-runs.ts';
+
+export type { SavedAssignment } from './saved-assignments.ts';
+export { NO_WORK, workId, type WorkInProgress } from './student-work.ts';
+
+const savedAssignments = createSavedAssignments(appStore.storage);
+const studentWork = createStudentWork(appStore.storage);
+
+export const { useSavedAssignments, addAssignment, saveAssignment, removeAssignment } = savedAssignments;
+export const { useGrading, gradeBatch, cancelGrading } = createGrading(
+  savedAssignments,
+  appStore.actions,
+  startGradingWorker,
+);
+export const { useWork, loadWork, updateWork } = studentWork;
+export const { startTask, continueTask, openSubmittedRun, autosaveTask } = createTaskRuns(appStore, studentWork);
+/** For single checks, which must not wait for a batch or be canceled with it. */
+export const gradingClient: GradingClient = connectWorkerOnDemand(startGradingWorker);
+
+/** Saves the file's assignment and opens its page. Resolves with '', or with an error message. */
+export async function openTaskFile(file: File): Promise<string> {
+  const assignment = await readTaskFile(file);
+  if ('problem' in assignment) return assignment.problem;
+  appStore.actions.setPage('assignments', addAssignment(assignment));
+  return '';
+}
+
+window.addEventListener('storage', ({ key }) => {
+  if (key === 'raftarium.assignments') savedAssignments.reloadAssignments();
+  if (key?.startsWith('raftarium.work.')) Object.keys(useWork.getState()).forEach(loadWork);
+});

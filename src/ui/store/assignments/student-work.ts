@@ -1,0 +1,73 @@
+/** A student's work on assignments, which is saved in this browser until it is handed in and afterward. */
+import * as v from 'valibot';
+import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { assignmentId } from '../../../formats/assignment/file.ts';
+import type { PuzzleAnswers, StudentAssignment } from '../../../formats/assignment/types.ts';
+import { textHash } from '../../../sim/util/random.ts';
+import { readStoredRun, type StoredRun } from '../run/stored-run.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
+
+/** Each kind of assignment uses one of `choices`, `answers` and `run`. */
+export interface WorkInProgress {
+  readonly name: string;
+  /** The chosen option of each answered question, by the question's position. */
+  readonly choices: Readonly<Record<number, number>>;
+  readonly answers: PuzzleAnswers;
+  readonly run: StoredRun | null;
+}
+
+export interface StudentWorkStore {
+  /** By the result of `workId`. An assignment is missing until `loadWork` has been called for it. */
+  readonly useWork: UseBoundStore<StoreApi<Readonly<Record<string, WorkInProgress>>>>;
+  loadWork(id: string): WorkInProgress;
+  updateWork(id: string, getChanges: (work: WorkInProgress) => Partial<WorkInProgress>): void;
+}
+
+export const NO_WORK: WorkInProgress = { name: '', choices: {}, answers: { winners: [], lastSafeIndex: 0 }, run: null };
+
+/** Two tasks that start differently can have the same assignment id, but must not share their work. */
+export function workId(assignment: StudentAssignment): string {
+  if (assignment.kind !== 'run') return assignmentId(assignment);
+  const { initialRun, steps } = assignment.scenario;
+  return `${assignmentId(assignment)}-${textHash(JSON.stringify([initialRun, steps])).toString(36)}`;
+}
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000));
+const storedSchema = v.object({
+  name: v.string(),
+  choices: v.record(v.string(), count),
+  answers: v.object({ winners: v.array(count), lastSafeIndex: count }),
+  run: v.unknown(),
+});
+
+function readWork(value: unknown): WorkInProgress | null {
+  if (!v.is(storedSchema, value)) return null;
+  const run = readStoredRun(value.run);
+  return run === null && value.run !== null ? null : { ...value, run };
+}
+
+export function createStudentWork(storage: DeviceStorage): StudentWorkStore {
+  const useWork = create<Readonly<Record<string, WorkInProgress>>>()(() => ({}));
+  /** For these assignments, this tab has newer work than storage does. */
+  const unstoredIds = new Set<string>();
+
+  function loadWork(id: string): WorkInProgress {
+    const storedWork = unstoredIds.has(id) ? null : storage.load(`work.${id}`, readWork);
+    const work = storedWork ?? useWork.getState()[id] ?? NO_WORK;
+    useWork.setState({ [id]: work });
+    return work;
+  }
+
+  return {
+    useWork,
+    loadWork,
+    updateWork(id, getChanges) {
+      // Another tab may have answered other questions.
+      const work = loadWork(id);
+      const newWork = { ...work, ...getChanges(work) };
+      if (storage.save(`work.${id}`, newWork)) unstoredIds.delete(id);
+      else unstoredIds.add(id);
+      useWork.setState({ [id]: newWork });
+    },
+  };
+}

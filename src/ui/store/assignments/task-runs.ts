@@ -1,0 +1,93 @@
+/** Opens the run of a task or a submission in the Playground, and saves the student's run while they work on it. */
+import type { RunAssignment } from '../../../formats/assignment/types.ts';
+import type { SharedRun } from '../../../formats/link/types.ts';
+import type { AppStore } from '../app-store.ts';
+import type { OpenScenario } from '../run/state.ts';
+import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
+import { type StudentWorkStore, workId } from './student-work.ts';
+
+/** These resolve with '', or with an error message. `link` is the text after `#assignment/`. */
+export interface TaskRuns {
+  startTask(task: RunAssignment, link: string): Promise<string>;
+  /** Starts the task if there is no saved work. */
+  continueTask(task: RunAssignment, link: string): Promise<string>;
+  openSubmittedRun(sharedRun: SharedRun): Promise<string>;
+  /** Saves the open run after each change, until the returned function is called. */
+  autosaveTask(task: RunAssignment, link: string): () => void;
+}
+
+const SAVE_DELAY_MS = 300;
+const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
+
+const untoldScenario = (title: string): OpenScenario => ({ name: '', title, story: [], acts: [], text: '' });
+
+const toRunAt = (
+  { run, moment, end }: Pick<SharedRun, 'run' | 'moment' | 'end'>,
+  scenario: OpenScenario,
+): StoredRun => ({
+  run,
+  at: moment.now,
+  events: moment.events,
+  known: end,
+  branch: FIRST_BRANCH,
+  branches: null,
+  bookmarks: [],
+  scenario,
+});
+
+export function createTaskRuns(
+  { store, actions, runs, capture }: Pick<AppStore, 'store' | 'actions' | 'runs' | 'capture'>,
+  { loadWork, updateWork }: StudentWorkStore,
+): TaskRuns {
+  async function showOnceOpen(opening: Promise<string>): Promise<string> {
+    const problem = await opening;
+    if (problem === '') store.setState({ page: 'run' });
+    return problem;
+  }
+  const open = (storedRun: StoredRun) =>
+    showOnceOpen(runs.switchTo(storedRun, { playing: false, addHistoryEntry: true }));
+
+  async function startTask({ title, text }: RunAssignment, link: string): Promise<string> {
+    const played = await actions.fetchPlayedScenario({ text });
+    if (played === null) return 'The start of the task could not be simulated. Reload the page and try again.';
+    const { run, end } = played.result;
+    const scenario = { ...untoldScenario(title), acts: run.commands, assignment: link };
+    // Undo must not remove the actions that lead to the task's start.
+    return showOnceOpen(runs.switchToPrebuiltRun(toRunAt({ run, moment: end, end }, scenario)));
+  }
+
+  function autosaveTask(task: RunAssignment, link: string): () => void {
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    function saveChanges(): void {
+      if (timer === null) return;
+      clearTimeout(timer);
+      timer = null;
+      const run = capture.getCurrent();
+      if (run?.scenario?.assignment === link) updateWork(workId(task), () => ({ run }));
+    }
+    const unsubscribe = store.subscribe((state, previousState) => {
+      if (SAVED_FIELDS.some((field) => state[field] !== previousState[field]))
+        timer ??= setTimeout(saveChanges, SAVE_DELAY_MS);
+    });
+    window.addEventListener('pagehide', saveChanges);
+    return () => {
+      saveChanges();
+      unsubscribe();
+      window.removeEventListener('pagehide', saveChanges);
+    };
+  }
+
+  return {
+    startTask,
+    async continueTask(task, link) {
+      if (store.getState().scenario?.assignment === link) return showOnceOpen(Promise.resolve(''));
+      const { run } = loadWork(workId(task));
+      if (run === null) return startTask(task, link);
+      // The instructor may have sent a new link with a corrected title or instructions.
+      const scenario = { ...untoldScenario(task.title), ...run.scenario, title: task.title, assignment: link };
+      return open({ ...run, scenario });
+    },
+    openSubmittedRun: (sharedRun) => open(toRunAt(sharedRun, untoldScenario(sharedRun.title))),
+    autosaveTask,
+  };
+}

@@ -1,0 +1,145 @@
+import { type ReactNode, useCallback, useState } from 'react';
+import { assignmentId } from '../../../formats/assignment/file.ts';
+import { readSubmissionLink } from '../../../formats/assignment/links.ts';
+import type { Assignment, StudentWork, Submission } from '../../../formats/assignment/types.ts';
+import type { SharedRun } from '../../../formats/link/types.ts';
+import { correctOptions, optionText } from '../../../formats/multiple-choice.ts';
+import { formatClock } from '../../../narration/core/numbers.ts';
+import { pluralize } from '../../../narration/index.ts';
+import { Page } from '../../components/page/Page.tsx';
+import { PageLink } from '../../components/page/PageLink.tsx';
+import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
+import { questionText } from '../../components/question/text.ts';
+import { Prose } from '../../components/text/Prose.tsx';
+import { Button, buttonClassName } from '../../kit/controls/index.ts';
+import { openSubmittedRun, useSavedAssignments } from '../../store/assignments/index.ts';
+import { useStore } from '../../store/index.ts';
+import layout from './shared/layout.module.css';
+import { ProblemPage } from './shared/ProblemPage.tsx';
+import { Remark } from './shared/Remark.tsx';
+import { describePuzzleAnswers } from './shared/text.ts';
+import { useLatestResult } from './shared/use-latest-result.ts';
+
+/** Shows what a student's link contains. The correct answers appear only in a browser that has the assignment saved. */
+export function SubmissionPage(): ReactNode {
+  const link = useStore((state) => state.pageSection);
+  const read = useLatestResult(useCallback(() => readSubmissionLink(link), [link]));
+  if (read === undefined) return null;
+  if ('submission' in read) return <SubmissionDetails submission={read.submission} link={link} />;
+  return (
+    <ProblemPage
+      title="This submission can’t be opened"
+      advice="Copy the whole link again, or ask the student for a new one."
+      problem={read.problem}
+    />
+  );
+}
+
+function SubmissionDetails({
+  submission,
+  link,
+}: {
+  readonly submission: Submission;
+  readonly link: string;
+}): ReactNode {
+  const { title, name, work } = submission;
+  const list = useSavedAssignments((state) => state.list);
+  const matches = list.filter(({ assignment }) => assignmentId(assignment) === submission.assignmentId);
+  const isThisLink = (row: { readonly link: string }) => row.link === `#submission/${link}`;
+  const saved = matches.find(({ grades }) => grades.some(isThisLink)) ?? matches[0];
+  const grade = saved?.grades.find(isThisLink);
+  const studentName = name || grade?.name;
+  const controls = saved && (
+    <PageLink page="assignments" section={saved.id} className={buttonClassName()}>
+      All grades
+    </PageLink>
+  );
+  const sentence = studentName ? `Submission of ${studentName}` : 'Submission without a name';
+  return (
+    <Page title={saved?.assignment.title ?? title} header={{ sentence, controls }} className={layout.page}>
+      <div className={layout.column}>
+        <div className={layout.card}>
+          {grade && (
+            <Remark tone={grade.status === 'passed' ? 'success' : 'warning'}>
+              <b>
+                Score: {grade.score} of {grade.maxScore}.
+              </b>{' '}
+              {grade.reason}
+            </Remark>
+          )}
+          <Work work={work} assignment={saved?.assignment} />
+          {!saved && (
+            <p className={layout.hint}>
+              This link is complete and can be handed in. The instructor grades it under Teach, with the assignment.
+            </p>
+          )}
+        </div>
+      </div>
+    </Page>
+  );
+}
+
+function Work(props: { readonly work: StudentWork; readonly assignment: Assignment | undefined }): ReactNode {
+  const { work, assignment } = props;
+  if (work.kind === 'run') return <SubmittedRun sharedRun={work.sharedRun} />;
+  if (work.kind === 'puzzle') {
+    const puzzle = assignment?.kind === 'puzzle' ? assignment : null;
+    const firstIndex = puzzle?.puzzle.firstIndex ?? 1;
+    return (
+      <>
+        <p>
+          <b>Answers:</b> {describePuzzleAnswers(work.answers, firstIndex)}
+        </p>
+        {puzzle && (
+          <p>
+            <b>Answer key:</b> {describePuzzleAnswers(puzzle.key, firstIndex)}
+          </p>
+        )}
+      </>
+    );
+  }
+  if (assignment?.kind !== 'quiz')
+    return (
+      <ul>
+        {work.choices.map((choice, i) => (
+          <li key={i}>
+            Question {i + 1}: {choice === null ? 'not answered' : questionText.optionLetter(choice)}
+          </li>
+        ))}
+      </ul>
+    );
+  return assignment.questions.map((question, i) => {
+    const option = question.answers[work.choices[i] ?? -1];
+    return (
+      <div key={i} className={layout.stack}>
+        <p>
+          <b>
+            {i + 1}. <Prose text={question.text} isInsideControl />
+          </b>
+        </p>
+        <AnswerVerdict isCorrect={option?.right === true} label="Answer" text={option ? optionText(option) : 'none'} />
+        {!option?.right && (
+          <AnswerVerdict isCorrect label="Correct answer" text={optionText(correctOptions(question)[0]!)} />
+        )}
+      </div>
+    );
+  });
+}
+
+function SubmittedRun({ sharedRun }: { readonly sharedRun: SharedRun }): ReactNode {
+  const [problem, setProblem] = useState('');
+  const { run, moment } = sharedRun;
+  return (
+    <>
+      <p>
+        The run has {pluralize(run.commands.length, 'action', 'actions')} and is graded at {formatClock(moment.now)} s.
+      </p>
+      <div className={layout.row}>
+        <Button variant="primary" onClick={() => void openSubmittedRun(sharedRun).then(setProblem)}>
+          Open the run
+        </Button>
+      </div>
+      {problem !== '' && <Remark tone="problem">{problem}</Remark>}
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import { type ReactNode, useId } from 'react';
+import type { ReadAssignmentResult } from '../../../../formats/assignment/file.ts';
+import type { Assignment } from '../../../../formats/assignment/types.ts';
+import { Button } from '../../../kit/controls/index.ts';
+import { addAssignment } from '../../../store/assignments/index.ts';
+import { actions } from '../../../store/index.ts';
+import { AssignmentPreview } from '../shared/AssignmentPreview.tsx';
+import { HeaderFields } from '../shared/HeaderFields.tsx';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import styles from './create.module.css';
+import { EMPTY_DRAFT, useDraft } from './draft.ts';
+
+/** The assignment that the form describes, or what the instructor has to do first. */
+export type FormResult = Assignment | { readonly problem: string };
+
+export const toFormResult = (read: ReadAssignmentResult): FormResult =>
+  read.ok ? read.assignment : { problem: read.problems[0]!.problem };
+
+/** The parts that every kind of assignment shares: the title, the instructions, the preview and the Create button. */
+export function AssignmentForm(props: {
+  readonly defaultTitle: string;
+  readonly result: FormResult;
+  /** Information for the instructor only, such as the answer key. */
+  readonly remarks?: ReactNode;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { defaultTitle, result, remarks, children } = props;
+  const id = useId();
+  const isComplete = !('problem' in result);
+  const save = () => {
+    if (!isComplete) return;
+    actions.setPage('assignments', addAssignment(result));
+    useDraft.setState(EMPTY_DRAFT);
+  };
+  return (
+    <>
+      <section className={layout.card} aria-label="Contents">
+        {children}
+        <HeaderFields header={useDraft()} defaultTitle={defaultTitle} onChange={useDraft.setState} />
+      </section>
+      <div className={layout.stack}>
+        <div id={id} className={layout.stack} role="status">
+          {isComplete ? remarks : <Remark tone="warning">{result.problem}</Remark>}
+        </div>
+        <div className={layout.row}>
+          <Button variant="primary" unavailable={!isComplete} aria-describedby={id} onClick={save}>
+            Create assignment
+          </Button>
+          <p className={layout.hint}>You get the link for students next.</p>
+        </div>
+        {isComplete && (
+          <section className={layout.card} aria-labelledby={`${id}-preview`}>
+            <h2 id={`${id}-preview`}>Preview for students</h2>
+            <h3 className={styles.previewTitle}>{result.title}</h3>
+            <AssignmentPreview assignment={result} />
+          </section>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react';
+import { readAssignment, writeAssignment } from '../../../../formats/assignment/file.ts';
+import { solvePuzzle } from '../../../../formats/assignment/puzzle.ts';
+import type { LogPuzzle } from '../../../../formats/link/types.ts';
+import { PageLink } from '../../../components/page/PageLink.tsx';
+import { Button, buttonClassName } from '../../../kit/controls/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
+import { createEditorForm, exampleDrafts, toLogPuzzle } from '../../log-editor/draft.ts';
+import { logEditorText } from '../../log-editor/text.ts';
+import type { Header } from '../shared/HeaderFields.tsx';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import { describePuzzleAnswers } from '../shared/text.ts';
+import { AssignmentForm, type FormResult, toFormResult } from './AssignmentForm.tsx';
+import { useDraft } from './draft.ts';
+
+const DEFAULT_TITLE = 'Log puzzle';
+const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
+
+/** Creates an assignment from the logs on the log puzzle page. The answer key is computed. */
+export function PuzzleForm(): ReactNode {
+  const puzzle = useStore((state) => state.logPuzzle);
+  const result = toAssignment(puzzle, useDraft());
+  const remarks = 'key' in result && (
+    <Remark tone="success">Answer key: {describePuzzleAnswers(result.key, result.puzzle.firstIndex)}</Remark>
+  );
+  return (
+    <AssignmentForm defaultTitle={DEFAULT_TITLE} result={result} remarks={remarks}>
+      <p className={layout.hint}>
+        Students say which servers can win an election and which entries are safe. The Log puzzles page solves any logs
+        that a student types in, so use this for practice or in a supervised test.
+      </p>
+      <div className={layout.row}>
+        <PageLink page="logEditor" className={buttonClassName()}>
+          {puzzle ? 'Edit the logs' : 'Enter logs'}
+        </PageLink>
+        {!puzzle &&
+          EXAMPLES.map((name) => (
+            <Button key={name} onClick={() => actions.setLogPuzzle(toLogPuzzle(createEditorForm(exampleDrafts[name])))}>
+              Use {logEditorText.examples[name]}
+            </Button>
+          ))}
+      </div>
+    </AssignmentForm>
+  );
+}
+
+function toAssignment(puzzle: LogPuzzle | null, { title, instructions }: Header): FormResult {
+  if (puzzle === null) return { problem: 'Enter the logs first, or use a figure from the paper.' };
+  const key = solvePuzzle(puzzle);
+  if ('problem' in key) return key;
+  const text = writeAssignment({ kind: 'puzzle', title: title.trim() || DEFAULT_TITLE, instructions, puzzle, key });
+  return toFormResult(readAssignment(text));
+}

@@ -1,0 +1,88 @@
+import type { ReactNode } from 'react';
+import { quizVariantKey } from '../../../../content/quiz/review-schedule.ts';
+import { readAssignment, writeAssignment } from '../../../../formats/assignment/file.ts';
+import { PageLoadStatus } from '../../../components/page/PageLoadStatus.tsx';
+import { useAsyncResult } from '../../../components/page/use-async-result.ts';
+import { fetchQuizTopics, type QuizSection } from '../../../components/question/quiz-topics.ts';
+import { Prose } from '../../../components/text/Prose.tsx';
+import type { DueQuizItem } from '../../../store/index.ts';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import { describeKind } from '../shared/text.ts';
+import { AssignmentForm, toFormResult } from './AssignmentForm.tsx';
+import styles from './create.module.css';
+import { useDraft } from './draft.ts';
+
+const DEFAULT_TITLE = 'Raft quiz';
+
+const keyOf = ({ item, variantIndex }: DueQuizItem): string => quizVariantKey(item.id, variantIndex);
+
+/** Creates an assignment from the built-in quiz questions. */
+export function QuizForm(): ReactNode {
+  const [topics, retry] = useAsyncResult(fetchQuizTopics);
+  const { title, instructions, questionKeys } = useDraft();
+  if (!topics)
+    return (
+      <PageLoadStatus
+        text={topics === null ? 'The questions could not be loaded.' : 'Loading the questions…'}
+        failed={topics === null}
+        onRetry={retry}
+      />
+    );
+  const questions = topics
+    .flatMap((topic) => topic.questions)
+    .filter((question) => questionKeys.includes(keyOf(question)))
+    .map(({ variant }) => variant);
+  const quiz = { kind: 'quiz', title: title.trim() || DEFAULT_TITLE, instructions, questions } as const;
+  const result =
+    questions.length === 0
+      ? { problem: 'Choose at least one question.' }
+      : toFormResult(readAssignment(writeAssignment(quiz)));
+  const remarks = <Remark tone="success">The quiz has {describeKind(quiz)}. Each is worth one point.</Remark>;
+  return (
+    <AssignmentForm defaultTitle={DEFAULT_TITLE} result={result} remarks={remarks}>
+      <p className={layout.hint}>These questions are also in the practice quiz, where students can see the answers.</p>
+      <div>
+        {topics.map((topic) => (
+          <Topic key={topic.id} topic={topic} chosenKeys={questionKeys} />
+        ))}
+      </div>
+    </AssignmentForm>
+  );
+}
+
+function Topic({
+  topic,
+  chosenKeys,
+}: {
+  readonly topic: QuizSection;
+  readonly chosenKeys: readonly string[];
+}): ReactNode {
+  const topicKeys = topic.questions.map(keyOf);
+  const chosenCount = topicKeys.filter((key) => chosenKeys.includes(key)).length;
+  const renderCheckbox = (keys: readonly string[], label: ReactNode) => (
+    <label key={keys.join()}>
+      <input
+        type="checkbox"
+        checked={keys.every((key) => chosenKeys.includes(key))}
+        onChange={({ currentTarget: { checked } }) =>
+          useDraft.setState({
+            questionKeys: [...chosenKeys.filter((key) => !keys.includes(key)), ...(checked ? keys : [])],
+          })
+        }
+      />
+      <span>{label}</span>
+    </label>
+  );
+  return (
+    <details className={styles.topic}>
+      <summary>
+        {topic.title} ({chosenCount} of {topicKeys.length})
+      </summary>
+      {renderCheckbox(topicKeys, <b>All questions of this topic</b>)}
+      {topic.questions.map((question) =>
+        renderCheckbox([keyOf(question)], <Prose text={question.variant.text} isInsideControl />),
+      )}
+    </details>
+  );
+}

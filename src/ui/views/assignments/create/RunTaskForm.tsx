@@ -1,0 +1,141 @@
+import { type ReactNode, useCallback } from 'react';
+import { readAssignment } from '../../../../formats/assignment/file.ts';
+import { writeRunTask } from '../../../../formats/assignment/run-task.ts';
+import type { RunPosition } from '../../../../formats/scenario/index.ts';
+import { formatClock } from '../../../../narration/core/numbers.ts';
+import type { RunCommand } from '../../../../sim/index.ts';
+import { PageLink } from '../../../components/page/PageLink.tsx';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { Button, buttonClassName, icons } from '../../../kit/controls/index.ts';
+import { gradingClient } from '../../../store/assignments/index.ts';
+import { catalog, useStore } from '../../../store/index.ts';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import { useLatestResult } from '../shared/use-latest-result.ts';
+import { AssignmentForm, type FormResult, toFormResult } from './AssignmentForm.tsx';
+import { useDraft } from './draft.ts';
+import { GoalRow } from './GoalRow.tsx';
+import { type Goal, suggestFirstGoal, suggestGoal, toExpectations } from './goals.ts';
+
+const DEFAULT_TITLE = 'Raft task';
+/** Only the latest actions are offered as a start, because a run can have thousands. */
+const MAX_LISTED_ACTIONS = 50;
+
+/** Creates a task from the run that is open in the Playground. */
+export function RunTaskForm(): ReactNode {
+  const { run, clock, eventsAtNow } = useStoreFields('run', 'clock', 'eventsAtNow');
+  const facts = useStoreFields('servers', 'logs', 'membership', 'violations');
+  const draft = useDraft();
+  const pastActions = run!.commands.filter(({ at, after }) => (at - clock || after - eventsAtNow) < 0);
+  const positions: Readonly<Record<string, RunPosition | undefined>> = {
+    beginning: { at: 0, after: 0 },
+    ...Object.fromEntries(pastActions.entries()),
+  };
+  // The chosen action is gone if the instructor has opened another run since.
+  const chosenStart = positions[draft.start];
+  const start = chosenStart ?? { at: clock, after: eventsAtNow };
+  const goals = draft.goals ?? [suggestFirstGoal(facts, !chosenStart)];
+  const setGoals = (newGoals: readonly Goal[]) => useDraft.setState({ goals: newGoals });
+
+  const expect = toExpectations(goals);
+  const title = draft.title.trim() || DEFAULT_TITLE;
+  const result: FormResult =
+    'problem' in expect
+      ? expect
+      : toFormResult(
+          readAssignment(writeRunTask({ title, instructions: draft.instructions, run: run!, start, expect })),
+        );
+  // The checks don't depend on the wording, so typing doesn't repeat them.
+  const checkedTask =
+    'problem' in expect ? '' : writeRunTask({ title: DEFAULT_TITLE, instructions: '', run: run!, start, expect });
+  return (
+    <AssignmentForm
+      defaultTitle={DEFAULT_TITLE}
+      result={result}
+      remarks={<TaskChecks task={checkedTask} hasSolution={Boolean(chosenStart)} />}
+    >
+      <p className={layout.hint}>
+        Students continue the run that is open in your Playground ({run!.options.servers} servers, seed {run!.seed}). To
+        test the task, solve it there, and let it start before your solution.
+      </p>
+      <div className={layout.row}>
+        <PageLink page="run" className={buttonClassName()}>
+          Set up the run in the Playground
+        </PageLink>
+      </div>
+      <label className={layout.field}>
+        Students start
+        <select
+          className={layout.control}
+          value={chosenStart ? draft.start : 'now'}
+          onChange={({ currentTarget }) => useDraft.setState({ start: currentTarget.value })}
+        >
+          <option value="beginning">At the beginning of the run</option>
+          {pastActions
+            .map((command, i) => (
+              <option key={i} value={i}>
+                Before “{describeAction(command)}” at {formatClock(command.at)} s
+              </option>
+            ))
+            .slice(-MAX_LISTED_ACTIONS)}
+          <option value="now">At the current time, {formatClock(clock)} s</option>
+        </select>
+      </label>
+      <div className={layout.field} role="group" aria-label="Goals">
+        Goals
+        <ul className={layout.stack}>
+          {goals.map((goal, i) => (
+            <GoalRow
+              key={i}
+              number={i + 1}
+              goal={goal}
+              facts={facts}
+              onChange={(newGoal) => setGoals(goals.with(i, newGoal))}
+              onRemove={goals.length > 1 ? () => setGoals(goals.toSpliced(i, 1)) : null}
+            />
+          ))}
+        </ul>
+      </div>
+      <div className={layout.row}>
+        <Button
+          onClick={() => setGoals([...goals, suggestGoal(facts, 'role', (goals.length % run!.options.servers) + 1)])}
+        >
+          <icons.Plus />
+          Add a goal
+        </Button>
+      </div>
+    </AssignmentForm>
+  );
+}
+
+function describeAction({ name, args }: RunCommand): string {
+  const label = catalog.commands.find(({ id }) => id === name)?.label.replace('…', '') ?? name;
+  return typeof args['server'] === 'number' && args['server'] > 0 ? `${label}: S${args['server']}` : label;
+}
+
+/** Says whether the task is too easy, and whether the rest of the instructor's run solves it. */
+function TaskChecks({ task, hasSolution }: { readonly task: string; readonly hasSolution: boolean }): ReactNode {
+  const check = useCallback(() => {
+    const { run, eventCount, clock } = useStore.getState();
+    const moment = { events: eventCount, now: clock };
+    return Promise.all([
+      gradingClient.request({ type: 'startMeetsGoals', task }),
+      hasSolution ? gradingClient.request({ type: 'gradeRun', task, run: run!, moment }) : null,
+    ]);
+  }, [task, hasSolution]);
+  const [startReply, solutionReply] = useLatestResult(check) ?? [];
+  if (startReply === undefined) return <Remark tone="warning">Checking the task…</Remark>;
+  if (!startReply?.ok)
+    return <Remark tone="warning">The task could not be checked. {startReply?.error.message}</Remark>;
+  if (startReply.value)
+    return (
+      <Remark tone="warning">The start already meets the goals, so students would pass without doing anything.</Remark>
+    );
+  const grade = solutionReply?.value;
+  if (!grade) return <Remark tone="success">The start doesn’t meet the goals yet, so students have work to do.</Remark>;
+  return grade.status === 'passed' ? (
+    <Remark tone="success">Your own run solves the task. Students don’t get the part after the start.</Remark>
+  ) : (
+    <Remark tone="warning">Your own run doesn’t solve the task. {grade.reason}</Remark>
+  );
+}

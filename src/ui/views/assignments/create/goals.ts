@@ -1,0 +1,155 @@
+/** The goals that the form offers, their values in the open run, and their conversion to a task's expectations. */
+import type { ScenarioExpectation } from '../../../../formats/scenario/types.ts';
+import { catalog, isEarlyCheck, type State } from '../../../store/index.ts';
+
+export type RunFacts = Pick<State, 'servers' | 'logs' | 'membership' | 'violations'>;
+
+export interface Goal {
+  readonly kind: keyof typeof GOAL_KINDS;
+  /** Ignored unless the kind is per server. */
+  readonly server: number;
+  /** As typed or chosen. */
+  readonly value: string;
+}
+
+export interface GoalKind {
+  readonly label: string;
+  readonly isPerServer?: true;
+  /** Pairs of a value and its label. Without them, the value is typed. */
+  choices?(facts: RunFacts): readonly (readonly [string, string])[];
+  readonly example?: string;
+  /** Returns the value at the run's current time, or '' if there is none. */
+  suggest(facts: RunFacts, server: number): string;
+  /** Converts the value for the file. The file's reader validates the result. */
+  toValue?(text: string): unknown;
+}
+
+const SAFETY_PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
+const ROLES = ['follower', 'candidate', 'leader', 'down'];
+
+const leaderOf = ({ servers }: RunFacts): number =>
+  servers
+    .slice(1)
+    .filter(({ role, status }) => role === 'leader' && status === 'up')
+    .sort((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? 0;
+
+/** The page has only a window of a long log, so that gives no suggestion. */
+const termsOf = ({ logs }: RunFacts, server: number, from: number, to: number): string =>
+  from < logs.first || to > logs.last
+    ? ''
+    : [...(logs.rows[server]?.slice(from - logs.first, to - logs.first + 1) ?? [])]
+        .map((position) => logs.entries[position]?.term)
+        .join(' ');
+
+const counter = (name: 'currentTerm' | 'commitIndex'): GoalKind => ({
+  label: `A server’s ${name}`,
+  isPerServer: true,
+  example: '3',
+  suggest: ({ servers }, server) => String(servers[server]?.[name] ?? ''),
+  toValue: (text) => (/^\d+$/.test(text) ? Number(text) : text),
+});
+
+/** Each key is the name of an expectation in a scenario file. */
+export const GOAL_KINDS = {
+  leader: {
+    label: 'The leader',
+    choices: ({ servers }) => [...servers.slice(1).map(({ id }) => [`S${id}`, `S${id}`] as const), ['', 'No leader']],
+    suggest: (facts) => (leaderOf(facts) === 0 ? '' : `S${leaderOf(facts)}`),
+    toValue: (text) => text || null,
+  },
+  role: {
+    label: 'A server’s role',
+    isPerServer: true,
+    choices: () => ROLES.map((role) => [role, role]),
+    suggest({ servers }, server) {
+      const role = servers[server]?.status === 'down' ? 'down' : servers[server]?.role;
+      return ROLES.find((choice) => choice === role) ?? 'follower';
+    },
+  },
+  currentTerm: counter('currentTerm'),
+  commitIndex: counter('commitIndex'),
+  log: {
+    label: 'The terms in a log',
+    isPerServer: true,
+    example: '1 1 2',
+    suggest(facts, server) {
+      const { snapshotIndex = 0, lastIndex = 0 } = facts.servers[server] ?? {};
+      return termsOf(facts, server, snapshotIndex + 1, lastIndex);
+    },
+  },
+  committed: {
+    label: 'The committed terms',
+    example: '1 1 2',
+    suggest(facts) {
+      const { id, commitIndex } = facts.servers.slice(1).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
+      return termsOf(facts, id, 1, commitIndex);
+    },
+  },
+  executed: {
+    label: 'A write is executed once',
+    example: 'x=1',
+    suggest: ({ servers }) =>
+      servers
+        .slice(1)
+        .flatMap(({ store }) => store)[0]
+        ?.join('=') ?? 'x=1',
+    toValue: (text) => ({ [text]: 1 }),
+  },
+  members: {
+    label: 'The voting members',
+    example: 'S1 S2 S3',
+    suggest: ({ membership }) => membership.current.voters.map((id) => `S${id}`).join(' '),
+  },
+  breaks: {
+    label: 'A property is violated',
+    choices: () => SAFETY_PROPERTIES.map(({ id, label }) => [id, label]),
+    suggest: ({ violations }) =>
+      (SAFETY_PROPERTIES.find(({ id }) => violations.some(({ check }) => check === id)) ?? SAFETY_PROPERTIES[0]!).id,
+    toValue: (text) => [text],
+  },
+  linearizable: {
+    label: 'The client history',
+    choices: () => [
+      ['no', 'is not linearizable'],
+      ['yes', 'is linearizable'],
+    ],
+    suggest: () => 'no',
+    toValue: (text) => text === 'yes',
+  },
+} satisfies Partial<Record<ScenarioExpectation['name'], GoalKind>>;
+
+export const kindOf = ({ kind }: Pick<Goal, 'kind'>): GoalKind => GOAL_KINDS[kind];
+
+export const suggestGoal = (facts: RunFacts, kind: Goal['kind'], server: number): Goal => ({
+  kind,
+  server,
+  value: kindOf({ kind }).suggest(facts, server),
+});
+
+/** A task that starts now needs a goal that doesn't hold yet. Otherwise the rest of the run is its solution. */
+export function suggestFirstGoal(facts: RunFacts, startsNow: boolean): Goal {
+  if (!startsNow) return suggestGoal(facts, facts.violations.length > 0 ? 'breaks' : 'leader', 1);
+  const follower = facts.servers.slice(1).find(({ role, status }) => role !== 'leader' && status === 'up');
+  return { kind: 'leader', server: 1, value: follower ? `S${follower.id}` : '' };
+}
+
+/** A file has one expectation of each kind, so goals of the same kind are merged. */
+export function toExpectations(goals: readonly Goal[]): readonly ScenarioExpectation[] | { readonly problem: string } {
+  const values = new Map<Goal['kind'], unknown>();
+  for (const goal of goals) {
+    const { label, isPerServer, toValue = (text: string) => text } = kindOf(goal);
+    const ownValue = toValue(goal.value.trim());
+    const value = isPerServer ? { [`S${goal.server}`]: ownValue } : ownValue;
+    const merged = values.has(goal.kind) ? merge(values.get(goal.kind), value) : value;
+    if (merged === undefined) return { problem: `The goal “${label}” appears twice. Change or remove one of them.` };
+    values.set(goal.kind, merged);
+  }
+  return [...values].map(([name, value]) => ({ name, value }));
+}
+
+/** Returns undefined if both values are about the same thing. */
+function merge(a: unknown, b: unknown): unknown {
+  if (Array.isArray(a) && Array.isArray(b)) return a.includes(b[0]) ? undefined : a.concat(b);
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return undefined;
+  return Object.keys(b).some((key) => key in a) ? undefined : { ...a, ...b };
+}

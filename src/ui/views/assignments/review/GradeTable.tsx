@@ -1,0 +1,84 @@
+import { type ReactNode, useEffect, useId, useMemo, useRef } from 'react';
+import { createReport, STATUS_LABELS } from '../../../../grading/report.ts';
+import type { GradeRow } from '../../../../grading/types.ts';
+import { Button, buttonClassName, cx, icons } from '../../../kit/controls/index.ts';
+import { saveAssignment, type SavedAssignment } from '../../../store/assignments/index.ts';
+import { actions } from '../../../store/index.ts';
+import { downloadGrades } from '../shared/downloads.ts';
+import layout from '../shared/layout.module.css';
+import styles from './review.module.css';
+
+const STATUS_ICONS = { passed: icons.Check, failed: icons.Cross, unreadable: icons.Info };
+
+/** The grades by name, with the total. */
+export function GradeTable({ saved }: { readonly saved: SavedAssignment }): ReactNode {
+  const id = useId();
+  const { rows, total } = useMemo(() => createReport(saved.grades), [saved.grades]);
+  const summary = useRef<HTMLParagraphElement>(null);
+  // The table may be below the visible part of the page, and the focus makes screen readers read the new total.
+  useEffect(() => summary.current!.focus(), [total]);
+  const clear = () => {
+    saveAssignment({ ...saved, grades: [] });
+    actions.showNotice('Cleared the grades.', { label: 'Undo', run: () => saveAssignment(saved) });
+  };
+  return (
+    <section className={cx(layout.card, layout.wide)} aria-labelledby={id}>
+      <div className={layout.row}>
+        <h2 id={id}>Grades</h2>
+        <p ref={summary} className={styles.total} tabIndex={-1}>
+          {total}
+        </p>
+        <Button variant="primary" onClick={() => downloadGrades(saved)}>
+          Download grades (CSV)
+        </Button>
+        <Button onClick={clear}>Clear grades</Button>
+      </div>
+      <table className={styles.grades} aria-labelledby={id}>
+        <thead>
+          <tr>
+            {['Name', 'Score', 'Result', 'Reason', 'Submission'].map((heading) => (
+              <th key={heading} scope="col">
+                {heading}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) => (
+            <Row key={i} row={row} />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+function Row({ row }: { readonly row: GradeRow }): ReactNode {
+  const { name, source, status, score, maxScore, reason, notes, link } = row;
+  const Icon = STATUS_ICONS[status];
+  return (
+    <tr>
+      <th scope="row">
+        <bdi>{name}</bdi>
+      </th>
+      <td>{status === 'unreadable' ? '–' : `${score} of ${maxScore}`}</td>
+      <td>
+        <span className={styles.status} data-status={status}>
+          <Icon />
+          {STATUS_LABELS[status]}
+        </span>
+      </td>
+      <td>
+        {reason} {notes.length > 0 && <b>{notes.join(' ')}</b>}
+        {status === 'unreadable' && source !== name && <p className={layout.hint}>{source}</p>}
+      </td>
+      <td>
+        {link !== '' && (
+          <a href={link} className={buttonClassName()} aria-label={`Open the submission of ${name}`}>
+            Open
+          </a>
+        )}
+      </td>
+    </tr>
+  );
+}

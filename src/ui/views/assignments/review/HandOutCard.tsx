@@ -1,0 +1,56 @@
+import { type ReactNode, useId, useState } from 'react';
+import { downloadGift } from '../../../components/gift-export/download.ts';
+import { PageLink } from '../../../components/page/PageLink.tsx';
+import { CopyLinkButton } from '../../../components/sharing/CopyLinkButton.tsx';
+import { Button, buttonClassName } from '../../../kit/controls/index.ts';
+import { removeAssignment, saveAssignment, type SavedAssignment } from '../../../store/assignments/index.ts';
+import { actions, isLocalUrl, useStore } from '../../../store/index.ts';
+import { downloadTask } from '../shared/downloads.ts';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import { useStudentLink } from '../shared/use-links.ts';
+import { EditDialog } from './EditDialog.tsx';
+
+/** The link for students, and the actions on the assignment itself. */
+export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): ReactNode {
+  const { assignment } = saved;
+  const id = useId();
+  const link = useStudentLink(assignment);
+  const [isEditing, setIsEditing] = useState(false);
+  // The base URL is not in the state, but the selector runs again when the dialog that changes it closes.
+  const baseUrl = useStore(() => actions.getShareBaseUrl());
+  const remove = () => {
+    actions.setPage('teach');
+    removeAssignment(saved.id);
+    actions.showNotice(`Deleted “${assignment.title}”.`, { label: 'Undo', run: () => saveAssignment(saved) });
+  };
+  return (
+    <section className={layout.card} aria-labelledby={id}>
+      <h2 id={id}>Link for students</h2>
+      <div className={layout.row}>
+        <CopyLinkButton key={baseUrl} fragment={link} title={assignment.title} appearance="field" />
+      </div>
+      {isLocalUrl(baseUrl) && (
+        <Remark tone="warning">
+          This link works only on this computer. Choose Share, and change the base URL to a site that students can
+          reach.
+        </Remark>
+      )}
+      <p className={layout.hint}>
+        The link has no answers. Keep task.json to yourself: it grades in another browser or on the command line.
+      </p>
+      <div className={layout.row}>
+        <PageLink page="assignment" section={link?.split('/')[1]} className={buttonClassName()}>
+          Try it as a student
+        </PageLink>
+        <Button onClick={() => downloadTask(assignment)}>Download task.json</Button>
+        {assignment.kind === 'quiz' && (
+          <Button onClick={() => downloadGift(assignment.title, assignment.questions)}>Export for Moodle (GIFT)</Button>
+        )}
+        <Button onClick={() => setIsEditing(true)}>Edit</Button>
+        <Button onClick={remove}>Delete</Button>
+      </div>
+      {isEditing && <EditDialog saved={saved} onClose={() => setIsEditing(false)} />}
+    </section>
+  );
+}

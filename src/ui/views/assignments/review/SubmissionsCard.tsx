@@ -1,0 +1,57 @@
+import { type FormEvent, type ReactNode, useId, useState } from 'react';
+import { useDroppedAndPasted } from '../../../hooks/use-dropped-and-pasted.ts';
+import { Button, cx } from '../../../kit/controls/index.ts';
+import { cancelGrading, gradeBatch, type SavedAssignment, useGrading } from '../../../store/assignments/index.ts';
+import { FileChooser } from '../shared/FileChooser.tsx';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import styles from './review.module.css';
+
+/** Takes submissions as files, a folder or a pasted list, and shows the progress of grading them. */
+export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }): ReactNode {
+  const id = useId();
+  const [list, setList] = useState('');
+  const progress = useGrading((state) => (state.id === saved.id ? state.progress : null));
+  const problem = useGrading((state) => (state.id === saved.id ? state.problem : ''));
+  const grade = (input: readonly File[] | string) => void gradeBatch(saved, input);
+  const isDragging = useDroppedAndPasted({ onFiles: grade, onText: grade });
+  const gradeList = (event: FormEvent) => {
+    event.preventDefault();
+    if (list.trim() !== '') grade(list);
+  };
+  return (
+    <section className={cx(layout.card, styles.dropZone)} aria-labelledby={id} data-dragging={isDragging || undefined}>
+      <h2 id={id}>Grade submissions</h2>
+      <p className={layout.hint}>
+        Drop the folder or zip file from your LMS here, or a CSV file with names and links. Nothing leaves your browser.
+      </p>
+      <form className={layout.stack} onSubmit={gradeList}>
+        <textarea
+          className={layout.control}
+          aria-label="List of names and links"
+          placeholder="Or paste a list, with a name and a link on each line"
+          rows={2}
+          wrap="off"
+          spellCheck={false}
+          value={list}
+          onChange={({ currentTarget }) => setList(currentTarget.value)}
+        />
+        <div className={layout.row}>
+          <Button variant="primary" type="submit" unavailable={list.trim() === ''}>
+            Grade the list
+          </Button>
+          <FileChooser label="Choose files" kind="files" onChoose={grade} />
+          <FileChooser label="Choose a folder" kind="folder" onChoose={grade} />
+        </div>
+      </form>
+      {progress && (
+        <div className={layout.row}>
+          <progress aria-label="Grading" max={progress.total || 1} value={progress.total ? progress.done : undefined} />
+          <p>{progress.total ? `Graded ${progress.done} of ${progress.total}` : 'Reading the submissions…'}</p>
+          <Button onClick={cancelGrading}>Cancel</Button>
+        </div>
+      )}
+      {problem !== '' && <Remark tone="problem">{problem}</Remark>}
+    </section>
+  );
+}

@@ -1,0 +1,95 @@
+import { type ReactNode, useId } from 'react';
+import { goalSentences } from '../../../../formats/assignment/goals.ts';
+import type { QuizAssignment, RunAssignment, StudentAssignment } from '../../../../formats/assignment/types.ts';
+import type { MultipleChoiceQuestion } from '../../../../formats/multiple-choice.ts';
+import { OptionCards } from '../../../components/question/OptionCards.tsx';
+import { Prose } from '../../../components/text/Prose.tsx';
+import type { WorkInProgress } from '../../../store/assignments/index.ts';
+import { analyzeDraft } from '../../log-editor/draft.ts';
+import { PuzzleFields } from '../../log-editor/PuzzleQuestions.tsx';
+import styles from './AssignmentContent.module.css';
+import { PuzzleLogs } from './PuzzleLogs.tsx';
+
+export type Answers = Pick<WorkInProgress, 'choices' | 'answers'>;
+
+interface Props<Assignment> {
+  readonly assignment: Assignment;
+  readonly work: Answers;
+  readonly onChange: (getChanges: (work: Answers) => Partial<Answers>) => void;
+}
+
+/** An assignment as a student sees it. Nothing here shows whether an answer is correct. */
+export function AssignmentContent({ assignment, ...rest }: Props<StudentAssignment>): ReactNode {
+  return (
+    <>
+      {assignment.instructions !== '' && <p className={styles.instructions}>{assignment.instructions}</p>}
+      {assignment.kind === 'run' && <Goals task={assignment} />}
+      {assignment.kind === 'puzzle' && <Puzzle assignment={assignment} {...rest} />}
+      {assignment.kind === 'quiz' && <Quiz assignment={assignment} {...rest} />}
+    </>
+  );
+}
+
+function Goals({ task }: { readonly task: RunAssignment }): ReactNode {
+  return (
+    <div>
+      <p>
+        <b>At the end of your run:</b>
+      </p>
+      <ul className={styles.goals}>
+        {goalSentences(task.scenario.expect).map((sentence, i) => (
+          <li key={i}>{sentence}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Puzzle({ assignment, work, onChange }: Props<Extract<StudentAssignment, { kind: 'puzzle' }>>): ReactNode {
+  const { puzzle } = assignment;
+  const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
+  // The file's reader has rejected logs that can't be analyzed.
+  const { logs, result } = analyzeDraft(draft, puzzle.firstIndex);
+  return (
+    <>
+      <PuzzleLogs puzzle={puzzle} logs={logs} />
+      <PuzzleFields
+        electability={result!.electability}
+        logs={logs}
+        firstIndex={puzzle.firstIndex}
+        answers={work.answers}
+        onChange={(answers) => onChange(() => ({ answers }))}
+      />
+    </>
+  );
+}
+
+function Quiz({ assignment, work, onChange }: Props<QuizAssignment>): ReactNode {
+  return assignment.questions.map((question, i) => (
+    <Question
+      key={i}
+      number={i + 1}
+      question={question}
+      chosenIndex={work.choices[i] ?? -1}
+      onChoose={(option) => onChange(({ choices }) => ({ choices: { ...choices, [i]: option } }))}
+    />
+  ));
+}
+
+function Question(props: {
+  readonly number: number;
+  readonly question: MultipleChoiceQuestion;
+  readonly chosenIndex: number;
+  readonly onChoose: (option: number) => void;
+}): ReactNode {
+  const { number, question, ...choice } = props;
+  const id = useId();
+  return (
+    <div className={styles.question} role="group" aria-labelledby={id}>
+      <p id={id}>
+        {number}. <Prose text={question.text} isInsideControl />
+      </p>
+      <OptionCards options={question.answers} usesLetters {...choice} />
+    </div>
+  );
+}

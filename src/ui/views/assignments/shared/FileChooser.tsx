@@ -1,0 +1,38 @@
+import { type ReactNode, useRef } from 'react';
+import { Button, type ButtonProps } from '../../../kit/controls/index.ts';
+
+const INPUT_ATTRIBUTES = {
+  json: { accept: '.json,application/json' },
+  files: { multiple: true },
+  folder: { webkitdirectory: '' },
+};
+
+/** A button that opens the browser's file chooser. */
+export function FileChooser(props: {
+  readonly label: string;
+  readonly kind: keyof typeof INPUT_ATTRIBUTES;
+  readonly variant?: NonNullable<ButtonProps['variant']>;
+  readonly onChoose: (files: readonly File[]) => void;
+}): ReactNode {
+  const { label, kind, variant = 'plain', onChoose } = props;
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <Button variant={variant} onClick={() => input.current!.click()}>
+        {label}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        aria-label={label}
+        {...INPUT_ATTRIBUTES[kind]}
+        onChange={({ currentTarget }) => {
+          if (currentTarget.files?.length) onChoose([...currentTarget.files]);
+          // Reset the input so that choosing the same file again fires another change event.
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}

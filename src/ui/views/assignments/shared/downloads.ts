@@ -1,0 +1,14 @@
+import { writeAssignment } from '../../../../formats/assignment/file.ts';
+import type { Assignment } from '../../../../formats/assignment/types.ts';
+import { createReport, writeGradesCsv } from '../../../../grading/report.ts';
+import { saveFile, slugify } from '../../../components/image-export/files.ts';
+import type { SavedAssignment } from '../../../store/assignments/index.ts';
+
+export const downloadTask = (assignment: Assignment): void =>
+  saveFile(new Blob([writeAssignment(assignment)], { type: 'application/json' }), 'task.json');
+
+export const downloadGrades = ({ assignment, grades }: SavedAssignment): void =>
+  saveFile(
+    new Blob([writeGradesCsv(createReport(grades))], { type: 'text/csv' }),
+    `${slugify(`grades ${assignment.title}`)}.csv`,
+  );

@@ -1,0 +1,17 @@
+import { useEffect, useState } from 'react';
+
+/**
+ * Calls `load` whenever its identity changes. The result is undefined until that call has finished, so a link or a
+ * verdict is never shown for input that has changed since.
+ */
+export function useLatestResult<Result>(load: () => Promise<Result>): Result | undefined {
+  const [loaded, setLoaded] = useState<{ readonly load: typeof load; readonly result: Result } | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    void load().then((result) => isCurrent && setLoaded({ load, result }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [load]);
+  return loaded?.load === load ? loaded.result : undefined;
+}

@@ -1,0 +1,55 @@
+import { type ReactNode, useCallback, useState } from 'react';
+import { assignmentId } from '../../../../formats/assignment/file.ts';
+import { ASSIGNMENT_LIMITS } from '../../../../formats/assignment/limits.ts';
+import { writeSubmissionLink } from '../../../../formats/assignment/links.ts';
+import type { StudentAssignment, StudentWork } from '../../../../formats/assignment/types.ts';
+import { CopyLinkButton } from '../../../components/sharing/CopyLinkButton.tsx';
+import { Dialog } from '../../../kit/controls/index.ts';
+import { updateWork, useWork, workId } from '../../../store/assignments/index.ts';
+import layout from '../shared/layout.module.css';
+import { useLatestResult } from '../shared/use-latest-result.ts';
+
+/** Gives the student the link to hand in. `children` say whether the work is complete. */
+export function HandInDialog(props: {
+  readonly assignment: StudentAssignment;
+  /** Its identity must be stable. It is null while a run is still pausing. */
+  readonly work: StudentWork | null;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { assignment, work, onClose, children } = props;
+  const { title } = assignment;
+  const id = assignmentId(assignment);
+  const name = useWork((workById) => workById[workId(assignment)]?.name ?? '');
+  const [createdAt] = useState(Date.now);
+  const link = useLatestResult(
+    useCallback(
+      async () => work && writeSubmissionLink({ assignmentId: id, title, name, createdAt, work }),
+      [id, title, name, createdAt, work],
+    ),
+  );
+  return (
+    <Dialog title="Hand in" closeLabel="Close" onClose={onClose}>
+      <div className={layout.stack}>
+        <div role="status">{children}</div>
+        <label className={layout.field}>
+          Your name
+          <input
+            className={layout.control}
+            autoComplete="name"
+            maxLength={ASSIGNMENT_LIMITS.studentName}
+            value={name}
+            onChange={({ currentTarget: { value } }) => updateWork(workId(assignment), () => ({ name: value }))}
+          />
+        </label>
+        <div className={layout.row}>
+          <CopyLinkButton fragment={link?.slice(1) ?? null} title="your submission" appearance="field" />
+        </div>
+        <p>
+          <b>Nothing has been sent yet.</b> Copy this link and submit it where your instructor collects homework. If you
+          change your work, hand in a new link.
+        </p>
+      </div>
+    </Dialog>
+  );
+}

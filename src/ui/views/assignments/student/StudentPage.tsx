@@ -1,0 +1,116 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import type { RunAssignment, StudentAssignment, StudentWork } from '../../../../formats/assignment/types.ts';
+import { formatList, plural } from '../../../../narration/index.ts';
+import { Page } from '../../../components/page/Page.tsx';
+import { Button } from '../../../kit/controls/index.ts';
+import { continueTask, NO_WORK, updateWork, useWork, workId } from '../../../store/assignments/index.ts';
+import { useStore } from '../../../store/index.ts';
+import { AssignmentContent } from '../shared/AssignmentContent.tsx';
+import layout from '../shared/layout.module.css';
+import { ProblemPage } from '../shared/ProblemPage.tsx';
+import { Remark } from '../shared/Remark.tsx';
+import { describeKind, describePuzzleAnswers } from '../shared/text.ts';
+import { useLinkedAssignment } from '../shared/use-links.ts';
+import { HandInDialog } from './HandInDialog.tsx';
+import { useSavedWork } from './use-saved-work.ts';
+
+/** The page that the link for students opens. The link ends in `/run` while a task is open in the Playground. */
+export function StudentPage(): ReactNode {
+  const [link = '', suffix] = useStore((state) => state.pageSection).split('/');
+  const read = useLinkedAssignment(link);
+  if (read === undefined) return null;
+  if ('problem' in read)
+    return (
+      <ProblemPage
+        title="This assignment can’t be opened"
+        advice="Copy the whole link again, or ask your instructor for a new one."
+        problem={read.problem}
+      />
+    );
+  return <Assignment key={link} assignment={read.assignment} link={link} opensRun={suffix === 'run'} />;
+}
+
+interface Props<Assignment> {
+  readonly assignment: Assignment;
+  readonly link: string;
+  readonly opensRun: boolean;
+}
+
+function Assignment({ assignment, ...rest }: Props<StudentAssignment>): ReactNode {
+  const sentence = `Assignment · ${describeKind(assignment)} · Your work is saved in this browser.`;
+  return (
+    <Page title={assignment.title} header={{ sentence }} className={layout.page}>
+      <div className={layout.column}>
+        <div className={layout.card}>
+          <AssignmentContent
+            assignment={assignment}
+            work={useSavedWork(assignment)}
+            onChange={(getChanges) => updateWork(workId(assignment), getChanges)}
+          />
+          {assignment.kind === 'run' ? (
+            <StartTask assignment={assignment} {...rest} />
+          ) : (
+            <HandInAnswers assignment={assignment} />
+          )}
+        </div>
+      </div>
+    </Page>
+  );
+}
+
+function StartTask({ assignment, link, opensRun }: Props<RunAssignment>): ReactNode {
+  const [problem, setProblem] = useState('');
+  const hasStarted = useWork((workById) => Boolean(workById[workId(assignment)]?.run));
+  const isOpen = useStore(({ scenario }) => scenario?.assignment === link);
+  useEffect(() => {
+    if (opensRun) void continueTask(assignment, link).then(setProblem);
+  }, [opensRun, assignment, link]);
+  return (
+    <>
+      <p className={layout.hint}>
+        You work in the Playground, where you can crash servers, partition the network, force timeouts and send
+        requests. Don’t turn rules off or change the cluster’s settings unless the task asks for it. When the goals are
+        met, pause and choose Hand in.
+      </p>
+      <div className={layout.row}>
+        <Button variant="primary" onClick={() => void continueTask(assignment, link).then(setProblem)}>
+          {hasStarted || isOpen ? 'Continue the task' : 'Start the task'}
+        </Button>
+      </div>
+      {problem !== '' && <Remark tone="problem">{problem}</Remark>}
+    </>
+  );
+}
+
+function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAssignment, RunAssignment> }): ReactNode {
+  const [isOpen, setIsOpen] = useState(false);
+  const { choices, answers } = useWork((workById) => workById[workId(assignment)] ?? NO_WORK);
+  const work = useMemo(
+    (): StudentWork =>
+      assignment.kind === 'quiz'
+        ? { kind: 'quiz', choices: assignment.questions.map((_, i) => choices[i] ?? null) }
+        : { kind: 'puzzle', answers },
+    [assignment, choices, answers],
+  );
+  const skipped = work.kind === 'quiz' ? work.choices.flatMap((choice, i) => (choice === null ? `${i + 1}` : [])) : [];
+  return (
+    <div className={layout.row}>
+      <Button variant="primary" onClick={() => setIsOpen(true)}>
+        Hand in
+      </Button>
+      {isOpen && (
+        <HandInDialog assignment={assignment} work={work} onClose={() => setIsOpen(false)}>
+          {assignment.kind === 'puzzle' ? (
+            <p>Your answers: {describePuzzleAnswers(answers, assignment.puzzle.firstIndex)}</p>
+          ) : skipped.length > 0 ? (
+            <Remark tone="warning">
+              You haven’t answered {plural(skipped.length, 'question', 'questions')} {formatList(skipped, 'and')}.
+            </Remark>
+          ) : (
+            <p>You have answered every question.</p>
+          )}
+        </HandInDialog>
+      )}
+    </div>
+  );
+}

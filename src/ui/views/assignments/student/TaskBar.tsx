@@ -1,0 +1,91 @@
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { goalSentences } from '../../../../formats/assignment/goals.ts';
+import type { RunAssignment } from '../../../../formats/assignment/types.ts';
+import { formatClock } from '../../../../narration/core/numbers.ts';
+import { PageLink } from '../../../components/page/PageLink.tsx';
+import { usePausedMoment } from '../../../hooks/use-share-link.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { Button, buttonClassName } from '../../../kit/controls/index.ts';
+import { autosaveTask, gradingClient, startTask } from '../../../store/assignments/index.ts';
+import { actions } from '../../../store/index.ts';
+import layout from '../shared/layout.module.css';
+import { Remark } from '../shared/Remark.tsx';
+import { useLatestResult } from '../shared/use-latest-result.ts';
+import { useLinkedAssignment } from '../shared/use-links.ts';
+import { HandInDialog } from './HandInDialog.tsx';
+import styles from './TaskBar.module.css';
+import { useSavedWork } from './use-saved-work.ts';
+
+/** Longer goals would take too much of the Playground's height, so they are only on the assignment's page. */
+const MAX_GOALS_LENGTH = 160;
+
+/** Keeps a task in view above the Playground while the student works on it. */
+export function TaskBar({ link }: { readonly link: string }): ReactNode {
+  const read = useLinkedAssignment(link);
+  return read && 'assignment' in read && read.assignment.kind === 'run' && <Bar task={read.assignment} link={link} />;
+}
+
+function Bar({ task, link }: { readonly task: RunAssignment; readonly link: string }): ReactNode {
+  const [isHandingIn, setIsHandingIn] = useState(false);
+  useEffect(() => autosaveTask(task, link), [task, link]);
+  const goals = goalSentences(task.scenario.expect);
+  const goalsText = goals.join(' ');
+  const startOver = async () =>
+    actions.showNotice((await startTask(task, link)) || 'The task is back at its start. Undo returns to your run.');
+  return (
+    <section className={styles.bar} aria-label="Your task">
+      <p>
+        <b>{task.title}</b>{' '}
+        {goalsText.length > MAX_GOALS_LENGTH
+          ? 'The goals are in the instructions.'
+          : `${goals.length === 1 ? 'Goal' : 'Goals'}: ${goalsText}`}
+      </p>
+      <div className={layout.row}>
+        <PageLink page="assignment" section={link} className={buttonClassName()}>
+          Instructions
+        </PageLink>
+        <Button onClick={() => void startOver()}>Start over</Button>
+        <Button variant="primary" onClick={() => setIsHandingIn(true)}>
+          Hand in
+        </Button>
+      </div>
+      {isHandingIn && <HandInRun task={task} onClose={() => setIsHandingIn(false)} />}
+    </section>
+  );
+}
+
+/** Grades the run as the instructor will, because the goals are no secret and a link for the wrong moment would fail. */
+function HandInRun({ task, onClose }: { readonly task: RunAssignment; readonly onClose: () => void }): ReactNode {
+  useSavedWork(task);
+  const isPaused = usePausedMoment() !== '';
+  const { run, clock, eventCount } = useStoreFields('run', 'clock', 'eventCount');
+  const work = useMemo(() => {
+    if (!isPaused || run === null) return null;
+    const moment = { events: eventCount, now: clock };
+    const sharedRun = { run, branches: null, moment, end: moment, viewState: {}, title: task.title };
+    return { kind: 'run', sharedRun } as const;
+  }, [isPaused, run, clock, eventCount, task]);
+  const reply = useLatestResult(
+    useCallback(async () => {
+      if (work === null) return undefined;
+      const { run: submittedRun, moment } = work.sharedRun;
+      return gradingClient.request({ type: 'gradeRun', task: task.text, run: submittedRun, moment });
+    }, [task, work]),
+  );
+  const time = `At ${formatClock(clock)} s`;
+  return (
+    <HandInDialog assignment={task} work={work} onClose={onClose}>
+      {reply?.value?.status === 'passed' ? (
+        <Remark tone="success">{time}, your run meets every goal.</Remark>
+      ) : (
+        <Remark tone="warning">
+          {reply?.ok
+            ? `Your run doesn’t solve the task yet. ${reply.value.reason}`
+            : reply === undefined
+              ? 'Checking your run…'
+              : 'Your run could not be checked, but you can hand it in.'}
+        </Remark>
+      )}
+    </HandInDialog>
+  );
+}
