@@ -12,6 +12,8 @@ export function NumberField(props: {
   readonly hidesLabel?: boolean;
   readonly value: number;
   readonly unit?: string;
+  /** Replaces `parseTypedNumber`, for a unit that it doesn't know. */
+  readonly parse?: (text: string) => number;
   readonly onCommit: (value: number) => string | Promise<string>;
   /** Called on Escape, so that the caller can close its popup. */
   readonly onCancel?: () => void;
@@ -23,7 +25,7 @@ export function NumberField(props: {
 
   const commit = async () => {
     if (draft === null) return;
-    const error = await props.onCommit(parseTypedNumber(draft));
+    const error = await props.onCommit((props.parse ?? parseTypedNumber)(draft));
     setProblem(error);
     if (error === '') setDraft(null);
   };

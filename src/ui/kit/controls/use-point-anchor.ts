@@ -30,11 +30,14 @@ export function usePointAnchor({ x, y, opensUpward = false }: ViewportPoint) {
   );
 }
 
+/** The Playground stays in the document, hidden, while another page is open. */
+const isRendered = (element: Element): boolean => element.getClientRects().length > 0;
+
 /**
  * Returns the portal props for a popup. It renders in its owner's dialog if there is one, and otherwise in `main`,
  * because all content should be inside a landmark.
  */
 export const portalPropsFor = (owner?: Element) => ({
-  container: owner?.closest('dialog') ?? document.querySelector('main'),
+  container: owner?.closest('dialog') ?? [...document.querySelectorAll('main')].find(isRendered) ?? null,
   className: styles.portal,
 });

@@ -4,6 +4,7 @@ import { readPlanFile } from '../../../formats/plan/file.ts';
 import { PLAN_LIMITS, TOO_LARGE, writePlanFile } from '../../../formats/plan/schema.ts';
 import type { Plan, PlanResult } from '../../../formats/plan/types.ts';
 import { detectEncoding } from '../../../formats/scenario/file/encoding.ts';
+import { deepEqual } from '../deep-equal.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import { freeName } from '../storage/free-name.ts';
 import { loadPlans, savePlans } from './plan-storage.ts';
@@ -109,7 +110,9 @@ export function createPlansStore(
         const plans = withUnsavedChanges(storedPlans);
         // A plan that another tab has deleted stays open here, and its next change saves it again.
         const { openId, openPlan } = getState();
-        setState({ plans, unreadableCount, openPlan: plans.get(openId) ?? openPlan, message: null });
+        const storedPlan = plans.get(openId) ?? openPlan;
+        setState({ plans, unreadableCount });
+        if (!deepEqual(storedPlan, openPlan)) setState({ openPlan: storedPlan, message: null });
       },
       openNewPlan: () => setState({ ...newSelection(getState().plans), message: null }),
       edit(change) {

@@ -1,5 +1,6 @@
 /** Describes lessons and scenarios in one form, so that the Teach page can list, open and present both. */
 import type { Lesson, LessonPlan } from '../../../content/lessons/types.ts';
+import { toPlan } from '../../../content/plans/ready-made.ts';
 import { teachingTimeOf } from '../../../content/plans/timing.ts';
 import { trimLesson } from '../../../content/plans/trimming.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
@@ -7,13 +8,15 @@ import type { SlidesSource } from '../../components/file-export/slides-pdf.tsx';
 import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { proseToPlainText } from '../../components/text/Prose.tsx';
 import { ruleLabel } from '../../components/text/rule-label.ts';
+import { presentPlan } from './plan/plan-actions.ts';
+import { planText } from './plan/text.ts';
 import { teachText } from './text.ts';
 
 export interface TeachingMaterial {
   /** The part of the material's URL after "#". */
   readonly fragment: string;
   readonly title: string;
-  /** The kind of material and its size, such as "Lesson · 6 steps". */
+  /** The kind of material and its size, such as "Lesson · all 6 steps". */
   readonly facts: string;
   readonly minutes: number;
   readonly goal: string;
@@ -29,6 +32,8 @@ export interface TeachingMaterial {
   readonly openLabel: string;
   /** Opens the material at its start, regardless of the teacher's own progress. */
   open(): Promise<void>;
+  /** Set for a lesson of a plan, which is presented together with the rest of that plan. */
+  readonly placeInPlan?: { readonly plan: LessonPlan; readonly index: number };
 }
 
 /** A lesson plan, or all lessons and scenarios of a topic. */
@@ -66,11 +71,13 @@ export function materialListsOf({ syllabus, library }: CatalogContent): readonly
 function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
   const { id, steps, sections } = lesson;
   const prompts = steps.flatMap(({ question, task }) => question?.text ?? task?.instruction ?? []);
+  const taughtLesson = trimLesson(lesson, plan?.skippedSteps?.[id] ?? []);
   return {
     ...lesson,
+    ...(plan && { placeInPlan: { plan, index: plan.lessonIds.indexOf(id) } }),
     fragment: `lesson/${id}`,
-    facts: teachText.lessonFacts(steps.length),
-    minutes: teachingTimeOf(trimLesson(lesson, plan?.skippedSteps?.[id] ?? [])).minutes,
+    facts: `${planText.kinds.lesson} · ${planText.stepCount(taughtLesson.steps.length, steps.length)}`,
+    minutes: teachingTimeOf(taughtLesson).minutes,
     correction: '',
     activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
     references: sections,
@@ -98,7 +105,9 @@ async function tryToOpen(material: TeachingMaterial): Promise<boolean> {
 }
 
 export async function presentMaterial(material: TeachingMaterial): Promise<void> {
-  if (await tryToOpen(material)) actions.startPresentation();
+  const { placeInPlan } = material;
+  if (placeInPlan) await presentPlan(toPlan(placeInPlan.plan), placeInPlan.index);
+  else if (await tryToOpen(material)) actions.startPresentation();
 }
 
 /** A handout is made from the open run, so this opens the material first. */

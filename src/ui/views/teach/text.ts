@@ -19,7 +19,6 @@ export const teachText = {
   instructorNotes: 'Instructor notes',
   picker: 'Plans and topics',
   topics: 'Lessons and scenarios by topic',
-  lessonFacts: (steps: number) => `Lesson · ${pluralize(steps, 'step', 'steps')}`,
   scenarioFacts: (servers: number) => `Scenario · ${pluralize(servers, 'server', 'servers')}`,
   minutes: (minutes: number) => `${minutes} min`,
   goal: 'Goal',

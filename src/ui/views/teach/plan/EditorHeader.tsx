@@ -7,6 +7,9 @@ import { PANEL_HEADING_ID } from './plan-actions.ts';
 import { planText } from './text.ts';
 import styles from './Panel.module.css';
 
+/** An empty field means that there is no limit. */
+const parseMinutes = (text: string): number => Number(text.replace(/m(in(ute)?s?)?\.?\s*$/i, ''));
+
 function setClassMinutes(classMinutes: number): string {
   return Number.isInteger(classMinutes) && classMinutes >= 0 && classMinutes <= PLAN_LIMITS.classMinutes
     ? planActions.edit((plan) => ({ ...plan, classMinutes }))
@@ -33,6 +36,7 @@ export function EditorHeader() {
           label={planText.classLength}
           unit={planText.minutesUnit}
           value={openPlan.classMinutes}
+          parse={parseMinutes}
           onCommit={setClassMinutes}
         />
         {unreadableCount > 0 && <p className={styles.problem}>{planText.unreadable(unreadableCount)}</p>}

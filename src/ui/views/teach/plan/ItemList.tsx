@@ -78,7 +78,7 @@ export function ItemList(props: {
                   <Button
                     variant="quiet"
                     aria-label={`${planText.edit} ${title}`}
-                    onClick={() => onEditQuestion({ index, item })}
+                    onClick={() => onEditQuestion({ item })}
                   >
                     {planText.edit}
                   </Button>
@@ -107,7 +107,7 @@ export function ItemList(props: {
               )}
             </div>
             {isUnfolded && resolved && (
-              <ItemSteps resolved={{ ...resolved, item }} {...{ index, isEditable }} onPresent={present} />
+              <ItemSteps resolved={{ ...resolved, item }} isEditable={isEditable} onPresent={present} />
             )}
           </li>
         );

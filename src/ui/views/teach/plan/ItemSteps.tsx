@@ -11,18 +11,17 @@ import styles from './ItemList.module.css';
 /** A checkbox for each step of an item. A step that is cleared has no slide. */
 export function ItemSteps(props: {
   readonly resolved: ResolvedItem;
-  readonly index: number;
   readonly isEditable: boolean;
   /** Null if the item cannot be presented. */
   readonly onPresent: (() => void) | null;
 }) {
-  const { resolved, index, isEditable, onPresent } = props;
+  const { resolved, isEditable, onPresent } = props;
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
     list.current!.parentElement!.scrollIntoView({ block: 'nearest' });
   }, []);
   const setShown = (stepId: string, isShown: boolean) => {
-    const problem = updateItem(index, withStepShown(resolved, stepId, isShown));
+    const problem = updateItem(resolved.item, withStepShown(resolved, stepId, isShown));
     if (problem !== '') planActions.showMessage({ text: problem, isProblem: true });
   };
   return (

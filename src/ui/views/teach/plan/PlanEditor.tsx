@@ -14,7 +14,7 @@ import styles from './Panel.module.css';
 
 /** Edits the open one of the user's own plans. */
 export function PlanEditor({ content }: { readonly content: CatalogContent }) {
-  const plan = usePlans((state) => state.openPlan);
+  const { openId, openPlan: plan } = usePlans();
   const resolvedItems = useResolvedItems(plan);
   const [question, setQuestion] = useState<QuestionTarget | null>(null);
   const addField = useRef<HTMLInputElement>(null);
@@ -25,7 +25,13 @@ export function PlanEditor({ content }: { readonly content: CatalogContent }) {
   return (
     <section className={styles.panel} aria-label={planText.editor}>
       <EditorHeader />
-      <AddItemField ref={addField} content={content} plan={plan} onWriteQuestion={(text) => setQuestion({ text })} />
+      <AddItemField
+        key={openId}
+        ref={addField}
+        content={content}
+        plan={plan}
+        onWriteQuestion={(text) => setQuestion({ text })}
+      />
       {plan.items.length === 0 ? (
         <div className={styles.empty}>
           <h3>{planText.emptyTitle}</h3>

@@ -14,18 +14,18 @@ import { planText } from './text.ts';
 import styles from './QuestionDialog.module.css';
 
 /** Either a question of the open plan, or the start of a new question's text. */
-export type QuestionTarget = { readonly index: number; readonly item: OwnQuestionItem } | { readonly text: string };
+export type QuestionTarget = { readonly item: OwnQuestionItem } | { readonly text: string };
 
 /** A new question outlasts its dialog, so that the user can set up its picture in the Playground and come back. */
-const unfinished = { draft: EMPTY_DRAFT };
-const keepDraft = (draft: QuestionDraft): void => void (unfinished.draft = draft);
+let unfinishedDraft = EMPTY_DRAFT;
+const keepDraft = (draft: QuestionDraft): void => void (unfinishedDraft = draft);
 
 /** The form for the instructor's own multiple-choice question. */
 export function QuestionDialog({ target, onClose }: { readonly target: QuestionTarget; readonly onClose: () => void }) {
   const id = useId();
   const isNew = 'text' in target;
   const [draft, setDraft] = useState(() =>
-    isNew ? (target.text === '' ? unfinished.draft : { ...EMPTY_DRAFT, text: target.text }) : draftOf(target.item),
+    isNew ? (target.text === '' ? unfinishedDraft : { ...EMPTY_DRAFT, text: target.text }) : draftOf(target.item),
   );
   const [problem, setProblem] = useState('');
   const [isSaving, setIsSaving] = useState(false);
@@ -43,7 +43,7 @@ export function QuestionDialog({ target, onClose }: { readonly target: QuestionT
     const item = await itemOf(draft);
     setIsSaving(false);
     if ('problem' in item) return setProblem(item.problem);
-    const rejection = isNew ? planActions.edit((plan) => addItems(plan, [item])) : updateItem(target.index, item);
+    const rejection = isNew ? planActions.edit((plan) => addItems(plan, [item])) : updateItem(target.item, item);
     if (rejection !== '') return setProblem(rejection);
     if (isNew) keepDraft(EMPTY_DRAFT);
     onClose();

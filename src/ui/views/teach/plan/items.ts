@@ -1,7 +1,7 @@
 /** Identifies the items of a plan while they move and change, and looks up their titles, steps and times. */
 import { useEffect, useState } from 'react';
 import { type ResolvedItem, resolveItem } from '../../../../content/plans/resolve.ts';
-import { replaceItem } from '../../../../formats/plan/editing.ts';
+import { addItems, replaceItem } from '../../../../formats/plan/editing.ts';
 import type { Plan, PlanItem } from '../../../../formats/plan/types.ts';
 import { actions } from '../../../store/index.ts';
 import { planActions } from '../../../store/plans/index.ts';
@@ -15,13 +15,15 @@ export function keyOf(item: PlanItem): number {
   return keys.get(item)!;
 }
 
-/** Replaces an item of the open plan, in the same row. Returns '', or the reason why it was rejected. */
-export function updateItem(index: number, item: PlanItem): string {
+/**
+ * Replaces an item of the open plan in the same row, or adds the new item if another tab has changed the plan since.
+ * Returns '', or the reason why the item was rejected.
+ */
+export function updateItem(previousItem: PlanItem, item: PlanItem): string {
+  keys.set(item, keyOf(previousItem));
   return planActions.edit((plan) => {
-    const previousItem = plan.items[index];
-    if (previousItem === undefined) return plan;
-    keys.set(item, keyOf(previousItem));
-    return replaceItem(plan, index, item);
+    const index = plan.items.indexOf(previousItem);
+    return index < 0 ? addItems(plan, [item]) : replaceItem(plan, index, item);
   });
 }
 

@@ -3,7 +3,8 @@ import { pluralize } from '../../../../narration/index.ts';
 
 export const planText = {
   editor: 'Plan editor',
-  heading: (title: string) => `My plan: ${title}`,
+  /** The prefix is left out if it would give the heading two colons. */
+  heading: (title: string) => (title.includes(':') ? title : `My plan: ${title}`),
   untitled: 'Untitled plan',
   rename: 'Rename the plan',
   titleLabel: 'Plan title',
@@ -31,7 +32,7 @@ export const planText = {
   browse: 'Browse lessons',
   writeQuestion: 'Write a question',
 
-  add: 'Add a lesson, scenario, or question, or paste a link',
+  add: 'Add a lesson, scenario, question or link',
   suggestions: 'Items to add',
   addLink: 'Add this link',
   writeTypedQuestion: (text: string) => `Write a question: “${text}”`,
