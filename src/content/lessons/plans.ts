@@ -17,7 +17,6 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     title: 'Class 1: Core Raft',
     summary: 'Elections, replication and safety',
     goal: 'This plan covers leader election, log replication, network partitions and the commit rule in one 50-minute class.',
-    minutes: 50,
     classMinutes: 50,
     lessonIds: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
     skippedSteps: CORE_SKIPPED_STEPS,
@@ -27,7 +26,6 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     title: 'Core Raft in two classes',
     summary: 'Adds Figures 7 and 8, and persistence',
     goal: 'The first class covers elections, replication and leader failures. The second class explains why committed entries are never lost.',
-    minutes: 100,
     classMinutes: 100,
     lessonIds: [
       ...['normal-election', 'split-vote', 'log-replication', 'leader-crashes', 'minority-partition'],
@@ -46,7 +44,6 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     title: 'Class 2: Availability and snapshots',
     summary: 'PreVote, CheckQuorum and log compaction',
     goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
-    minutes: 50,
     classMinutes: 50,
     lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
     skippedSteps: {
@@ -61,7 +58,6 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     title: 'Class 3: Membership changes',
     summary: 'Joint consensus and single-server changes',
     goal: 'This class covers why majorities must overlap, joint consensus, and how to add, replace and remove servers.',
-    minutes: 50,
     classMinutes: 50,
     lessonIds: ['two-majorities', 'both-must-agree', 'a-new-server', 'replacing-a-server', 'removing-the-leader'],
     skippedSteps: {
@@ -76,7 +72,6 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     title: 'Class 4: Client interaction',
     summary: 'ReadIndex, sessions and leases',
     goal: 'This class covers stale reads, ReadIndex, duplicate commands, client sessions and leader leases.',
-    minutes: 50,
     classMinutes: 50,
     lessonIds: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
     skippedSteps: {
@@ -91,7 +86,6 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     title: 'Membership changes in brief',
     summary: 'A short demo',
     goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
-    minutes: 2,
     classMinutes: 10,
     lessonIds: ['members-in-two-minutes'],
   },
@@ -104,7 +98,6 @@ export const createLessonPlans = (lessons: readonly Lesson[]): readonly LessonPl
     title: 'Self-study course',
     summary: 'Every lesson, in order',
     goal: 'This plan includes every lesson in order, from the introduction to client interaction.',
-    minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
     classMinutes: 0,
     lessonIds: lessons.map(({ id }) => id),
   },

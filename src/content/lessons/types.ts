@@ -230,7 +230,6 @@ export interface LessonPlan {
   /** The subjects that the plan covers, in a few words. */
   readonly summary: string;
   readonly goal: string;
-  readonly minutes: number;
   /** The length of the class that the plan fits into, or 0 if it is not meant for one. */
   readonly classMinutes: number;
   readonly lessonIds: readonly string[];

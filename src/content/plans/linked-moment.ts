@@ -64,7 +64,8 @@ function startOfRun(run: Run): PicturedMoment {
 function momentOfRun(source: InlineLessonRun): PicturedMoment {
   const { initial = [], commands } = source.run;
   const hasEntries = initial.some(({ log }) => log.length > 0) || commands.some(({ name }) => name === 'write');
-  return { source, marker: MARKER, since: MARKER, focus: { views: hasEntries ? ['cluster', 'logs'] : ['cluster'] } };
+  const focus: Focus = { views: hasEntries ? ['cluster', 'logs'] : ['cluster'], messages: [{ only: 'inFlight' }] };
+  return { source, marker: MARKER, since: MARKER, focus };
 }
 
 /** A link gives a time, but a picture needs the number of events. A scenario that ends at that time supplies it. */

@@ -10,8 +10,6 @@ export const planText = {
     `This version of Raftarium has no ${what} named “${shorten(id)}”.`,
   invalidScenario: 'This scenario cannot be simulated. Open it in the scenario editor to see its errors.',
   nothingToPresent: 'This plan has no slides. Add a lesson, a scenario or a question.',
-  leftOut: (count: number) =>
-    `The presentation skips ${count === 1 ? 'an item that is' : `${count} items that are`} unavailable. The plan on the Teach page says why.`,
   allStepsSkipped: 'Every step of this item is skipped.',
   noCorrectAnswer:
     'This run has a question without a correct answer. Use the link from Share instead of the link for students.',

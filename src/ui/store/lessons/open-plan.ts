@@ -26,6 +26,5 @@ export async function openPlan(
       ? planText.nothingToPresent
       : await openPlanPart({ source, lessons, itemIndexes, part }, 'pushHistoryEntry');
   if (problem !== '') notices.show('problem', problem);
-  else if (lessons.length < items.length) notices.show('info', planText.leftOut(items.length - lessons.length));
   return problem === '';
 }

@@ -19,7 +19,6 @@ async function presentPlan(firstItem: number): Promise<TestStore> {
 test('the clicker goes through every slide of a plan in both directions, and skips an unknown item', async () => {
   const testStore = await presentPlan(0);
   const { state } = testStore;
-  expect(JSON.stringify(state().notices)).toContain('skips an item');
   const places = state().lesson!.plan!.lessons.flatMap((lesson, part) =>
     slidesOf(lesson).map((_, index) => ({ part, index, isAtMoment: true })),
   );
@@ -45,6 +44,7 @@ test.each([1, 3])('item %i keeps its slide through a detour, an exit and a reloa
   actions.startDetour('run');
   await pressClicker(testStore, '>');
   actions.leavePresentation();
+  expect(testStore.state().page).toBe('teach');
   actions.startPresentation();
   await environment.advance(600);
   expect(placeIn(testStore)).toEqual(place);

@@ -120,6 +120,9 @@ export function createPresenter(dependencies: PresentationDependencies, browser:
 
   store.subscribe((state, previousState) => {
     if (state.presenting !== previousState.presenting || state.detour !== previousState.detour) updateConnection();
+    // A plan exits to the page that it was started from. Its slide stays open, so that the talk can go on.
+    const hasExited = previousState.presenting && !state.presenting && state.detour === null;
+    if (hasExited && state.lesson?.plan && state.page === 'run') setState({ page: 'teach' });
   });
   polls.store.subscribe(() => connection?.refresh());
   browser.onShow(updateConnection);
