@@ -24,7 +24,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'two-classes',
     title: 'Core Raft in two classes',
-    summary: 'Adds Figures 7 and 8, and persistence',
+    summary: 'Adds log repair and persistence',
     goal: 'The first class covers elections, replication and leader failures. The second class explains why committed entries are never lost.',
     classMinutes: 100,
     lessonIds: [
@@ -42,7 +42,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'second-class',
     title: 'Class 2: Availability and snapshots',
-    summary: 'PreVote, CheckQuorum and log compaction',
+    summary: 'PreVote and log compaction',
     goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
     classMinutes: 50,
     lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
@@ -56,7 +56,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   {
     id: 'third-class',
     title: 'Class 3: Membership changes',
-    summary: 'Joint consensus and single-server changes',
+    summary: 'Adding and removing servers',
     goal: 'This class covers why majorities must overlap, joint consensus, and how to add, replace and remove servers.',
     classMinutes: 50,
     lessonIds: ['two-majorities', 'both-must-agree', 'a-new-server', 'replacing-a-server', 'removing-the-leader'],
