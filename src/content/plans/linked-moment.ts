@@ -62,9 +62,13 @@ function startOfRun(run: Run): PicturedMoment {
 }
 
 function momentOfRun(source: InlineLessonRun): PicturedMoment {
-  const { initial = [], commands } = source.run;
+  const { initial = [], commands, clock } = source.run;
   const hasEntries = initial.some(({ log }) => log.length > 0) || commands.some(({ name }) => name === 'write');
-  const focus: Focus = { views: hasEntries ? ['cluster', 'logs'] : ['cluster'], messages: [{ only: 'inFlight' }] };
+  // With the manual clock, old messages stay in flight and would clutter the picture.
+  const focus: Focus = {
+    views: hasEntries ? ['cluster', 'logs'] : ['cluster'],
+    messages: clock === 'manual' ? [] : [{ only: 'inFlight' }],
+  };
   return { source, marker: MARKER, since: MARKER, focus };
 }
 
