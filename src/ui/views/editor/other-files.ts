@@ -10,8 +10,7 @@ import { openLogFiles } from '../../store/your-raft/index.ts';
 const HEAD_BYTES = 65_536;
 const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
 
-<<<<<<< HEAD:src/ui/views/editor/other-files.ts
-/** Opens a plan in Teach, a history in its dialog, or logs in Your Raft. The first file decides. Returns false for any other file. */
+/** Opens a plan, an assignment, a history or logs. The first file decides. Returns false for any other file. */
 export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   const file = files[0]!;
   const firstBytes = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
@@ -19,17 +18,12 @@ export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   if (isPlanFile(head)) {
     await (await import('../../store/plans/index.ts')).planActions.importFile(file);
     actions.setPage('teach');
-=======
-/** Opens a history, logs or an assignment's file. The first file decides. Returns false if it is none of these. */
-export async function openHistoryOrLog(files: readonly File[]): Promise<boolean> {
-  const file = files[0]!;
-  const firstBytes = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
-  const head = new TextDecoder(detectEncoding(firstBytes)).decode(firstBytes);
+    return true;
+  }
   // A task that starts from a run is a scenario file, which the editor opens.
   if (/"assignment"\s*:\s*"(puzzle|quiz)"/.test(head)) {
     const problem = await (await import('../../store/assignments/index.ts')).openTaskFile(file);
     if (problem !== '') actions.showNotice(problem);
->>>>>>> e9850908 (Create, solve and grade assignments on the page):src/ui/views/editor/histories-and-logs.ts
     return true;
   }
   const isLog =
