@@ -17,28 +17,31 @@ import {
   type Problem,
   type ScenarioPlayer,
 } from './linked-moment.ts';
-import { planText } from './text.ts';
+import { planContentText } from './text.ts';
 
 export async function lessonOfItem(item: PlanItem, play: ScenarioPlayer): Promise<Lesson | Problem> {
   switch (item.kind) {
     case 'lesson':
-      return LESSONS.find(({ id }) => id === item.id) ?? { problem: planText.unknown('lesson', item.id) };
+      return LESSONS.find(({ id }) => id === item.id) ?? { problem: planContentText.unknown('lesson', item.id) };
     case 'scenario':
       return (
-        (await lessonOfScenario({ scenario: item.id }, play)) ?? { problem: planText.unknown('scenario', item.id) }
+        (await lessonOfScenario({ scenario: item.id }, play)) ?? {
+          problem: planContentText.unknown('scenario', item.id),
+        }
       );
     case 'scenarioFile':
-      return (await lessonOfScenario({ text: item.text }, play)) ?? { problem: planText.invalidScenario };
+      return (await lessonOfScenario({ text: item.text }, play)) ?? { problem: planContentText.invalidScenario };
     case 'run':
       return lessonOfRun(item.link, play);
     case 'quiz': {
       const question = QUIZ.find(({ id }) => id === item.id)?.variants[item.variant - 1];
-      if (question === undefined) return { problem: planText.unknown('quiz question', `${item.id}/${item.variant}`) };
-      return oneStepLesson(planText.quizQuestion, NO_PICTURE, question);
+      if (question === undefined)
+        return { problem: planContentText.unknown('quiz question', `${item.id}/${item.variant}`) };
+      return oneStepLesson(planContentText.quizQuestion, NO_PICTURE, question);
     }
     case 'question': {
       const picture = item.picture === undefined ? NO_PICTURE : await findLinkedMoment(item.picture, play);
-      return 'problem' in picture ? picture : oneStepLesson(planText.ownQuestion, picture, item);
+      return 'problem' in picture ? picture : oneStepLesson(planContentText.ownQuestion, picture, item);
     }
   }
 }
@@ -53,7 +56,7 @@ async function lessonOfScenario(source: LessonRunSource, play: ScenarioPlayer): 
 async function lessonOfRun(link: string, play: ScenarioPlayer): Promise<Lesson | Problem> {
   const target = await readLink(link);
   const sharedRun = target.kind === 'run' ? target.sharedRun : null;
-  const title = sharedRun?.title || planText.untitledRun;
+  const title = sharedRun?.title || planContentText.untitledRun;
   if (typeof sharedRun?.story !== 'object' || sharedRun.story.length === 0) {
     const picture = await findLinkedMoment(link, play);
     return 'problem' in picture ? picture : oneStepLesson(title, picture);
@@ -61,7 +64,7 @@ async function lessonOfRun(link: string, play: ScenarioPlayer): Promise<Lesson |
   const { run, end } = sharedRun;
   const story = sharedRun.story.map((step, index) => ({ ...step, index }));
   if (story.some(({ question }) => question !== null && correctOptions(question).length === 0))
-    return { problem: planText.noCorrectAnswer };
+    return { problem: planContentText.noCorrectAnswer };
   const metadata = readMetadata({ title, shows: defaultViewFor(run) });
   const markers = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
   return {

@@ -11,7 +11,7 @@ import { defaultRun, type Run, SIMULATOR_VERSION } from '../../sim/index.ts';
 import { LESSONS } from '../lessons/index.ts';
 import { slidesOf } from '../lessons/slides.ts';
 import type { InlineLessonRun, Lesson, LessonRunSource, RunMarker } from '../lessons/types.ts';
-import { planText } from './text.ts';
+import { planContentText } from './text.ts';
 
 /** Simulates a scenario. Resolves with null if it is unknown or invalid. */
 export type ScenarioPlayer = (
@@ -44,7 +44,7 @@ export async function findLinkedMoment(link: string, play: ScenarioPlayer): Prom
     case 'lesson':
       return momentOfLessonStep(target.lesson, target.step);
     default:
-      return { problem: target.kind === 'unreadable' ? target.problem : planText.notARun };
+      return { problem: target.kind === 'unreadable' ? target.problem : planContentText.notARun };
   }
 }
 
@@ -79,7 +79,7 @@ async function momentOfScenario(
   play: ScenarioPlayer,
 ): Promise<PicturedMoment | Problem> {
   const scenario = await play({ scenario: name });
-  if (scenario === null) return { problem: planText.unknown('scenario', name) };
+  if (scenario === null) return { problem: planContentText.unknown('scenario', name) };
   const { title, result } = scenario;
   if (position === null) return startOfRun(result.run);
   const { at, taken } = position;
@@ -88,13 +88,13 @@ async function momentOfScenario(
   );
   const recording = recordScenario({ run: { ...result.run, commands }, end: { at, after: taken }, title });
   const beginning = await play({ text: writeScenario(recording) });
-  if (beginning === null) return { problem: planText.invalidScenario };
+  if (beginning === null) return { problem: planContentText.invalidScenario };
   return momentOfRun(inlineRun(title, beginning.result.run, { [MARKER]: beginning.result.end }));
 }
 
 function momentOfLessonStep(id: string, stepId: string): PicturedMoment | Problem {
   const lesson = LESSONS.find((candidate) => candidate.id === id);
-  if (lesson === undefined) return { problem: planText.unknown('lesson', id) };
+  if (lesson === undefined) return { problem: planContentText.unknown('lesson', id) };
   const slides = slidesOf(lesson);
   const { runName, marker, since, focus } = slides.find(({ step }) => lesson.steps[step]!.id === stepId) ?? slides[0]!;
   return { source: lesson.runs[runName]!, marker, since, focus };

@@ -7,7 +7,7 @@ import { LESSON_PLANS } from '../lessons/index.ts';
 import type { Problem, ScenarioPlayer } from './linked-moment.ts';
 import { toPlan } from './ready-made.ts';
 import { resolveItem } from './resolve.ts';
-import { planText } from './text.ts';
+import { planContentText } from './text.ts';
 
 /** Accepts a whole URL, a hash, or the Teach page's section. Returns null if the link is not a plan's. */
 export async function loadLinkedPlan(link: string): Promise<PlanResult | null> {
@@ -16,7 +16,7 @@ export async function loadLinkedPlan(link: string): Promise<PlanResult | null> {
   const readyMadePlan = LESSON_PLANS.find(({ id }) => id === contents.id);
   return readyMadePlan
     ? { plan: toPlan(readyMadePlan) }
-    : { problem: planText.unknown('ready-made plan', contents.id) };
+    : { problem: planContentText.unknown('ready-made plan', contents.id) };
 }
 
 /** Returns the part of a pasted URL that a plan keeps, so that the plan works on any site. */

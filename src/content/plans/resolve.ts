@@ -3,7 +3,7 @@ import type { Plan, PlanItem } from '../../formats/plan/types.ts';
 import type { Lesson } from '../lessons/types.ts';
 import { lessonOfItem } from './item-lessons.ts';
 import type { ScenarioPlayer } from './linked-moment.ts';
-import { planText } from './text.ts';
+import { planContentText } from './text.ts';
 import { type TeachingTime, teachingTimeOf, totalTime } from './timing.ts';
 import { findShownSteps, needsPreviousStep, trimLesson } from './trimming.ts';
 
@@ -51,7 +51,7 @@ export async function resolveItem(item: PlanItem, play: ScenarioPlayer): Promise
   const wholeLesson = await lessonOfItem(item, play);
   const unavailable = { item, lesson: null, time: totalTime([]) };
   if ('problem' in wholeLesson) {
-    const title = item.kind === 'question' ? item.text : planText.unavailableItem;
+    const title = item.kind === 'question' ? item.text : planContentText.unavailableItem;
     return { ...unavailable, title, steps: [], problem: wholeLesson.problem };
   }
   const isQuestion = item.kind === 'quiz' || item.kind === 'question';
@@ -59,7 +59,7 @@ export async function resolveItem(item: PlanItem, play: ScenarioPlayer): Promise
   const skippedSteps = isQuestion ? [] : (item.skippedSteps ?? []);
   const steps = describeSteps(wholeLesson, skippedSteps);
   const lesson = trimLesson(wholeLesson, skippedSteps);
-  if (lesson.steps.length === 0) return { ...unavailable, title, steps, problem: planText.allStepsSkipped };
+  if (lesson.steps.length === 0) return { ...unavailable, title, steps, problem: planContentText.allStepsSkipped };
   return { item, title, steps, lesson, problem: '', time: teachingTimeOf(lesson) };
 }
 

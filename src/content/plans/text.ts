@@ -1,7 +1,7 @@
 /** The titles of generated slides, and the reasons why a plan or one of its items is unavailable. */
 import { shorten } from '../../formats/link/parameters.ts';
 
-export const planText = {
+export const planContentText = {
   ownQuestion: 'Question',
   quizQuestion: 'Quiz question',
   untitledRun: 'Untitled run',

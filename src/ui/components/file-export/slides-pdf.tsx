@@ -2,7 +2,7 @@
 import { lessonFromScenario } from '../../../content/lessons/from-scenario.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
 import type { Lesson, LessonRunSource } from '../../../content/lessons/types.ts';
-import { planText } from '../../../content/plans/text.ts';
+import { planContentText } from '../../../content/plans/text.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import { actions } from '../../store/index.ts';
 import { stillSceneQuery } from '../../store/lessons/slide-queries.ts';
@@ -43,7 +43,7 @@ async function fetchLessons(source: SlidesSource): Promise<{ title: string; less
   }
   const { resolvePlan } = await import('../../../content/plans/resolve.ts');
   const { lessons } = await resolvePlan(source.plan, actions.fetchPlayedScenario);
-  if (lessons.length === 0) throw new ExportProblem(planText.nothingToPresent);
+  if (lessons.length === 0) throw new ExportProblem(planContentText.nothingToPresent);
   return { title: source.plan.title, lessons };
 }
 

@@ -24,7 +24,7 @@ import type { OpenScenario, RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import { getCurrentStoryStepIndex } from '../run/story.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
-import { whyQuestionIncomplete } from '../scenarios/story-editor.ts';
+import { findIncompleteQuestion } from '../scenarios/story-editor.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { type AnswerActions, createAnswerActions, createEmptyHandCounts } from './answers.ts';
@@ -82,10 +82,6 @@ export interface LessonPlayer {
 
 type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'plan'>;
 const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
-
-/** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
-const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
-  scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
 
 type State = ViewState & RunState & LessonState;
 

@@ -1,7 +1,7 @@
 /** Prepares a plan for presenting. This module loads on demand. */
 import type { ScenarioPlayer } from '../../../content/plans/linked-moment.ts';
 import { resolvePlan } from '../../../content/plans/resolve.ts';
-import { planText } from '../../../content/plans/text.ts';
+import { planContentText } from '../../../content/plans/text.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { LessonPlayer } from './lesson-player.ts';
@@ -23,7 +23,7 @@ export async function openPlan(
   const part = itemIndexes.findIndex((i) => i >= firstItem);
   const problem =
     part < 0
-      ? planText.nothingToPresent
+      ? planContentText.nothingToPresent
       : await openPlanPart({ source, lessons, itemIndexes, part }, 'pushHistoryEntry');
   if (problem !== '') notices.show('problem', problem);
   return problem === '';

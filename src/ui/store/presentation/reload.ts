@@ -60,11 +60,10 @@ export async function restorePlace(
     if (await lessons.actions.openPlan(storedPlan.plan, slide.plan.item))
       lessons.jumpTo(slidePosition(getState().lesson!, slide.step, slide.phase));
     await lessons.whenSettled();
-  }
-  // After a reload during a detour, the URL names something other than the lesson.
-  else if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id)
+  } else if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id) {
+    // After a reload during a detour, the URL names something other than the lesson.
     await lessons.openAt(slide.lessonId, '', 'keepHistoryEntry');
-  else if (run !== null && !getState().lesson?.isFromScenario) {
+  } else if (run !== null && !getState().lesson?.isFromScenario) {
     if (getState().lesson !== null) lessons.actions.leaveLesson();
     await runs.load(run, false);
   }

@@ -105,6 +105,10 @@ export function whyQuestionIncomplete({ text, answers }: ScenarioQuestion): stri
   return filledAnswers.some(({ right }) => right) ? '' : scenarioText.noneRight;
 }
 
+/** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
+export const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
+  scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
+
 /** Returns the question without its empty answers, or null if it is incomplete. */
 export function toCompleteQuestion(question: ScenarioQuestion | null): ScenarioQuestion | null {
   if (question === null || whyQuestionIncomplete(question) !== '') return null;
