@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button, buttonClassName } from '../../kit/controls/index.ts';
+import { hasUnconfirmedAnswer } from '../../store/poll/student/joined-polls.ts';
 import { createStudentPoll } from '../../store/poll/student/student-poll.ts';
 import { CodeForm } from './CodeForm.tsx';
 import styles from './Join.module.css';
+import { MoreOptionsButton } from './MoreOptionsButton.tsx';
 import { PhoneSlideView } from './PhoneSlideView.tsx';
 import { hintText, mainStatusText, problemText } from './status-text.ts';
 import { joinText } from './text.ts';
@@ -37,6 +39,7 @@ export function JoinedPoll({ code, onJoin }: Props) {
             <b>{mainStatusText(state)}</b>
             <p className={problem === '' ? undefined : styles.problem}>{problem || hintText(state)}</p>
           </div>
+          {question?.isOpen && <MoreOptionsButton />}
         </footer>
       </>
     );
@@ -45,6 +48,7 @@ export function JoinedPoll({ code, onJoin }: Props) {
     <main className={styles.message}>
       <div role="status">
         <h1>{heading}</h1>
+        {status === 'ended' && hasUnconfirmedAnswer(answers) && <p>{joinText.unconfirmed}</p>}
         <p>{explanation}</p>
       </div>
       {status === 'outdated' && (

@@ -1,6 +1,6 @@
 /** Tells a student what to do now, and what has become of their answer. */
 import { questionText } from '../../components/question/text.ts';
-import { answerIn } from '../../store/poll/student/joined-polls.ts';
+import { answerIn, hasUnconfirmedAnswer } from '../../store/poll/student/joined-polls.ts';
 import type { StudentState } from '../../store/poll/student/student-poll.ts';
 import { joinText } from './text.ts';
 
@@ -29,9 +29,8 @@ export function mainStatusText({ slide, question, answers }: StudentState): stri
 /** Returns the most important problem, or '' if there is none. */
 export function problemText({ status, question, answers, hasStorageProblem }: StudentState): string {
   if (status !== 'connected') {
-    const isSending = answers.some(({ round }) => answerIn(answers, round)?.status === 'sending');
     const cause = status === 'waiting' ? joinText.instructorAway : joinText.reconnecting;
-    return isSending ? `${cause} ${joinText.keepOpen}` : cause;
+    return hasUnconfirmedAnswer(answers) ? `${cause} ${joinText.keepOpen}` : cause;
   }
   const newest = answers.findLast(({ round }) => round === question?.rounds.at(-1));
   if (newest?.status === 'late') return joinText.late(optionLetter(newest.option));

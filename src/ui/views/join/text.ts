@@ -34,6 +34,7 @@ export const joinText = {
   /** `rounds` are the positions of the rounds in which the student chose the option. */
   yourAnswerIn: (rounds: readonly number[]) =>
     `Your ${formatList(rounds.map(ordinal), 'and')} ${rounds.length > 1 ? 'answers' : 'answer'}`,
+  moreOptions: 'Answers',
   whyWrong: (letter: string) => `Why ${letter} is wrong:`,
 
   following: 'This page follows the slides.',
@@ -55,5 +56,6 @@ export const joinText = {
   reconnecting: 'Reconnecting…',
   instructorAway: 'Waiting for your instructor to reconnect.',
   keepOpen: 'Keep this page open, and your answer will be sent.',
+  unconfirmed: 'The poll ended before your last answer was confirmed, so that answer may not count.',
   storageProblem: 'This browser has a problem with saving your answers, so don’t reload the page.',
 } as const;

@@ -40,7 +40,7 @@ export async function encodeSlide(
   const slide: PhoneSlide = {
     kind,
     headline,
-    caption: [caption === question?.text ? '' : caption, comparison?.caption].filter(Boolean).join(' '),
+    caption: [caption === question?.text ? '' : caption, comparison?.caption].filter(Boolean).join('\n'),
     question: question === null ? '' : pollQuestionText(question),
     options: choices.map(({ text, detail = '', because = '' }) => ({
       text,

@@ -25,7 +25,7 @@ const JoinedPolls = v.object({ secret: id, polls: v.array(JoinedPoll) });
 
 export type SavedAnswer = v.InferOutput<typeof SavedAnswer>;
 export type JoinedPoll = v.InferOutput<typeof JoinedPoll>;
-export type JoinedPolls = v.InferOutput<typeof JoinedPolls>;
+type JoinedPolls = v.InferOutput<typeof JoinedPolls>;
 
 export const readJoinedPolls = (value: unknown): JoinedPolls | null => (v.is(JoinedPolls, value) ? value : null);
 
@@ -45,3 +45,6 @@ export function mergeAnswers(...answers: readonly SavedAnswer[]): SavedAnswer[] 
 /** Returns the answer that counts in a round, or that will count once it arrives. */
 export const answerIn = (answers: readonly SavedAnswer[], round: RoundId | undefined): SavedAnswer | undefined =>
   answers.findLast((answer) => answer.round === round && answer.status !== 'late');
+
+export const hasUnconfirmedAnswer = (answers: readonly SavedAnswer[]): boolean =>
+  answers.some(({ round }) => answerIn(answers, round)?.status === 'sending');

@@ -1,0 +1,117 @@
+/** A student's phone, with an instructor that the test controls directly. */
+import type { Page } from 'playwright/test';
+import { WebSocket } from 'ws';
+import type { Slide } from '../../../src/content/lessons/slides.ts';
+import type { PollAnswer } from '../../../src/formats/poll/types.ts';
+import { connectInstructor } from '../../../src/ui/store/poll/connection/instructor-connection.ts';
+import { createSecret } from '../../../src/ui/store/poll/connection/secret.ts';
+import { encodeSlide } from '../../../src/ui/store/poll/slide/encoding.ts';
+import type { Scene } from '../../../src/workers/simulation/scene/types.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { test } from '../../support/relay.ts';
+import { expect } from '../../support/test.ts';
+import { findTextProblems } from '../../support/text-layout.ts';
+
+const OPTIONS = [
+  { text: 'Two', because: 'Two is not a majority.' },
+  { text: 'Three', right: true },
+  { text: '<b>Five</b>' },
+];
+const QUESTION = { text: 'How many of five servers are a majority?', prompt: { kind: 'choice', answers: OPTIONS } };
+
+const slideOf = (kind: Slide['kind'], scene: Scene | null = null): Promise<string> =>
+  encodeSlide({ kind, headline: 'Majorities', caption: '', question: QUESTION } as unknown as Slide, OPTIONS, scene);
+
+const option = (page: Page, letter: string) => page.getByRole('button', { name: new RegExp(`^${letter}\\b`) });
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+test('a phone joins a poll, and keeps its answers through reloads and delays', async ({
+  page,
+  context,
+  relay,
+  pageErrors,
+}) => {
+  let code = '';
+  const answers: PollAnswer[] = [];
+  let judge: ((answer: PollAnswer) => boolean) | null = null;
+  const instructor = connectInstructor({
+    key: relay.key,
+    secret: createSecret(),
+    transport: { pageUrl: relay.url, WebSocket },
+    onStatus() {},
+    onParticipants() {},
+    onHosting: (poll) => ({ code } = poll),
+    onAnswers(batch) {
+      answers.push(...batch);
+      for (const answer of batch) if (judge) instructor.acknowledge([answer], judge(answer));
+    },
+  });
+  page.once('close', instructor.close);
+  const ask = (slide: string, rounds: string[], isOpen: boolean, correctOptions: number[] | null = null) =>
+    instructor.broadcast({ slide, question: { rounds, isOpen, correctOptions } });
+  const status = page.getByRole('status');
+  const question = await slideOf('question');
+
+  await test.step('a wrong code can be corrected, and no simulator starts', async () => {
+    await page.goto('join/000000');
+    await expect(page.getByRole('alert')).toContainText('No poll is running with the code 000 000');
+    await page.getByLabel('Join code').fill(`${code.slice(0, 3)} ${code.slice(3)}`);
+    await page.keyboard.press('Enter');
+    await expect(status).toContainText('You have joined the poll');
+    expect(page.workers()).toEqual([]);
+  });
+
+  await test.step('an answer survives a reload, and counts if its replacement is late', async () => {
+    ask(question, ['first'], true);
+    await option(page, 'A').click();
+    await option(page, 'C').click();
+    await expect(status).toContainText('Sending your answer C');
+    ask(question, ['first'], false);
+    judge = (answer) => answer.option === 0;
+    await page.reload();
+    await expect(status).toContainText('This round is closed. You answered A.');
+    await expect(status).toContainText('Your answer C came after the round closed');
+  });
+
+  await test.step('two tabs are one participant', async () => {
+    judge = () => true;
+    ask(question, ['first', 'second'], true);
+    const otherTab = await context.newPage();
+    await otherTab.goto(`#join/${code}`);
+    await option(otherTab, 'C').click();
+    await expect(status).toContainText('Your answer C was received.');
+    await otherTab.close();
+    await expect(option(page, 'A')).toContainText('Your first answer');
+    await expect(option(page, 'C')).toHaveText('C <b>Five</b> Your second answer');
+    expect(new Set(answers.map(({ participant }) => participant)).size).toBe(1);
+  });
+
+  await test.step('a damaged picture or slide can still be answered', async () => {
+    const focus = { views: ['logs'] };
+    ask(await slideOf('answer', { focus } as unknown as Scene), ['first', 'second'], true);
+    await expect(page.getByText('This picture can’t be shown here')).toBeVisible();
+    // React logs the error that the page has caught.
+    pageErrors.length = 0;
+    ask('damaged', ['first', 'second'], true);
+    await expect(page.getByText('This slide can’t be shown here')).toBeVisible();
+    await option(page, 'A').click();
+    await expect(status).toContainText('Your answer A was received.');
+  });
+
+  await test.step('the reveal marks the correct option, and explains a wrong answer', async () => {
+    ask(await slideOf('answer'), ['first', 'second'], false, [1]);
+    await expect(status).toContainText('The correct answer is B. You answered A.');
+    await expect(option(page, 'B')).toContainText('Correct');
+    await expect(page.getByText('Why A is wrong: Two is not a majority.')).toBeVisible();
+    await expectAccessible(page);
+    expect(await findTextProblems(page)).toEqual([]);
+  });
+
+  await test.step('after the poll, the student can open the app', async () => {
+    instructor.end();
+    await expect(status).toContainText('This poll has ended');
+    await page.getByRole('link', { name: 'Open Raftarium' }).click();
+    await expect(page).toHaveTitle(/^Learn/);
+  });
+});
