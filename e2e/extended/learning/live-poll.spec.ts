@@ -23,6 +23,7 @@ test('a poll counts every answer through two rounds, a reload and a relay restar
   page,
   browser,
   relay,
+  pageErrors,
 }) => {
   test.slow();
   const presentation = new Presentation(page);
@@ -54,6 +55,7 @@ test('a poll counts every answer through two rounds, a reload and a relay restar
 
   const openPhone = async () => {
     const phone = await browser.newPage({ viewport: { width: 390, height: 844 } });
+    phone.on('console', (message) => message.type() === 'error' && pageErrors.push(`phone: ${message.text()}`));
     await phone.goto(`${relay.url}#join/${code}`);
     return phone;
   };

@@ -41,9 +41,9 @@ test('hands are counted privately in the presentation and the notes, then reveal
     await expect(presentation.root.getByText('3 answers')).toBeVisible();
     // Going back a step by accident and then forward again keeps the counts.
     await page.keyboard.press('PageUp');
-    await expect(presentation.revealButton).toBeHidden();
+    await expect(presentation.button('Close the round')).toBeHidden();
     await presentation.advanceTo('asking');
-    await expect(presentation.revealButton).toBeVisible();
+    await expect(presentation.button('Close the round')).toBeVisible();
     await expect(presentation.root.getByText('3 answers')).toBeVisible();
     await expect(presentation.options.getByRole('img')).toHaveCount(0);
     await expectAccessible(page);
@@ -82,7 +82,7 @@ test('hands are counted privately in the presentation and the notes, then reveal
 
   await test.step('the correct answer is revealed, with the counts', async () => {
     await page.keyboard.press('Enter');
-    await expect(presentation.revealButton).toBeHidden();
+    await expect(presentation.root).not.toHaveAttribute('data-lesson', 'asking');
     await presentation.advanceTo('explaining');
     await expect(presentation.options).toHaveText([/^A .*80%$/, /^B .*20%$/, /^C .*0%$/]);
     await expect(presentation.options.first().getByRole('img', { name: 'Correct' })).toBeVisible();

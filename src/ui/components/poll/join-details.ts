@@ -1,4 +1,5 @@
 /** The ways to join a poll, as the class sees them. */
+import { formatJoinCode } from '../../../formats/poll/join-code.ts';
 import type { PollRoom } from '../../store/poll/instructor/index.ts';
 import { encodeQrCode, type QrCode } from '../sharing/qr-code.ts';
 
@@ -16,6 +17,6 @@ export function joinDetailsOf({ siteUrl, code }: PollRoom): JoinDetails {
   return {
     qrCode: joinUrl === '' ? null : encodeQrCode(`${siteUrl}#join/${code}`),
     address: joinUrl.replace(/^https?:\/\//, ''),
-    code: `${code.slice(0, 3)} ${code.slice(3)}`,
+    code: formatJoinCode(code),
   };
 }

@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
-import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
 import { countPictureParts, Picture } from '../picture/Picture.tsx';
@@ -15,7 +14,7 @@ import { type OptionControls, SlideOptions } from './SlideOptions.tsx';
 import styles from './SlideSurface.module.css';
 import { SlideSurface } from './SlideSurface.tsx';
 import { slideText } from './text.ts';
-import { violatedPropertyIn } from './violation.ts';
+import { violatedPropertyIn, warningOf } from './violation.ts';
 
 interface Props {
   readonly lesson: Lesson;
@@ -66,7 +65,6 @@ export function SlideView({
   // A split view shares no positions with the other slides, and it needs all the height that it can get.
   const footerHeight = content.isSplit ? footer.height : Math.max(footer.height, lessonFooterHeight);
   const hidesVerdicts = slide.kind === 'question';
-  const violatedProperty = scene === null || hidesVerdicts ? '' : violatedPropertyIn(scene);
   const isComplete = scene !== null && !isBusy && !isApproaching;
   // Without a picture, the options fill the slide as they do in a poll.
   const isPoll = choices.length > 0 && (poll !== undefined || slide.focus.views.length === 0);
@@ -81,13 +79,9 @@ export function SlideView({
       <SlideHeader
         {...{ size, controls, status }}
         headline={isApproaching ? lesson.title : headline}
-        warning={
-          violatedProperty === ''
-            ? disabledRulesSummary(scene === null ? [] : rulesDisabledThroughout(scene))
-            : slideText.violated(violatedProperty)
-        }
+        warning={scene === null ? '' : warningOf(scene, hidesVerdicts)}
         details={positionTexts(lesson, slide, !isApproaching && headline !== lesson.title)}
-        isViolation={violatedProperty !== ''}
+        isViolation={scene !== null && !hidesVerdicts && violatedPropertyIn(scene) !== ''}
       />
       {pollHeadings ? (
         <PollBody {...{ slide, scene, choices, size, poll, optionControls }} headings={pollHeadings} />
@@ -118,10 +112,6 @@ export function SlideView({
     </SlideSurface>
   );
 }
-
-/** A rule that is off in only one half of a split view is named by that half's title. */
-const rulesDisabledThroughout = ({ disabledRules, comparison }: Scene): Scene['disabledRules'] =>
-  disabledRules.filter((rule) => comparison?.scene.disabledRules.includes(rule) ?? true);
 
 /** Says where in the lesson and its plan the slide is, longest variant first. */
 function positionTexts(

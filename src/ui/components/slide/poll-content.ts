@@ -8,6 +8,7 @@ import { questionText } from '../question/text.ts';
 import { asSentence } from '../text/as-sentence.ts';
 import type { TextRun } from './layout.ts';
 import type { PollContent } from './poll-layout.ts';
+import { fitsHeader } from './SlideHeader.tsx';
 import { slideText } from './text.ts';
 
 export interface PollHeadings {
@@ -18,14 +19,11 @@ export interface PollHeadings {
   readonly question: string;
 }
 
-/** This many characters fit on two lines of the header. */
-const MAX_HEADLINE_LENGTH = 130;
-
 /** A poll has no footer for its question, so the question becomes the headline until an answer has its own. */
 export function pollHeadingsOf(lesson: Lesson, slide: Slide): PollHeadings {
   const question = pollQuestionText(slide.question!);
   const hasOwnHeadline = slide.headline !== lesson.title && slide.headline !== question;
-  if (question.length > MAX_HEADLINE_LENGTH || (slide.kind === 'answer' && hasOwnHeadline))
+  if (!fitsHeader(question) || (slide.kind === 'answer' && hasOwnHeadline))
     return { headline: slide.headline, captionTitle: '', question };
   return { headline: question, captionTitle: hasOwnHeadline ? asSentence(slide.headline) : '', question: '' };
 }

@@ -49,5 +49,5 @@ test('every scenario’s questions fit a poll', async () => {
     if ('result' in scenario)
       smallSlides.push(...findSmallSlides(lessonFromScenario(scenario, text, scenario.result)!));
   }
-  expect(smallSlides).toEqual([]);
+  expect(smallSlides, smallSlides.join('; ')).toEqual([]);
 });

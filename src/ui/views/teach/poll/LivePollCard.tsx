@@ -1,4 +1,5 @@
 import { useEffect, useId, useState } from 'react';
+import { GiftExportButton } from '../../../components/gift-export/GiftExportButton.tsx';
 import { useAsyncResult } from '../../../components/page/use-async-result.ts';
 import { ConnectionStatus, InstructorKeyForm } from '../../../components/poll/ConnectionStatus.tsx';
 import { JoinInstructions } from '../../../components/poll/JoinInstructions.tsx';
@@ -30,6 +31,9 @@ export function LivePollCard() {
         </p>
       )}
       <PastResults />
+      <p>
+        {livePollText.otherTools} <GiftExportButton>{livePollText.exportQuestions}</GiftExportButton>.
+      </p>
     </section>
   );
 }

@@ -20,6 +20,8 @@ export const livePollText = {
   download: 'Download results (CSV)',
   end: 'End poll',
   confirmEnd: 'End the poll? Its results stay here, and its join code stops working.',
+  otherTools: 'For other tools,',
+  exportQuestions: 'export the quiz questions',
   pastResults: (count: number) => `Past results (${count})`,
   resultsTitle: ({ startedAt }: PollResults) => formatTime(startedAt),
   resultsSummary: ({ isShowOfHands, questions }: PollResults) =>
