@@ -33,11 +33,13 @@ export function PollBody({ slide, scene, choices, size, poll, optionControls, he
   const isRevealed = slide.kind === 'answer';
   const rounds = poll?.rounds ?? [];
   const hasPanel = poll !== undefined && !isRevealed;
-  const { caption, paragraphs } = pollTextOf(slide, headings, choices, rounds.at(-1) ?? []);
+  const { headline, caption, paragraphs } = pollTextOf(slide, headings, choices, rounds.at(-1) ?? []);
   const partCount = scene === null || slide.focus.views.length === 0 ? 0 : countPictureParts(scene);
   const options = choices.map(optionText);
-  const layout = layOutPoll({ partCount, caption, paragraphs, options, hasPanel }, size);
+  const layout = layOutPoll({ headline, partCount, caption, paragraphs, options, hasPanel }, size);
   const { isStacked, pictureColumnWidth, pictureSize, isCaptionBelowPicture, textSize } = layout;
+  // The caption introduces a question, but it follows the question once it explains the answer.
+  const textAbove = isCaptionBelowPicture ? paragraphs : paragraphs.toSpliced(isRevealed ? 1 : 0, 0, caption);
   return (
     <div className={styles.body} data-stacked={isStacked || undefined}>
       {scene !== null && partCount > 0 && (
@@ -49,7 +51,7 @@ export function PollBody({ slide, scene, choices, size, poll, optionControls, he
         </div>
       )}
       <div className={styles.answers} style={{ fontSize: textSize }}>
-        {(isCaptionBelowPicture ? paragraphs : [caption, ...paragraphs]).map((runs, i) => (
+        {textAbove.map((runs, i) => (
           <Paragraph key={i} runs={runs} />
         ))}
         <PollOptions {...{ choices, rounds, layout, isRevealed }} controls={optionControls} />

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { MIN_TEXT_SIZE } from '../../geometry/picture/text.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
-import { countLines, HEADER_HEIGHT, MARGIN, SLIDE_SIZE, slideFormOf, slideTextWidth } from './layout.ts';
+import { countLines, HEADER_HEIGHT, MARGIN, slideFormOf, slideTextWidth } from './layout.ts';
 import styles from './SlideHeader.module.css';
 import { SlideText } from './SlideText.tsx';
 
@@ -25,9 +25,16 @@ const SEPARATOR = ' · ';
 const HEADLINE_SIZES = { full: [42, 40, 38, 36, 34, 32, 30], short: [34, 32, 30, 28, 26], narrow: [36, 32] } as const;
 const WRAPPED_HEADLINE_SIZE = 28;
 
-/** Whether a headline takes at most two lines next to the controls. */
-export const fitsHeader = (text: string): boolean =>
-  countLines([{ text, isBold: true }], SLIDE_SIZE.width - 2 * MARGIN.full - CONTROLS_WIDTH, WRAPPED_HEADLINE_SIZE) <= 2;
+/** The height of the second line and the padding, which matches the style sheet. */
+const HEIGHT_WITHOUT_HEADLINE = 44;
+
+/** Estimates the height of a header with controls. A headline that wraps makes it taller. */
+export function headerHeightOf(headline: string, size: ElementSize): number {
+  const form = slideFormOf(size);
+  const width = size.width - 2 * MARGIN[form] - CONTROLS_WIDTH;
+  const lineCount = countLines([{ text: headline, isBold: true }], width, WRAPPED_HEADLINE_SIZE);
+  return Math.max(HEADER_HEIGHT[form], HEIGHT_WITHOUT_HEADLINE + lineCount * WRAPPED_HEADLINE_SIZE * 1.2);
+}
 
 /** The dark bar at the top of a slide. The controls have their own space, so they never cover text. */
 export function SlideHeader({ size, headline, warning = '', details, isViolation, controls, status }: Props) {

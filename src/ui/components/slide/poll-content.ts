@@ -8,7 +8,6 @@ import { questionText } from '../question/text.ts';
 import { asSentence } from '../text/as-sentence.ts';
 import type { TextRun } from './layout.ts';
 import type { PollContent } from './poll-layout.ts';
-import { fitsHeader } from './SlideHeader.tsx';
 import { slideText } from './text.ts';
 
 export interface PollHeadings {
@@ -19,11 +18,14 @@ export interface PollHeadings {
   readonly question: string;
 }
 
+/** This many characters take three lines of the header. */
+const MAX_HEADLINE_LENGTH = 180;
+
 /** A poll has no footer for its question, so the question becomes the headline until an answer has its own. */
 export function pollHeadingsOf(lesson: Lesson, slide: Slide): PollHeadings {
   const question = pollQuestionText(slide.question!);
   const hasOwnHeadline = slide.headline !== lesson.title && slide.headline !== question;
-  if (!fitsHeader(question) || (slide.kind === 'answer' && hasOwnHeadline))
+  if (question.length > MAX_HEADLINE_LENGTH || (slide.kind === 'answer' && hasOwnHeadline))
     return { headline: slide.headline, captionTitle: '', question };
   return { headline: question, captionTitle: hasOwnHeadline ? asSentence(slide.headline) : '', question: '' };
 }
@@ -31,15 +33,16 @@ export function pollHeadingsOf(lesson: Lesson, slide: Slide): PollHeadings {
 /** `counts` are those of the last round. */
 export function pollTextOf(
   slide: Slide,
-  { captionTitle, question }: PollHeadings,
+  { headline, captionTitle, question }: PollHeadings,
   choices: readonly AnswerOption[],
   counts: readonly number[],
-): Pick<PollContent, 'caption' | 'paragraphs'> {
+): Pick<PollContent, 'headline' | 'caption' | 'paragraphs'> {
   const { text, prompt } = slide.question!;
   const isRevealed = slide.kind === 'answer';
   const hint = prompt.kind === 'log' && !isRevealed ? slideText.logOptionsHint : '';
   const sentences = [slide.caption === text ? '' : slide.caption, slide.comparison?.caption, hint];
   return {
+    headline,
     caption: [{ text: captionTitle, isBold: true }, { text: sentences.filter(Boolean).join(' ') }],
     paragraphs: [[{ text: question, isBold: true }], ...(isRevealed ? describeCommonMistake(choices, counts) : [])],
   };

@@ -2,11 +2,13 @@
 import { max, sum } from 'd3';
 import { MAX_VIEW_HEIGHT, MIN_VIEW_HEIGHT } from '../../geometry/picture/picture-size.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
-import { countLines, HEADER_HEIGHT, slideFormOf, slideTextWidth, type TextRun } from './layout.ts';
+import { countLines, slideTextWidth, type TextRun } from './layout.ts';
+import { headerHeightOf } from './SlideHeader.tsx';
 
 type Paragraphs = readonly (readonly TextRun[])[];
 
 export interface PollContent {
+  readonly headline: string;
   /** The number of parts in the picture, or 0 if the slide has none. */
   readonly partCount: number;
   /** The text that describes the picture. */
@@ -40,8 +42,6 @@ const LETTER_WIDTH = 50;
 const OPTION_PADDING = 9;
 const BARS_HEIGHT = 50;
 
-/** A headline on two lines makes the header this much taller. */
-const WRAPPED_HEADLINE_EXCESS = 4;
 const MIN_SIDE_BY_SIDE_WIDTH = 1200;
 const MIN_PICTURE_WIDTH = 600;
 /** A wider picture would put its views side by side. */
@@ -57,11 +57,11 @@ const heightOf = (runs: readonly TextRun[], width: number, fontSize: number): nu
   countLines(runs, width, fontSize) * fontSize * LINE_HEIGHT;
 
 export function layOutPoll(
-  { partCount, caption, paragraphs, options, hasPanel }: PollContent,
+  { headline, partCount, caption, paragraphs, options, hasPanel }: PollContent,
   size: ElementSize,
 ): PollLayout {
   const isStacked = size.width < MIN_SIDE_BY_SIDE_WIDTH;
-  const height = size.height - HEADER_HEIGHT[slideFormOf(size)] - WRAPPED_HEADLINE_EXCESS;
+  const height = size.height - headerHeightOf(headline, size);
   const pictureWidth = Math.round(
     isStacked
       ? size.width
