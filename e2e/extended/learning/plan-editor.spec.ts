@@ -65,5 +65,8 @@ test('a plan is built, reordered, trimmed, shared as a link and as a file, and p
     await expect(page.getByRole('region', { name: 'Linked plan' })).toContainText(/\d of \d+ steps/);
     await button('Present').click();
     await expect(page.locator('[data-presenting]')).toContainText('Which zebra wins?');
+    await page.keyboard.press('Escape');
+    await button('Continue the plan').click();
+    await expect(page.locator('[data-presenting]')).toContainText('Which zebra wins?');
   });
 });

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { PLAN_SECTION_PREFIX } from '../../../formats/link/page-paths.ts';
-import { useStore } from '../../store/index.ts';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { type CatalogContent, fetchCatalogContent } from '../../components/page/catalog-content.ts';
 import { Page } from '../../components/page/Page.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
@@ -21,14 +22,26 @@ import styles from './Teach.module.css';
 /** Escape in a text field cancels the typing, and must not leave the page. */
 const isTyping = () => document.activeElement?.matches('input:not([type=checkbox])') ?? false;
 
+function continuePlan(): void {
+  actions.setPage('run');
+  actions.startPresentation();
+}
+
 /** The page for instructors: lesson plans, the notes for every lesson and scenario, and tools for the classroom. */
 export function Teach() {
   const [content, retry] = useAsyncResult(fetchCatalogContent);
+  const hasOpenPlan = useStore(({ lesson }) => lesson?.plan !== undefined);
   return (
     <Page className={styles.page} title={teachText.title} onEscape={isTyping}>
       <div className={styles.header}>
         <h1>{teachText.title}</h1>
         <p>{teachText.sentence}</p>
+        {hasOpenPlan && (
+          <Button variant="primary" onClick={continuePlan}>
+            <icons.Play />
+            {teachText.continuePresenting}
+          </Button>
+        )}
         {content && (
           <PageLink page="teach" section={content.syllabus.topics[0]!.id} onClick={focusPanel}>
             {teachText.allNotes}

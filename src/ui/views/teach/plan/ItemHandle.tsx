@@ -35,7 +35,7 @@ export function ItemHandle(props: {
     event.preventDefault();
     if (to >= 0 && to < count) onMove(to);
   };
-  // The tooltip handles pointer events on the button itself.
+  // The wrapper starts the drag, because the tooltip replaces the button's own pointer handlers.
   return (
     <span className={styles.handle} onPointerDown={(event) => !menu && onPointerDown(event)}>
       <IconButton

@@ -51,7 +51,7 @@ export function PlanEditor({ content }: { readonly content: CatalogContent }) {
         <ItemList plan={plan} resolvedItems={resolvedItems} onEditQuestion={setQuestion} />
       )}
       <LatestMessage />
-      {plan.items.length > 0 && <PlanFooter plan={plan} resolvedItems={resolvedItems} />}
+      {plan.items.length > 0 && <PlanFooter key={`footer-${openId}`} plan={plan} resolvedItems={resolvedItems} />}
       {question && <QuestionDialog target={question} onClose={() => setQuestion(null)} />}
     </section>
   );
