@@ -6,7 +6,7 @@ export const PROTOCOL_VERSION = 1;
 /** The most characters in an encoded slide, which must be ASCII. */
 export const MAX_SLIDE_LENGTH = 100_000;
 /** The most answers or receipts in one message. */
-export const MAX_BATCH_SIZE = 250;
+const MAX_BATCH_SIZE = 250;
 /** The most browsers that can join one poll. */
 export const MAX_PARTICIPANTS = 2000;
 

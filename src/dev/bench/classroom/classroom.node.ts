@@ -27,7 +27,7 @@ const QUESTIONS = 10;
 /** The students answer this question while the relay is down. */
 const RESTART_AT_QUESTION = 7;
 /** This is larger than every slide of the built-in lessons. */
-const SLIDE_LENGTH = 8000;
+const SLIDE_LENGTH = 5000;
 
 const key = createSecret();
 const port = await freePort();
