@@ -37,13 +37,13 @@ export function PollBody({ slide, scene, choices, size, poll, optionControls, he
   const partCount = scene === null || slide.focus.views.length === 0 ? 0 : countPictureParts(scene);
   const options = choices.map(optionText);
   const layout = layOutPoll({ headline, partCount, caption, paragraphs, options, hasPanel }, size);
-  const { isStacked, pictureColumnWidth, pictureSize, isCaptionBelowPicture, textSize } = layout;
+  const { isStacked, pictureSize, isCaptionBelowPicture, textSize } = layout;
   // The caption introduces a question, but it follows the question once it explains the answer.
   const textAbove = isCaptionBelowPicture ? paragraphs : paragraphs.toSpliced(isRevealed ? 1 : 0, 0, caption);
   return (
     <div className={styles.body} data-stacked={isStacked || undefined}>
       {scene !== null && partCount > 0 && (
-        <div className={styles.picture} style={{ width: pictureColumnWidth }}>
+        <div className={styles.picture} style={{ width: pictureSize.width }}>
           <div style={{ flexBasis: pictureSize.height }}>
             <Picture scene={scene} hidesVerdicts={!isRevealed} {...pictureSize} />
           </div>

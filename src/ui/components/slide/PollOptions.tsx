@@ -36,7 +36,13 @@ export function PollOptions({ choices, rounds, layout: { optionTextSize, labelWi
         className={styles.options}
         aria-label={questionText.options}
         data-beside={labelWidth !== null || undefined}
-        style={{ fontSize: optionTextSize, '--label-width': `${labelWidth}px` } as CSSProperties}
+        style={
+          {
+            fontSize: optionTextSize,
+            '--option-count': choices.length,
+            '--label-width': `${labelWidth}px`,
+          } as CSSProperties
+        }
       >
         {choices.map((choice, option) => {
           const isCorrect = isRevealed && choice.right === true;

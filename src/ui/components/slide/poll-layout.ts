@@ -22,7 +22,6 @@ export interface PollContent {
 export interface PollLayout {
   /** In a narrow window, the columns are above each other and scroll. */
   readonly isStacked: boolean;
-  readonly pictureColumnWidth: number;
   readonly pictureSize: ElementSize;
   /** Otherwise, the caption goes above the options. */
   readonly isCaptionBelowPicture: boolean;
@@ -67,7 +66,6 @@ export function layOutPoll(
       ? size.width
       : Math.min(MAX_PICTURE_WIDTH, Math.max(MIN_PICTURE_WIDTH, (size.width - PANEL_WIDTH) * 0.56)),
   );
-  const pictureColumnWidth = partCount === 0 ? 0 : pictureWidth;
   const captionHeight = heightOf(caption, pictureWidth - 2 * PADDING, TEXT_SIZE) + PADDING;
   const isCaptionBelowPicture = partCount === 1 && height - captionHeight >= MIN_VIEW_HEIGHT;
   const pictureHeight = isStacked
@@ -77,7 +75,10 @@ export function layOutPoll(
         Math.max(MIN_VIEW_HEIGHT, height - (isCaptionBelowPicture ? captionHeight : 0)),
       );
 
-  const width = size.width - 2 * PADDING - (isStacked ? 0 : pictureColumnWidth + (hasPanel ? PANEL_WIDTH : 0));
+  const width =
+    size.width -
+    2 * PADDING -
+    (isStacked ? 0 : (partCount === 0 ? 2 * PADDING : pictureWidth) + (hasPanel ? PANEL_WIDTH : 0));
   const textAbove = isCaptionBelowPicture ? paragraphs : [caption, ...paragraphs];
   const sizes = OPTION_TEXT_SIZES.filter((fontSize) => partCount === 0 || fontSize <= MAX_SIZE_NEXT_TO_PICTURE);
   const attempts = sizes.flatMap((optionTextSize) => {
@@ -97,7 +98,6 @@ export function layOutPoll(
   const best = attempts.find(({ labelWidth, optionTextSize }) => labelWidth !== null && optionTextSize >= TEXT_SIZE);
   return {
     isStacked,
-    pictureColumnWidth,
     pictureSize: { width: pictureWidth, height: Math.floor(pictureHeight) },
     isCaptionBelowPicture,
     ...(best ?? attempts[0]!),
