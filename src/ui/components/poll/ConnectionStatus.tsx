@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { pollActions, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
 import styles from './poll.module.css';
@@ -31,10 +31,16 @@ export function ConnectionStatus() {
 /** The field is masked, because the screen may already be on the projector. */
 export function InstructorKeyForm({ submitLabel }: { readonly submitLabel: string }) {
   const id = useId();
+  const field = useRef<HTMLInputElement>(null);
+  // The form disappears while a key is checked, so a keyboard user would lose the focus after a typo.
+  useEffect(() => {
+    if (usePolls.getState().status === 'wrong-key' && document.activeElement === document.body) field.current!.focus();
+  }, []);
   return (
     <form className={styles.keyForm} action={(data) => pollActions.connect(String(data.get('key')))}>
       <label htmlFor={id}>{pollText.key}</label>
       <input
+        ref={field}
         id={id}
         name="key"
         type="password"

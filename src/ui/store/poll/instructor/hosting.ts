@@ -47,8 +47,9 @@ export function createHosting(
   let lastSlideNumber = 0;
   let lastBroadcastJson = '';
 
+  /** The stored key comes first, because another tab may have entered a newer one. */
   const getKey = (): string =>
-    (key ||= storage.load(INSTRUCTOR_KEY, (value) => (typeof value === 'string' ? value : null)) ?? '');
+    storage.load(INSTRUCTOR_KEY, (value) => (typeof value === 'string' ? value : null)) ?? key;
 
   function broadcast(): void {
     const { poll } = getState();
