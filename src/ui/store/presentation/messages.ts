@@ -15,6 +15,7 @@ const poll = v.object({
   counts: v.pipe(v.array(v.pipe(v.array(count), v.maxLength(64))), v.maxLength(64)),
   /** Whether Next closes the round. */
   closesRound: v.boolean(),
+  previousAsksAgain: v.boolean(),
   /** The number of connected students; null without a connected live poll. */
   participantCount: v.nullable(count),
 });

@@ -2,7 +2,7 @@
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import { askedQuestionOf } from '../poll/instructor/asked-question.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
-import { countRounds, lastRoundOf } from '../poll/instructor/rounds.ts';
+import { countRounds, lastRoundOf, previousAsksAgain, toResults } from '../poll/instructor/rounds.ts';
 import {
   type PollState,
   roundStatusOf,
@@ -63,7 +63,7 @@ export function linkPolls(store: SliceStore<State>, polls: Polls): PollLink {
       if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
       takeOver();
       const { poll } = polls.store.getState();
-      if (poll?.room && poll.questions.length === 0 && poll.room.secret !== introducedSecret) {
+      if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== introducedSecret) {
         introducedSecret = poll.room.secret;
         store.setState({ dialog: 'qrCode' });
       }
@@ -82,6 +82,7 @@ export function pollNotesOf(state: PollState): PollNotes {
       round: roundStatusOf(question),
       counts: question ? countRounds(question) : [],
       closesRound: selectClosesRound(state),
+      previousAsksAgain: state.isAsking && previousAsksAgain(question),
       participantCount: isConnected ? state.participantCount : null,
     },
   };

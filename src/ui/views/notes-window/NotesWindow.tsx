@@ -152,7 +152,11 @@ function Notes({ notes, connection, isConnected }: Props) {
       </div>
       <nav className={styles.remote} aria-label={notesWindowText.remote}>
         <Button unavailable={!isConnected} onClick={() => connection.sendCommand('previous')}>
-          {phase === 'free' ? notesWindowText.previousKeyEvent : notesWindowText.previous}
+          {phase === 'free'
+            ? notesWindowText.previousKeyEvent
+            : question?.poll?.previousAsksAgain
+              ? notesWindowText.askAgain
+              : notesWindowText.previous}
         </Button>
         <Button variant="primary" unavailable={!isConnected} onClick={() => connection.sendCommand('next')}>
           {phase === 'free'

@@ -38,7 +38,7 @@ export function QuestionNotes({
             {poll?.closesRound && (
               <Button onClick={() => connection.sendCommand('next')}>{notesWindowText.closeRound}</Button>
             )}
-            {poll?.round.isOpen === false && (
+            {poll?.round.isOpen === false && !poll.previousAsksAgain && (
               <Button onClick={() => connection.sendCommand('askAgain')}>{notesWindowText.askAgain}</Button>
             )}
             <Button onClick={() => connection.sendCommand('reveal')}>{notesWindowText.reveal}</Button>
@@ -70,7 +70,7 @@ function OptionList({ options, names, rounds }: ListProps) {
       {options.map(({ text, right: isCorrect }, i) => (
         <li key={i}>
           <b>{names[i]}</b> <SubscriptText text={text} />
-          {rounds.length > 0 && `: ${notesWindowText.counts(rounds.map((counts) => counts[i] ?? 0))}`}
+          {rounds.length > 0 && <b> ({notesWindowText.counts(rounds.map((counts) => counts[i] ?? 0))})</b>}
           {isCorrect && <b className={styles.right}> ✓ {notesWindowText.correct}</b>}
         </li>
       ))}

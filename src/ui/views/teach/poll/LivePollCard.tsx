@@ -1,10 +1,10 @@
-import { useEffect, useId, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { GiftExportButton } from '../../../components/gift-export/GiftExportButton.tsx';
 import { useAsyncResult } from '../../../components/page/use-async-result.ts';
 import { ConnectionStatus, InstructorKeyForm } from '../../../components/poll/ConnectionStatus.tsx';
 import { JoinInstructions } from '../../../components/poll/JoinInstructions.tsx';
 import { pollText } from '../../../components/poll/text.ts';
-import { Button, icons, recoverFocus } from '../../../kit/controls/index.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
 import { hasRelay } from '../../../store/poll/connection/relay-detection.ts';
 import { pollActions, type PollRoom, selectRoom, toResults, usePolls } from '../../../store/poll/instructor/index.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
@@ -19,10 +19,19 @@ export function LivePollCard() {
   const room = usePolls(selectRoom);
   const isUnsaved = usePolls((state) => state.isUnsaved);
   const [isRelayFound] = useAsyncResult(hasRelay);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const wasRunning = useRef(room !== null);
   useEffect(() => pollActions.resume('teachPage'), []);
+  // Starting or ending a poll removes the control that had the focus.
+  useEffect(() => {
+    if (wasRunning.current !== (room !== null) && document.activeElement === document.body) heading.current!.focus();
+    wasRunning.current = room !== null;
+  }, [room]);
   return (
     <section className={styles.card} aria-labelledby={id}>
-      <h2 id={id}>{livePollText.title}</h2>
+      <h2 id={id} ref={heading} tabIndex={-1}>
+        {livePollText.title}
+      </h2>
       <p>{room ? livePollText.running : livePollText.description}</p>
       {room ? <RunningPoll room={room} /> : isRelayFound ? <StartPoll /> : isRelayFound === false && <NoRelay />}
       {isUnsaved && (
@@ -92,8 +101,6 @@ function RunningPoll({ room }: { readonly room: PollRoom }) {
   const results = toResults(usePolls((state) => state.poll)!);
   const siteUrls = usePolls((state) => state.siteUrls);
   const [isEnding, setEnding] = useState(false);
-  // The button that started the poll is gone.
-  useEffect(() => void recoverFocus(), []);
   return (
     <>
       <div className={styles.join}>
