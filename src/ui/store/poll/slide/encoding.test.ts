@@ -15,7 +15,10 @@ import { decodeSlide, encodeSlide } from './encoding.ts';
 const draw = (scene: Scene, hidesVerdicts: boolean): string =>
   renderToStaticMarkup(createElement(Picture, { scene, width: 600, height: 880, hidesVerdicts }));
 
-test.each(LESSONS)('a phone draws the questions of $id like the projector, without their answers', async (lesson) => {
+/** These lessons have hidden violations, stale reads and leases, and split views. */
+const lessons = LESSONS.filter(({ id }) => ['figure-8', 'two-majorities', 'stale-read', 'leases'].includes(id));
+
+test.each(lessons)('a phone draws the slides of $id like the projector, without their answers', async (lesson) => {
   const loadScene = await createSceneLoader(lesson);
   for (const slide of slidesOf(lesson)) {
     const scene = await loadScene(slide);
@@ -26,7 +29,9 @@ test.each(LESSONS)('a phone draws the questions of $id like the projector, witho
     expect(draw(decoded.scene as Scene, isQuestion)).toBe(draw(scene, isQuestion));
     if (!isQuestion) continue;
     const json = JSON.stringify(decoded);
-    expect(json).not.toMatch(/"right"|"because":"[^"]|misconception|"isStale"|notLinearizable|"violations":\[\{|"won"/);
+    expect(json).not.toMatch(
+      /"right"|"because":"[^"]|misconception|"isStale"|notLinearizable|"violation"|"check"|"willBeOverwritten":true|"won"/,
+    );
     expect(json).not.toContain(slide.question!.because);
   }
 });

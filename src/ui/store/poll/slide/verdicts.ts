@@ -1,4 +1,6 @@
 /** Removes from a scene the conclusions that a picture hides while its question is open. */
+import type { EventOutcome } from '../../../../history/index.ts';
+import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { RunOutcome } from '../../../../workers/simulation/scene/outcome.ts';
 import type { TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
@@ -8,11 +10,18 @@ import { isStretched } from '../../../geometry/timeline/lease-overlaps.ts';
 const NO_OUTCOME: RunOutcome = { leader: null, electionCount: 0, hasChangedLeader: false };
 
 export function withoutVerdicts(scene: Scene): Scene {
-  const { logDetails, tally, timeline, comparison } = scene;
+  const { logs, activity, messages, clientOperations, logDetails, tally, timeline, comparison } = scene;
   return {
     ...scene,
     violations: [],
     linearizability: null,
+    logs: {
+      ...logs,
+      entries: logs.entries.map((cell) => ({ ...cell, isOnMajority: false, willBeOverwritten: false })),
+    },
+    activity: activity.map((each) => ({ ...each, recentOutcomes: each.recentOutcomes.map(withoutViolations) })),
+    messages: messages.map(messageWithoutViolations),
+    clientOperations: clientOperations.map(({ isStale: _isStale, ...operation }) => operation),
     logDetails: logDetails.map((details) => ({ ...details, conflictingApplication: null })),
     tally: { ...tally, decisions: tally.decisions.map(withoutResult) },
     timeline: timeline && timelineWithoutVerdicts(timeline),
@@ -22,6 +31,14 @@ export function withoutVerdicts(scene: Scene): Scene {
   };
 }
 
+const withoutViolations = (outcomes: readonly EventOutcome[]): readonly EventOutcome[] =>
+  outcomes.filter(({ what }) => what !== 'violates');
+
+const messageWithoutViolations = <Message extends SceneMessage>(message: Message): Message => ({
+  ...message,
+  outcomes: withoutViolations(message.outcomes),
+});
+
 function withoutResult(decision: TallyDecision): TallyDecision {
   if ('hasFailedCheck' in decision) return { ...decision, hasFailedCheck: false };
   if (decision.kind === 'replicas') return { ...decision, status: 'unknown' };
@@ -30,6 +47,7 @@ function withoutResult(decision: TallyDecision): TallyDecision {
 
 const timelineWithoutVerdicts = (timeline: SceneTimeline): SceneTimeline => ({
   ...timeline,
+  messages: timeline.messages.map(messageWithoutViolations),
   operations: timeline.operations.map(({ isStale: _isStale, linearizationPoint: _point, ...operation }) => operation),
   leases: timeline.leases.map((lease) => (isStretched(lease, timeline) ? { ...lease, until: Infinity } : lease)),
 });
