@@ -9,7 +9,7 @@ import type { TextProblem } from '../scenario/file/problem.ts';
 import { readScenario } from '../scenario/file/reader.ts';
 import { serverId, serverName } from '../scenario/values/schemas.ts';
 import { solvePuzzle } from './puzzle.ts';
-import { openingSteps, writeStudentTask } from './run-task.ts';
+import { writeStudentTask } from './run-task.ts';
 import { puzzleFileSchema, quizFileSchema } from './schema.ts';
 import type { Assignment, StudentAssignment } from './types.ts';
 
@@ -142,9 +142,8 @@ function askedContents(assignment: StudentAssignment): unknown {
       return [firstIndex, ...servers.map(({ text, term, isDown }) => [text, term, isDown])];
     }
     case 'run': {
-      const { initialRun, steps, expect } = assignment.scenario;
-      const verbs = openingSteps(steps).flatMap(({ action }) => action?.verb ?? []);
-      return [initialRun.seed, initialRun.options.servers, verbs, expect.map(({ name, value }) => [name, value])];
+      const { cluster, steps, expect } = JSON.parse(writeStudentTask(assignment)) as Readonly<Record<string, unknown>>;
+      return [cluster, steps, expect];
     }
   }
 }

@@ -130,7 +130,7 @@ describe('downloads', () => {
       {
         '1student_11_link.html': canvasPage(1, `<meta http-equiv="Refresh" content="0; url=${a}" />`),
         '2student_LATE_12_text.html': canvasPage(2, 'Sorry'),
-        '3student_13_4711_link.webloc': `bplist00\0${b}\b\0`,
+        '3student_13_47110_link.webloc': `bplist00\0${b}\b\0`,
         '3student_13_text.html': canvasPage(3, 'See the file.'),
       },
     ],
@@ -146,7 +146,12 @@ describe('downloads', () => {
     expect(summaryOf(Object.fromEntries(Object.entries(files).map(([path, text]) => [`hw/${path}`, text])))).toEqual(
       CLASS,
     );
-    expect(summaryOf({ 'hw.zip': zip(files) })).toEqual(CLASS);
+    expect(summaryOf({ 'hw_3_20261005_all.zip': zip(files) })).toEqual(CLASS);
+  });
+
+  test('keeps a second attempt under the student’s name', () => {
+    const files = { 'Student 1.txt': `first try ${a}\nsecond try ${b}`, 'Student 2/a.txt': a, 'Student 2/b.txt': b };
+    expect(summaryOf(files)).toEqual(['Student 1: A', 'Student 1: B', 'Student 2: A', 'Student 2: B']);
   });
 
   test('explains why a file cannot be used', () => {

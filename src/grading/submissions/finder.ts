@@ -1,7 +1,7 @@
 /** Finds each student's submission in a set of files. */
 import type { FoundSubmission, SubmittedFile } from '../types.ts';
 import { isJunk, isSpreadsheet, openFile, type SubmittedDocument } from './documents.ts';
-import { countLineBreaks, distinctLinks, linksIn } from './links.ts';
+import { distinctLinks, linksIn } from './links.ts';
 import { type ListEntry, readList } from './list.ts';
 import { findLmsStudent, type LmsStudent } from './lms.ts';
 import { cleanName } from './text.ts';
@@ -10,6 +10,9 @@ export const NO_LINK_IN_FILE = 'The file does not contain a link to a submission
 export const NO_LINK_IN_ROW = 'There is no link to a submission for this name.';
 
 const MAX_LIST_ROWS = 10_000;
+const MAX_LIST_CELLS = 30 * MAX_LIST_ROWS;
+/** A file or a folder with more submissions than this is assumed to cover several students. */
+const USUAL_MAX_ATTEMPTS = 2;
 const MAX_LINKS_PER_STUDENT = 20;
 
 const missing = (name: string, source: string, problem: string): FoundSubmission => ({
@@ -25,7 +28,7 @@ export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmissio
   const rootLength = commonFolder(documents).length;
   const groups = new Map<unknown, { readonly students: LmsStudent[]; readonly documents: SubmittedDocument[] }>();
   for (const document of documents) {
-    const student = findLmsStudent(document);
+    const student = findLmsStudent(document, rootLength);
     const folder = isSpreadsheet(document.path) ? '' : folderOf(document.path.slice(rootLength));
     const key = student?.key ?? (folder || document);
     const group = groups.get(key) ?? { students: [], documents: [] };
@@ -36,9 +39,9 @@ export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmissio
   return [...groups].flatMap(([key, group]) => {
     const student = group.students.find(({ isFullName }) => isFullName) ?? group.students[0];
     if (student !== undefined) return submissionsOfStudent(student.name, group.documents);
-    // A folder with one submission belongs to a student. A folder with several has a file for each student.
-    const inFolder = typeof key === 'string' ? submissionsOfStudent(baseName(key), group.documents) : [];
-    if (inFolder.length === 1) return inFolder;
+    // A folder belongs to one student, unless it has so many submissions that it must be a class.
+    const inFolder = typeof key === 'string' ? submissionsOfStudent(baseName(key), group.documents) : null;
+    if (inFolder !== null && inFolder.length <= USUAL_MAX_ATTEMPTS) return inFolder;
     return group.documents.flatMap((document) => submissionsInFile(document, documents.length === 1));
   });
 }
@@ -60,23 +63,23 @@ function commonFolder(files: readonly { readonly path: string }[]): string {
 }
 
 function submissionsInFile(document: SubmittedDocument, isOnlyFile: boolean): FoundSubmission[] {
-  const { path, kind, text, title } = document;
-  if (kind !== 'text') return submissionsOfStudent(baseName(path), [document]);
-  if (countLineBreaks(text) > 10 * MAX_LIST_ROWS) return [tooManyRows(path)];
-  const entries = readList(text, isSpreadsheet(path));
-  const namedLinks = entries.filter(({ name, links }) => name !== '' && links.length > 0);
-  const hasSeveralStudents = title === undefined && new Set(namedLinks.map(({ links }) => links[0])).size > 1;
-  const hasSeveralLinks = distinctLinks(linksIn(text).map((link) => ({ link }))).length > MAX_LINKS_PER_STUDENT;
-  const isList =
-    path === '' || isSpreadsheet(path) || hasSeveralStudents || hasSeveralLinks || (isOnlyFile && /\.txt$/i.test(path));
-  if (!isList) return submissionsOfStudent(baseName(path), [document]);
-  const submissions = submissionsInList(path, entries);
+  const { path, kind, text } = document;
+  const linkCount = kind === 'text' ? distinctLinks(linksIn(text)).length : 0;
+  const isAlwaysList = path === '' || isSpreadsheet(path) || (isOnlyFile && (linkCount > 1 || /\.txt$/i.test(path)));
+  if (kind !== 'text' || (!isAlwaysList && linkCount <= USUAL_MAX_ATTEMPTS))
+    return submissionsOfStudent(baseName(path), [document]);
+  if (text.split(/[\n\t;,|"]/, MAX_LIST_CELLS + 1).length > MAX_LIST_CELLS) return [tooManyRows(path)];
+  const submissions = submissionsInList(path, readList(text, isSpreadsheet(path)));
   if (submissions.length > MAX_LIST_ROWS) return [tooManyRows(path)];
   return submissions.length > 0 ? submissions : [missing('', path || 'Pasted text', NO_LINK_IN_FILE)];
 }
 
 const tooManyRows = (path: string): FoundSubmission =>
-  missing('', path || 'Pasted text', `The list is too long. The limit is ${MAX_LIST_ROWS} submissions.`);
+  missing(
+    '',
+    path || 'Pasted text',
+    `The list is too large. The limit is ${MAX_LIST_ROWS} rows of a few columns each.`,
+  );
 
 function submissionsInList(path: string, entries: readonly ListEntry[]): FoundSubmission[] {
   const seenEntries = new Set<string>();
@@ -92,9 +95,13 @@ function submissionsInList(path: string, entries: readonly ListEntry[]): FoundSu
 /** A student's other files, such as screenshots, are ignored if any file has a submission. */
 function submissionsOfStudent(rawName: string, documents: readonly SubmittedDocument[]): FoundSubmission[] {
   const name = cleanName(rawName);
-  const links = distinctLinks(documents.filter(({ kind }) => kind === 'text').flatMap(linksWithSources));
+  const sources = linkSources(documents);
   const submissions = [
-    ...links.map(({ link, source }): FoundSubmission => ({ name, source, content: { kind: 'link', link } })),
+    ...distinctLinks([...sources.keys()]).map((link): FoundSubmission => ({
+      name,
+      source: sources.get(link)!,
+      content: { kind: 'link', link },
+    })),
     ...documents
       .filter(({ kind }) => kind === 'json')
       .map(({ path, text }): FoundSubmission => ({
@@ -112,6 +119,13 @@ function submissionsOfStudent(rawName: string, documents: readonly SubmittedDocu
   return [missing(name, (unreadable ?? documents[0]!).path, unreadable?.text ?? NO_LINK_IN_FILE)];
 }
 
-function linksWithSources({ path, text }: SubmittedDocument): { readonly link: string; readonly source: string }[] {
-  return text.split(/[\n\v]/).flatMap((line, i) => linksIn(line).map((link) => ({ link, source: `${path}:${i + 1}` })));
+/** Maps each link to the file and line where it first appears. */
+function linkSources(documents: readonly SubmittedDocument[]): ReadonlyMap<string, string> {
+  const sources = new Map<string, string>();
+  for (const { path, text } of documents.filter(({ kind }) => kind === 'text')) {
+    for (const [i, line] of text.split(/[\n\v]/).entries()) {
+      for (const link of linksIn(line)) if (!sources.has(link)) sources.set(link, `${path}:${i + 1}`);
+    }
+  }
+  return sources;
 }

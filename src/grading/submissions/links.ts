@@ -59,6 +59,8 @@ export function repairLinks(rawText: string): string {
 
 /** Returns each link as a hash, without the text that follows it. */
 export function linksIn(text: string): string[] {
+  // Most lines and cells have no link, and `matchAll` is slow to start.
+  if (!/[#%]/.test(text)) return [];
   return Array.from(text.matchAll(LINK), ([, path, rawDigits]) => {
     const digits = cleanUpHash(rawDigits!);
     // A damaged header can state any length, and the link's reader explains what is wrong with it.
@@ -68,11 +70,11 @@ export function linksIn(text: string): string[] {
 }
 
 /** Drops one student's repeated links, the shortened text of a hyperlink, and a quoted link to the assignment. */
-export function distinctLinks<Item extends { readonly link: string }>(items: readonly Item[]): Item[] {
+export function distinctLinks(links: readonly string[]): string[] {
+  const uniqueLinks = [...new Set(links)];
   // In sorted order, a link directly precedes any longer link that starts with it.
-  const sortedLinks = [...new Set(items.map(({ link }) => link))].sort();
-  const wholeLinks = sortedLinks.filter((link, i) => sortedLinks[i + 1]?.startsWith(link) !== true);
+  const shortenedLinks = new Set(uniqueLinks.toSorted().filter((link, i, sorted) => sorted[i + 1]?.startsWith(link)));
+  const wholeLinks = uniqueLinks.filter((link) => !shortenedLinks.has(link));
   const submittedLinks = wholeLinks.filter((link) => !link.startsWith('#assignment/'));
-  const remainingLinks = new Set(submittedLinks.length > 0 ? submittedLinks : wholeLinks);
-  return items.filter(({ link }) => remainingLinks.delete(link));
+  return submittedLinks.length > 0 ? submittedLinks : wholeLinks;
 }

@@ -34,10 +34,12 @@ export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
         ? nameInColumns(row, nameColumns, header!.cells.length)
         : guessName(row, firstLinkRow?.linkColumn ?? 1),
     ),
-    links: distinctLinks(row.cells.flatMap(linksIn).map((link) => ({ link }))).map(({ link }) => link),
+    links: distinctLinks(row.cells.flatMap(linksIn)),
   }));
   const isTable = (firstLinkRow ?? header)?.cells[1] !== undefined;
-  return (isTable ? entries : entriesOfProse(entries)).filter(({ name, links }) => name !== '' || links.length > 0);
+  return (isTable ? entries : entriesOfProse(entries)).filter(
+    ({ name, links }) => /[\p{L}\d]/u.test(name) || links.length > 0,
+  );
 }
 
 function isHeader({ cells }: TableRow): boolean {

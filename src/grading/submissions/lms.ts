@@ -13,11 +13,17 @@ export interface LmsStudent {
 const MOODLE = /^(.+)_(\d+)_assignsubmission_/;
 /** `Homework 1_student1_attempt_2026-10-05-14-30-00`, followed by `.txt` for the receipt or by `_` and a file name. */
 const BLACKBOARD = /^.+_([^_]+)_attempt_\d{4}(?:-\d\d){5}/;
-/** `lastfirst_LATE_4711_815_file.txt`, or `lastfirst_4711_link.html` or `_text.html` for an entry on the page. */
-const CANVAS = /^([^_]+)_(?:late_)?(\d+)_(?:\d{3,}_.|(?:link|text)\.html$)/i;
+/** `lastfirst_LATE_4711_81500_file.txt`, or `lastfirst_4711_link.html` or `_text.html` for an entry on the page. */
+const CANVAS = /^([^_]+)_(?:late_)?(\d+)_(?:\d{5,}_.+\.\w+$|(?:link|text)\.html$)/i;
 
-export function findLmsStudent(document: SubmittedDocument): LmsStudent | null {
-  for (const part of document.path.split('/')) {
+/** `rootLength` is the length of the folder that all documents share. */
+export function findLmsStudent(document: SubmittedDocument, rootLength: number): LmsStudent | null {
+  // The instructor's own name for that folder or archive can look like one of Canvas's.
+  const rootParts = document.path
+    .slice(0, rootLength)
+    .split('/')
+    .filter((part) => !CANVAS.test(part));
+  for (const part of [...rootParts, ...document.path.slice(rootLength).split('/')]) {
     const student = studentInName(part, document);
     if (student !== null) return student;
   }

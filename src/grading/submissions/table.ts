@@ -9,7 +9,7 @@ export interface TableRow {
   readonly linkColumn: number;
 }
 
-const DELIMITERS = ['\t', ';', ','];
+const DELIMITERS = ['\t', ';', ',', '|'];
 
 /** Returns the rows that are not blank. Text that is not a table has one cell per line. */
 export function readTable(text: string, isSpreadsheet: boolean): readonly TableRow[] {

@@ -17,6 +17,7 @@ import { collectSubmissions } from './submissions.ts';
 
 const EXIT_CODES: Readonly<Record<GradeRow['status'], number>> = { passed: 0, failed: 1, unreadable: 2 };
 const MAX_NAME_WIDTH = 32;
+const NO_RUN_IN_FILE = 'The file does not contain a link to a run.';
 
 export async function gradeCommand(
   names: readonly string[],
@@ -67,9 +68,7 @@ async function checkRuns(
   taskName: string,
   terminal: Terminal,
 ): Promise<number> {
-  const runs = submissions.filter(({ content }) => content.kind !== 'missing' || content.problem !== NO_LINK_IN_ROW);
-  if (runs.length === 0)
-    return printUnreadable(submissions[0]!.source.replace(/:\d+$/, ''), [NO_RUN_IN_FILE], terminal);
+  const runs = withoutBlankRows(submissions);
   let exitCode = 0;
   for (const [i, submission] of runs.entries()) {
     const { source } = submission;
@@ -87,7 +86,20 @@ async function checkRuns(
   return exitCode;
 }
 
-const NO_RUN_IN_FILE = 'The file does not contain a link to a run.';
+/** Drops the rows of a list that have no link. A list without any link becomes one submission with a problem. */
+function withoutBlankRows(submissions: readonly FoundSubmission[]): FoundSubmission[] {
+  const isBlank = ({ content }: FoundSubmission): boolean =>
+    content.kind === 'missing' && content.problem === NO_LINK_IN_ROW;
+  const fileOf = ({ source }: FoundSubmission): string => source.replace(/:\d+$/, '');
+  const reportedFiles = new Set(submissions.filter((submission) => !isBlank(submission)).map(fileOf));
+  return submissions.flatMap((submission): FoundSubmission | [] => {
+    if (!isBlank(submission)) return submission;
+    const source = fileOf(submission);
+    if (reportedFiles.has(source)) return [];
+    reportedFiles.add(source);
+    return { name: '', source, content: { kind: 'missing', problem: NO_LINK_IN_FILE } };
+  });
+}
 
 function printReport({ rows, total }: GradeReport, terminal: Terminal): void {
   const nameWidth = rows.reduce((width, { name }) => Math.max(width, Math.min(name.length, MAX_NAME_WIDTH)), 0);
