@@ -17,4 +17,7 @@ type DecompressionStream = ByteTransform;
 declare const CompressionStream: new (format: 'deflate' | 'deflate-raw') => CompressionStream;
 declare const DecompressionStream: new (format: 'deflate' | 'deflate-raw' | 'gzip') => DecompressionStream;
 declare const TextEncoder: new () => { encode(text: string): Uint8Array<ArrayBuffer> };
-declare const TextDecoder: new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string };
+declare const TextDecoder: new (
+  encoding: string,
+  options: { fatal: boolean },
+) => { decode(bytes: Uint8Array, options?: { stream: boolean }): string };

@@ -70,8 +70,8 @@ describe('lists', () => {
       `1, Student\t${a}`,
     ])
       expect(summaryOf({ 'list.csv': text })).toEqual(['1, Student: A']);
-    const windowsText = Buffer.from(`name;link\n"Étudiant ""1""";${a}`, 'latin1');
-    expect(summaryOf({ 'list.csv': windowsText })).toEqual(['Étudiant "1": A']);
+    const windowsText = Buffer.from(`name;link\n"\x8atudént ""1""";${a}`, 'latin1');
+    expect(summaryOf({ 'list.csv': windowsText })).toEqual(['Študént "1": A']);
   });
 
   test('keeps the same link under two names', () => {

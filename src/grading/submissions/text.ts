@@ -9,7 +9,8 @@ export function decodeLeniently(bytes: Uint8Array): string {
   try {
     text = new TextDecoder(encoding, { fatal: encoding === 'utf-8' }).decode(bytes);
   } catch {
-    text = new TextDecoder('windows-1252', { fatal: false }).decode(bytes);
+    // Without `stream`, some versions of Node decode Latin-1 instead, which lacks letters such as Š.
+    text = new TextDecoder('windows-1252', { fatal: false }).decode(bytes, { stream: true });
   }
   return text.replaceAll(/\r\n?/g, '\n');
 }

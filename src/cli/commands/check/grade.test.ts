@@ -103,6 +103,13 @@ test('keeps names as text in the CSV file and on the terminal', async () => {
   expect(out).not.toContain('\u001b');
 });
 
+test('keeps the saved grades if an argument is mistyped', async () => {
+  const [task, grades] = [files.writeFile('task.json', writeAssignment(quiz)), files.writeFile('saved.csv', 'saved')];
+  const result = await callCli('check', files.path('typo.csv'), '--expect', task, '--csv', grades);
+  expect(result).toMatchObject({ code: 2, err: expect.stringContaining('File not found') });
+  expect(readFileSync(grades, 'utf8')).toBe('saved');
+});
+
 test('computes the key of a log puzzle, and leaves it out of the students’ copy', async () => {
   const servers = ['1 2 4', '1 2', '1 2', '1', '1 3'].map((log) => ({ log }));
   const puzzle = read(JSON.stringify({ raftarium: 1, assignment: 'puzzle', title: 'Figure 8', servers }));

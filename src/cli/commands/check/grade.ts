@@ -36,6 +36,11 @@ export async function gradeCommand(
   if (task.kind === 'run' && csvName === undefined && !hasSubmissionLinks)
     return checkRuns(submissions, task, taskName, terminal);
 
+  // A mistyped argument is not a student, and must not replace the saved grades.
+  for (const { source, content } of submissions) {
+    if (content.kind === 'missing' && names.includes(source) && statUserPath(resolveUserPath(source)) === undefined)
+      throw new UsageError(content.problem);
+  }
   const rows: GradeRow[] = [];
   for (const [i, submission] of submissions.entries()) {
     terminal.progress(`Grading ${i + 1} of ${submissions.length}`);
