@@ -30,8 +30,11 @@ export function usePointAnchor({ x, y, opensUpward = false }: ViewportPoint) {
   );
 }
 
-/** The Playground stays in the document, hidden, while another page is open. */
-const isRendered = (element: Element): boolean => element.getClientRects().length > 0;
+/**
+ * The Playground stays in the document, hidden, while another page is open. Its `main` never has a box of its own, so
+ * the parent decides.
+ */
+const isRendered = (main: Element): boolean => main.parentElement!.getClientRects().length > 0;
 
 /**
  * Returns the portal props for a popup. It renders in its owner's dialog if there is one, and otherwise in `main`,
