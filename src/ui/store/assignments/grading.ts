@@ -36,7 +36,11 @@ const text = {
   stopped: 'Grading stopped unexpectedly. Try again, or use the “raftarium check” command.',
   nothingFound: 'No submissions were found. Each student needs a file or a line with the link from “Hand in”.',
   crashed: 'The simulator stopped while it replayed this submission.',
-  replaced: (count: number) => `The new grades replace ${pluralize(count, 'row', 'rows')} with the same name.`,
+  added: (count: number, replacedCount: number) =>
+    `Added ${pluralize(count, 'row', 'rows')} to the grades` +
+    (replacedCount > 0
+      ? `, and removed ${pluralize(replacedCount, 'earlier row', 'earlier rows')} with the same name.`
+      : '.'),
 };
 
 export function createGrading(
@@ -83,12 +87,15 @@ export function createGrading(
     reloadAssignments();
     const saved = useSavedAssignments.getState().list.find((item) => item.id === id);
     if (saved === undefined) return;
+    const isUngraded = ({ status }: GradeRow) => status === 'unreadable';
     const newKeys = new Set(rows.map(studentKey));
-    const keptRows = saved.grades.filter((row) => !newKeys.has(studentKey(row)));
+    const gradedKeys = new Set(rows.filter((row) => !isUngraded(row)).map(studentKey));
+    // A missing or damaged link never replaces a grade.
+    const keptRows = saved.grades.filter((row) => !(isUngraded(row) ? newKeys : gradedKeys).has(studentKey(row)));
     saveAssignment({ ...saved, grades: [...keptRows, ...rows] });
-    const replacedCount = saved.grades.length - keptRows.length;
-    if (replacedCount > 0)
-      showNotice(text.replaced(replacedCount), { label: 'Undo', run: () => saveAssignment(saved) });
+    if (saved.grades.length === 0) return;
+    const undo = { label: 'Undo', run: () => saveAssignment(saved) };
+    showNotice(text.added(rows.length, saved.grades.length - keptRows.length), undo);
   }
 
   return { useGrading, gradeBatch, cancelGrading: () => stop(IDLE) };

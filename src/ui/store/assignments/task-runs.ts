@@ -19,7 +19,7 @@ export interface TaskRuns {
 const SAVE_DELAY_MS = 300;
 const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
 
-const untoldScenario = (title: string): OpenScenario => ({ name: '', title, story: [], acts: [], text: '' });
+const scenarioWithoutStory = (title: string): OpenScenario => ({ name: '', title, story: [], acts: [], text: '' });
 
 const toRunAt = (
   { run, moment, end }: Pick<SharedRun, 'run' | 'moment' | 'end'>,
@@ -51,7 +51,7 @@ export function createTaskRuns(
     const played = await actions.fetchPlayedScenario({ text });
     if (played === null) return 'The start of the task could not be simulated. Reload the page and try again.';
     const { run, end } = played.result;
-    const scenario = { ...untoldScenario(title), acts: run.commands, assignment: link };
+    const scenario = { ...scenarioWithoutStory(title), acts: run.commands, assignment: link };
     // Undo must not remove the actions that lead to the task's start.
     return showOnceOpen(runs.switchToPrebuiltRun(toRunAt({ run, moment: end, end }, scenario)));
   }
@@ -84,10 +84,10 @@ export function createTaskRuns(
       const { run } = loadWork(workId(task));
       if (run === null) return startTask(task, link);
       // The instructor may have sent a new link with a corrected title or instructions.
-      const scenario = { ...untoldScenario(task.title), ...run.scenario, title: task.title, assignment: link };
+      const scenario = { ...scenarioWithoutStory(task.title), ...run.scenario, title: task.title, assignment: link };
       return open({ ...run, scenario });
     },
-    openSubmittedRun: (sharedRun) => open(toRunAt(sharedRun, untoldScenario(sharedRun.title))),
+    openSubmittedRun: (sharedRun) => open(toRunAt(sharedRun, scenarioWithoutStory(sharedRun.title))),
     autosaveTask,
   };
 }

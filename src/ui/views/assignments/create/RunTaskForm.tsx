@@ -23,7 +23,7 @@ const MAX_LISTED_ACTIONS = 50;
 
 /** Creates a task from the run that is open in the Playground. */
 export function RunTaskForm(): ReactNode {
-  const { run, clock, eventsAtNow } = useStoreFields('run', 'clock', 'eventsAtNow');
+  const { run, clock, eventsAtNow, headline } = useStoreFields('run', 'clock', 'eventsAtNow', 'headline');
   const facts = useStoreFields('servers', 'logs', 'membership', 'violations');
   const draft = useDraft();
   const pastActions = run!.commands.filter(({ at, after }) => (at - clock || after - eventsAtNow) < 0);
@@ -55,8 +55,8 @@ export function RunTaskForm(): ReactNode {
       remarks={<TaskChecks task={checkedTask} hasSolution={Boolean(chosenStart)} />}
     >
       <p className={layout.hint}>
-        Students continue the run that is open in your Playground ({run!.options.servers} servers, seed {run!.seed}). To
-        test the task, solve it there, and let it start before your solution.
+        Students continue the run that is open in your Playground. It has seed {run!.seed} and shows “{headline.text}”.
+        If you have solved the task there, let students start before your solution.
       </p>
       <div className={layout.row}>
         <PageLink page="run" className={buttonClassName()}>
@@ -132,7 +132,12 @@ function TaskChecks({ task, hasSolution }: { readonly task: string; readonly has
       <Remark tone="warning">The start already meets the goals, so students would pass without doing anything.</Remark>
     );
   const grade = solutionReply?.value;
-  if (!grade) return <Remark tone="success">The start doesn’t meet the goals yet, so students have work to do.</Remark>;
+  if (!grade)
+    return (
+      <Remark tone="success">
+        The start doesn’t meet the goals yet, so students have work to do. Solve the task once before you hand it out.
+      </Remark>
+    );
   return grade.status === 'passed' ? (
     <Remark tone="success">Your own run solves the task. Students don’t get the part after the start.</Remark>
   ) : (

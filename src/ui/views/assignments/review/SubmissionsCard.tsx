@@ -30,7 +30,7 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
           className={layout.control}
           aria-label="List of names and links"
           placeholder="Or paste a list, with a name and a link on each line"
-          rows={2}
+          rows={4}
           wrap="off"
           spellCheck={false}
           value={list}

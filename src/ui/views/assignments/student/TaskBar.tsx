@@ -5,7 +5,7 @@ import { formatClock } from '../../../../narration/core/numbers.ts';
 import { PageLink } from '../../../components/page/PageLink.tsx';
 import { usePausedMoment } from '../../../hooks/use-share-link.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { Button, buttonClassName } from '../../../kit/controls/index.ts';
+import { Button, buttonClassName, Dialog } from '../../../kit/controls/index.ts';
 import { autosaveTask, gradingClient, startTask } from '../../../store/assignments/index.ts';
 import { actions } from '../../../store/index.ts';
 import layout from '../shared/layout.module.css';
@@ -26,12 +26,11 @@ export function TaskBar({ link }: { readonly link: string }): ReactNode {
 }
 
 function Bar({ task, link }: { readonly task: RunAssignment; readonly link: string }): ReactNode {
-  const [isHandingIn, setIsHandingIn] = useState(false);
+  const [dialog, setDialog] = useState<'none' | 'startOver' | 'handIn'>('none');
+  const close = () => setDialog('none');
   useEffect(() => autosaveTask(task, link), [task, link]);
   const goals = goalSentences(task.scenario.expect);
   const goalsText = goals.join(' ');
-  const startOver = async () =>
-    actions.showNotice((await startTask(task, link)) || 'The task is back at its start. Undo returns to your run.');
   return (
     <section className={styles.bar} aria-label="Your task">
       <p>
@@ -44,13 +43,40 @@ function Bar({ task, link }: { readonly task: RunAssignment; readonly link: stri
         <PageLink page="assignment" section={link} className={buttonClassName()}>
           Instructions
         </PageLink>
-        <Button onClick={() => void startOver()}>Start over</Button>
-        <Button variant="primary" onClick={() => setIsHandingIn(true)}>
+        <Button onClick={() => setDialog('startOver')}>Start over</Button>
+        <Button variant="primary" onClick={() => setDialog('handIn')}>
           Hand in
         </Button>
       </div>
-      {isHandingIn && <HandInRun task={task} onClose={() => setIsHandingIn(false)} />}
+      {dialog === 'startOver' && <StartOverDialog task={task} link={link} onClose={close} />}
+      {dialog === 'handIn' && <HandInRun task={task} onClose={close} />}
     </section>
+  );
+}
+
+function StartOverDialog(props: {
+  readonly task: RunAssignment;
+  readonly link: string;
+  readonly onClose: () => void;
+}): ReactNode {
+  const { task, link, onClose } = props;
+  const startOver = async () => {
+    onClose();
+    const problem = await startTask(task, link);
+    if (problem !== '') actions.showNotice(problem);
+  };
+  return (
+    <Dialog title="Start over?" closeLabel="Close" onClose={onClose}>
+      <div className={layout.stack}>
+        <p>The task returns to its start, which replaces your saved work.</p>
+        <div className={layout.row}>
+          <Button variant="primary" onClick={() => void startOver()}>
+            Start over
+          </Button>
+          <Button onClick={onClose}>Cancel</Button>
+        </div>
+      </div>
+    </Dialog>
   );
 }
 
