@@ -42,6 +42,9 @@ export function availableTimelineHeight(size: WindowSize): number {
   return Math.max(MIN_TIMELINE_HEIGHT, Math.min(MAX_TIMELINE_HEIGHT, spareHeight));
 }
 
+/** The usual height of the bar with an assignment's goals, in a narrow window. */
+export const TASK_BAR_HEIGHT = 96;
+
 /** A collapsed sheet shows only the panel's tabs. */
 export const COLLAPSED_SHEET_HEIGHT = 45;
 const PHONE_SHEET_HEIGHT = 218;
@@ -62,7 +65,7 @@ const MIN_CLUSTER_HEIGHT = 280;
 const MIN_PHONE_CLUSTER_HEIGHT = 185;
 const MIN_SHORT_WIDTH_FOR_LOGS = 840;
 
-/** `occupiedHeight` is the combined height of the timeline and the bottom sheet, as far as they are showing. */
+/** `occupiedHeight` is the combined height of the timeline, the bottom sheet and a task's bar, as far as they are showing. */
 export function logsPlacementOf(size: WindowSize, occupiedHeight: number): LogsPlacement {
   const sharedHeight = size.height - occupiedHeight - STACKED_LOGS_HEIGHT;
   switch (layoutOf(size)) {

@@ -6,6 +6,7 @@ import {
   layoutOf,
   logsPlacementOf,
   STACKED_LOGS_HEIGHT,
+  TASK_BAR_HEIGHT,
 } from '../../geometry/frame-layout.ts';
 import { selectShowsScenarioQuestion } from '../../hooks/use-scenario-story.ts';
 import { useIsTimelineOpen, useScreenClass, useWindowSize } from '../../hooks/use-screen.ts';
@@ -57,6 +58,7 @@ export function PlaygroundFrame({
   const { historyView, singleView } = useStoreFields('historyView', 'singleView');
   const isLoading = useStore((state) => state.phase === 'loading');
   const hasQuestion = useStore(selectShowsScenarioQuestion);
+  const taskBarHeight = useStore(({ scenario }) => (scenario?.assignment ? TASK_BAR_HEIGHT : 0));
   const isSheet = hasBottomSheet(layout);
   const [panelSize, resizePanel] = usePanelSize(panelKind);
   const isCovered = isSheet && panelSize === 'full';
@@ -68,7 +70,7 @@ export function PlaygroundFrame({
     panelSize === 'collapsed'
       ? COLLAPSED_SHEET_HEIGHT
       : halfSheetHeight(windowSize, panelKind === 'lesson' || hasQuestion);
-  const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0);
+  const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0) + taskBarHeight;
   const hidesLogs = showsSpaceTime || Boolean(picture) || (layout === 'phone' && panelKind === 'welcome');
   const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
   const canSwitchView = logsPlacement === 'instead' && !isCovered;

@@ -34,6 +34,8 @@ export function RunTaskForm(): ReactNode {
   // The chosen action is gone if the instructor has opened another run since.
   const chosenStart = positions[draft.start];
   const start = chosenStart ?? { at: clock, after: eventsAtNow };
+  const hasLaterActions = pastActions.length < run!.commands.length;
+  const solutionEnd = chosenStart ? 'now' : hasLaterActions ? 'recordedEnd' : null;
   const goals = draft.goals ?? [suggestFirstGoal(facts, !chosenStart)];
   const setGoals = (newGoals: readonly Goal[]) => useDraft.setState({ goals: newGoals });
 
@@ -52,7 +54,7 @@ export function RunTaskForm(): ReactNode {
     <AssignmentForm
       defaultTitle={DEFAULT_TITLE}
       result={result}
-      remarks={<TaskChecks task={checkedTask} hasSolution={Boolean(chosenStart)} />}
+      remarks={<TaskChecks task={checkedTask} solutionEnd={solutionEnd} />}
     >
       <p className={layout.hint}>
         Students continue the run that is open in your Playground. It has seed {run!.seed} and shows “{headline.text}”.
@@ -114,15 +116,20 @@ function describeAction({ name, args }: RunCommand): string {
 }
 
 /** Says whether the task is too easy, and whether the rest of the instructor's run solves it. */
-function TaskChecks({ task, hasSolution }: { readonly task: string; readonly hasSolution: boolean }): ReactNode {
+function TaskChecks(props: {
+  readonly task: string;
+  /** Where the instructor's own solution ends, or null if the run has none. */
+  readonly solutionEnd: 'now' | 'recordedEnd' | null;
+}): ReactNode {
+  const { task, solutionEnd } = props;
   const check = useCallback(() => {
-    const { run, eventCount, clock } = useStore.getState();
-    const moment = { events: eventCount, now: clock };
+    const { run, eventCount, clock, recordedEnd } = useStore.getState();
+    const moment = solutionEnd === 'recordedEnd' ? recordedEnd : { events: eventCount, now: clock };
     return Promise.all([
       gradingClient.request({ type: 'startMeetsGoals', task }),
-      hasSolution ? gradingClient.request({ type: 'gradeRun', task, run: run!, moment }) : null,
+      solutionEnd ? gradingClient.request({ type: 'gradeRun', task, run: run!, moment }) : null,
     ]);
-  }, [task, hasSolution]);
+  }, [task, solutionEnd]);
   const [startReply, solutionReply] = useLatestResult(check) ?? [];
   if (startReply === undefined) return <Remark tone="warning">Checking the task…</Remark>;
   if (!startReply?.ok)
