@@ -15,7 +15,7 @@ import { useLatestResult } from '../shared/use-latest-result.ts';
 import { AssignmentForm, type FormResult, toFormResult } from './AssignmentForm.tsx';
 import { useDraft } from './draft.ts';
 import { GoalRow } from './GoalRow.tsx';
-import { type Goal, suggestFirstGoal, suggestGoal, toExpectations } from './goals.ts';
+import { type Goal, suggestGoal, suggestGoals, toExpectations } from './goals.ts';
 
 const DEFAULT_TITLE = 'Raft task';
 /** Only the latest actions are offered as a start, because a run can have thousands. */
@@ -36,7 +36,7 @@ export function RunTaskForm(): ReactNode {
   const start = chosenStart ?? { at: clock, after: eventsAtNow };
   const hasLaterActions = pastActions.length < run!.commands.length;
   const solutionEnd = chosenStart ? 'now' : hasLaterActions ? 'recordedEnd' : null;
-  const goals = draft.goals ?? [suggestFirstGoal(facts, !chosenStart)];
+  const goals = draft.goals ?? suggestGoals(facts, !chosenStart);
   const setGoals = (newGoals: readonly Goal[]) => useDraft.setState({ goals: newGoals });
 
   const expect = toExpectations(goals);
@@ -54,7 +54,17 @@ export function RunTaskForm(): ReactNode {
     <AssignmentForm
       defaultTitle={DEFAULT_TITLE}
       result={result}
-      remarks={<TaskChecks task={checkedTask} solutionEnd={solutionEnd} />}
+      remarks={
+        <>
+          {!chosenStart && facts.violations.length > 0 && (
+            <Remark tone="warning">
+              The run already violates a safety property. Every submission fails unless the goals list each violated
+              property.
+            </Remark>
+          )}
+          <TaskChecks task={checkedTask} solutionEnd={solutionEnd} />
+        </>
+      }
     >
       <p className={layout.hint}>
         Students continue the run that is open in your Playground. It has seed {run!.seed} and shows “{headline.text}”.

@@ -1,4 +1,5 @@
 /** The goals that the form offers, their values in the open run, and their conversion to a task's expectations. */
+import { isCoveredBy } from '../../../../formats/scenario/check-names.ts';
 import type { ScenarioExpectation } from '../../../../formats/scenario/types.ts';
 import { catalog, isEarlyCheck, type State } from '../../../store/index.ts';
 
@@ -26,6 +27,9 @@ export interface GoalKind {
 
 const SAFETY_PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
 const ROLES = ['follower', 'candidate', 'leader', 'down'];
+
+const violatedProperties = ({ violations }: RunFacts): readonly string[] =>
+  SAFETY_PROPERTIES.map(({ id }) => id).filter((id) => violations.some(({ check }) => isCoveredBy(check, id)));
 
 const leaderOf = ({ servers }: RunFacts): number =>
   servers
@@ -103,8 +107,7 @@ export const GOAL_KINDS = {
   breaks: {
     label: 'A property is violated',
     choices: () => SAFETY_PROPERTIES.map(({ id, label }) => [id, label]),
-    suggest: ({ violations }) =>
-      (SAFETY_PROPERTIES.find(({ id }) => violations.some(({ check }) => check === id)) ?? SAFETY_PROPERTIES[0]!).id,
+    suggest: (facts) => violatedProperties(facts)[0] ?? SAFETY_PROPERTIES[0]!.id,
     toValue: (text) => [text],
   },
   linearizable: {
@@ -127,10 +130,12 @@ export const suggestGoal = (facts: RunFacts, kind: Goal['kind'], server: number)
 });
 
 /** A task that starts now needs a goal that doesn't hold yet. Otherwise the rest of the run is its solution. */
-export function suggestFirstGoal(facts: RunFacts, startsNow: boolean): Goal {
-  if (!startsNow) return suggestGoal(facts, facts.violations.length > 0 ? 'breaks' : 'leader', 1);
+export function suggestGoals(facts: RunFacts, startsNow: boolean): readonly Goal[] {
+  // A submission fails if it has a violation that the goals don't list.
+  const violations = violatedProperties(facts).map((value): Goal => ({ kind: 'breaks', server: 1, value }));
+  if (!startsNow) return violations.length > 0 ? violations : [suggestGoal(facts, 'leader', 1)];
   const follower = facts.servers.slice(1).find(({ role, status }) => role !== 'leader' && status === 'up');
-  return { kind: 'leader', server: 1, value: follower ? `S${follower.id}` : '' };
+  return [{ kind: 'leader', server: 1, value: follower ? `S${follower.id}` : '' }, ...violations];
 }
 
 /** A file has one expectation of each kind, so goals of the same kind are merged. */
