@@ -46,7 +46,7 @@ test('two tabs keep each other’s assignments, and the same file is saved only 
   ]);
 });
 
-test('an assignment that storage refuses stays available, and is stored with the next change', () => {
+test('an assignment that doesn’t fit in storage stays available, and is stored with the next change', () => {
   const { browser, storage } = createBrowser();
   const assignments = createSavedAssignments(storage);
   browser.isFull = true;

@@ -41,7 +41,7 @@ const gradeRowSchema = v.object({
 const storedSchema = v.record(v.string(), v.object({ task: v.string(), grades: v.array(gradeRowSchema) }));
 
 export function createSavedAssignments(storage: DeviceStorage): SavedAssignments {
-  /** The changes that storage has refused, by id. Null is a deletion. */
+  /** The changes that could not be stored, by id. Null is a deletion. */
   const unstoredChanges = new Map<string, SavedAssignment | null>();
   const loadList = (): readonly SavedAssignment[] =>
     [
