@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { countRounds, pollActions, selectQuestion, usePolls } from '../../store/poll/instructor/index.ts';
+import { countRounds, pollActions, selectQuestion, usePolls } from '../../store/instructor-polls.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';

@@ -5,7 +5,7 @@
  * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
  */
 import { actions, useStore, type State } from '../../store/index.ts';
-import { pollActions } from '../../store/poll/instructor/index.ts';
+import { pollActions } from '../../store/instructor-polls.ts';
 import { selectIsControlledByHand, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { shortcuts, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
-import { pollActions, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
+import { pollActions, selectRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './poll.module.css';
 import { pollText } from './text.ts';
 

@@ -1,6 +1,6 @@
 /** The ways to join a poll, as the class sees them. */
 import { formatJoinCode } from '../../../formats/poll/join-code.ts';
-import type { PollRoom } from '../../store/poll/instructor/index.ts';
+import type { PollRoom } from '../../store/instructor-polls.ts';
 import { encodeQrCode, type QrCode } from '../sharing/qr-code.ts';
 
 interface JoinDetails {

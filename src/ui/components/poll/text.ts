@@ -1,6 +1,6 @@
 /** Text for a live poll that the Teach page and the presentation share. */
 import { pluralize } from '../../../narration/index.ts';
-import type { PollState } from '../../store/poll/instructor/index.ts';
+import type { PollState } from '../../store/instructor-polls.ts';
 
 type Status = PollState['status'];
 

@@ -1,6 +1,6 @@
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { selectClosesRound, usePolls } from '../../store/poll/instructor/index.ts';
+import { selectClosesRound, usePolls } from '../../store/instructor-polls.ts';
 import { isOnLastSlide } from '../../store/presentation/slide-positions.ts';
 import styles from './projector.module.css';
 import { nextActionOf } from './next-action.ts';

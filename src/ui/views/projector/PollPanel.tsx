@@ -9,7 +9,7 @@ import {
   selectQuestion,
   selectRoom,
   usePolls,
-} from '../../store/poll/instructor/index.ts';
+} from '../../store/instructor-polls.ts';
 import { keepFocus } from './ClickerButtons.tsx';
 import styles from './PollPanel.module.css';
 import { projectorText } from './text.ts';

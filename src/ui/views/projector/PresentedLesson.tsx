@@ -9,7 +9,7 @@ import {
   selectQuestion,
   selectRoom,
   usePolls,
-} from '../../store/poll/instructor/index.ts';
+} from '../../store/instructor-polls.ts';
 import { LessonSlide } from './LessonSlide.tsx';
 import { PollPanel, PollProblem } from './PollPanel.tsx';
 import { HandCountStatus, useHandControls } from './show-of-hands.tsx';

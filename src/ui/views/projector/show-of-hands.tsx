@@ -4,7 +4,7 @@ import { questionText } from '../../components/question/text.ts';
 import type { OptionControls } from '../../components/slide/SlideOptions.tsx';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
-import { pollActions, roundStatusOf, selectQuestion, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
+import { pollActions, roundStatusOf, selectQuestion, selectRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 

@@ -1,4 +1,4 @@
-import type { RoundStatus } from '../../store/poll/instructor/index.ts';
+import type { RoundStatus } from '../../store/instructor-polls.ts';
 
 export const projectorText = {
   presentation: 'Presentation',

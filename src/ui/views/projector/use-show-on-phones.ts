@@ -3,7 +3,7 @@ import type { Slide } from '../../../content/lessons/slides.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { choicesOf } from '../../components/slide/footer-content.ts';
 import type { OpenLesson } from '../../store/index.ts';
-import { askedQuestionOf, pollActions, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
+import { askedQuestionOf, pollActions, selectRoom, usePolls } from '../../store/instructor-polls.ts';
 import { encodeSlide } from '../../store/poll/slide/encoding.ts';
 
 /** Returns a function that sends a slide of this lesson to the phones, or undefined without a live poll. */

@@ -3,7 +3,7 @@ import { ConnectionStatus } from '../../components/poll/ConnectionStatus.tsx';
 import { JoinInstructions } from '../../components/poll/JoinInstructions.tsx';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { useStore } from '../../store/index.ts';
-import { type PollRoom, selectRoom, usePolls } from '../../store/poll/instructor/index.ts';
+import { type PollRoom, selectRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './JoinPollDialog.module.css';
 import { QrCodeDialog } from './QrCodeDialog.tsx';
 import { shareText } from './text.ts';
