@@ -24,22 +24,22 @@ test('a plan is built, reordered, trimmed, shared as a link and as a file, and p
     await expect(page.getByRole('dialog')).toContainText('Mark at least one of the options as correct.');
     await page.getByRole('checkbox', { name: 'Option B is correct' }).check();
     await button('Add to the plan').click();
-    await expectRows('A normal election', 'Log replication', 'zebra');
+    await expectRows('A normal election', 'Replicating', 'zebra');
   });
 
   await test.step('dragging and the arrow keys reorder, and clearing a step trims', async () => {
     await button(/^Move Which zebra/).dragTo(rows.first(), { targetPosition: { x: 10, y: 2 } });
-    await expectRows('zebra', 'A normal election', 'Log replication');
+    await expectRows('zebra', 'A normal election', 'Replicating');
     await button(/^Move A normal election/).press('ArrowDown');
     await expect(button('Move A normal election, item 3 of 3')).toBeFocused();
     await button('Trim: A normal election').click();
     await editor.getByRole('checkbox').first().click();
     await expect(rows.last()).toContainText(/\d of \d+ steps/);
-    await button('Remove Log replication').click();
+    await button(/^Remove Replicating/).click();
     await expectAccessible(page);
     await button('Undo').click();
     await page.reload();
-    await expectRows('zebra', 'Log replication', 'A normal election');
+    await expectRows('zebra', 'Replicating', 'A normal election');
   });
 
   const link = await editor.getByRole('textbox', { name: 'Link to Lecture 1' }).inputValue();
