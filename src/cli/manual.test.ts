@@ -89,7 +89,9 @@ describe('the links in the manual', () => {
   const links = codeExamples
     .filter(({ marker }) => marker !== 'output')
     .flatMap(({ text }) => text.match(/(?<=^|example\.org\S*)#(?:[a-z]|1\w)[^\s"']*/g) ?? [])
-    .filter((text) => !text.includes('<'));
+    .filter((text) => !text.includes('<'))
+    // A student's poll page opens instead of the app, so the app's link reader never sees its links.
+    .filter((text) => !/^#join(\/\d{6})?$/.test(text));
 
   test('are found', () => expect(links.length).toBeGreaterThan(15));
 
