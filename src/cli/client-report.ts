@@ -5,7 +5,7 @@ import type { SimOperation } from '../sim/state/operation.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';
 import { plural, pluralize } from '../sim/util/english.ts';
 import type { World } from '../sim/index.ts';
-import { clientCommandText } from '../sim/state/state-machine.ts';
+import { clientCommandText } from '../sim/state/command-text.ts';
 import { timeText } from '../sim/util/time.ts';
 
 const MAX_SHOWN_OPERATIONS = 10;

@@ -4,7 +4,8 @@ export type { ClientResponse, ClientRequest, Envelope, MessageFate } from './sta
 export type { World } from './state/world.ts';
 export { forkWorld, linkIndex, nodeOf } from './state/world.ts';
 export type { DiskWrite, SimNode, ServerStatus, ServerTimer } from './state/node.ts';
-export { createWorld, defaultRun, type WorldOptions } from './world-factory.ts';
+export { defaultRun } from './default-run.ts';
+export { createWorld, type WorldOptions } from './world-factory.ts';
 export { advanceTo, nextEventTime, processNextEvent } from './event-loop.ts';
 export { executeCommand, commandRejection } from './command-handlers/execution.ts';
 export {
@@ -57,7 +58,8 @@ export { messageInFlight, messagesInFlight, partitionSides } from './network/net
 export { type ClientStatus, clientStatusOf } from './clients/knowledge.ts';
 export type { SimOperation, OperationOutcome } from './state/operation.ts';
 export { type ReadModeDefinition, type ReadModeId, READ_MODES } from './settings/read-modes.ts';
-export { clientCommandText, type StateMachine, restoreStateMachine } from './state/state-machine.ts';
+export { clientCommandText } from './state/command-text.ts';
+export { type StateMachine, restoreStateMachine } from './state/state-machine.ts';
 export {
   currentConfiguration,
   configurationText,

@@ -7,21 +7,14 @@ import { createGhost } from './state/ghost.ts';
 import { checkStartingLogs } from './checks/monitor.ts';
 import { createClients } from './state/clients.ts';
 import { ensureAllWorkloads } from './clients/workload.ts';
-import { DEFAULT_SETTINGS, toRunSettings } from './settings/settings.ts';
+import { DEFAULT_SETTINGS } from './settings/settings.ts';
 import { createEventDraft } from './state/event-draft.ts';
 import { createApplyCache } from './state/state-machine.ts';
 import { createNode } from './state/node.ts';
-import {
-  DEFAULT_OPTIONS,
-  optionValuesOf,
-  PRESET_OPTIONS,
-  type PresetId,
-  presetNamed,
-  toRunOptions,
-} from './settings/options.ts';
+import { DEFAULT_OPTIONS, optionValuesOf } from './settings/options.ts';
 import { createQueue, ScheduledKind, enqueue } from './state/event-queue.ts';
 import { emptyList } from './util/append-only-list.ts';
-import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
+import { type InitialServer, NO_EVENT, type Run, type RunOptions } from './state/types.ts';
 import type { World } from './state/world.ts';
 
 export interface WorldOptions {
@@ -29,19 +22,6 @@ export interface WorldOptions {
   readonly extraDisabledRules?: readonly MutantId[];
   /** Set to false to skip the safety checks. */
   readonly runsSafetyChecks?: boolean;
-}
-
-/** Returns a run with the preset's options, default settings and no commands. */
-export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
-  const { optionValues } = presetNamed(preset);
-  const enabledOptions = PRESET_OPTIONS.map(({ id }) => id).filter((id) => optionValues[id]);
-  return {
-    simulatorVersion: SIMULATOR_VERSION,
-    seed: seed >>> 0,
-    options: { servers, ...toRunOptions(enabledOptions), maxEntries: 64, dials: toRunSettings({}) },
-    clock: 'auto',
-    commands: [],
-  };
 }
 
 /** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */

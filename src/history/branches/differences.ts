@@ -5,7 +5,7 @@ import { FIRST_CLIENT } from '../../sim/commands/params.ts';
 import type { BranchDifference } from './types.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { entryAtEvenIfCompacted } from '../../sim/analysis/commitment.ts';
-import { clientCommandText } from '../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../sim/state/command-text.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
 import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
 import { messagesInFlight, partitionSides } from '../../sim/network/network.ts';

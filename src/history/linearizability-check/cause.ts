@@ -11,7 +11,7 @@ import { operationsAheadOf, toServedRead } from '../../sim/clients/stale-reads.t
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { entryCreationEvent, eventOf } from '../explain/lookup/events.ts';
 import type { History } from '../record/history.ts';
-import { clientCommandText } from '../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../sim/state/command-text.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import type { SimEvent } from '../../sim/state/types.ts';
 import { isWrite, operationKey } from '../../sim/linearization/checker-calls.ts';

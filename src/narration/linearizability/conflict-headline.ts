@@ -1,7 +1,7 @@
 /** The headline and supporting line for a history that is not linearizable. */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { LinearizabilityConflict, OperationBar } from '../../history/client-verdict.ts';
-import { clientCommandText } from '../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../sim/state/command-text.ts';
 
 /** Formats the operation's request: "x=2", "n+1". */
 export const requestText = ({ op, key, value }: OperationBar): string =>

@@ -2,7 +2,7 @@
 import { configurationOf, latestConfiguration } from '../../raft/core/configuration.ts';
 import type { Entry } from '../../raft/core/log.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
-import { clientCommandText } from '../state/state-machine.ts';
+import { clientCommandText } from '../state/command-text.ts';
 import type { SimNode } from '../state/node.ts';
 import type { World } from '../state/world.ts';
 import { serversText } from '../util/english.ts';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { SimOperation } from '../state/operation.ts';
 import type { World } from '../state/world.ts';
-import { createWorld, defaultRun } from '../world-factory.ts';
+import { defaultRun } from '../default-run.ts';
+import { createWorld } from '../world-factory.ts';
 import { findStaleReadEvidence, isStale, toServedRead } from './stale-reads.ts';
 
 /** A finished operation on x that showed `result` at log index `index`. */

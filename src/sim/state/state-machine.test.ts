@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../raft/core/types.ts';
-import {
-  applyEntry,
-  applyCached,
-  clientCommandText,
-  createApplyCache,
-  EMPTY_STATE_MACHINE,
-  type StateMachine,
-} from './state-machine.ts';
+import { clientCommandText } from './command-text.ts';
+import { applyEntry, applyCached, createApplyCache, EMPTY_STATE_MACHINE, type StateMachine } from './state-machine.ts';
 
 const entry = (index: number, command: Command) =>
   ({ index, term: 1, prevTerm: 1, payload: { kind: 'command', command } }) as const;

@@ -178,25 +178,6 @@ function withSessions(
   return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, firedRules, sessions };
 }
 
-/** Formats a command as `x=1`, `del x`, `x+1` or `get x`. Returns '' for an unknown operation. */
-export function clientCommandText(command: Command): string {
-  const { op, key, value } = command;
-  switch (op) {
-    case 'set':
-      return `${key}=${value}`;
-    case 'delete':
-      return `del ${key}`;
-    case 'increment':
-      return `${key}+1`;
-    case 'get':
-      return `get ${key}`;
-    case 'register':
-      return 'register';
-    default:
-      return '';
-  }
-}
-
 function withValue(machine: StateMachine, applied: Index, position: number, key: string, value: string): StateMachine {
   if (position >= 0) {
     const values = machine.values.slice();

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { toArray, type World } from '../../../sim/index.ts';
-import { applyEntry, clientCommandText, EMPTY_STATE_MACHINE } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
+import { applyEntry, EMPTY_STATE_MACHINE } from '../../../sim/state/state-machine.ts';
 import { MAX_NUMBER, lenientSchema, recordSchema, integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch } from './helpers.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { checkHistory } from '../../../linearizability/index.ts';
 import { clientHistory } from '../../../sim/clients/client-history.ts';
-import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
 import { booleanSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 

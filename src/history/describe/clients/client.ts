@@ -5,7 +5,7 @@
 import type { ClientOutcome } from '../client-outcome.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import type { ClientResponse } from '../../../sim/state/envelope.ts';
-import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 
 type ResponseKind = Extract<ClientOutcome, { what: 'clientHears' }>['responseKind'];

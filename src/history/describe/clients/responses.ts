@@ -4,7 +4,7 @@ import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { blockingTransferTarget } from '../availability/transfer.ts';
 import type { RequestHandlingOutcome } from '../client-outcome.ts';
 import type { ServedRequest } from '../../../sim/state/envelope.ts';
-import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 
 type EventOutcomeOf<What extends RequestHandlingOutcome['what']> = Extract<RequestHandlingOutcome, { what: What }>;

@@ -7,7 +7,7 @@
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
 import type { Command, Index } from '../../../raft/core/types.ts';
-import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleAct, onMessage } from '../core/rule-context.ts';

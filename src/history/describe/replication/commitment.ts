@@ -3,7 +3,7 @@ import { type Entry, entryAt, termAt } from '../../../raft/core/log.ts';
 import { rules } from '../../../raft/core/rules.ts';
 import type { Index, Server } from '../../../raft/core/types.ts';
 import { matchIndexesIn } from '../../../sim/analysis/quorum-decisions.ts';
-import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { sessionOutcomes } from '../clients/sessions.ts';
 import { type MessageDelivery, rejectionByRules } from '../core/delivery.ts';

@@ -8,7 +8,7 @@ import { clientOf } from '../../../sim/state/clients.ts';
 import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
-import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
 import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import { ScheduledKind } from '../../../sim/state/event-queue.ts';
