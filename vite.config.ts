@@ -4,6 +4,7 @@ import type { BuildEnvironmentOptions, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
+import { simulatorCopy } from './src/dev/build/simulator-copy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { manual } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
@@ -37,7 +38,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [contentSecurityPolicy, manual(), serviceWorker()],
+  plugins: [simulatorCopy, contentSecurityPolicy, manual(), serviceWorker()],
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,
