@@ -6,7 +6,7 @@ import { findRestartSign, isEarlyState, keepsLog, logEndOf, MAX_LOOKAHEAD } from
 
 /** How far a run has come, according to its lines so far. */
 export interface RunProgress {
-  /** Each server's last line whose state was on disk. */
+  /** Each server's last state that was on disk, with the time of its last line. */
   readonly lastLines: Map<ServerKey, StateLine>;
   highestTerm: number;
   highestIndex: number;

@@ -32,7 +32,6 @@ export function startsNewCluster(
   const first = lines[start]!;
   const beforeFirst = lastLines.get(first.server);
   const firstSign = beforeFirst && findRestartSign(beforeFirst, first);
-  const hasClockRestarted = beforeFirst !== undefined && clockWentBack(beforeFirst, first);
   const behaviors = new Map<ServerKey, Behavior>();
   const latestLines = new Map<ServerKey, StateLine>();
   let hasMoreThanChangedVotes = false;
@@ -54,28 +53,38 @@ export function startsNewCluster(
     if (sign !== null && !isNew && !(behavior === 'continues' && isPastStart)) {
       behavior = 'startsOver';
       hasMoreThanChangedVotes ||= sign !== 'sameTerm' || campaignsAgain(previous!, line);
-    } else if (old === undefined) behavior ??= line.term === 0 ? 'joins' : 'unclear';
-    else behavior ??= judgeWithoutSign(old, line, first, hasClockRestarted);
+    } else if (old === undefined) behavior ??= line.term === 0 || line === first ? 'joins' : 'unclear';
+    else behavior ??= judgeWithoutSign(old, line, first, beforeFirst);
 
+    // The first server has only joined the old cluster.
+    if (beforeFirst === undefined && (behavior === 'continues' || (sign !== null && clockWentBack(first, line))))
+      return false;
     behaviors.set(line.server, behavior!);
     latestLines.set(line.server, line);
     hasJoinerCampaigned ||= behavior === 'joins' && line.role !== 'follower';
+    // The old cluster's servers would have printed something before they elected this server.
+    if (firstSign === 'clear' && behavior === 'startsOver' && line.role === 'leader') break;
   }
 
   const count = (wanted: Behavior): number => [...behaviors.values()].filter((other) => other === wanted).length;
   const [startingOver, continuing, joining] = [count('startsOver'), count('continues'), count('joins')];
-  if (startingOver === 0) return joining > 1 && hasJoinerCampaigned && continuing === 0;
+  if (startingOver === 0) return joining > 1 && hasJoinerCampaigned;
   if (startingOver > 1) return hasMoreThanChangedVotes && startingOver >= continuing;
   if (continuing > 0) return continuing < joining;
-  const goesOnAlone = firstSign === 'likely' && first.role !== 'follower' && ordinaryLineCount > MAX_STARTUP_LINES;
+  const goesOnAlone =
+    beforeFirst !== undefined &&
+    (first.role === 'candidate' || first.role === 'leader') &&
+    ordinaryLineCount > MAX_STARTUP_LINES;
   return firstSign === 'clear' || goesOnAlone || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
 }
 
-function judgeWithoutSign(old: StateLine, line: StateLine, first: StateLine, hasClockRestarted: boolean): Behavior {
+/** `line` and `old` are one server's lines after and before the start. `first` and `beforeFirst` are the first server's. */
+function judgeWithoutSign(old: StateLine, line: StateLine, first: StateLine, beforeFirst?: StateLine): Behavior {
   const repeatsFirstElection = first.role === 'candidate' && first.term === 1 && line.term === 1;
   if (repeatsFirstElection && old.role === 'leader' && line.role === 'follower') return 'startsOver';
-  if (hasClockRestarted && clockWentBack(old, line)) return 'unclear';
-  if (old.term === 0 || !keepsLog(old, line)) return 'unclear';
+  const hasClockRestarted = beforeFirst !== undefined && clockWentBack(beforeFirst, first);
+  if (old.term === 0 || !keepsLog(old, line) || (hasClockRestarted && clockWentBack(old, line))) return 'unclear';
+  const keepsClock = hasClockRestarted && !clockWentBack(beforeFirst, line);
   const keepsLeading = line.role === 'leader' && line.term === old.term;
-  return hasClockRestarted || keepsLeading || !isEarlyState(line) ? 'continues' : 'unclear';
+  return keepsClock || keepsLeading || !isEarlyState(line) ? 'continues' : 'unclear';
 }

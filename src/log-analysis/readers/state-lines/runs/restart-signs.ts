@@ -5,8 +5,9 @@ import type { StateLine } from '../state-line.ts';
 /** How far to look for a server's next line. */
 export const MAX_LOOKAHEAD = 500;
 
-/** A server reads its disk within this many milliseconds after it starts. */
+/** A server reads its disk within this many milliseconds after it starts, or else within this many lines. */
 const MAX_LOADING_TIME = 20;
+const MAX_LOADING_LINES = 4;
 
 export const logEndOf = ({ log }: StateLine): number => (log === undefined ? 0 : lastIndexOf(log));
 
@@ -41,8 +42,8 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   const termFell = later.term < earlier.term;
   const isLogKept = keepsLog(earlier, later);
   if (clockWentBack(earlier, later)) {
-    const isFromDisk = !termFell && isLogKept && (!isEarlyState(later) || isSameFollower(earlier, later));
-    if (!isFromDisk && (termFell || later.term <= 1 || later.time! < earlier.time! / 2)) return 'clear';
+    const isLargeStep = later.time! < earlier.time! / 2;
+    if (termFell || ((isLargeStep || isEarlyState(later)) && !mayBeFromDisk(earlier, later))) return 'clear';
   }
   if (earlier.mayBeUnsaved === true) return null;
   if (termFell) {
@@ -57,8 +58,14 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   return changedVote || !isLogKept || campaignsAgain(earlier, later) ? 'sameTerm' : null;
 }
 
-const isSameFollower = (earlier: StateLine, later: StateLine): boolean =>
-  later.term === 1 && earlier.term === 1 && later.role === 'follower' && later.votedFor === earlier.votedFor;
+/** Whether a restarted server, whose clock starts again from 0, could print the later line. */
+function mayBeFromDisk(earlier: StateLine, later: StateLine): boolean {
+  if (later.term === 0 || !keepsLog(earlier, later)) return false;
+  if (later.term > earlier.term) return !isEarlyState(later);
+  return (
+    later.role !== 'candidate' && later.role !== 'leader' && (later.term > 1 || later.votedFor === earlier.votedFor)
+  );
+}
 
 /** A server becomes a candidate only by entering a new term. */
 export const campaignsAgain = (earlier: StateLine, later: StateLine): boolean =>
@@ -70,7 +77,7 @@ export const campaignsAgain = (earlier: StateLine, later: StateLine): boolean =>
 export function isBeforeLoading(earlier: StateLine, lines: readonly StateLine[], position: number): boolean {
   const line = lines[position]!;
   if (line.term > 0 || isEarlyState(earlier)) return false;
-  const end = Math.min(lines.length, position + MAX_LOOKAHEAD);
+  const end = Math.min(lines.length, position + (line.time === null ? MAX_LOADING_LINES : MAX_LOOKAHEAD));
   for (let i = position + 1; i < end; i++) {
     const next = lines[i]!;
     if (next.server !== line.server) continue;

@@ -3,7 +3,7 @@ import type { AddNote, StateLine } from '../state-line.ts';
 import type { TestMarker } from '../test-markers.ts';
 import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
 import { startsNewCluster } from './new-cluster.ts';
-import { findRestartSign, isBeforeLoading, logEndOf } from './restart-signs.ts';
+import { clockWentBack, findRestartSign, isBeforeLoading, isEarlyState, logEndOf } from './restart-signs.ts';
 
 export interface LineSource {
   readonly file: number;
@@ -54,15 +54,17 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
 
   function addLine(line: StateLine): void {
     run.lines.push(line);
-    if (line.mayBeUnsaved !== true || !run.lastLines.has(line.server)) run.lastLines.set(line.server, line);
+    const saved = line.mayBeUnsaved === true ? run.lastLines.get(line.server) : undefined;
+    run.lastLines.set(line.server, saved === undefined ? line : { ...saved, time: line.time });
     run.highestTerm = Math.max(run.highestTerm, line.term);
     run.highestIndex = Math.max(run.highestIndex, logEndOf(line));
   }
 
-  /** With `movesInitialLines`, the lines of term 0 at the end of the run count as the first of the next run. */
-  function startRun(title: string | null, isAfterMarker: boolean, movesInitialLines: boolean): void {
-    const canMove = movesInitialLines && run.highestTerm > 0;
-    const movedLines = canMove ? run.lines.splice(run.lines.findLastIndex(({ term }) => term > 0) + 1) : [];
+  /** If `nextLine` is given, the lines of term 0 directly before it count as the first of the next run. */
+  function startRun(title: string | null, isAfterMarker: boolean, nextLine?: StateLine): void {
+    const isOld = (line: StateLine): boolean =>
+      line.term > 0 || nextLine === undefined || clockWentBack(line, nextLine);
+    const movedLines = run.lines.splice(run.lines.findLastIndex(isOld) + 1);
     if (run.lines.length > 0) {
       runs.push({ title: run.title, lines: run.lines, isAfterMarker: run.isAfterMarker });
       lateLines.addFinishedRun(run);
@@ -71,9 +73,9 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
     movedLines.forEach(addLine);
   }
 
-  function applyMarker({ kind, title }: TestMarker): void {
-    if (kind === 'start' || kind === 'resume') startRun(title, true, false);
-    else if (kind === 'description' && (run.highestTerm > 0 || run.hasEnded)) startRun(title, true, true);
+  function applyMarker({ kind, title, position }: LineSource['markers'][number]): void {
+    if (kind === 'start' || kind === 'resume') startRun(title, true);
+    else if (kind === 'description' && (run.highestTerm > 0 || run.hasEnded)) startRun(title, true, lines[position]);
     else if (kind === 'description') run.title ??= title;
     else if (kind === 'end') {
       // Without `-v`, go test prints a test's name only at its end.
@@ -86,7 +88,8 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
     const line = lines[position]!;
     const earlier = run.lastLines.get(line.server);
     if (earlier === undefined) {
-      const mayBeNewCluster = line.term === 0 && run.highestTerm > 0 && run.lastLines.size < MAX_CLUSTER_SIZE;
+      const mayBeNewCluster =
+        isEarlyState(line) && line.term < run.highestTerm && run.lastLines.size < MAX_CLUSTER_SIZE;
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
     }
     if (findRestartSign(earlier, line) === null || isBeforeLoading(earlier, lines, position)) return false;
@@ -98,7 +101,7 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
       const line = lines[position]!;
       if (run.hasEnded) {
         const earlier = run.lastLines.get(line.server);
-        if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true, false);
+        if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true);
       }
       // One server's file doesn't show which terms the cluster has reached, so only a marker makes a line suspect there.
       if ((!splitsAtEverySign || run.isAfterMarker) && lateLines.isLate(run, position, end)) {
@@ -107,7 +110,7 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
       }
       if (isStartOfCluster(position, end)) {
         if (run.title !== null && !splitsAtEverySign) addNote(RESTART_NOTE, line.file, line.line);
-        startRun(run.title, false, !splitsAtEverySign);
+        startRun(run.title, false, splitsAtEverySign ? undefined : line);
       }
       addLine(line);
     }
@@ -120,6 +123,6 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
     applyMarker(marker);
   }
   readLines(position, lines.length);
-  startRun(null, false, false);
+  startRun(null, false);
   return runs;
 }
