@@ -28,7 +28,6 @@ export type FieldName = keyof typeof FIELD_NAMES;
 export type Fields = Readonly<Record<FieldName, PrintedValue | undefined>>;
 
 const FIELDS = Object.keys(FIELD_NAMES) as FieldName[];
-const NO_FIELDS = Object.fromEntries(FIELDS.map((field) => [field, undefined])) as Fields;
 const FIELDS_BY_NAME = new Map(FIELDS.flatMap((field) => FIELD_NAMES[field].map((name) => [name, field] as const)));
 
 const normalizeName = (name: string): string => name.toLowerCase().replaceAll(/[-_ ]/g, '');
@@ -42,29 +41,45 @@ export const fieldNamed = (key: string): FieldName | null => FIELDS_BY_NAME.get(
  */
 export function createFieldReader(): (object: PrintedObject) => Fields | null {
   let knownKeys: readonly string[] = [];
-  let layout: readonly (readonly [FieldName, number])[] | null = [];
+  let at = findPositions(knownKeys);
   return ({ keys, values }) => {
-    if (keys.length !== knownKeys.length || keys.some((key, i) => key !== knownKeys[i])) {
-      knownKeys = keys;
-      layout = findLayout(keys);
-    }
-    if (layout === null) return null;
-    const fields = { ...NO_FIELDS };
-    for (const [field, position] of layout) fields[field] = values[position];
-    return fields;
+    let isKnown = keys.length === knownKeys.length;
+    for (let i = 0; isKnown && i < keys.length; i++) isKnown = keys[i] === knownKeys[i];
+    if (!isKnown) at = findPositions((knownKeys = keys));
+    // A literal is several times faster than a loop over the fields.
+    return (
+      at && {
+        server: values[at.server],
+        term: values[at.term],
+        role: values[at.role],
+        time: values[at.time],
+        votedFor: values[at.votedFor],
+        commitIndex: values[at.commitIndex],
+        lastApplied: values[at.lastApplied],
+        log: values[at.log],
+        commands: values[at.commands],
+        snapshotIndex: values[at.snapshotIndex],
+        snapshotTerm: values[at.snapshotTerm],
+        persisted: values[at.persisted],
+        run: values[at.run],
+        group: values[at.group],
+        index: values[at.index],
+        command: values[at.command],
+      }
+    );
   };
 }
 
-/** Returns the position of each field among the keys. */
-function findLayout(keys: readonly string[]): [FieldName, number][] | null {
-  const positions = new Map(keys.map((key, position) => [normalizeName(key), position]));
-  if (positions.size < keys.length) return null;
-  const layout: [FieldName, number][] = [];
+/** Returns the position of each field among the keys. That of a missing field is past the end. */
+function findPositions(keys: readonly string[]): Record<FieldName, number> | null {
+  const positionsByName = new Map(keys.map((key, position) => [normalizeName(key), position]));
+  if (positionsByName.size < keys.length) return null;
+  const positions = {} as Record<FieldName, number>;
   for (const field of FIELDS) {
-    const name = FIELD_NAMES[field].find((candidate) => positions.has(candidate));
-    if (name !== undefined) layout.push([field, positions.get(name)!]);
+    const name = FIELD_NAMES[field].find((candidate) => positionsByName.has(candidate));
+    positions[field] = name === undefined ? keys.length : positionsByName.get(name)!;
   }
-  return layout;
+  return positions;
 }
 
 export function toInteger(value: PrintedValue | undefined): number | undefined {
@@ -81,6 +96,7 @@ const ROLE_PATTERNS: readonly (readonly [RegExp, RoleName])[] = [
 ];
 
 export function toRole(value: PrintedValue | undefined): RoleName | undefined {
+  if (value === 'follower') return 'follower';
   if (typeof value !== 'string') return undefined;
   const name = value.trim().slice(0, 100);
   return ROLE_PATTERNS.find(([pattern]) => pattern.test(name))?.[1];

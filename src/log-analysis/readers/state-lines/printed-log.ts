@@ -25,7 +25,7 @@ export function createLogReader(intern: (text: string) => string): LogReader {
 
   function readEntries(list: readonly PrintedValue[], commandList: PrintedValue | undefined): Entries | undefined {
     const entries = list[0] instanceof PrintedObject ? list.map(toEntryFields) : null;
-    const terms = (entries?.map((entry) => entry?.term) ?? list).map(toInteger);
+    const terms = entries?.map((entry) => toInteger(entry?.term)) ?? list.map(toInteger);
     if (!terms.every((term) => term !== undefined)) return undefined;
     const firstIndex = toInteger(entries?.[0]?.index);
     const hasIndexes = entries?.every((entry, i) => toInteger(entry!.index) === firstIndex! + i) === true;

@@ -21,7 +21,23 @@ const CONSTANTS = new Map<string, PrintedValue>([
   ['true', true],
   ['false', false],
 ]);
-const CLOSING_BRACKETS: Readonly<Record<string, string>> = { '[': ']', '(': ')' };
+
+// Comparing character codes is about twice as fast as comparing characters.
+const TAB = 9;
+const SPACE = 32;
+const DOUBLE_QUOTE = 34;
+const SINGLE_QUOTE = 39;
+const OPEN_PARENTHESIS = 40;
+const CLOSE_PARENTHESIS = 41;
+const COMMA = 44;
+const ZERO = 48;
+const COLON = 58;
+const EQUALS = 61;
+const OPEN_BRACKET = 91;
+const BACKSLASH = 92;
+const CLOSE_BRACKET = 93;
+const OPEN_BRACE = 123;
+const CLOSE_BRACE = 125;
 
 // The parser's position is module state, because a parser object for each of a million lines would be slower.
 let text = '';
@@ -40,13 +56,13 @@ export function parsePrintedObject(line: string, start: number): { object: Print
 function readObject(depth: number): PrintedObject | undefined {
   const object = new PrintedObject();
   position++;
-  while (skipSpaces() !== '}') {
-    const key = isQuote(text[position]) ? readString() : readMatch(BARE_KEY);
+  for (let next = skipSpaces(); next !== CLOSE_BRACE; next = skipSpaces()) {
+    const key = isQuote(next) ? readString(next) : readMatch(BARE_KEY);
     const separator = skipSpaces();
-    if (key === undefined || (separator !== ':' && separator !== '=')) return undefined;
-    position += text[position + 1] === '>' ? 2 : 1;
-    const value = readValue(depth);
-    if (value === undefined || !skipSeparator('}')) return undefined;
+    if (key === undefined || (separator !== COLON && separator !== EQUALS)) return undefined;
+    position++;
+    const value = readValue(skipSpaces(), depth);
+    if (value === undefined || !skipSeparator(CLOSE_BRACE)) return undefined;
     object.keys.push(key);
     object.values.push(value);
   }
@@ -54,11 +70,11 @@ function readObject(depth: number): PrintedObject | undefined {
   return object;
 }
 
-function readList(depth: number): PrintedValue[] | undefined {
-  const closingBracket = CLOSING_BRACKETS[text[position++]!]!;
+function readList(closingBracket: number, depth: number): PrintedValue[] | undefined {
   const list: PrintedValue[] = [];
-  while (skipSpaces() !== closingBracket) {
-    const value = readValue(depth);
+  position++;
+  for (let next = skipSpaces(); next !== closingBracket; next = skipSpaces()) {
+    const value = readValue(next, depth);
     if (value === undefined || !skipSeparator(closingBracket)) return undefined;
     list.push(value);
   }
@@ -66,17 +82,20 @@ function readList(depth: number): PrintedValue[] | undefined {
   return list;
 }
 
-function readValue(depth: number): PrintedValue | undefined {
-  const first = skipSpaces();
-  const integer = readInteger();
+function readValue(first: number, depth: number): PrintedValue | undefined {
+  if (isQuote(first)) return readString(first);
+  const integer = readInteger(first);
   if (integer !== undefined) return integer;
-  if (isQuote(first)) return readString();
   if (depth > MAX_DEPTH) return undefined;
-  if (first === '{') return readObject(depth + 1);
-  if (first === '[' || first === '(') return readList(depth + 1);
+  if (first === OPEN_BRACE) return readObject(depth + 1);
+  if (first === OPEN_BRACKET) return readList(CLOSE_BRACKET, depth + 1);
+  return first === OPEN_PARENTHESIS ? readList(CLOSE_PARENTHESIS, depth + 1) : readWord(depth);
+}
+
+function readWord(depth: number): PrintedValue | undefined {
   const word = readMatch(BARE_WORD);
   if (word === undefined) return undefined;
-  if (word === 'Some' && text[position] === '(') return readList(depth + 1)?.[0];
+  if (word === 'Some' && text[position] === '(') return readList(CLOSE_PARENTHESIS, depth + 1)?.[0];
   if (word.startsWith('Optional[')) return word.slice('Optional['.length, -1);
   if (DECIMAL.test(word)) return Number(word);
   const constant = CONSTANTS.get(word.toLowerCase());
@@ -84,28 +103,28 @@ function readValue(depth: number): PrintedValue | undefined {
 }
 
 /** The fast path for the most common value. */
-function readInteger(): number | undefined {
+function readInteger(first: number): number | undefined {
   let value = 0;
   let end = position;
-  for (let digit = text.charCodeAt(end) - 48; digit >= 0 && digit <= 9; digit = text.charCodeAt(++end) - 48)
-    value = value * 10 + digit;
-  const next = text[end];
-  const isWhole = next === ',' || next === ']' || next === '}' || next === ' ' || next === ')';
+  let next = first;
+  for (; next >= ZERO && next <= ZERO + 9; next = text.charCodeAt(++end)) value = value * 10 + next - ZERO;
+  const isWhole =
+    next === COMMA || next === CLOSE_BRACKET || next === CLOSE_BRACE || next === SPACE || next === CLOSE_PARENTHESIS;
   if (end === position || end - position > MAX_EXACT_DIGITS || !isWhole) return undefined;
   position = end;
   return value;
 }
 
 /** Escape sequences stay as they are, because values are only compared and shown. */
-function readString(): string | undefined {
-  const quote = text.charCodeAt(position);
+function readString(quote: number): string | undefined {
+  const line = text;
   const start = position + 1;
-  for (let end = start; end < text.length; end++) {
-    const code = text.charCodeAt(end);
-    if (code === 92) end++;
+  for (let end = start; end < line.length; end++) {
+    const code = line.charCodeAt(end);
+    if (code === BACKSLASH) end++;
     else if (code === quote) {
       position = end + 1;
-      return text.slice(start, end);
+      return line.slice(start, end);
     }
   }
   return undefined;
@@ -119,17 +138,18 @@ function readMatch(pattern: RegExp): string | undefined {
 }
 
 /** A value is followed by a comma, the closing bracket, or a space as in Go's `[1 1 2]`. */
-function skipSeparator(closingBracket: string): boolean {
+function skipSeparator(closingBracket: number): boolean {
   const start = position;
   const next = skipSpaces();
-  if (next === ',') position++;
+  if (next === COMMA) position++;
   return next === closingBracket || position > start;
 }
 
-/** Returns the next character. */
-function skipSpaces(): string | undefined {
-  while (text[position] === ' ' || text[position] === '\t') position++;
-  return text[position];
+/** Returns the code of the next character, or NaN at the end of the text. */
+function skipSpaces(): number {
+  let next = text.charCodeAt(position);
+  while (next === SPACE || next === TAB) next = text.charCodeAt(++position);
+  return next;
 }
 
-const isQuote = (character: string | undefined): boolean => character === '"' || character === "'";
+const isQuote = (code: number): boolean => code === DOUBLE_QUOTE || code === SINGLE_QUOTE;

@@ -61,7 +61,7 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
 /** Whether a restarted server, whose clock starts again from 0, could print the later line. */
 function mayBeFromDisk(earlier: StateLine, later: StateLine): boolean {
   if (later.term === 0 || !keepsLog(earlier, later)) return false;
-  if (later.term > earlier.term) return !isEarlyState(later);
+  if (later.term > earlier.term) return later.term > 1;
   return (
     later.role !== 'candidate' && later.role !== 'leader' && (later.term > 1 || later.votedFor === earlier.votedFor)
   );
