@@ -92,6 +92,8 @@ export function identifyWriters(
     writers.set(life, { key, isIdentified: true });
     getOrCreate(keysByPath, folder + stem, () => new Set<ServerKey>()).add(key);
   }
+  if (writers.size === lives.length) return writers;
+
   // An excerpt that was given together with its original has campaigns at exactly the same times.
   const writersByCampaign = new Map<number, Writer>();
   function addCampaigns(writer: Writer, life: Life): void {

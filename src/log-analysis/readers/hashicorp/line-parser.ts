@@ -1,7 +1,7 @@
 /** Finds a known message in a line of hclog's text or JSON format, or of the older plain format. */
 import { findTimestamp } from '../../input/timestamps.ts';
 import type { Interner } from '../interner.ts';
-import { type Fields, MESSAGES } from './messages.ts';
+import { MESSAGES, toFields } from './messages.ts';
 import { parseSentence, SENTENCE_STARTS } from './sentences.ts';
 import type { Statement } from './statements.ts';
 
@@ -15,13 +15,15 @@ const MESSAGE_START = new RegExp(
 /** A longer line has a long error or configuration, whose end doesn't matter. */
 const MAX_MESSAGE_LENGTH = 20_000;
 
-const TEXT_FIELD = / ([\w-]{1,30})=(?:"((?:[^"\\]|\\.)*)"|(\S*))/g;
+const TEXT_VALUE = /"((?:[^"\\]|\\.)*)"|[^\s"\\]*/y;
 
-function readTextFields(text: string): Fields {
-  const values = new Map<string, string>();
-  for (const [, name, quoted, bare] of text.matchAll(TEXT_FIELD))
-    if (!values.has(name!)) values.set(name!, quoted ?? bare!);
-  return (...names) => names.map((name) => values.get(name)).find(Boolean) ?? null;
+/** Returns an empty string if the field is missing or empty, or if its quoted value is cut off. */
+function readTextField(text: string, name: string): string {
+  const position = text.indexOf(` ${name}=`);
+  if (position < 0) return '';
+  TEXT_VALUE.lastIndex = position + name.length + 2;
+  const match = TEXT_VALUE.exec(text)!;
+  return match[1] ?? match[0];
 }
 
 /** Writes a value as the text format does, so that both formats have one parser. */
@@ -49,8 +51,10 @@ const TIMESTAMP =
 /** Line numbers from `cat -n` and `grep -n`, and uptimes. */
 const COUNTER = /^[\s[]*\d+(?:\.\d+)?[\]\s:-]|(?<=\S):\d+:/g;
 
+const WITHOUT_ORIGIN = /^ {0,8}[\d:.+TZ-]{19,35} \[[A-Z]{3,5}\]/;
+
 function findOrigin(prefix: string): string {
-  if (prefix.length > MAX_PREFIX_LENGTH || prefix.includes('"')) return '';
+  if (WITHOUT_ORIGIN.test(prefix) || prefix.length > MAX_PREFIX_LENGTH || prefix.includes('"')) return '';
   return prefix
     .replace(LEVEL_AND_LOGGER, '')
     .replace(TIMESTAMP, '')
@@ -76,7 +80,7 @@ function parseJsonLine(text: string, start: string): ParsedLine | null {
   if (record === null) return null;
   const message = formatJsonValue(record['@message']);
   const statement =
-    MESSAGES.get(message)?.((...names) => names.map((name) => formatJsonValue(record[name])).find(Boolean) ?? null) ??
+    MESSAGES.get(message)?.(toFields((name) => formatJsonValue(record[name]))) ??
     (message.includes(start) ? parseSentence(start, message.slice(message.indexOf(start) + start.length)) : null);
   return (
     statement && {
@@ -95,7 +99,7 @@ function parseTextLine(text: string, start: string, position: number): ParsedLin
   const rest = text.slice(position + start.length, position + MAX_MESSAGE_LENGTH).trimEnd();
   const parse = MESSAGES.get(start);
   const isWholeMessage = rest === '' || rest.startsWith(': ');
-  const statement = parse && isWholeMessage ? parse(readTextFields(rest)) : parseSentence(start, rest);
+  const statement = parse && isWholeMessage ? parse(toFields((name) => readTextField(rest, name))) : parseSentence(start, rest);
   const isLogged = BEFORE_MESSAGE.test(prefix.slice(-5)) || (statement?.type === 'boot' && !parse);
   return statement && isLogged ? { statement, origin: findOrigin(prefix), time: findTimestamp(prefix) } : null;
 }

@@ -1,8 +1,13 @@
 /** The messages of hashicorp/raft, Consul, Nomad and Vault whose values are in named fields. */
 import type { Member, Statement } from './statements.ts';
 
-/** Returns the first of these fields that the line has with a value, or null. */
-export type Fields = (...names: string[]) => string | null;
+/** Returns a field's value, or null if it is missing or empty. Some fields have another name in other versions. */
+type Fields = (name: string, otherName?: string) => string | null;
+
+export const toFields =
+  (read: (name: string) => string): Fields =>
+  (name, otherName) =>
+    read(name) || (otherName !== undefined && read(otherName)) || null;
 
 /** Returns null if a field that the real message always has is missing, as in a line that was cut off. */
 type MessageParser = (field: Fields) => Statement | null;

@@ -1,10 +1,10 @@
 /** The messages whose values are in the text: those of versions before 2020, of the gossip layer, and of Consul's banner. */
-import { MESSAGES, parseServer, REJECTION_REASONS, toCount } from './messages.ts';
+import { MESSAGES, parseServer, REJECTION_REASONS, toCount, toFields } from './messages.ts';
 import type { Statement } from './statements.ts';
 
 /** Parses the values as the fields of the message that later versions print instead. */
 const asMessage = (message: string, fields: Readonly<Record<string, string | undefined>>): Statement | null =>
-  MESSAGES.get(message)!((...names) => names.map((name) => fields[name]).find(Boolean) ?? null);
+  MESSAGES.get(message)!(toFields((name) => fields[name] ?? ''));
 
 const SENTENCES: readonly (readonly [start: string, rest: RegExp, parse: (...values: string[]) => Statement | null])[] =
   [
