@@ -14,14 +14,17 @@ const order = (...files: (readonly Line[])[]): OrderedRun =>
     format: 'stateLines',
     title: null,
     servers: ['1', '2', '3'].map((key) => ({ key, name: key })),
-    observations: files.flatMap((lines, file) => lines.map(([server, time, facts], i) => ({ file, line: i + 1, server, time, ...facts }))),
+    observations: files.flatMap((lines, file) =>
+      lines.map(([server, time, facts], i) => ({ file, line: i + 1, server, time, ...facts })),
+    ),
   });
 
 const candidate = (term: number): Facts => ({ role: 'candidate', term });
 const leader = (term: number): Facts => ({ role: 'leader', term });
 const follower = (term: number, votedFor?: string): Facts => ({ role: 'follower', term, votedFor });
 const event = (observed: ObservedEvent): Facts => ({ event: observed });
-const steps = ({ observations }: OrderedRun): string => observations.map(({ server, role, term }) => `${server}${role![0]}${term}`).join(' ');
+const steps = ({ observations }: OrderedRun): string =>
+  observations.map(({ server, role, term }) => `${server}${role![0]}${term}`).join(' ');
 
 describe('orderRun', () => {
   const NOON = Date.UTC(2025, 0, 1, 12);
@@ -29,8 +32,16 @@ describe('orderRun', () => {
   const twoElections = (clock: (server: string, time: number) => number | null): Line[][] =>
     (
       [
-        [['1', 10, candidate(1)], ['1', 30, leader(1)], ['1', 5020, follower(2, '2')]],
-        [['2', 20, follower(1, '1')], ['2', 5010, candidate(2)], ['2', 5030, leader(2)]],
+        [
+          ['1', 10, candidate(1)],
+          ['1', 30, leader(1)],
+          ['1', 5020, follower(2, '2')],
+        ],
+        [
+          ['2', 20, follower(1, '1')],
+          ['2', 5010, candidate(2)],
+          ['2', 5030, leader(2)],
+        ],
         [['3', 25, follower(1, '1')]],
       ] as const
     ).map((lines) => lines.map(([server, time, facts]) => [server, clock(server, time), facts]));
@@ -60,19 +71,37 @@ describe('orderRun', () => {
   });
 
   test('keeps the order of a shared file in which a process restarts its clock', () => {
-    const run = order([['1', 500, follower(1)], ['2', 900, follower(1)], ['1', 0, follower(1)], ['1', 300, candidate(2)]]);
+    const run = order([
+      ['1', 500, follower(1)],
+      ['2', 900, follower(1)],
+      ['1', 0, follower(1)],
+      ['1', 300, candidate(2)],
+    ]);
     expect([...run.times]).toEqual([500, 900, 900, 1200]);
   });
 
   test('keeps every line if the causes form a cycle', () => {
-    const run = order([['1', null, follower(2, '2')], ['1', null, candidate(1)]], [['2', null, follower(1, '1')], ['2', null, candidate(2)]]);
+    const run = order(
+      [
+        ['1', null, follower(2, '2')],
+        ['1', null, candidate(1)],
+      ],
+      [
+        ['2', null, follower(1, '1')],
+        ['2', null, candidate(2)],
+      ],
+    );
     expect(run.observations).toHaveLength(4);
   });
 });
 
 describe('summarizeLeaders', () => {
-  const FIRST_TERM: Line[] = [['3', 0, follower(0)], ['1', 100, leader(1)]];
-  const change = (...lines: Line[]) => summarizeLeaders(order([...FIRST_TERM, ...lines, ['2', 900, candidate(2)], ['2', 950, leader(2)]]));
+  const FIRST_TERM: Line[] = [
+    ['3', 0, follower(0)],
+    ['1', 100, leader(1)],
+  ];
+  const change = (...lines: Line[]) =>
+    summarizeLeaders(order([...FIRST_TERM, ...lines, ['2', 900, candidate(2)], ['2', 950, leader(2)]]));
   const timeout = event({ type: 'timeout', lastLeader: '1' });
   const transfer = event({ type: 'transferStarted', target: '2' });
 
@@ -80,29 +109,59 @@ describe('summarizeLeaders', () => {
     ['The cause is not logged.', 150, []],
     ['S2 stopped hearing from S1 and timed out.', 250, [['2', 800, timeout]]],
     ['S1 transferred leadership to S2.', 150, [['1', 800, transfer]]],
-    ['S2 stopped hearing from S1 and timed out.', 250, [['1', 200, transfer], ['2', 800, timeout]]],
-    ['S1 shut down.', 550, [['1', 500, event({ type: 'stop' })], ['2', 800, timeout]]],
-    ['S1 stepped down because it could not reach a majority.', 550, [['1', 500, { ...follower(1), event: { type: 'quorumLost' } }]]],
+    [
+      'S2 stopped hearing from S1 and timed out.',
+      250,
+      [
+        ['1', 200, transfer],
+        ['2', 800, timeout],
+      ],
+    ],
+    [
+      'S1 shut down.',
+      550,
+      [
+        ['1', 500, event({ type: 'stop' })],
+        ['2', 800, timeout],
+      ],
+    ],
+    [
+      'S1 stepped down because it could not reach a majority.',
+      550,
+      [['1', 500, { ...follower(1), event: { type: 'quorumLost' } }]],
+    ],
   ])('gives the cause "%s" and %i ms without a leader', (text, time, lines) => {
     const { changes, timeWithoutLeader } = change(...lines);
     expect([changes.map(({ cause }) => cause.text), timeWithoutLeader]).toEqual([['First election.', text], time]);
   });
 
   test('counts the time at the end only if half of the servers are looking for a leader', () => {
-    const periods = (...lines: Line[]) => summarizeLeaders(order([...FIRST_TERM, ...lines, ['2', 900, candidate(3)]])).leaderlessPeriods.slice(1);
+    const periods = (...lines: Line[]) =>
+      summarizeLeaders(order([...FIRST_TERM, ...lines, ['2', 900, candidate(3)]])).leaderlessPeriods.slice(1);
     expect(periods(['2', 500, candidate(2)])).toEqual([]);
-    expect(periods(['2', 500, candidate(2)], ['3', 600, candidate(2)])).toEqual([{ start: 600, end: 900, isOpen: true }]);
+    expect(periods(['2', 500, candidate(2)], ['3', 600, candidate(2)])).toEqual([
+      { start: 600, end: 900, isOpen: true },
+    ]);
   });
 
   test('marks a leader that only a follower names', () => {
     const known = (term: number, server: string): Facts => ({ term, event: { type: 'leaderKnown', leader: server } });
     const { changes } = summarizeLeaders(order([...FIRST_TERM, ['3', 110, known(1, '1')], ['3', 900, known(2, '2')]]));
-    expect(changes.map(({ server, isReportedByOthers }) => [server, isReportedByOthers])).toEqual([['1', false], ['2', true]]);
+    expect(changes.map(({ server, isReportedByOthers }) => [server, isReportedByOthers])).toEqual([
+      ['1', false],
+      ['2', true],
+    ]);
   });
 });
 
 test('describes what changed since the server’s previous line', () => {
-  const log = (...terms: number[]): ObservedLog => ({ snapshotIndex: 0, snapshotTerm: null, length: terms.length, terms, commands: null });
+  const log = (...terms: number[]): ObservedLog => ({
+    snapshotIndex: 0,
+    snapshotTerm: null,
+    length: terms.length,
+    terms,
+    commands: null,
+  });
   const lines: Facts[] = [
     { ...follower(1), log: log(1, 1, 1), commitIndex: 0 },
     follower(2, '2'),

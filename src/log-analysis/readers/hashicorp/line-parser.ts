@@ -99,7 +99,8 @@ function parseTextLine(text: string, start: string, position: number): ParsedLin
   const rest = text.slice(position + start.length, position + MAX_MESSAGE_LENGTH).trimEnd();
   const parse = MESSAGES.get(start);
   const isWholeMessage = rest === '' || rest.startsWith(': ');
-  const statement = parse && isWholeMessage ? parse(toFields((name) => readTextField(rest, name))) : parseSentence(start, rest);
+  const statement =
+    parse && isWholeMessage ? parse(toFields((name) => readTextField(rest, name))) : parseSentence(start, rest);
   const isLogged = BEFORE_MESSAGE.test(prefix.slice(-5)) || (statement?.type === 'boot' && !parse);
   return statement && isLogged ? { statement, origin: findOrigin(prefix), time: findTimestamp(prefix) } : null;
 }

@@ -18,12 +18,14 @@ function read(files: Files): ReturnType<FormatReader['finish']> {
 
 /** Each run's leaders as "term:server", followed by the checks that have findings. */
 const summarize = (files: Files): string[] =>
-  read(files).runs.map(orderRun).map((run) =>
-    [
-      ...summarizeLeaders(run).changes.map(({ term, server }) => `${term}:${server}`),
-      ...checkRun(run).findings.map(({ check }) => check),
-    ].join(' '),
-  );
+  read(files)
+    .runs.map(orderRun)
+    .map((run) =>
+      [
+        ...summarizeLeaders(run).changes.map(({ term, server }) => `${term}:${server}`),
+        ...checkRun(run).findings.map(({ check }) => check),
+      ].join(' '),
+    );
 
 const CONSUL = { 'srv1.log': srv1.split('\n'), 'srv2.log': srv2.split('\n'), 'srv3.log': srv3.split('\n') };
 const CONSUL_LEADERS = '2:srv3 4:srv1';
@@ -53,7 +55,10 @@ describe('a Consul cluster', () => {
     const run = orderRun(read(CONSUL).runs[0]!);
     const { changes, votesByTerm } = summarizeLeaders(run);
     expect(run.servers.map(({ name }) => name)).toEqual(['srv1', 'srv2', 'srv3']);
-    expect(changes.map(({ cause }) => cause.text)).toEqual(['First election.', 'srv1 stopped hearing from srv3 and timed out.']);
+    expect(changes.map(({ cause }) => cause.text)).toEqual([
+      'First election.',
+      'srv1 stopped hearing from srv3 and timed out.',
+    ]);
     expect(votesByTerm.get(4)?.map(({ voter }) => voter)).toEqual(['srv1', 'srv2']);
     expect(run.observations.filter(({ event }) => event?.type === 'start')).toHaveLength(4);
   });
@@ -61,9 +66,23 @@ describe('a Consul cluster', () => {
   test.each<[string, Files]>([
     ['in one file each', CONSUL],
     ['concatenated', { 'all.log': Object.values(CONSUL).flat() }],
-    ['with prefixes', { 'all.log': Object.values(mapFiles((lines, name) => lines.map((text) => `${name}-1  | ${text}`))).flat() }],
-    ['from a log collector', { all: Object.values(mapFiles((lines, pod) => lines.map((log) => JSON.stringify({ log, pod })))).flat() }],
-    ['mixed without prefixes', { 'all.log': Object.values(CONSUL).flat().filter((text) => text.includes('Z [')).sort() }],
+    [
+      'with prefixes',
+      { 'all.log': Object.values(mapFiles((lines, name) => lines.map((text) => `${name}-1  | ${text}`))).flat() },
+    ],
+    [
+      'from a log collector',
+      { all: Object.values(mapFiles((lines, pod) => lines.map((log) => JSON.stringify({ log, pod })))).flat() },
+    ],
+    [
+      'mixed without prefixes',
+      {
+        'all.log': Object.values(CONSUL)
+          .flat()
+          .filter((text) => text.includes('Z ['))
+          .sort(),
+      },
+    ],
     ['rotated', { ...CONSUL, 'srv1.log': CONSUL['srv1.log'].slice(60), 'srv1.log.1': CONSUL['srv1.log'].slice(0, 60) }],
     ['with an excerpt of one file', { ...CONSUL, excerpt: CONSUL['srv1.log'].slice(40) }],
     ['with a skewed clock', { ...CONSUL, 'srv3.log': nextDay(CONSUL['srv3.log']) }],
@@ -120,11 +139,20 @@ test('a term that is only proposed in a pre-vote is not the server’s term', ()
     line(3, 'pre-vote successful, starting election: term=8 tally=2 refused=0 votesNeeded=2'),
   ];
   const { observations } = read({ a: lines }).runs[0]!;
-  expect(observations.map(({ role, term }) => `${role} ${term}`)).toEqual(['preCandidate 7', 'preCandidate 7', 'candidate 8']);
+  expect(observations.map(({ role, term }) => `${role} ${term}`)).toEqual([
+    'preCandidate 7',
+    'preCandidate 7',
+    'candidate 8',
+  ]);
 });
 
 test('ignores other programs’ lines with similar words', () => {
-  const lines = ['S1 entering leader state', '[INFO] election won', '[INFO] http: shutting down server', 'vote granted: from=2'];
+  const lines = [
+    'S1 entering leader state',
+    '[INFO] election won',
+    '[INFO] http: shutting down server',
+    'vote granted: from=2',
+  ];
   expect(read({ lab: lines }).runs).toEqual([]);
 });
 
@@ -132,7 +160,9 @@ describe('two wins in one term', () => {
   const first = [start(0, 'a:1', 'b:1'), ...win(5, 'a:1', 7)];
 
   test('are a violation in one cluster', () => {
-    expect(summarize({ a: first, b: [start(0, 'a:1', 'b:1'), ...win(6, 'b:1', 7)] })).toEqual(['7:a:1 7:b:1 electionSafety']);
+    expect(summarize({ a: first, b: [start(0, 'a:1', 'b:1'), ...win(6, 'b:1', 7)] })).toEqual([
+      '7:a:1 7:b:1 electionSafety',
+    ]);
   });
 
   test('are a violation after two recoveries from peers.json, which the causes name', () => {
