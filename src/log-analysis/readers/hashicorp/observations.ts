@@ -5,7 +5,7 @@ import type { Observation, ObservedEvent, ObservedRun, ServerKey } from '../../o
 import { createServerLabeler } from '../../server-label.ts';
 import type { Span } from './generations.ts';
 import type { Directory } from './identities.ts';
-import type { Life } from './lives.ts';
+import type { Incarnation } from './incarnations.ts';
 import type { Entry, Member, RaftEvent, ServerReference } from './statements.ts';
 
 export interface ClusterContext {
@@ -37,7 +37,7 @@ function startsWithPreVote(events: readonly Entry<RaftEvent>[], index: number): 
   return null;
 }
 
-const startEventOf = ({ isForced }: Life): ObservedEvent =>
+const startEventOf = ({ isForced }: Incarnation): ObservedEvent =>
   isForced ? { type: 'start', isForced } : { type: 'start' };
 
 /** Collects what the servers of one run have in common. */
@@ -53,15 +53,15 @@ class RunBuilder {
     this.context = context;
   }
 
-  resolve(life: Life, reference: ServerReference): ServerKey {
-    const key = this.context.directory.resolve(life, reference);
+  resolve(incarnation: Incarnation, reference: ServerReference): ServerKey {
+    const key = this.context.directory.resolve(incarnation, reference);
     this.servers.add(key);
     return key;
   }
 
   /** Two ids can resolve to one key if an address was reused, and their votes must not look like one server's. */
-  resolveVoter(life: Life, id: ServerReference, term: Term): ServerKey {
-    const key = this.resolve(life, id);
+  resolveVoter(incarnation: Incarnation, id: ServerReference, term: Term): ServerKey {
+    const key = this.resolve(incarnation, id);
     if (getOrCreate(this.voterIds, `${term} ${key}`, () => id) === id) return key;
     this.servers.add(id);
     return id;
@@ -84,26 +84,26 @@ class ServerObserver {
     this.server = server;
   }
 
-  observeLife(life: Life): void {
-    const { boot, events } = life;
+  observeIncarnation(incarnation: Incarnation): void {
+    const { boot, events } = incarnation;
     if (boot !== null) this.endRole();
     if (boot !== null && events[0]!.statement.type !== 'start')
-      this.add({ ...boot, time: boot.time ?? events[0]!.time }, { event: startEventOf(life) });
-    events.forEach((_, index) => this.observeEvent(life, index));
-    for (const peer of life.peers) this.run.resolve(life, peer);
+      this.add({ ...boot, time: boot.time ?? events[0]!.time }, { event: startEventOf(incarnation) });
+    events.forEach((_, index) => this.observeEvent(incarnation, index));
+    for (const peer of incarnation.peers) this.run.resolve(incarnation, peer);
   }
 
-  private observeEvent(life: Life, index: number): void {
+  private observeEvent(incarnation: Incarnation, index: number): void {
     const { run, server } = this;
-    const entry = life.events[index]!;
+    const entry = incarnation.events[index]!;
     const { statement, time } = entry;
     switch (statement.type) {
       case 'start':
-        this.add(entry, { role: 'follower', event: startEventOf(life) });
-        return this.addConfiguration(life, entry, statement.members);
+        this.add(entry, { role: 'follower', event: startEventOf(incarnation) });
+        return this.addConfiguration(incarnation, entry, statement.members);
       case 'follower': {
         this.endRole();
-        const leader = statement.leader === null ? server : run.resolve(life, statement.leader);
+        const leader = statement.leader === null ? server : run.resolve(incarnation, statement.leader);
         return this.add(entry, { role: 'follower', event: this.toLeaderKnown(leader) });
       }
       case 'candidate': {
@@ -111,7 +111,7 @@ class ServerObserver {
         this.endRole();
         if (term === null) return this.add(entry, { role: 'candidate' });
         this.campaign = { term, time };
-        return (startsWithPreVote(life.events, index) ?? run.context.usesPreVote)
+        return (startsWithPreVote(incarnation.events, index) ?? run.context.usesPreVote)
           ? this.add(entry, { role: 'preCandidate', term: Math.max(0, term - 1), mayBeUnsaved: true })
           : this.add(entry, { role: 'candidate', term, mayBeUnsaved: true });
       }
@@ -121,13 +121,13 @@ class ServerObserver {
       case 'vote': {
         const { term } = statement;
         this.campaign = { term, time };
-        const voter = run.resolveVoter(life, statement.peer, term);
+        const voter = run.resolveVoter(incarnation, statement.peer, term);
         const event = { type: 'vote', voter, candidate: server, term, decision: 'granted', isPreVote: false } as const;
         return this.add(entry, { role: 'candidate', term, event });
       }
       case 'electionWon':
         // In a mixed log, the line may be another server's.
-        this.addWin(entry, life.isPartial && statement.term !== this.campaign?.term ? null : statement.term);
+        this.addWin(entry, incarnation.isPartial && statement.term !== this.campaign?.term ? null : statement.term);
         this.state = 'won';
         return;
       case 'leader':
@@ -138,22 +138,22 @@ class ServerObserver {
         const duration = this.timeSinceCampaign(time);
         if (duration?.isExact) this.shortestTimeout = Math.min(this.shortestTimeout, duration.milliseconds);
         this.endRole();
-        const lastLeader = statement.peer === null ? server : run.resolve(life, statement.peer);
+        const lastLeader = statement.peer === null ? server : run.resolve(incarnation, statement.peer);
         return this.add(entry, {
           event: lastLeader === server ? { type: 'timeout' } : { type: 'timeout', lastLeader },
         });
       }
       case 'voteRejected': {
-        const request = `${statement.isPreVote ? 'PreVote' : 'RequestVote'} from ${label(run.resolve(life, statement.peer))}`;
+        const request = `${statement.isPreVote ? 'PreVote' : 'RequestVote'} from ${label(run.resolve(incarnation, statement.peer))}`;
         const text = `${label(server)} rejects ${request}, because ${statement.reason}.`;
         return this.addOnce(entry, text, { type: 'note', text });
       }
       case 'contactLost': {
-        const peer = run.resolve(life, statement.peer);
+        const peer = run.resolve(incarnation, statement.peer);
         return this.addOnce(entry, peer, { type: 'contactLost', peer });
       }
       case 'transfer': {
-        const target = statement.peer === null ? null : run.resolve(life, statement.peer);
+        const target = statement.peer === null ? null : run.resolve(incarnation, statement.peer);
         return this.add(entry, { event: { type: 'transferStarted', target } });
       }
       case 'leaderElected': {
@@ -161,7 +161,7 @@ class ServerObserver {
         return event && this.add(entry, { event });
       }
       case 'configuration':
-        return this.addConfiguration(life, entry, statement.members);
+        return this.addConfiguration(incarnation, entry, statement.members);
       case 'snapshot':
         return this.add(entry, { event: { ...statement, isFromLeader: false } });
       case 'conflict':
@@ -204,12 +204,12 @@ class ServerObserver {
     this.add(entry, { role: 'leader', term });
   }
 
-  private addConfiguration(life: Life, entry: Entry, members: readonly Member[]): void {
+  private addConfiguration(incarnation: Incarnation, entry: Entry, members: readonly Member[]): void {
     if (members.length === 0) return;
     const keysOf = (isVoter: boolean): ServerKey[] =>
       members
         .filter((member) => member.isVoter === isVoter)
-        .map(({ id }) => this.run.resolve(life, id))
+        .map(({ id }) => this.run.resolve(incarnation, id))
         .sort();
     this.add(entry, { event: { type: 'configuration', voters: keysOf(true), learners: keysOf(false) } });
   }
@@ -234,10 +234,10 @@ function withdrawContestedTerms({ observations, uncertainWins }: RunBuilder): vo
 
 export function buildRun(spans: readonly Span[], context: ClusterContext): ObservedRun {
   const builder = new RunBuilder(context);
-  for (const { server, lives } of spans) {
+  for (const { server, incarnations } of spans) {
     builder.servers.add(server);
     const observer = new ServerObserver(builder, server);
-    for (const life of lives) observer.observeLife(life);
+    for (const incarnation of incarnations) observer.observeIncarnation(incarnation);
   }
   withdrawContestedTerms(builder);
   const { observations } = builder;

@@ -1,6 +1,6 @@
 /**
  * Reads the logs of hashicorp/raft, as in Consul, Nomad and Vault. Most lines don't name their server, so a line is first
- * assigned to a source, then to a life of a process, then to a server, and finally to a cluster.
+ * assigned to a source, then to an incarnation of a process, then to a server, and finally to a cluster.
  */
 import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts';
 import type { FormatReader, InputNote, ObservedRun, ServerKey } from '../../observation.ts';
@@ -8,9 +8,9 @@ import { createInterner } from '../interner.ts';
 import { divideIntoGenerations } from './generations.ts';
 import { createDirectory, findOwnAddress, identifyWriters, isOwnPeer } from './identities.ts';
 import { parseLine } from './line-parser.ts';
-import { findLives, type Life } from './lives.ts';
+import { findIncarnations, type Incarnation } from './incarnations.ts';
 import { buildRun } from './observations.ts';
-import { groupRelatedLives, separateFolders } from './related-lives.ts';
+import { groupRelatedIncarnations, separateFolders } from './related-servers.ts';
 import type { Source, Statement } from './statements.ts';
 
 /** Other programs can print the remaining messages too, so a source counts only if it has one of these. */
@@ -30,42 +30,42 @@ const DISTINCTIVE: readonly Statement['type'][] = [
 ];
 
 function readCluster(
-  lives: readonly Life[],
+  incarnations: readonly Incarnation[],
   fileNames: readonly string[],
   usesPreVote: boolean,
   notes: Map<Source, InputNote>,
 ): ObservedRun[] {
-  const directory = createDirectory(lives);
-  const writers = identifyWriters(lives, directory, fileNames);
-  const livesByServer = new Map<ServerKey, Life[]>();
+  const directory = createDirectory(incarnations);
+  const writers = identifyWriters(incarnations, directory, fileNames);
+  const incarnationsByServer = new Map<ServerKey, Incarnation[]>();
   let knowsAllWriters = true;
-  function note({ source, events }: Life, text: string): void {
+  function note({ source, events }: Incarnation, text: string): void {
     if (!notes.has(source)) notes.set(source, { file: source.file, line: events[0]!.line, text, count: 1 });
   }
-  for (const life of lives) {
-    const { key, isIdentified } = writers.get(life)!;
-    if (isOwnPeer(life, key, directory)) {
+  for (const incarnation of incarnations) {
+    const { key, isIdentified } = writers.get(incarnation)!;
+    if (isOwnPeer(incarnation, key, directory)) {
       note(
-        life,
+        incarnation,
         'Several servers seem to have written these lines, which don’t name their server. Use one file for each server.',
       );
       continue;
     }
-    if (life.isPartial)
+    if (incarnation.isPartial)
       note(
-        life,
+        incarnation,
         'Several servers wrote to this log without a prefix, so only the lines that name their server were read.',
       );
     if (!isIdentified)
       note(
-        life,
+        incarnation,
         `These lines don’t name their server, so it is called ${key}. Other servers may call it by another name.`,
       );
     knowsAllWriters &&= isIdentified;
-    addToGroup(livesByServer, key, life);
+    addToGroup(incarnationsByServer, key, incarnation);
   }
-  if (livesByServer.size === 0) return [];
-  return divideIntoGenerations(livesByServer).map((spans) =>
+  if (incarnationsByServer.size === 0) return [];
+  return divideIntoGenerations(incarnationsByServer).map((spans) =>
     buildRun(spans, { directory, usesPreVote, knowsAllWriters }),
   );
 }
@@ -91,10 +91,10 @@ export function createHashicorpReader(fileNames: readonly string[]): FormatReade
       return distinctiveSources.has(source);
     },
     finish() {
-      const lives = [...distinctiveSources].flatMap(findLives);
-      for (const life of lives) life.address = findOwnAddress(life);
+      const incarnations = [...distinctiveSources].flatMap(findIncarnations);
+      for (const incarnation of incarnations) incarnation.address = findOwnAddress(incarnation);
       const notes = new Map<Source, InputNote>();
-      const runs = groupRelatedLives(lives, fileNames)
+      const runs = groupRelatedIncarnations(incarnations, fileNames)
         .flatMap((related) => separateFolders(related, fileNames))
         .flatMap((cluster) => readCluster(cluster, fileNames, usesPreVote, notes))
         .filter(({ observations }) => observations.length > 0);

@@ -1,9 +1,9 @@
-/** Divides a source into lives. A life is the part of one process's log that the source has. */
+/** Divides a source into incarnations. An incarnation is the part of one process's log that the source has. */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import type { Entry, RaftEvent, ServerReference, Source, Statement } from './statements.ts';
 
-export interface Life {
+export interface Incarnation {
   readonly source: Source;
   events: Entry<RaftEvent>[];
   /** The first line of the process's start, if the source has one. */
@@ -16,7 +16,7 @@ export interface Life {
   isPartial: boolean;
   /** Whether the time went back before it, so that it may be from another file that was appended. */
   readonly followsGap: boolean;
-  /** What the life says about itself. */
+  /** What the incarnation says about itself. */
   id: string | null;
   address: string | null;
   name: string | null;
@@ -97,7 +97,7 @@ function separateServers(entries: readonly Entry[]): Entry[][] {
   });
 }
 
-function createLife(source: Source, isPartial: boolean, followsGap: boolean): Life {
+function createIncarnation(source: Source, isPartial: boolean, followsGap: boolean): Incarnation {
   return {
     source,
     events: [],
@@ -121,58 +121,59 @@ function createLife(source: Source, isPartial: boolean, followsGap: boolean): Li
   };
 }
 
-function addEntry(life: Life, entry: Entry): void {
+function addEntry(incarnation: Incarnation, entry: Entry): void {
   const { statement, time } = entry;
   if (time !== null) {
-    if (Number.isNaN(life.start)) life.start = time;
-    life.end = time;
+    if (Number.isNaN(incarnation.start)) incarnation.start = time;
+    incarnation.end = time;
   }
-  if (isStart(statement)) life.boot ??= entry;
+  if (isStart(statement)) incarnation.boot ??= entry;
   switch (statement.type) {
     case 'boot':
-      life.id = statement.id ?? life.id;
-      life.name = statement.name ?? life.name;
-      life.isEmpty ||= statement.isEmpty === true;
-      life.isForced ||= statement.isForced === true;
+      incarnation.id = statement.id ?? incarnation.id;
+      incarnation.name = statement.name ?? incarnation.name;
+      incarnation.isEmpty ||= statement.isEmpty === true;
+      incarnation.isForced ||= statement.isForced === true;
       return;
     case 'ownId':
-      life.id = statement.id;
+      incarnation.id = statement.id;
       return;
     case 'peer':
-      life.addressById.set(statement.id, statement.address);
-      life.peers.add(statement.address);
+      incarnation.addressById.set(statement.id, statement.address);
+      incarnation.peers.add(statement.address);
       return;
     case 'gossipJoin':
-      life.firstGossipName ??= statement.name;
+      incarnation.firstGossipName ??= statement.name;
       return;
     case 'serverAdded':
-      life.addedServers.set(statement.address, statement);
+      incarnation.addedServers.set(statement.address, statement);
       return;
     case 'bootstrap':
-      life.isFounder = life.isEmpty = true;
+      incarnation.isFounder = incarnation.isEmpty = true;
       return;
     case 'emptyLog':
-      life.isEmpty = true;
+      incarnation.isEmpty = true;
       return;
     case 'usesPreVote':
       return;
     default:
-      addEvent(life, entry as Entry<RaftEvent>);
+      addEvent(incarnation, entry as Entry<RaftEvent>);
   }
 }
 
-function addEvent(life: Life, entry: Entry<RaftEvent>): void {
+function addEvent(incarnation: Incarnation, entry: Entry<RaftEvent>): void {
   const { statement } = entry;
-  life.events.push(entry);
-  life.address = ownAddressIn(statement) ?? life.address;
-  if (statement.type === 'start') life.isEmpty ||= statement.isEmpty;
-  if ('members' in statement) for (const { id, address } of statement.members) life.addressById.set(id, address);
-  if ('peer' in statement && statement.peer !== null && statement.type !== 'vote') life.peers.add(statement.peer);
+  incarnation.events.push(entry);
+  incarnation.address = ownAddressIn(statement) ?? incarnation.address;
+  if (statement.type === 'start') incarnation.isEmpty ||= statement.isEmpty;
+  if ('members' in statement) for (const { id, address } of statement.members) incarnation.addressById.set(id, address);
+  if ('peer' in statement && statement.peer !== null && statement.type !== 'vote')
+    incarnation.peers.add(statement.peer);
   const term = campaignTermIn(statement);
   if (term === null) return;
-  life.firstTerm = Math.min(life.firstTerm, term);
-  life.nextTerm = Math.max(life.nextTerm, statement.type === 'electionWon' ? term + 1 : term);
-  life.isFounder ||= term <= FIRST_ELECTION_TERM;
+  incarnation.firstTerm = Math.min(incarnation.firstTerm, term);
+  incarnation.nextTerm = Math.max(incarnation.nextTerm, statement.type === 'electionWon' ? term + 1 : term);
+  incarnation.isFounder ||= term <= FIRST_ELECTION_TERM;
 }
 
 /** Whether a candidate's term is the first digits of a longer one, because the line was cut off. */
@@ -186,36 +187,37 @@ function isCutOff(entries: readonly Entry[], index: number, nextTerm: Term): boo
   return String(statement.term).length < String(nextTerm).length && (later ?? nextTerm) >= nextTerm;
 }
 
-/** Whether the life may have had Raft state. A life that started empty has state only after a campaign. */
-const showsState = ({ isEmpty, nextTerm, events }: Life): boolean =>
+/** Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign. */
+const showsState = ({ isEmpty, nextTerm, events }: Incarnation): boolean =>
   nextTerm > 0 || (!isEmpty && events.some(({ statement }) => statement.type !== 'follower'));
 
-function divideIntoLives(source: Source, entries: readonly Entry[], isPartial: boolean): Life[] {
-  const lives = [createLife(source, isPartial, false)];
+function divideIntoIncarnations(source: Source, entries: readonly Entry[], isPartial: boolean): Incarnation[] {
+  const incarnations = [createIncarnation(source, isPartial, false)];
   entries.forEach((entry, index) => {
-    let life = lives.at(-1)!;
+    let incarnation = incarnations.at(-1)!;
     const { statement, time } = entry;
-    if (isCutOff(entries, index, life.nextTerm)) return;
-    const followsGap = goesBack(time, life.end);
+    if (isCutOff(entries, index, incarnation.nextTerm)) return;
+    const followsGap = goesBack(time, incarnation.end);
     // The library never lowers a term, so the start of another process is missing before a campaign for a lower one.
-    const lastEvent = life.events.at(-1)?.statement.type;
+    const lastEvent = incarnation.events.at(-1)?.statement.type;
     const continuesCampaign =
       statement.type !== 'candidate' &&
       (lastEvent === 'candidate' || lastEvent === 'vote' || lastEvent === 'preVoteWon');
     const hasLowerTerm =
-      (campaignTermIn(statement) ?? Infinity) < life.nextTerm &&
-      !(continuesCampaign && !(time! - life.end > MAX_TIME_DISORDER));
-    const hasLostState = (statement.type === 'bootstrap' || statement.type === 'emptyLog') && showsState(life);
-    if (followsGap || hasLowerTerm || hasLostState || (isStart(statement) && life.events.length > 0)) {
+      (campaignTermIn(statement) ?? Infinity) < incarnation.nextTerm &&
+      !(continuesCampaign && !(time! - incarnation.end > MAX_TIME_DISORDER));
+    const hasLostState = (statement.type === 'bootstrap' || statement.type === 'emptyLog') && showsState(incarnation);
+    if (followsGap || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {
       // A banner has no time, so it belongs to the lines after it.
-      if (life.events.length > 0 || life.boot === null) lives.push((life = createLife(source, isPartial, followsGap)));
+      if (incarnation.events.length > 0 || incarnation.boot === null)
+        incarnations.push((incarnation = createIncarnation(source, isPartial, followsGap)));
     }
-    addEntry(life, entry);
+    addEntry(incarnation, entry);
   });
-  return lives.filter(({ events }) => events.length > 0);
+  return incarnations.filter(({ events }) => events.length > 0);
 }
 
-export function findLives(source: Source): Life[] {
-  if (!hasInterleavedServers(source.entries)) return divideIntoLives(source, source.entries, false);
-  return separateServers(source.entries).flatMap((entries) => divideIntoLives(source, entries, true));
+export function findIncarnations(source: Source): Incarnation[] {
+  if (!hasInterleavedServers(source.entries)) return divideIntoIncarnations(source, source.entries, false);
+  return separateServers(source.entries).flatMap((entries) => divideIntoIncarnations(source, entries, true));
 }

@@ -1,0 +1,105 @@
+/** Tells unrelated clusters apart, by the addresses and ids that their servers mention. */
+import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts';
+import { nameSource } from './identities.ts';
+import type { Incarnation } from './incarnations.ts';
+
+/** Fragments that are further apart than this many milliseconds are not assumed to be from one cluster. */
+const MAX_FRAGMENT_GAP = 3_600_000;
+
+function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): string[] {
+  const { id, address, peers, addressById, addedServers, isPartial } = incarnation;
+  const added = [...addedServers];
+  // Nomad also announces the servers of other regions, which are other clusters.
+  const isOneRegion = added.every(([, { region }]) => region === added[0]![1].region);
+  const { folder, stem } = nameSource(incarnation, fileNames);
+  return [
+    ...[id, address].filter((reference) => reference !== null),
+    ...peers,
+    ...[...addressById].flat(),
+    ...(isOneRegion ? addedServers.keys() : []),
+    // An incarnation that names no server, not even itself, belongs to the rest of its log.
+    ...(isPartial ? [] : [`${folder} ${stem} ${address ?? ''}`]),
+  ];
+}
+
+function connect(incarnations: readonly Incarnation[], fileNames: readonly string[]): Incarnation[][] {
+  const parents = incarnations.map((_, index) => index);
+  function rootOf(index: number): number {
+    let root = index;
+    while (parents[root] !== root) root = parents[root] = parents[parents[root]!]!;
+    return root;
+  }
+  const firstMention = new Map<string, number>();
+  incarnations.forEach((incarnation, index) => {
+    for (const reference of referencesOf(incarnation, fileNames)) {
+      parents[rootOf(index)] = rootOf(getOrCreate(firstMention, reference, () => index));
+    }
+    if (
+      incarnation.address === null &&
+      !incarnation.followsGap &&
+      incarnations[index - 1]?.source === incarnation.source
+    )
+      parents[rootOf(index)] = rootOf(index - 1);
+  });
+  const groups = new Map<number, Incarnation[]>();
+  incarnations.forEach((incarnation, index) => addToGroup(groups, rootOf(index), incarnation));
+  return [...groups.values()];
+}
+
+const hasWin = (incarnations: readonly Incarnation[], isAlone: boolean): boolean =>
+  incarnations.some(({ events }) =>
+    events.some(({ statement }) => statement.type === 'electionWon' && statement.isAlone === isAlone),
+  );
+
+/** Whether the incarnations show who else is in their cluster, or that nobody else is. */
+const showsMembers = (incarnations: readonly Incarnation[]): boolean =>
+  incarnations.some(
+    ({ peers, addressById, addedServers }) => peers.size + addressById.size > 0 || addedServers.size > 1,
+  ) ||
+  (hasWin(incarnations, true) && !hasWin(incarnations, false));
+
+const startOf = (incarnations: readonly Incarnation[]): number =>
+  incarnations.reduce((time, { start }) => Math.min(time, start), Infinity);
+const endOf = (incarnations: readonly Incarnation[]): number =>
+  incarnations.reduce((time, { end }) => Math.max(time, end), -Infinity);
+
+/** Each group keeps the order of `incarnations`, or of its parts. A rebuilt cluster stays in one group with its predecessor. */
+export function groupRelatedIncarnations(
+  incarnations: readonly Incarnation[],
+  fileNames: readonly string[],
+): Incarnation[][] {
+  const groups = connect(incarnations, fileNames);
+  const clusters = groups.filter(showsMembers);
+  const fragments = groups.filter((group) => !showsMembers(group));
+  // Excerpts that mention no other server were presumably given together because they belong together.
+  const main = clusters.length === 1 ? clusters[0]! : fragments.shift();
+  if (main === undefined) return clusters;
+  if (clusters.length !== 1) clusters.push(main);
+  const [start, end] = [startOf(main), endOf(main)];
+  for (const fragment of fragments) {
+    if (startOf(fragment) > end + MAX_FRAGMENT_GAP || endOf(fragment) < start - MAX_FRAGMENT_GAP)
+      clusters.push(fragment);
+    else for (const incarnation of fragment) main.push(incarnation);
+  }
+  return clusters;
+}
+
+/** Separates clusters that ran at the same time with the same addresses, such as in two Kubernetes namespaces. */
+export function separateFolders(incarnations: Incarnation[], fileNames: readonly string[]): Incarnation[][] {
+  const byFolder = new Map<string, Incarnation[]>();
+  const foldersByAddress = new Map<string, Set<string>>();
+  for (const incarnation of incarnations) {
+    const { folder } = nameSource(incarnation, fileNames);
+    addToGroup(byFolder, folder, incarnation);
+    if (incarnation.address !== null)
+      getOrCreate(foldersByAddress, incarnation.address, () => new Set<string>()).add(folder);
+  }
+  // If folders only hold one server each, or one period each, no two of them have the same server at the same time.
+  const overlaps = (address: string): boolean =>
+    incarnations
+      .filter((incarnation) => incarnation.address === address)
+      .sort((a, b) => a.start - b.start)
+      .some((incarnation, index, all) => index > 0 && incarnation.start < all[index - 1]!.end);
+  const hasTwins = [...foldersByAddress].some(([address, folders]) => folders.size > 1 && overlaps(address));
+  return hasTwins ? [...byFolder.values()] : [incarnations];
+}
