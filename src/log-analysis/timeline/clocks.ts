@@ -160,14 +160,21 @@ export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
   const offsets =
     satisfyCauses(clocks, pairs, estimates, MINUTE) ?? satisfyCauses(clocks, pairs, estimates, 0) ?? estimates;
 
-  // Each server's first clock precedes all later ones in the list.
-  const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous < 0);
-  const reference = median(firstOffsets);
-  const shifts = new Map(firstOffsets.map((offset, id) => [clocks[id]!.server, offset - reference]));
-  clocks.forEach(({ previous, first }, id) => {
-    if (previous >= 0) offsets[id] = Math.max(offsets[id]!, offsets[previous]! + clocks[previous]!.last - first);
+  // The median of the clocks that could be compared stays as it is, and so does every other clock.
+  const compared = new Set(
+    pairs.flatMap(({ from, to }) =>
+      clocks[from]!.server === clocks[to]!.server ? [] : [clocks[from]!.server, clocks[to]!.server],
+    ),
+  );
+  const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous < 0 && compared.has(clocks[id]!.server));
+  const reference = firstOffsets.length > 0 ? median(firstOffsets) : 0;
+  const shifts = new Map<ServerKey, number>();
+  clocks.forEach(({ server, previous, first }, id) => {
+    if (compared.has(server)) offsets[id]! -= reference;
+    if (previous < 0) shifts.set(server, offsets[id]!);
+    else offsets[id] = Math.max(offsets[id]!, offsets[previous]! + clocks[previous]!.last - first);
   });
-  return { times: local.times.map((time, index) => time + (offsets[clockOf[index]!]! - reference)), shifts };
+  return { times: local.times.map((time, index) => time + offsets[clockOf[index]!]!), shifts };
 }
 
 /** For lines whose order is already right: moves a clock forward whenever it would otherwise go back. */

@@ -145,7 +145,7 @@ function describeEvent(
     case 'leaderKnown':
       return event.leader === server
         ? `reports that it is leader${inTerm(term)}`
-        : `knows ${label(event.leader)} as leader${inTerm(term)}`;
+        : `learns that ${label(event.leader)} is leader${inTerm(term)}`;
     case 'transferStarted':
       return `transfers leadership${event.target === null ? '' : ` to ${label(event.target)}`}`;
     case 'transferReceived':

@@ -62,11 +62,14 @@ export function findLeaderlessPeriods(run: OrderedRun, allChanges: readonly Lead
   changes.forEach((next, position) => {
     const leader = changes[position - 1];
     const { stepDown, searches } = findLeaderLoss(run, leader, next.observation);
+    const witness = observations[next.observation]!.server;
     const isNextTerm = next.term !== null && leader?.term === next.term - 1;
     const start = Math.min(
-      next.cause.type === 'firstElection' ? times[0]! : Infinity,
+      next.cause.type === 'firstElection'
+        ? times[observations.findIndex(({ server }) => server === witness)]!
+        : Infinity,
       hasAllLogs || isNextTerm ? stepDown : Infinity,
-      searches.get(observations[next.observation]!.server) ?? Infinity,
+      searches.get(witness) ?? Infinity,
     );
     if (start < next.time) periods.push({ start, end: next.time, isOpen: false });
   });

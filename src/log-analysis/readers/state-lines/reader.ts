@@ -1,6 +1,7 @@
 /** Reads the state lines that people print from their own implementation: `RAFT {"server":0,"term":3,"role":"leader"}`. */
 import { findTimestamp } from '../../input/timestamps.ts';
 import type { FormatReader, InputNote, ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
+import { createInterner } from '../interner.ts';
 import { clampIndexes, commitsLastIndex, resolveVotes, shiftIndexes } from './conventions.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from './fields.ts';
 import { createLogReader } from './printed-log.ts';
@@ -35,7 +36,7 @@ interface NamedLines {
 
 export function createStateLineReader(fileNames: readonly string[]): FormatReader {
   const notes = new Map<string, InputNote>();
-  const strings = new Map<string, string>();
+  const intern = createInterner();
   const serverKeys = new Map<PrintedValue | undefined, ServerKey | null | undefined>();
   const serverNames = new Map<ServerKey, string>();
   const linesByName = new Map<string | null, NamedLines>();
@@ -50,13 +51,6 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     const note = notes.get(text) ?? { text, file, line, count: 0 };
     notes.set(text, { ...note, count: note.count + 1 });
   };
-
-  /** Returns a copy of the text, because a slice would keep its whole chunk of the input in memory. */
-  function intern(text: string): string {
-    let copy = strings.get(text);
-    if (copy === undefined) strings.set((copy = JSON.parse(JSON.stringify(text)) as string), copy);
-    return copy;
-  }
 
   function toServerKey(value: PrintedValue | undefined): ServerKey | null | undefined {
     if (serverKeys.has(value)) return serverKeys.get(value);
