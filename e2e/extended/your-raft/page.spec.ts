@@ -68,7 +68,7 @@ test('a log can be dropped, pasted or chosen', async ({ page }) => {
 
   await test.step('a dropped client history is drawn on the page', async () => {
     await transfer(page, STALE_READ, 'history.jsonl');
-    await expect(page.getByRole('main').getByRole('heading', { level: 3 })).toHaveText('Not linearizable');
+    await expect(page.getByRole('main').getByRole('heading', { name: 'Not linearizable' })).toBeVisible();
   });
 
   await test.step('pasted text without Raft lines is explained next to the snippet', async () => {

@@ -47,7 +47,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
                 <th scope="col">Term</th>
                 <th scope="col">Leader</th>
                 <th scope="col">Logged cause</th>
-                <th scope="col">Logged votes</th>
+                <th scope="col">Votes</th>
               </tr>
             </thead>
             <tbody>
@@ -78,7 +78,9 @@ function Row({ change, hasClock }: { readonly change: LeaderChangeRow; readonly 
         {cause.text}
         <LineLinks lines={cause.lines} />
       </td>
-      <td className={styles.votes}>{voters.join(', ') || (voteCount > 0 ? countLabel(voteCount, 'vote') : 'None')}</td>
+      <td className={styles.votes}>
+        {voters.join(', ') || (voteCount > 0 ? countLabel(voteCount, 'vote') : 'Not logged')}
+      </td>
     </tr>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { IconButton, icons } from '../../../kit/controls/index.ts';
+import styles from './ResultView.module.css';
 
 interface Props {
   /** Completes the buttons' names, as in "Next finding". */
@@ -15,7 +16,7 @@ interface Props {
 export function Pager({ noun, start, pageSize, total, onChange }: Props): ReactNode {
   if (start === 0 && total <= pageSize) return null;
   return (
-    <span style={{ display: 'flex', gap: 'var(--s1)' }}>
+    <span className={styles.pager}>
       <IconButton
         label={`Previous ${noun}`}
         unavailable={start === 0}
