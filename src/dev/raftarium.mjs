@@ -18,6 +18,7 @@ const layers = [
   'narration',
   'formats',
   'log-analysis',
+  'test-harness',
   'model-checker',
   'content',
   'cli',

@@ -1,10 +1,12 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { MAX_LINE_BYTES } from './log-file.ts';
-import { inputFromBytes, inputFromText, type LogInput, MAX_INPUT_BYTES } from './log-input.ts';
+import { inputFromBytes, type LogInput, MAX_INPUT_BYTES } from './log-input.ts';
 import { type OpenedFile, openFiles } from './open-files.ts';
 import { findTimestamp, hasFullDate, unixTimeToMillis } from './timestamps.ts';
 import { createLineUnwrapper, unwrapLine } from './wrappers.ts';
+
+const inputFromText = (name: string, text: string): LogInput => inputFromBytes(name, Buffer.from(text));
 
 async function openAll(...inputs: LogInput[]): Promise<OpenedFile[]> {
   const files: OpenedFile[] = [];

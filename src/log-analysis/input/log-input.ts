@@ -17,9 +17,6 @@ export const inputFromBytes = (name: string, bytes: Uint8Array): LogInput => ({
   read: async (start, end) => bytes.subarray(start, end),
 });
 
-export const inputFromText = (name: string, text: string): LogInput =>
-  inputFromBytes(name, new TextEncoder().encode(text));
-
 /** Thrown if the input cannot be analyzed at all. The message is a sentence for the user. */
 export class UnreadableInputError extends Error {}
 
