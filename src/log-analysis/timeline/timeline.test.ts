@@ -97,6 +97,7 @@ describe('orderRun', () => {
 
 describe('summarizeLeaders', () => {
   const FIRST_TERM: Line[] = [
+    ['1', 0, follower(0)],
     ['3', 0, follower(0)],
     ['1', 100, leader(1)],
   ];

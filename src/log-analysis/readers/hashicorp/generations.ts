@@ -1,6 +1,6 @@
 /**
  * Tells a rebuilt cluster from its predecessor, which has the same names and addresses. The library logs no cluster id, so
- * this goes by empty starts, terms that begin again, server ids and times. In doubt, it separates.
+ * this uses empty starts, terms that begin again, server ids and times. In doubt, it separates.
  */
 import { firstWhere } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';

@@ -176,8 +176,8 @@ function addEvent(incarnation: Incarnation, entry: Entry<RaftEvent>): void {
   incarnation.isFounder ||= term <= FIRST_ELECTION_TERM;
 }
 
-/** Whether a candidate's term is the first digits of a longer one, because the line was cut off. */
-function isCutOff(entries: readonly Entry[], index: number, nextTerm: Term): boolean {
+/** Whether a candidate's term is the first digits of a longer one, because the line was truncated. */
+function isTruncated(entries: readonly Entry[], index: number, nextTerm: Term): boolean {
   const { statement } = entries[index]!;
   if (statement.type !== 'candidate' || statement.term === null) return false;
   const later = entries
@@ -196,7 +196,7 @@ function divideIntoIncarnations(source: Source, entries: readonly Entry[], isPar
   entries.forEach((entry, index) => {
     let incarnation = incarnations.at(-1)!;
     const { statement, time } = entry;
-    if (isCutOff(entries, index, incarnation.nextTerm)) return;
+    if (isTruncated(entries, index, incarnation.nextTerm)) return;
     const followsGap = goesBack(time, incarnation.end);
     // The library never lowers a term, so the start of another process is missing before a campaign for a lower one.
     const lastEvent = incarnation.events.at(-1)?.statement.type;

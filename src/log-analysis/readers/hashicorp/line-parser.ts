@@ -17,7 +17,7 @@ const MAX_MESSAGE_LENGTH = 20_000;
 
 const TEXT_VALUE = /"((?:[^"\\]|\\.)*)"|[^\s"\\]*/y;
 
-/** Returns an empty string if the field is missing or empty, or if its quoted value is cut off. */
+/** Returns an empty string if the field is missing or empty, or if its quoted value is truncated. */
 function readTextField(text: string, name: string): string {
   const position = text.indexOf(` ${name}=`);
   if (position < 0) return '';

@@ -9,7 +9,7 @@ export const toFields =
   (name, otherName) =>
     read(name) || (otherName !== undefined && read(otherName)) || null;
 
-/** Returns null if a field that the real message always has is missing, as in a line that was cut off. */
+/** Returns null if a field that the real message always has is missing, as in a truncated line. */
 type MessageParser = (field: Fields) => Statement | null;
 
 export function toCount(text: string | null | undefined): number | null {
