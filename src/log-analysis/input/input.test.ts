@@ -133,7 +133,7 @@ describe('wrappers', () => {
     expect(unwrapLine(JSON.stringify(entry))).toBe('1970-01-01T00:00:01.000Z m1 etcd[7]: hi');
   });
 
-  test.each(['{"log":"a\\n","pod":"etcd-0"}', '{"log":"cut off', '{"log":[1,2],"term":2}'])(
+  test.each(['{"log":"a\\n","pod":"etcd-0"}', '{"log":"truncated', '{"log":[1,2],"term":2}'])(
     'leaves %s as it is',
     (line) => expect(unwrapLine(line)).toBe(line),
   );
