@@ -1,6 +1,7 @@
 /** Reads the Raft log of a state line. */
 import type { Term } from '../../../raft/core/types.ts';
 import type { ObservedLog } from '../../observation.ts';
+import type { Interner } from '../interner.ts';
 import { createFieldReader, type Fields, toInteger } from './fields.ts';
 import { PrintedObject, type PrintedValue } from './printed-object.ts';
 
@@ -20,7 +21,7 @@ export interface LogReader {
   startsAtZero: boolean;
 }
 
-export function createLogReader(intern: (text: string) => string): LogReader {
+export function createLogReader(intern: Interner): LogReader {
   const readEntryFields = createFieldReader();
 
   function readEntries(list: readonly PrintedValue[], commandList: PrintedValue | undefined): Entries | undefined {

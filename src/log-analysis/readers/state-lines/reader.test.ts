@@ -136,6 +136,8 @@ describe('runs in one file', () => {
     ['one server loses its state', [TWO_ELECTIONS, '2F0 1L2 2F2'], [':14']],
     ['one server’s term falls at the end', [TWO_ELECTIONS, '2F1'], [':12']],
     ['two servers lead in term 1', ['0F0 1F0 2F0 0C1 1C1 2F1 0L1 1L1'], [':8']],
+    ['one server loses its state in term 1', ['0F0 1F0 2F0 0C1 2F1 0L1 2F0 1C1 2F1 1L1'], [':10']],
+    ['headings name the tests', ['Test 1: a', '0L1', '=== TEST 2 ===', '1L1'], ['Test 1: a:1', 'TEST 2:1']],
     ['a server joins', [TWO_ELECTIONS, '3F0 3F2'], [':13']],
     ['all servers print before they read their disks', [TWO_ELECTIONS, '0F0 0F2 1F0 1F2 2F0 2F2'], [':17']],
     ['the servers’ files are concatenated', ['0F0 0C1 0L1 0F0 0F1', '1F0 1F1 1F0 1C1 1L1'], [':5', ':5']],

@@ -31,10 +31,16 @@ const PATTERNS: readonly (readonly [TestMarker['kind'], RegExp])[] = [
   ['end', /^[\w.]+ > (.+) (?:PASSED|FAILED)$/],
   ['start', /^(?:\[INFO\] )?Running ([\w.]+Tests?)$/],
   ['start', /^\[ RUN +\] (\S+)/],
+  // Headings that people write themselves, such as "=== Test 2 ===" and "Running test: persistence"
+  [
+    'description',
+    /^[-=#*]{2,20} ?((?:(?:begin|start|starting|running) )?test(?:.*[^-=#* ])?|(?:run|seed) #?\d+)[-=#* ]*$/i,
+  ],
+  ['description', /^((?:begin|start|starting|running) test\b.*|(?:test|run) #?\d+\b.*)/i],
 ];
 
 /** Rejects nearly all other lines faster than the patterns would. */
-const HINT = /^ *(?:--|__|\.\.\. P|[Tt]est|PASS|FAIL|\[ RUN|(?:\[INFO\] )?Running|[\w./\\-]+(?:::| > ))|=== /;
+const HINT = /^ *(?:[-_=#*]{2}|\.\.\. P|test|pass|fail|begin|start|(?:\[ |\[INFO\] )?run|[\w./\\-]+(?:::| > ))|=== /i;
 const MAX_MARKER_LENGTH = 300;
 
 export function findTestMarker(line: string): TestMarker | null {

@@ -83,6 +83,9 @@ function judgeWithoutSign(old: StateLine, line: StateLine, first: StateLine, bef
   const repeatsFirstElection = first.role === 'candidate' && first.term === 1 && line.term === 1;
   if (repeatsFirstElection && old.role === 'leader' && line.role === 'follower') return 'startsOver';
   const hasClockRestarted = beforeFirst !== undefined && clockWentBack(beforeFirst, first);
+  // In a new cluster, this candidate would have printed term 0 again, like the first server.
+  const isFromOldStart = old.term === 0 && old.file === beforeFirst?.file && old.line < beforeFirst.line;
+  if (isFromOldStart && first.term === 0 && line.role === 'candidate' && !hasClockRestarted) return 'continues';
   if (old.term === 0 || !keepsLog(old, line) || (hasClockRestarted && clockWentBack(old, line))) return 'unclear';
   const keepsClock = hasClockRestarted && !clockWentBack(beforeFirst, line);
   const keepsLeading = line.role === 'leader' && line.term === old.term;

@@ -51,7 +51,7 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
     return later.term === 0 || !isLogKept || (later.term === 1 && later.role !== 'follower') ? 'clear' : 'likely';
   }
   const isLogGone = !isLogKept && logEndOf(later) === 0;
-  if (isLogGone && later.term === 1 && later.role !== 'follower') return 'clear';
+  if (isLogGone && later.term === 1 && campaignsAgain(earlier, later)) return 'clear';
   if (isLogGone && (later.term === 1 || later.term > earlier.term)) return 'likely';
   if (later.term !== 1 || earlier.term !== 1) return null;
   const changedVote = typeof earlier.votedFor === 'string' && later.votedFor !== earlier.votedFor;
