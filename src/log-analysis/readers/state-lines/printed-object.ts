@@ -1,6 +1,6 @@
 /**
  * Parses an object the way programs print one: JSON, and also Python's repr, Go's `%+v`, Rust's `{:?}` and hand-written
- * JSON with missing quotes or trailing commas. Text that is cut off or interleaved with other output fails to parse.
+ * JSON with missing quotes or trailing commas. Text that is truncated or interleaved with other output fails to parse.
  */
 
 /** An integer that is too long for a number is a string. Strings may be slices of the input, so don't keep them. */

@@ -30,10 +30,10 @@ describe('a state line', () => {
   });
 
   test.each([
-    ['RAFT {"server":0,"term":3,"role":"leader","log":[1,1', /cut off/],
+    ['RAFT {"server":0,"term":3,"role":"leader","log":[1,1', /truncated/],
     ['RAFT {"server":0,"term":3,"role":"leader","server":1,"term":4}', /mixed with other output/],
     ['RAFT {"server":0,"term":3S1 sends a heartbeat,"role":"leader"}', /mixed with other output/],
-    [`RAFT {"log":${'['.repeat(100_000)}`, /cut off/],
+    [`RAFT {"log":${'['.repeat(100_000)}`, /truncated/],
     ['RAFT {"term":3,"role":"leader"}', /no "server"/],
     ['RAFT {"server":0,"term":1.5,"role":"leader"}', /no "term"/],
     ['RAFT {"server":0,"term":3,"role":"not_leader"}', /no "role"/],
@@ -49,7 +49,7 @@ describe('a state line', () => {
     expect(read('Raft { id: 1, term: 3, role: Leader }', 'raft\t{"term":3}')).toEqual({ runs: [], notes: [] });
   });
 
-  test('can share its line with others, even with one that is cut off', () => {
+  test('can share its line with others, even with one that is truncated', () => {
     const line = leaderWith('"time":5');
     expect(observe(`${line}${line.slice(0, 20)}${line} ${line}`)).toHaveLength(3);
   });

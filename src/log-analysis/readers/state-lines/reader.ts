@@ -12,7 +12,8 @@ import type { AddNote, StateLine } from './state-line.ts';
 import { findTestMarker, type TestMarker } from './test-markers.ts';
 
 const NOTES = {
-  malformed: 'This state line is cut off, mixed with other output, or not one JSON object on one line. It was skipped.',
+  malformed:
+    'This state line is truncated, mixed with other output, or not one JSON object on one line. It was skipped.',
   noServer: 'This state line has no "server", so it was skipped.',
   noTerm: 'This state line has no "term" that is a whole number, so it was skipped.',
   noRole: 'This state line has no "role" that is "follower", "candidate" or "leader", so it was skipped.',
