@@ -141,7 +141,7 @@ export interface ObservedRun {
   readonly faults?: readonly string[];
 }
 
-/** A remark about the input, such as a state line that was cut off. */
+/** A remark about the input, such as a state line that is truncated. */
 export interface InputNote extends LinePosition {
   readonly text: string;
   /** The number of lines that the note applies to. The position is that of the first. */
