@@ -124,7 +124,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     lesson: 'figure-7',
   },
   commitOnlyCurrentTerm: {
-    label: 'Commit rule',
+    label: 'Committing old-term entries',
     section: '§5.4.2',
     statement: 'A leader commits an entry by counting replicas only if the entry is from its current term.',
     isSafetyProperty: false,

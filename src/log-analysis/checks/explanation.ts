@@ -75,7 +75,10 @@ function adviceFor({ run }: CheckContext, { check, isProven }: Report): string {
   const { advice } = LOG_CHECKS[check];
   if (check === 'commitIndexNeverDecreases') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {
-    return isProven ? advice : `This may be harmless if the server already knew the term’s leader. ${advice}`;
+    const excuse = check === 'termNeverDecreases' ? '' : ', or if votedFor only records the known leader';
+    return isProven
+      ? advice
+      : `This is harmless if the earlier line was printed before it was persisted${excuse}. ${advice}`;
   }
   const diskAdvice = 'Check whether a server lost its data directory, or was restored from an old copy of it.';
   return isProven

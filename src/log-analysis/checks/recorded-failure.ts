@@ -12,9 +12,9 @@ export function withRecordedFailure({ failure, observations }: ObservedRun, find
     return { file: observations[position]?.file ?? 0, line, observation: position, text, fields: [] };
   });
   const servers = [...new Set(evidence.flatMap(({ observation }) => observations[observation]?.server ?? []))];
+  const lastLine = evidence.at(-1)?.line;
+  const isRepeat = (finding: Finding): boolean =>
+    finding.check === failure.check || (!finding.isProven && finding.evidence.at(-1)?.line === lastLine);
   const cause = findings.find(({ check }) => check === failure.check)?.cause ?? null;
-  return [
-    { ...failure, isProven: true, servers, evidence, cause },
-    ...findings.filter(({ check }) => check !== failure.check),
-  ];
+  return [{ ...failure, isProven: true, servers, evidence, cause }, ...findings.filter((other) => !isRepeat(other))];
 }

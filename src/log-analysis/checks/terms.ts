@@ -30,10 +30,10 @@ export function checkTermNeverDecreases(context: CheckContext): void {
   }
 
   function reportDecrease(history: TermHistory, position: number): void {
-    const { server, term = 0 } = run.observations[position]!;
+    const { server, term = 0, event } = run.observations[position]!;
     const { lastPosition, savedPosition } = history;
     const lostSavedTerm = savedPosition !== null && termAt(savedPosition) > term;
-    if (!lostSavedTerm && !showsRestarts) return;
+    if (!lostSavedTerm && !showsRestarts && event?.type !== 'start') return;
     const earlierPosition = lostSavedTerm ? savedPosition : lastPosition;
     const earlierTerm = termAt(earlierPosition);
     report({

@@ -3,7 +3,7 @@ import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import { FIRST_EVENT_LINE, type RecordedEvent } from '../../../formats/lockstep/recording.ts';
 import { ServerFailure } from '../../../formats/lockstep/server-failure.ts';
 import type { TestFailure } from '../../../test-harness/index.ts';
-import type { ProcessCluster } from './processes/process-cluster.ts';
+import { type ProcessCluster, shortenLine } from './processes/process-cluster.ts';
 
 const MAX_SHOWN_FAULTS = 30;
 
@@ -21,18 +21,28 @@ export function describeProcess(failure: TestFailure, cluster: ProcessCluster): 
   return lastEvent?.type === 'step' ? cluster.describeStderr(lastEvent.server) : [];
 }
 
+/** The input of the failing step often shows the bug, such as a reply from an earlier term. */
+function describeLastInput(failure: TestFailure): string[] {
+  const { line = 0 } = failure.header.failure.evidence.at(-1) ?? {};
+  const event = eventsOf(failure)[line - FIRST_EVENT_LINE];
+  if (event?.type !== 'step') return [];
+  return [`S${event.server}’s input was ${shortenLine(JSON.stringify(event.input))}`];
+}
+
 /** `fileName` is null if the recording was not saved. */
 export function describeFailure(
-  { header, error }: TestFailure,
+  testFailure: TestFailure,
   processLines: readonly string[],
   fileName: string | null,
   pageUrl: string,
 ): string[] {
+  const { header, error } = testFailure;
   const { suite, test, run, faults, failure } = header;
   const { headline, label, section, statement, evidence, advice, lesson } = failure;
   const checkLines = [
     `${label}${section === '' ? '' : ` (${section})`}: ${statement}`,
     ...evidence.map(({ line, text }) => indent(fileName === null ? text : `${fileName}:${line}: ${text}`)),
+    ...describeLastInput(testFailure).map(indent),
     advice,
     ...(lesson === '' ? [] : [`Lesson: ${pageUrl}${writeLessonLink(lesson, '')}`]),
   ];

@@ -95,7 +95,8 @@ export async function testCommand(args: readonly string[], terminal: Terminal): 
     if (!flags.has('json'))
       terminal.out(`ok ${result.suite}: ${result.test} (${pluralize(result.runs, 'run', 'runs')})`);
   };
-  const onRun: SuiteOptions['onRun'] = ({ suite, test, seed }) => terminal.progress(`${suite}: ${test}, seed ${seed}`);
+  const onRun: SuiteOptions['onRun'] = ({ suite, test, seed }) =>
+    terminal.progress(`Running ${suite}: ${test}, seed ${seed}`);
   const onShrink = (): void => terminal.progress('A test failed. Shrinking the run…');
   const onWait = (server: number): void => terminal.progress(`Waiting for S${server} to print and flush a line…`);
   const cluster = new ProcessCluster({ command, folder: resolveUserPath('.'), timeoutMs, onWait });

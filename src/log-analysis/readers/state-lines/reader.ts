@@ -4,6 +4,7 @@ import type { FormatReader, InputNote, ObservedLog, ObservedRun, ServerKey } fro
 import { createInterner } from '../interner.ts';
 import { clampIndexes, commitsLastIndex, resolveVotes, shiftIndexes } from './conventions.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from './fields.ts';
+import { markLostWrites } from './lost-writes.ts';
 import { createLogReader } from './printed-log.ts';
 import { parsePrintedObject, type PrintedValue } from './printed-object.ts';
 import { findRuns } from './runs/find-runs.ts';
@@ -140,6 +141,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
 
   function toObservedRun({ title, lines }: RunLines): ObservedRun {
     resolveVotes(lines);
+    markLostWrites(lines);
     const keys = new Set<ServerKey>();
     for (const { server, votedFor } of lines) keys.add(server).add(votedFor ?? server);
     const servers = [...keys].map((key) => ({ key, name: serverNames.get(key)! }));

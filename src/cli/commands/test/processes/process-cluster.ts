@@ -161,7 +161,7 @@ export class ProcessCluster implements LockstepCluster {
 const describeExtraLine = (server: ServerId): string =>
   `S${server} printed more than one line for an input. ${EXTRA_LINE_ADVICE}`;
 
-const shortenLine = (line: string): string =>
+export const shortenLine = (line: string): string =>
   line.length > MAX_SHOWN_LINE_LENGTH ? `${line.slice(0, MAX_SHOWN_LINE_LENGTH)}…` : line;
 
 const quote = (label: string, text: string): string[] =>

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { checkRun } from '../../checks/check-run.ts';
+import { readStateLines } from '../../testing/read-state-lines.ts';
+
+type State = readonly [time: number, term: number, role: string, votedFor: number, commitIndex: number];
+
+function findingsOf(states: readonly State[]): string[] {
+  const lines = states.map(
+    ([time, term, role, votedFor, commitIndex]) =>
+      `RAFT ${JSON.stringify({ time, server: 1, term, role, votedFor, commitIndex, log: [1] })}`,
+  );
+  return readStateLines({ 'test.log': lines }).runs.flatMap((run) =>
+    checkRun(run).findings.map(({ check, isProven }) => (isProven ? check : `maybe ${check}`)),
+  );
+}
+
+test.each<[string, string, State[]]>([
+  [
+    'a restart undoes the last change',
+    'maybe termNeverDecreases',
+    [
+      [10, 3, 'candidate', 1, 1],
+      [900, 2, 'follower', 2, 0],
+    ],
+  ],
+  [
+    'commitIndex shows no restart',
+    'termNeverDecreases',
+    [
+      [10, 3, 'candidate', 1, 1],
+      [900, 2, 'follower', 2, 1],
+    ],
+  ],
+  [
+    'the server was leader in the lost term',
+    'termNeverDecreases',
+    [
+      [10, 3, 'leader', 1, 1],
+      [900, 2, 'follower', 2, 0],
+    ],
+  ],
+  [
+    'the lost term is old',
+    'termNeverDecreases',
+    [
+      [10, 3, 'candidate', 1, 1],
+      [600, 4, 'candidate', 1, 1],
+      [900, 2, 'follower', 2, 0],
+    ],
+  ],
+  [
+    'the server never had the restored state',
+    'termNeverDecreases',
+    [
+      [10, 3, 'candidate', 1, 1],
+      [900, 2, 'follower', -1, 0],
+    ],
+  ],
+])('if %s, the finding is %s', (_, expected, states) => {
+  expect(findingsOf([[0, 2, 'follower', 2, 1], ...states])).toEqual([expected]);
+});

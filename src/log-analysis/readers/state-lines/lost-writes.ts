@@ -1,0 +1,52 @@
+/**
+ * Recognizes a restart that undoes a server's last changes. A correct server can print that if it prints a change before
+ * the change is on disk, so the checks must not take those lines as proof.
+ */
+import type { ServerKey } from '../../observation.ts';
+import { keepsLog, logEndOf } from './runs/restart-signs.ts';
+import type { StateLine } from './state-line.ts';
+
+/** A server that keeps printing for longer than this after a change, in milliseconds or lines, must have persisted it. */
+const MAX_WRITE_TIME = 250;
+const MAX_LOST_LINES = 32;
+const MAX_LOST_LINES_WITHOUT_TIMES = 2;
+
+export function markLostWrites(lines: readonly StateLine[]): void {
+  const recentLines = new Map<ServerKey, StateLine[]>();
+  for (const line of lines) {
+    if (!recentLines.has(line.server)) recentLines.set(line.server, []);
+    const recent = recentLines.get(line.server)!;
+    const lostLines = looksRestarted(line) ? findLostLines(recent, line) : [];
+    if (lostLines.some(({ mayBeUnsaved }) => mayBeUnsaved !== true)) line.event = { type: 'start' };
+    for (const lost of lostLines) lost.mayBeUnsaved = true;
+    recent.length -= lostLines.length;
+    if (recent.push(line) > MAX_LOST_LINES) recent.shift();
+  }
+}
+
+const looksRestarted = ({ role, commitIndex, log }: StateLine): boolean =>
+  role === 'follower' && commitIndex !== undefined && commitIndex <= (log?.snapshotIndex ?? 0);
+
+/** Returns the lines after the last one that has the restarted server's state, if they are recent enough to be lost. */
+function findLostLines(recent: readonly StateLine[], restart: StateLine): readonly StateLine[] {
+  const restoredPosition = recent.findLastIndex((line) => hasSamePersistentState(line, restart));
+  const lostLines = restoredPosition < 0 ? [] : recent.slice(restoredPosition + 1);
+  const [first, last] = [lostLines[0], lostLines.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const isUndone = last.term > restart.term || (last.term === restart.term && !keepsVoteAndLog(last, restart));
+  const isRecent =
+    first.time === null || last.time === null
+      ? lostLines.length <= MAX_LOST_LINES_WITHOUT_TIMES
+      : last.time - first.time <= MAX_WRITE_TIME;
+  // A leader's term was on disk before it asked for votes. A server that returns to term 0 after a commit has persisted nothing.
+  const mustHaveBeenSaved = lostLines.some(
+    (line) => (line.role === 'leader' && line.term > restart.term) || (restart.term === 0 && line.commitIndex! > 0),
+  );
+  return isUndone && isRecent && !mustHaveBeenSaved ? lostLines : [];
+}
+
+const keepsVoteAndLog = (earlier: StateLine, later: StateLine): boolean =>
+  earlier.votedFor === later.votedFor && keepsLog(earlier, later);
+
+const hasSamePersistentState = (a: StateLine, b: StateLine): boolean =>
+  a.term === b.term && logEndOf(a) === logEndOf(b) && keepsVoteAndLog(a, b);
