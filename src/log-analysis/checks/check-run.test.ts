@@ -62,6 +62,7 @@ describe('violations', () => {
     ['oneVotePerTerm 1,2', ['2 F3 v0', '2 F3 v1']],
     ['electionRestriction 1,2', ['0 C3 v0 [111]', '1 F3 v0 [12]']],
     ['electionRestriction 2,3', ['1 F2 v- [11]', '0 C3 v0 [1]', '1 F3 v0 [11]']],
+    ['electionRestriction 1,2', ['1 F3 v0 [11]', '0 L3 v0 [1]']],
     ['termNeverDecreases 1,2', ['0 F3', '0 F2', '0 F2']],
     ['termNeverDecreases 1,3', ['0 F3', '0 F4 ?', '0 F2']],
     ['commitIndexNeverDecreases 1,2', ['0 L1 c2', '0 L1 c1']],
@@ -78,6 +79,25 @@ describe('violations', () => {
       advice: LOG_CHECKS.oneVotePerTerm.advice,
     });
     expect(others.map(({ isProven }) => isProven)).toEqual([true, false]);
+  });
+
+  test.each([
+    [2, ['commitOnlyCurrentTerm']],
+    [3, []],
+  ])('excuses an old-term commit only if the only server also led the previous term (term %i)', (term, expected) => {
+    const observations = [`0 L${term} c0 [2]`, '0 L4 c0 [2]', '0 L4 c1 [2]'].map((line, i) => ({
+      ...parseLine(line),
+      file: 0,
+      line: i + 1,
+      time: i,
+    }));
+    const { findings } = checkRun({
+      format: 'stateLines',
+      title: null,
+      servers: [{ key: '0', name: '0' }],
+      observations,
+    });
+    expect(findings.map(({ check: id }) => id)).toEqual(expected);
   });
 
   test('lists only the first findings of a kind, and counts the others', () => {

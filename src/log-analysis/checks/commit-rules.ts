@@ -57,14 +57,14 @@ export function checkCommitIndexNeverDecreases(context: CheckContext): void {
 }
 
 export function checkCommitOnlyCurrentTerm(context: CheckContext): void {
-  const { run, nameOf, cite, report } = context;
-  // No other server can overwrite the entries of a single server.
-  if (run.servers.length === 1) return;
+  const { run, leaders, nameOf, cite, report } = context;
   forEachCommitIndexChange(context, (before, after, beforePosition, position) => {
     const { server, term = 0, commitIndex = 0, log } = after;
     // A follower learns commitIndex from its leader, but a candidate or a leader can advance it only by counting.
     if (log === undefined || commitIndex < before.commitIndex! || !isSameLeadership(before, after)) return;
     if ((termIn(log, commitIndex) ?? term) >= term) return;
+    // A cluster of one server may safely skip the rule. That server wins every election, unlike one whose peers' lines are missing.
+    if (run.servers.length === 1 && leaders.find(term - 1, server) !== undefined) return;
     const entry = entryPhrase(log, commitIndex);
     report({
       check: 'commitOnlyCurrentTerm',

@@ -7,7 +7,7 @@ import type { Evidence } from './types.ts';
 import { forEachVote, type Vote } from './votes.ts';
 
 export function checkElectionRestriction(context: CheckContext): void {
-  const { run, savedCandidates, nameOf, cite, report } = context;
+  const { run, leaders, savedCandidates, nameOf, cite, report } = context;
   forEachVote(context, (vote) => {
     const { voter, candidate, term, position } = vote;
     if (candidate === null || candidate === voter) return;
@@ -31,12 +31,15 @@ export function checkElectionRestriction(context: CheckContext): void {
         reportVote(voterLog, ` and ${nameOf(candidate)}’s log ${endPhrase(candidateLog)}`, []);
       return;
     }
-    const candidatePosition = savedCandidates.find(term, candidate);
+    const candidatePosition = savedCandidates.find(term, candidate) ?? leaders.find(term, candidate);
     if (candidatePosition === undefined) return;
-    const candidateEnd = savedLogEndIn(run.observations[candidatePosition]!);
+    // A leader only appends, so its log was no more up to date when it was a candidate.
+    const candidateLine = run.observations[candidatePosition]!;
+    const candidateEnd = savedLogEndIn(candidateLine);
     const voterEnd = logEndAtVote(context, vote);
     if (candidateEnd === null || voterEnd === null || !isMoreUpToDate(voterEnd, candidateEnd)) return;
-    const candidateText = `is a candidate in term ${term}, and its log ${endPhrase(candidateEnd)}`;
+    const role = candidateLine.role === 'leader' ? 'leader' : 'a candidate';
+    const candidateText = `is ${role} in term ${term}, and its log ${endPhrase(candidateEnd)}`;
     reportVote(voterEnd, '', [cite(candidatePosition, candidateText, ['term', 'role', 'log'])]);
   });
 }

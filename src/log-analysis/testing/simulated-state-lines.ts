@@ -39,7 +39,7 @@ export function simulateStates(
 }
 
 /** Replays a run, and returns a server's state each time that the server starts or its state changes. */
-export function statesOfRun(run: Run, end: Micros): SimulatedState[] {
+function statesOfRun(run: Run, end: Micros): SimulatedState[] {
   const world = createWorld(run, { runsSafetyChecks: false });
   const states: SimulatedState[] = [];
   const lastPrinted = new Map<number, readonly unknown[]>();

@@ -30,6 +30,8 @@ const MAX_PEERS_COMPARED = 8;
 const MAX_ORDINAL_DISTANCE = 2;
 /** Excerpts in one file that are at most this far apart, in milliseconds, count as simultaneous. */
 const MAX_EXCERPT_GAP = 60_000;
+/** Excerpts in different files that begin within this many milliseconds show one incident, because a rebuild takes longer. */
+const MAX_INCIDENT_DELAY = 10_000;
 
 /** Takes the incarnations of related servers, one list for each server. Returns the incarnations of each cluster. */
 export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]): Incarnation[][] {
@@ -87,10 +89,14 @@ const countRebuilds = (incarnations: readonly Incarnation[]): number =>
     ? Infinity
     : incarnations.filter(({ ordinal, hasRejoined }) => ordinal > 0 && !hasRejoined).length;
 
+const isExcerpt = ({ isBootstrap, siblingCount }: Incarnation): boolean => !isBootstrap && siblingCount === 1;
+
 /** Overlapping times are not enough between files, because a time zone can shift one cluster onto its rebuild. */
 function isSameClusterDespiteConflict({ a, b, gap }: Pair, x: Cluster, y: Cluster): boolean {
   const areBothBootstraps = a.isBootstrap && b.isBootstrap;
   if (a.entries[0]!.file === b.entries[0]!.file) return (gap ?? 0) <= (areBothBootstraps ? 0 : MAX_EXCERPT_GAP);
+  const startDelay = a.span && b.span ? Math.abs(a.span[0] - b.span[0]) : Infinity;
+  if (isExcerpt(a) && isExcerpt(b) && startDelay <= MAX_INCIDENT_DELAY) return true;
   return gap === 0 && (areBothBootstraps || compareResults(x.elections, y.elections).agreements > 0);
 }
 

@@ -163,6 +163,15 @@ describe('runs', () => {
     expect(summarizeFiles(files)).toEqual(['2a 3a 3b electionSafety']);
   });
 
+  test.each([
+    [0, ['5a 5b electionSafety']],
+    [600, ['5a', '5b']],
+  ])('joins excerpts with two leaders only if they begin together (%i seconds apart)', (delay, expected) => {
+    const { files } = new ClusterLogs({ b: delay }).elect('a', 5, ['c']).elect('b', 5, ['c']);
+    const [first, second] = [files.a, files.b].map((lines) => lines.filter((line) => line.includes('became leader')));
+    expect(summarizeFiles({ first: first!, second: second! })).toEqual(expected);
+  });
+
   test('only warns if a restart undoes a vote', () => {
     const logs = new ClusterLogs().bootstrap().become('c', 'candidate', 2).start('c', 1).elect('a', 2);
     expect(summarizeFiles(logs.files)[0]).not.toMatch(/oneVotePerTerm(?!\?)/);

@@ -8,23 +8,26 @@ export function resolveVotes(lines: readonly StateLine[]): void {
   const servers = new Set<ServerKey>();
   const ownVotes = new Map<ServerKey, ServerKey>();
   let hasVoteForNobody = false;
-  for (const { server, role, votedFor } of lines) {
+  let startsWithZero = false;
+  for (const { server, term, role, votedFor } of lines) {
     servers.add(server);
     hasVoteForNobody ||= votedFor === null;
+    startsWithZero ||= term === 0 && votedFor === '0';
     if (typeof votedFor === 'string' && (role === 'leader' || role === 'candidate') && !ownVotes.has(votedFor))
       ownVotes.set(votedFor, server);
   }
   // Candidates vote for themselves. If none seems to, votes use other names, such as 1 for the server "S1".
   const usesOtherNames = ownVotes.size > 0 && !lines.some(({ server, votedFor }) => votedFor === server);
   const canTranslate = [...ownVotes.keys()].every((name) => !servers.has(name));
+  // 0 can be a server whose lines are missing, if another value means nobody or if no candidate's lines are there.
+  const isZeroAServer = servers.has('0') || (!startsWithZero && (hasVoteForNobody || ownVotes.size === 0));
 
   for (const line of lines) {
     const { votedFor, term } = line;
     if (typeof votedFor !== 'string') continue;
     if (term === 0) line.votedFor = null;
     else if (usesOtherNames) line.votedFor = canTranslate ? ownVotes.get(votedFor) : undefined;
-    // If another value means nobody, 0 may be a server whose lines are missing.
-    else if (votedFor === '0' && !servers.has('0')) line.votedFor = hasVoteForNobody ? undefined : null;
+    else if (votedFor === '0' && !isZeroAServer) line.votedFor = hasVoteForNobody ? undefined : null;
   }
 }
 

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { checkRun } from '../../checks/check-run.ts';
 import { readStateLines } from '../../testing/read-state-lines.ts';
 
-type State = readonly [time: number, term: number, role: string, votedFor: number, commitIndex: number];
+type State = readonly [time: number, term: number, role: string, votedFor: number, commitIndex: number, log?: number[]];
 
 function findingsOf(states: readonly State[]): string[] {
   const lines = states.map(
-    ([time, term, role, votedFor, commitIndex]) =>
-      `RAFT ${JSON.stringify({ time, server: 1, term, role, votedFor, commitIndex, log: [1] })}`,
+    ([time, term, role, votedFor, commitIndex, log = [1]]) =>
+      `RAFT ${JSON.stringify({ time, server: 1, term, role, votedFor, commitIndex, log })}`,
   );
   return readStateLines({ 'test.log': lines }).runs.flatMap((run) =>
     checkRun(run).findings.map(({ check, isProven }) => (isProven ? check : `maybe ${check}`)),
@@ -56,6 +56,22 @@ test.each<[string, string, State[]]>([
       [900, 2, 'follower', -1, 0],
     ],
   ],
+  [
+    'a restart undoes a committed entry',
+    'committedEntriesRemain',
+    [
+      [10, 2, 'follower', 2, 2, [1, 2]],
+      [900, 2, 'follower', 2, 0],
+    ],
+  ],
 ])('if %s, the finding is %s', (_, expected, states) => {
   expect(findingsOf([[0, 2, 'follower', 2, 1], ...states])).toEqual([expected]);
+});
+
+test.each([
+  [0, ['oneVotePerTerm', 'maybe oneVotePerTerm']],
+  [1, ['maybe oneVotePerTerm']],
+])('a cleared vote is excused only if commitIndex falls (from %i)', (commitIndex, expected) => {
+  const states = [-1, 2, -1, 3].map((vote, i): State => [i, 2, 'follower', vote, i < 2 ? commitIndex : 0]);
+  expect(findingsOf(states)).toEqual(expected);
 });

@@ -33,14 +33,18 @@ function findLostLines(recent: readonly StateLine[], restart: StateLine): readon
   const lostLines = restoredPosition < 0 ? [] : recent.slice(restoredPosition + 1);
   const [first, last] = [lostLines[0], lostLines.at(-1)];
   if (first === undefined || last === undefined) return [];
-  const isUndone = last.term > restart.term || (last.term === restart.term && !keepsVoteAndLog(last, restart));
+  // Clearing the vote or the log within a term is a common bug that needs no restart, so commitIndex must show one.
+  const isUndone =
+    last.term > restart.term ||
+    (last.term === restart.term && restart.commitIndex! < last.commitIndex! && !keepsVoteAndLog(last, restart));
   const isRecent =
     first.time === null || last.time === null
       ? lostLines.length <= MAX_LOST_LINES_WITHOUT_TIMES
       : last.time - first.time <= MAX_WRITE_TIME;
-  // A leader's term was on disk before it asked for votes. A server that returns to term 0 after a commit has persisted nothing.
+  // A leader's term was on disk before it asked for votes. Forgetting a commit is not excused either.
+  const highestKeptIndex = restart.log === undefined && restart.term > 0 ? Infinity : logEndOf(restart);
   const mustHaveBeenSaved = lostLines.some(
-    (line) => (line.role === 'leader' && line.term > restart.term) || (restart.term === 0 && line.commitIndex! > 0),
+    (line) => (line.role === 'leader' && line.term > restart.term) || line.commitIndex! > highestKeptIndex,
   );
   return isUndone && isRecent && !mustHaveBeenSaved ? lostLines : [];
 }

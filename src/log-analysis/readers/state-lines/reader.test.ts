@@ -64,6 +64,14 @@ describe('a state line', () => {
     expect(runs[0]!.servers.map(({ name }) => name)).toEqual(names.toReversed());
   });
 
+  test.each([
+    [2, '0'],
+    [0, null],
+  ])('of a follower by itself votes for a server 0, unless term 0 has that vote (first term %i)', (term, expected) => {
+    const lines = [term, 3].map((each) => `RAFT {"server":1,"term":${each},"role":"follower","votedFor":0}`);
+    expect(observe(...lines)[1]!.votedFor).toBe(expected);
+  });
+
   test('can name a server differently in a vote', () => {
     const votes = observe(
       'RAFT {"server":"S1","term":1,"role":"candidate","votedFor":0}',
