@@ -180,11 +180,12 @@ function addEvent(incarnation: Incarnation, entry: Entry<RaftEvent>): void {
 function isTruncated(entries: readonly Entry[], index: number, nextTerm: Term): boolean {
   const { statement } = entries[index]!;
   if (statement.type !== 'candidate' || statement.term === null) return false;
+  if (String(statement.term).length >= String(nextTerm).length) return false;
   const later = entries
     .slice(index + 1, index + 50)
     .map((entry) => campaignTermIn(entry.statement))
     .find((term) => term !== null);
-  return String(statement.term).length < String(nextTerm).length && (later ?? nextTerm) >= nextTerm;
+  return (later ?? nextTerm) >= nextTerm;
 }
 
 /** Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign. */

@@ -15,7 +15,7 @@ const MESSAGE_START = new RegExp(
 /** A longer line has a long error or configuration, whose end doesn't matter. */
 const MAX_MESSAGE_LENGTH = 20_000;
 
-const TEXT_VALUE = /"((?:[^"\\]|\\.)*)"|[^\s"\\]*/y;
+const TEXT_VALUE = /"([^"\\]*(?:\\.[^"\\]*)*)"|[^\s"\\]*/y;
 
 /** Returns an empty string if the field is missing or empty, or if its quoted value is truncated. */
 function readTextField(text: string, name: string): string {
@@ -45,18 +45,22 @@ export interface ParsedLine {
 }
 
 const MAX_PREFIX_LENGTH = 300;
-const LEVEL_AND_LOGGER = /\[[A-Z]{3,5}\].*|(?:(?<=\s|^)[\w.-]+: +){1,2}$/;
+const LEVEL = /\[[A-Z]{3,5}\]/;
+const LOGGER = /(?:(?<=\s|^)[\w.-]+: +){1,2}$/;
 const TIMESTAMP =
   /(?:\d{4}[-/]\d\d[-/]\d\d[T ]|(?:[A-Z][a-z]{2} +){1,2}\d\d? )?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?/g;
 /** Line numbers from `cat -n` and `grep -n`, and uptimes. */
 const COUNTER = /^[\s[]*\d+(?:\.\d+)?[\]\s:-]|(?<=\S):\d+:/g;
 
-const WITHOUT_ORIGIN = /^ {0,8}[\d:.+TZ-]{19,35} \[[A-Z]{3,5}\]/;
+/** The fast path for a line that has no prefix, or only that of Docker Compose. */
+const SIMPLE_PREFIX = /^(?:([a-z][\w.-]{0,80}) +\|)? {0,8}[\d:.+TZ-]{19,35} \[[A-Z]{3,5}\]/;
 
 function findOrigin(prefix: string): string {
-  if (WITHOUT_ORIGIN.test(prefix) || prefix.length > MAX_PREFIX_LENGTH || prefix.includes('"')) return '';
-  return prefix
-    .replace(LEVEL_AND_LOGGER, '')
+  const simple = SIMPLE_PREFIX.exec(prefix);
+  if (simple !== null) return simple[1] ?? '';
+  if (prefix.length > MAX_PREFIX_LENGTH || prefix.includes('"')) return '';
+  const levelStart = prefix.search(LEVEL);
+  return (levelStart < 0 ? prefix.replace(LOGGER, '') : prefix.slice(0, levelStart))
     .replace(TIMESTAMP, '')
     .replace(COUNTER, ' ')
     .replace(/[\s|:]+/g, ' ')
@@ -125,14 +129,20 @@ function parsePlainLine(text: string): ParsedLine | null {
 const COLLECTED_ORIGIN = /"(?:pod(?:_?name)?|container_?name|host(?:name)?)": ?"([^"]{1,200})"/gi;
 
 /** A log collector puts the line in one field of a JSON record, and says in other fields where it came from. */
-function parseCollectedLine(text: string): ParsedLine | null {
-  const record = MESSAGE_START.test(text) ? parseRecord(text) : null;
-  const parsed = record && parsePlainLine(formatJsonValue(record['log'] ?? record['message'] ?? record['line']));
-  return parsed && { ...parsed, origin: Array.from(text.matchAll(COLLECTED_ORIGIN), (match) => match[1]).join(' ') };
+function parseCollectedLine(text: string, recordStart: number): ParsedLine | null {
+  const record = parseRecord(text.slice(recordStart)) ?? {};
+  const line = Object.values(record).find((value) => typeof value === 'string' && MESSAGE_START.test(value));
+  const parsed = typeof line === 'string' ? parsePlainLine(line) : null;
+  const origins = Array.from(text.matchAll(COLLECTED_ORIGIN), (match) => match[1]);
+  return parsed && { ...parsed, origin: origins.join(' ') || findOrigin(text.slice(0, recordStart)) };
 }
 
+const RECORD_START = /\{ ?"/;
+
 export function parseLine(text: string, intern: Interner): ParsedLine | null {
-  const parsed = text[0] === '{' && !text.includes('"@message"') ? parseCollectedLine(text) : parsePlainLine(text);
+  const recordStart = text.search(RECORD_START);
+  const isCollected = recordStart >= 0 && !text.includes('"@message"') && text.search(MESSAGE_START) > recordStart;
+  const parsed = isCollected ? parseCollectedLine(text, recordStart) : parsePlainLine(text);
   if (parsed) internStrings(parsed.statement, intern);
   return parsed;
 }

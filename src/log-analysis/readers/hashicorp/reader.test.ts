@@ -75,6 +75,10 @@ describe('a Consul cluster', () => {
       { all: Object.values(mapFiles((lines, pod) => lines.map((log) => JSON.stringify({ log, pod })))).flat() },
     ],
     [
+      'in JSON records with other field names',
+      mapFiles((lines) => lines.map((body) => `stdout ${JSON.stringify({ body, labels: { zone: 'a' } })}`)),
+    ],
+    [
       'mixed without prefixes',
       {
         'all.log': Object.values(CONSUL)

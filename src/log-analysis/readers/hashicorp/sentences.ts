@@ -56,7 +56,7 @@ const SENTENCES: readonly (readonly [start: string, rest: RegExp, parse: (...val
     ],
     ['pipelining replication to peer ', /^(\{.+)/, (peer) => asMessage('pipelining replication', { peer })],
     ['Failed to make RequestVote RPC to ', /^(\{.+)/, (peer) => asMessage('pipelining replication', { peer })],
-    ['New leader elected: ', /^(?:payload=)?([^\s=]+)$/, (name) => ({ type: 'leaderElected', name })],
+    ['New leader elected: ', /^(?:payload=)?([^\s="\\]+)"?$/, (name) => ({ type: 'leaderElected', name })],
     ['Adding LAN server ', /^(.+)/, parseServer],
     ['EventMemberJoin: ', /^(\S+) /, (name) => ({ type: 'gossipJoin', name })],
     // Nomad's banner has a "Node Id" too, but that one is random, and is not the Raft id.
