@@ -29,9 +29,17 @@ function describeDifference(first: RecordedEvent, second: RecordedEvent): string
   const [a, b] = [first.output, second.output];
   // A failed process has its own message, which is more useful.
   if (a === null || b === null) return null;
-  const field = COMPARED_FIELDS.find((name) => !deepEqual(a[name], b[name]));
+  const field = COMPARED_FIELDS.find((name) => !deepEqual(a[name] ?? [], b[name] ?? []));
   if (field === undefined) return null;
+  if (field === 'send') return describeMessageDifference(a.send ?? [], b.send ?? []);
   return `“${field}” is ${showJson(b[field])} here, but it was ${showJson(a[field])} in the first run.`;
+}
+
+function describeMessageDifference(first: readonly unknown[], second: readonly unknown[]): string {
+  let position = 0;
+  while (deepEqual(first[position], second[position])) position++;
+  const [earlier, later] = [first[position], second[position]].map((sent) => (sent ? showJson(sent) : 'missing'));
+  return `A message in “send” is ${later} here, but it was ${earlier} in the first run.`;
 }
 
 function showJson(value: unknown): string {

@@ -3,7 +3,8 @@ import type { LockstepCluster, LockstepInput, LockstepOutput, LockstepState } fr
 import { ServerFailure } from '../formats/lockstep/server-failure.ts';
 import { checkRun } from '../log-analysis/checks/check-run.ts';
 import { createRecordingReader } from '../log-analysis/readers/recording/reader.ts';
-import { runSuites, type SuiteId } from './index.ts';
+import { defaultRun, type Run, type RunCommand } from '../sim/index.ts';
+import { isReplayable, runSuites, type SuiteId } from './index.ts';
 import { createFigure2Cluster } from './testing/figure-2-server.ts';
 
 /** Runs a correct implementation whose outputs pass through `change`. */
@@ -52,6 +53,24 @@ test('reports a server whose output differs in a repeated run', () => {
     check: 'determinism',
     evidence: [{ line: 2, text: '“setTimers” is ["heartbeat"] here, but it was ["election"] in the first run.' }],
   });
+});
+
+test('shows only the first message that differs in a repeated run', () => {
+  let startCount = 0;
+  const { header } = runChanged('election', (output, { type }) => {
+    if (type === 'start') startCount++;
+    return startCount > 3 && output.send ? { ...output, send: output.send.slice(0, -1) } : output;
+  });
+  expect(header.failure.evidence[0]!.text).toMatch(/^A message in “send” is missing here, but it was \{"to":\d,[^[]*$/);
+});
+
+test('replays only runs that a test can produce', () => {
+  const run = defaultRun(1, 3);
+  const withCommand = (command: object): Run => ({ ...run, commands: [{ at: 0, after: 0, ...command } as RunCommand] });
+  expect(isReplayable(withCommand({ name: 'crash', args: { server: 1 } }))).toBe(true);
+  expect(isReplayable(withCommand({ name: 'restart', args: { server: 1, lose: 'all' } }))).toBe(false);
+  expect(isReplayable(withCommand({ name: 'addServer', args: {} }))).toBe(false);
+  expect(isReplayable({ ...run, clock: 'manual' })).toBe(false);
 });
 
 test.for(['crash', 'hang'] as const)('records the input of a %s, and repeats only a crash', (kind) => {

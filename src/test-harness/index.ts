@@ -9,6 +9,7 @@ import { shrinkTrial } from './shrinking.ts';
 import { type Suite, SUITE_IDS, type SuiteId, SUITES } from './suites/index.ts';
 import { replayPlan, runScript, type Trial } from './trial.ts';
 
+export { isReplayable } from './replayable-runs.ts';
 export { SUITE_IDS, type SuiteId };
 
 interface TestName {
@@ -71,7 +72,7 @@ function confirmAndShrink(cluster: LockstepCluster, suite: Suite, trial: Trial, 
   return shrinkTrial(cluster, suite, trial);
 }
 
-/** Runs a recording's faults again, usually to test a fix. `header.run` must have passed `parseRun`. */
+/** Runs a recording's faults again, usually to test a fix. `header.run` must have passed `parseRun` and `isReplayable`. */
 export function replayRecording(cluster: LockstepCluster, header: RecordingHeader): TestFailure | null {
   const suite = SUITES[SUITE_IDS.find((id) => id === header.suite) ?? 'random'];
   const trial = replayPlan(cluster, suite, header);

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isRecordingHeader, parseRecordingHeader, type RecordingHeader } from '../../../formats/lockstep/recording.ts';
 import { parseRun } from '../../../sim/index.ts';
+import { isReplayable } from '../../../test-harness/index.ts';
 import { errorLine } from '../../escape-controls.mjs';
 import { readTextFile, resolveUserPath, statUserPath } from '../../input.ts';
 import { UsageError } from '../../options.ts';
@@ -14,6 +15,8 @@ export async function readRecordingHeader(name: string): Promise<RecordingHeader
   if (!parsed.ok) throw new UsageError(`${name}: ${parsed.problem}`);
   const parsedRun = parseRun(parsed.header.run);
   if (!parsedRun.ok) throw new UsageError(`${name}: ${parsedRun.problem}`);
+  if (!isReplayable(parsedRun.run))
+    throw new UsageError(`${name}: The recording has a command or an option that “raftarium test” does not support.`);
   return { ...parsed.header, run: parsedRun.run };
 }
 

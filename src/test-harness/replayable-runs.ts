@@ -1,0 +1,27 @@
+/** An implementation can take part in only some of the simulator's commands and options, so a replay rejects the others. */
+import { type CommandName, defaultRun, type Run } from '../sim/index.ts';
+import { deepEqual } from '../sim/util/append-only-list.ts';
+
+/** The commands that the suites use, with the values that some of their arguments must have. */
+const SUPPORTED_COMMANDS: Readonly<Partial<Record<CommandName, Readonly<Record<string, readonly unknown[]>>>>> = {
+  timeout: {},
+  partition: {},
+  cutOneWay: {},
+  slowLink: {},
+  healAll: {},
+  crash: {},
+  restart: { lose: ['none'] },
+  write: { op: ['set'] },
+  // `way` is the stored name for the read mode, and `dial` for a setting.
+  read: { way: ['log'] },
+  setDial: { dial: ['loss', 'duplication', 'jitter'] },
+};
+
+export function isReplayable({ seed, options, clock, initial, commands }: Run): boolean {
+  const standard = defaultRun(seed, options.servers);
+  if (initial !== undefined || clock !== standard.clock || !deepEqual(options, standard.options)) return false;
+  return commands.every(({ name, args }) => {
+    const allowed = SUPPORTED_COMMANDS[name];
+    return allowed && Object.entries(args).every(([key, value]) => allowed[key]?.includes(value) ?? true);
+  });
+}
