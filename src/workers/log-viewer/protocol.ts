@@ -6,7 +6,7 @@
 import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
 import type { CheckResults, Evidence, Finding } from '../../log-analysis/checks/types.ts';
-import type { InputNote, LinePosition, LogFormat, ObservedServer } from '../../log-analysis/observation.ts';
+import type { InputNote, LinePosition, LogFormat, ServerKey } from '../../log-analysis/observation.ts';
 import type { LeaderChange } from '../../log-analysis/timeline/types.ts';
 import type { HistoryCheckSummary } from '../history-check/protocol.ts';
 import type { RunQueryApi } from './queries/types.ts';
@@ -74,7 +74,9 @@ export interface QuotedFinding extends Finding {
 export interface RunReport extends CheckResults {
   readonly run: number;
   readonly format: LogFormat;
-  readonly servers: readonly ObservedServer[];
+  /** The keys of the servers that have a row in the timeline. */
+  readonly serverKeys: readonly ServerKey[];
+  readonly serverCount: number;
   readonly observationCount: number;
   readonly findings: readonly QuotedFinding[];
   /** In a recording, the first of the faults that lead to the failure. */

@@ -2,6 +2,7 @@
 import type { AnalyzedRun, LogAnalysis } from '../../log-analysis/analysis.ts';
 import { createServerLabeler } from '../../log-analysis/server-label.ts';
 import type { LeaderChangeRow, LogOverview, LogPart, RunReport } from './protocol.ts';
+import { MAX_ROWS } from './queries/types.ts';
 import { quoteEvidence } from './source-lines.ts';
 
 const MAX_LISTED_RUNS = 1000;
@@ -40,7 +41,8 @@ export async function reportRun(analysis: LogAnalysis, index: number): Promise<R
     findings,
     run: index,
     format: run.format,
-    servers: run.servers,
+    serverKeys: run.servers.slice(0, MAX_ROWS).map(({ key }) => key),
+    serverCount: run.servers.length,
     observationCount: run.observations.length,
     faults: run.faults?.slice(0, MAX_FAULTS) ?? [],
     faultCount: run.faults?.length ?? 0,

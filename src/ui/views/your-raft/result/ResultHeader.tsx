@@ -28,7 +28,7 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
   const facts = [
     report && FORMAT_NAMES[report.format],
     report && overview.parts.length === 1 && overview.parts[0]!.title,
-    report && countLabel(report.servers.length, 'server'),
+    report && countLabel(report.serverCount, 'server'),
     countLabel(lineCount, 'line'),
   ];
   return (

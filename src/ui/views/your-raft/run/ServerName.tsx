@@ -12,7 +12,7 @@ interface Props {
 /** A server's name. It is red if a proven finding is about the server. */
 export function ServerName({ row, label, name }: Props): ReactNode {
   const isFlagged = useYourRaft(
-    ({ finding, report }) => finding?.isProven === true && finding.servers.includes(report?.servers[row]?.key ?? ''),
+    ({ finding, report }) => finding?.isProven === true && finding.servers.includes(report?.serverKeys[row] ?? ''),
   );
   return (
     <bdi className={styles.name} data-flagged={isFlagged || undefined} title={name === label ? undefined : label}>

@@ -93,7 +93,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   const helpId = useId();
   const remarks = [
     timeline?.messages === null && runText.tooManyMessages,
-    report.servers.length > names.length && runText.moreServers(names.length, report.servers.length),
+    report.serverCount > names.length && runText.moreServers(names.length, report.serverCount),
   ].filter(Boolean);
   return (
     <div className={panelStyles.pane}>

@@ -18,10 +18,10 @@ export interface PanelLayout {
 
 const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
 const MAX_NAME_LENGTH = { wide: 32, narrow: 16 };
-const ROW_HEIGHT = { min: 34, max: 64 };
+const ROW_HEIGHT = { min: 32, max: 64 };
 /** The panel gets about this part of the window's height, and needs some of it for everything but the rows. */
 const PANEL_SHARE = 0.67;
-const OTHER_HEIGHT = { plain: 270, withMessages: 370 };
+const OTHER_HEIGHT = { plain: 280, withMessages: 370 };
 const ENTRIES_WIDTH = { wide: 276, narrow: 240 };
 const CELL_WIDTH = { minTerm: 34, maxTerm: 60, command: 92 };
 const DIGIT_WIDTH = 9;
