@@ -3,7 +3,7 @@ import type { State } from '../../store/index.ts';
 
 const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.tsx')).Learn);
 
-/** The views share most of their code, and each further import would add a list of files to the first download. */
+/** These views share most of their code, so they load together. */
 export const loadAssignmentViews = () => import('../../views/assignments/index.ts');
 
 /** The component of every page but the Playground. Each one loads when its page is first opened. */

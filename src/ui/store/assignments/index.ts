@@ -9,7 +9,7 @@ import { readTaskFile } from './task-file.ts';
 import { createTaskRuns } from './task-runs.ts';
 
 export type { SavedAssignment } from './saved-assignments.ts';
-export { NO_WORK, workId, type WorkInProgress } from './student-work.ts';
+export { NO_WORK, type WorkInProgress } from './student-work.ts';
 
 const savedAssignments = createSavedAssignments(appStore.storage);
 const studentWork = createStudentWork(appStore.storage);

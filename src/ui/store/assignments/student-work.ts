@@ -1,9 +1,7 @@
 /** A student's work on assignments, which is saved in this browser until it is handed in and afterward. */
 import * as v from 'valibot';
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import { assignmentId } from '../../../formats/assignment/file.ts';
-import type { PuzzleAnswers, StudentAssignment } from '../../../formats/assignment/types.ts';
-import { textHash } from '../../../sim/util/random.ts';
+import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
 import { readStoredRun, type StoredRun } from '../run/stored-run.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 
@@ -17,20 +15,13 @@ export interface WorkInProgress {
 }
 
 export interface StudentWorkStore {
-  /** By the result of `workId`. An assignment is missing until `loadWork` has been called for it. */
+  /** By assignment id. An assignment is missing until `loadWork` has been called for it. */
   readonly useWork: UseBoundStore<StoreApi<Readonly<Record<string, WorkInProgress>>>>;
   loadWork(id: string): WorkInProgress;
   updateWork(id: string, getChanges: (work: WorkInProgress) => Partial<WorkInProgress>): void;
 }
 
 export const NO_WORK: WorkInProgress = { name: '', choices: {}, answers: { winners: [], lastSafeIndex: 0 }, run: null };
-
-/** Two tasks that start differently can have the same assignment id, but must not share their work. */
-export function workId(assignment: StudentAssignment): string {
-  if (assignment.kind !== 'run') return assignmentId(assignment);
-  const { initialRun, steps } = assignment.scenario;
-  return `${assignmentId(assignment)}-${textHash(JSON.stringify([initialRun, steps])).toString(36)}`;
-}
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1000));
 const storedSchema = v.object({

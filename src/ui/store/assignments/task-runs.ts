@@ -1,10 +1,11 @@
 /** Opens the run of a task or a submission in the Playground, and saves the student's run while they work on it. */
+import { assignmentId } from '../../../formats/assignment/file.ts';
 import type { RunAssignment } from '../../../formats/assignment/types.ts';
 import type { SharedRun } from '../../../formats/link/types.ts';
 import type { AppStore } from '../app-store.ts';
 import type { OpenScenario } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
-import { type StudentWorkStore, workId } from './student-work.ts';
+import type { StudentWorkStore } from './student-work.ts';
 
 /** These resolve with '', or with an error message. `link` is the text after `#assignment/`. */
 export interface TaskRuns {
@@ -63,7 +64,7 @@ export function createTaskRuns(
       clearTimeout(timer);
       timer = null;
       const run = capture.getCurrent();
-      if (run?.scenario?.assignment === link) updateWork(workId(task), () => ({ run }));
+      if (run?.scenario?.assignment === link) updateWork(assignmentId(task), () => ({ run }));
     }
     const unsubscribe = store.subscribe((state, previousState) => {
       if (SAVED_FIELDS.some((field) => state[field] !== previousState[field]))
@@ -81,7 +82,7 @@ export function createTaskRuns(
     startTask,
     async continueTask(task, link) {
       if (store.getState().scenario?.assignment === link) return showOnceOpen(Promise.resolve(''));
-      const { run } = loadWork(workId(task));
+      const { run } = loadWork(assignmentId(task));
       if (run === null) return startTask(task, link);
       // The instructor may have sent a new link with a corrected title or instructions.
       const scenario = { ...scenarioWithoutStory(task.title), ...run.scenario, title: task.title, assignment: link };

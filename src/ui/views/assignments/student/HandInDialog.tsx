@@ -5,7 +5,7 @@ import { writeSubmissionLink } from '../../../../formats/assignment/links.ts';
 import type { StudentAssignment, StudentWork } from '../../../../formats/assignment/types.ts';
 import { CopyLinkButton } from '../../../components/sharing/CopyLinkButton.tsx';
 import { Dialog } from '../../../kit/controls/index.ts';
-import { updateWork, useWork, workId } from '../../../store/assignments/index.ts';
+import { updateWork, useWork } from '../../../store/assignments/index.ts';
 import layout from '../shared/layout.module.css';
 import { useLatestResult } from '../shared/use-latest-result.ts';
 
@@ -20,7 +20,7 @@ export function HandInDialog(props: {
   const { assignment, work, onClose, children } = props;
   const { title } = assignment;
   const id = assignmentId(assignment);
-  const name = useWork((workById) => workById[workId(assignment)]?.name ?? '');
+  const name = useWork((workById) => workById[id]?.name ?? '');
   const [createdAt] = useState(Date.now);
   const link = useLatestResult(
     useCallback(
@@ -39,7 +39,7 @@ export function HandInDialog(props: {
             autoComplete="name"
             maxLength={ASSIGNMENT_LIMITS.studentName}
             value={name}
-            onChange={({ currentTarget: { value } }) => updateWork(workId(assignment), () => ({ name: value }))}
+            onChange={({ currentTarget: { value } }) => updateWork(id, () => ({ name: value }))}
           />
         </label>
         <div className={layout.row}>

@@ -1,9 +1,10 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { assignmentId } from '../../../../formats/assignment/file.ts';
 import type { RunAssignment, StudentAssignment, StudentWork } from '../../../../formats/assignment/types.ts';
 import { formatList, plural } from '../../../../narration/index.ts';
 import { Page } from '../../../components/page/Page.tsx';
 import { Button } from '../../../kit/controls/index.ts';
-import { continueTask, NO_WORK, updateWork, useWork, workId } from '../../../store/assignments/index.ts';
+import { continueTask, NO_WORK, updateWork, useWork } from '../../../store/assignments/index.ts';
 import { useStore } from '../../../store/index.ts';
 import { AssignmentContent } from '../shared/AssignmentContent.tsx';
 import layout from '../shared/layout.module.css';
@@ -45,7 +46,7 @@ function Assignment({ assignment, ...rest }: Props<StudentAssignment>): ReactNod
           <AssignmentContent
             assignment={assignment}
             work={useSavedWork(assignment)}
-            onChange={(getChanges) => updateWork(workId(assignment), getChanges)}
+            onChange={(getChanges) => updateWork(assignmentId(assignment), getChanges)}
           />
           {assignment.kind === 'run' ? (
             <StartTask assignment={assignment} {...rest} />
@@ -60,7 +61,7 @@ function Assignment({ assignment, ...rest }: Props<StudentAssignment>): ReactNod
 
 function StartTask({ assignment, link, opensRun }: Props<RunAssignment>): ReactNode {
   const [problem, setProblem] = useState('');
-  const hasStarted = useWork((workById) => Boolean(workById[workId(assignment)]?.run));
+  const hasStarted = useWork((workById) => Boolean(workById[assignmentId(assignment)]?.run));
   const isOpen = useStore(({ scenario }) => scenario?.assignment === link);
   useEffect(() => {
     if (opensRun) void continueTask(assignment, link).then(setProblem);
@@ -84,7 +85,7 @@ function StartTask({ assignment, link, opensRun }: Props<RunAssignment>): ReactN
 
 function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAssignment, RunAssignment> }): ReactNode {
   const [isOpen, setIsOpen] = useState(false);
-  const { choices, answers } = useWork((workById) => workById[workId(assignment)] ?? NO_WORK);
+  const { choices, answers } = useWork((workById) => workById[assignmentId(assignment)] ?? NO_WORK);
   const work = useMemo(
     (): StudentWork =>
       assignment.kind === 'quiz'

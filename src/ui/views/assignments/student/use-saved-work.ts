@@ -1,9 +1,10 @@
 import { useLayoutEffect } from 'react';
+import { assignmentId } from '../../../../formats/assignment/file.ts';
 import type { StudentAssignment } from '../../../../formats/assignment/types.ts';
-import { loadWork, NO_WORK, useWork, workId, type WorkInProgress } from '../../../store/assignments/index.ts';
+import { loadWork, NO_WORK, useWork, type WorkInProgress } from '../../../store/assignments/index.ts';
 
 export function useSavedWork(assignment: StudentAssignment): WorkInProgress {
-  const id = workId(assignment);
+  const id = assignmentId(assignment);
   useLayoutEffect(() => void loadWork(id), [id]);
   return useWork((workById) => workById[id] ?? NO_WORK);
 }
