@@ -17,6 +17,7 @@ const layers = [
   'history',
   'narration',
   'formats',
+  'grading',
   'log-analysis',
   'test-harness',
   'model-checker',
