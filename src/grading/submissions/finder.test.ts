@@ -53,6 +53,8 @@ describe('lists', () => {
       'a form’s columns',
       `Timestamp,Email,What is your name?,Answer\n1/2/26,a@example.org,Student 1,"Mine, at last:\n${a}"\n1/2/26,b@example.org,Student 2,sorry\n1/2/26,c@example.org,Student 3,${b}`,
     ],
+    ['an empty name column', `ID,Name,Your name,Link\n1,,Student 1,${a}\n2,,Student 2,\n3,,Student 3,${b}`],
+    ['team names', `Team name,Name of student,Link\nT,Student 1,${a}\nT,Student 2,\nT,Student 3,${b}`],
     ['a stray quotation mark', `name,link,note\nStudent 1,${a},"oops\nStudent 2,,\nStudent 3,${b},"fine"`],
     ['spaces', `Name Link\nStudent 1   ${a}\nStudent 2\nStudent 3: <${b}>.`],
     ['numbered lines', `Handed in:\n1. Student 1 - ${a}\n2. Student 2\n3. Student 3 - ${b}`],
@@ -72,6 +74,10 @@ describe('lists', () => {
       expect(summaryOf({ 'list.csv': text })).toEqual(['1, Student: A']);
     const windowsText = Buffer.from(`name;link\n"\x8atudént ""1""";${a}`, 'latin1');
     expect(summaryOf({ 'list.csv': windowsText })).toEqual(['Študént "1": A']);
+  });
+
+  test('leaves the name to the link if an anonymous form doesn’t ask for it', () => {
+    expect(summaryOf({ 'list.csv': `ID,Email,Name,Link\n1,anonymous,,${a}` })).toEqual([': A']);
   });
 
   test('keeps the same link under two names', () => {
@@ -142,6 +148,10 @@ describe('downloads', () => {
       'a folder per student',
       { 'Student 1/a.txt': a, 'Student 1/b.png': '\0', 'Student 2/a.zip': 'broken', 'Student 3/a.txt': b },
     ],
+    [
+      'folders inside each student’s folder',
+      { 'Student 1/hw/a.txt': a, 'Student 2/hw/a.txt': '', 'Student 3.zip': zip({ 'hw/a.txt': b }) },
+    ],
   ])('reads %s, as a folder and as a zip file', (_, files) => {
     expect(summaryOf(Object.fromEntries(Object.entries(files).map(([path, text]) => [`hw/${path}`, text])))).toEqual(
       CLASS,
@@ -152,6 +162,15 @@ describe('downloads', () => {
   test('keeps a second attempt under the student’s name', () => {
     const files = { 'Student 1.txt': `first try ${a}\nsecond try ${b}`, 'Student 2/a.txt': a, 'Student 2/b.txt': b };
     expect(summaryOf(files)).toEqual(['Student 1: A', 'Student 1: B', 'Student 2: A', 'Student 2: B']);
+  });
+
+  test('finds the students’ folders inside the folder of a section', () => {
+    const files = { 'X/Student 1/a.txt': a, 'X/Student 2/a.txt': '', 'X/Student 3/a.txt': b, 'Student 4.txt': a };
+    expect(summaryOf(files)).toEqual([...CLASS, 'Student 4: A']);
+  });
+
+  test('keeps students apart if their file names start with the number of the homework', () => {
+    expect(find({ 'hw_1_1234567_x.txt': a, 'hw_1_1234568_y.txt': '' })).toHaveLength(2);
   });
 
   test('explains why a file cannot be used', () => {

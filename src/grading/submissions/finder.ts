@@ -22,14 +22,24 @@ const missing = (name: string, source: string, problem: string): FoundSubmission
 });
 
 /** Returns the submissions in the order of their files. */
-export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmission[] {
+export const findSubmissions = (files: readonly SubmittedFile[]): FoundSubmission[] =>
+  submissionsInDocuments(openFiles(files));
+
+export function openFiles(files: readonly SubmittedFile[]): SubmittedDocument[] {
   const root = commonFolder(files);
-  const documents = files.filter(({ path }) => !isJunk(path.slice(root.length))).flatMap((file) => openFile(file));
+  return files.filter(({ path }) => !isJunk(path.slice(root.length))).flatMap((file) => openFile(file));
+}
+
+/** Groups the documents by student. `isOnlyFile` is true if the instructor chose nothing else. */
+export function submissionsInDocuments(
+  documents: readonly SubmittedDocument[],
+  isOnlyFile = documents.length === 1,
+): FoundSubmission[] {
   const rootLength = commonFolder(documents).length;
   const groups = new Map<unknown, { readonly students: LmsStudent[]; readonly documents: SubmittedDocument[] }>();
   for (const document of documents) {
     const student = findLmsStudent(document, rootLength);
-    const folder = isSpreadsheet(document.path) ? '' : folderOf(document.path.slice(rootLength));
+    const folder = isSpreadsheet(document.path) ? '' : outermostFolder(document.path.slice(rootLength));
     const key = student?.key ?? (folder || document);
     const group = groups.get(key) ?? { students: [], documents: [] };
     groups.set(key, group);
@@ -39,13 +49,16 @@ export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmissio
   return [...groups].flatMap(([key, group]) => {
     const student = group.students.find(({ isFullName }) => isFullName) ?? group.students[0];
     if (student !== undefined) return submissionsOfStudent(student.name, group.documents);
-    // A folder belongs to one student, unless it has so many submissions that it must be a class.
-    const inFolder = typeof key === 'string' ? submissionsOfStudent(baseName(key), group.documents) : null;
-    if (inFolder !== null && inFolder.length <= USUAL_MAX_ATTEMPTS) return inFolder;
-    return group.documents.flatMap((document) => submissionsInFile(document, documents.length === 1));
+    if (typeof key !== 'string') return submissionsInFile(group.documents[0]!, isOnlyFile);
+    // A folder belongs to one student, unless it has so many submissions, or in so many places, that it must be a class.
+    const inFolder = submissionsOfStudent(baseName(key), group.documents);
+    const places = new Set(inFolder.map(({ source }) => folderOf(source)));
+    const isStudent = inFolder.length <= USUAL_MAX_ATTEMPTS && places.size === 1;
+    return isStudent ? inFolder : submissionsInDocuments(group.documents, false);
   });
 }
 
+const outermostFolder = (path: string): string => path.slice(0, path.indexOf('/') + 1);
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
 
 /** The name of a file or a folder, without its extension. */

@@ -13,11 +13,12 @@ export interface ListEntry {
 
 const FIRST_NAME = /^(first|given|fore)[ _-]?names?$|^(first|vorname|prénom)$/i;
 const LAST_NAME = /^(last|family|sur)[ _-]?names?$|^(last|nachname|nom de famille|apellidos?)$/i;
+const ID_HEADING = /^((user|team|group) ?name|login|e-?mail( address)?|(student[ _]?)?id)$/i;
 /** The headings of a column that identifies the student, best first. */
 const NAME_HEADINGS = [
   /^((full|student|your)[ _-]?)?names?$|^(students?|nom|nombre|nome|naam|vollständiger name|nom complet)$/i,
-  /^(?!.*(file|user|assignment|course)).{0,30}\bname\b.{0,30}$/i,
-  /^(user ?name|login|e-?mail( address)?|(student[ _]?)?id)$/i,
+  /^(?!.*(file|user|assignment|course|team|group)).{0,30}\bname\b.{0,30}$/i,
+  ID_HEADING,
 ];
 const LINK_HEADING = /^((submission|your)[ _])?(links?|url|lien|enlace|submission)$/i;
 
@@ -26,13 +27,15 @@ export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
   const firstLinkRow = allRows.find(({ linkColumn }) => linkColumn >= 0);
   const header = allRows.find((row) => row.line < (firstLinkRow?.line ?? Infinity) && isHeader(row));
   const rows = allRows.filter(({ line }) => line > (header?.line ?? 0));
-  const nameColumns = findNameColumns(header?.cells ?? []);
+  // An anonymous form has an empty "Name" column next to the question that asks for the name.
+  const filledColumns = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell, i) => (cell === '' ? [] : i))));
+  const headings = header?.cells ?? [];
+  const bestHeadings = headings.map((heading, i) => (filledColumns.has(i) && !ID_HEADING.test(heading) ? heading : ''));
+  const nameColumns = [bestHeadings, headings].map(findNameColumns).find((columns) => columns.length > 0);
   const entries = rows.map((row) => ({
     line: row.line,
     name: cleanName(
-      nameColumns.length > 0
-        ? nameInColumns(row, nameColumns, header!.cells.length)
-        : guessName(row, firstLinkRow?.linkColumn ?? 1),
+      nameColumns ? nameInColumns(row, nameColumns, headings.length) : guessName(row, firstLinkRow?.linkColumn ?? 1),
     ),
     links: distinctLinks(row.cells.flatMap(linksIn)),
   }));

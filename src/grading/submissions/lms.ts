@@ -13,8 +13,11 @@ export interface LmsStudent {
 const MOODLE = /^(.+)_(\d+)_assignsubmission_/;
 /** `Homework 1_student1_attempt_2026-10-05-14-30-00`, followed by `.txt` for the receipt or by `_` and a file name. */
 const BLACKBOARD = /^.+_([^_]+)_attempt_\d{4}(?:-\d\d){5}/;
-/** `lastfirst_LATE_4711_81500_file.txt`, or `lastfirst_4711_link.html` or `_text.html` for an entry on the page. */
-const CANVAS = /^([^_]+)_(?:late_)?(\d+)_(?:\d{5,}_.+\.\w+$|(?:link|text)\.html$)/i;
+/**
+ * `lastfirst_LATE_4711_81500_file.txt`, or `lastfirst_4711_link.html` or `_text.html` for an entry on the page. A
+ * single digit is not a user's id, as in `hw_1_1234567_name.txt`.
+ */
+const CANVAS = /^([^_]+)_(?:late_)?([1-9]\d+)_(?:\d{5,}_.+\.\w+$|(?:link|text)\.html$)/i;
 
 /** `rootLength` is the length of the folder that all documents share. */
 export function findLmsStudent(document: SubmittedDocument, rootLength: number): LmsStudent | null {
