@@ -18,12 +18,16 @@ const pack = async (path: string, text: string): Promise<string> => `#${path}/${
 /** `packed` is the text after the slash. It gets the same repairs as a link to a run. */
 async function unpack(packed: string): Promise<{ readonly text: string } | Problem> {
   const text = cleanUpHash(`#${packed}`);
-  if (text.startsWith(LINK_VERSION)) return unwrapPayload(text.slice(1));
-  const isNewer = /^[2-9]/.test(text);
-  return {
-    problem: isNewer ? linkMessages.needsNewerVersion(linkMessages.unknownFormat) : linkMessages.damagedContents,
-  };
+  if (/^[2-9]/.test(text)) return withoutFileAdvice(linkMessages.needsNewerVersion(linkMessages.unknownFormat));
+  if (!text.startsWith(LINK_VERSION)) return { problem: linkMessages.damagedContents };
+  const payload = await unwrapPayload(text.slice(1));
+  return 'problem' in payload ? withoutFileAdvice(payload.problem) : payload;
 }
+
+/** The messages for a run's link suggest its scenario file. A submission has none, and a task's file has the answers. */
+const withoutFileAdvice = (message: string): Problem => ({
+  problem: message.replace(/, or (ask the sender )?for the scenario file/, ''),
+});
 
 export const writeAssignmentLink = (assignment: Assignment): Promise<string> =>
   pack('assignment', JSON.stringify(JSON.parse(writeStudentAssignment(assignment))));
@@ -82,7 +86,7 @@ export async function readSubmissionLink(packed: string): Promise<{ readonly sub
   try {
     return { submission: { assignmentId, title, name, createdAt, work: decodeWork(work) } };
   } catch (error) {
-    return describeLinkError(error);
+    return withoutFileAdvice(describeLinkError(error).problem);
   }
 }
 

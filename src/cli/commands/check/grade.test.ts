@@ -85,7 +85,7 @@ test('grades a quiz by name, and continues after bad submissions', async () => {
   ]);
   expect(rows.slice(0, 5).map((row) => row['Reason'])).toEqual([
     'Wrong answer to question 2. No answer to question 3.',
-    expect.stringContaining('truncated'),
+    expect.stringMatching(/truncated.*for the link again\.$/),
     expect.stringContaining('no link'),
     expect.stringContaining('link to the assignment'),
     expect.stringMatching(/another assignment.*Quiz 2/),

@@ -1,5 +1,5 @@
 import { type ReactNode, useRef } from 'react';
-import { Button, type ButtonProps } from '../../../kit/controls/index.ts';
+import { Button } from '../../../kit/controls/index.ts';
 
 const INPUT_ATTRIBUTES = {
   json: { accept: '.json,application/json' },
@@ -11,16 +11,13 @@ const INPUT_ATTRIBUTES = {
 export function FileChooser(props: {
   readonly label: string;
   readonly kind: keyof typeof INPUT_ATTRIBUTES;
-  readonly variant?: NonNullable<ButtonProps['variant']>;
   readonly onChoose: (files: readonly File[]) => void;
 }): ReactNode {
-  const { label, kind, variant = 'plain', onChoose } = props;
+  const { label, kind, onChoose } = props;
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <Button variant={variant} onClick={() => input.current!.click()}>
-        {label}
-      </Button>
+      <Button onClick={() => input.current!.click()}>{label}</Button>
       <input
         ref={input}
         type="file"

@@ -4,7 +4,7 @@ import styles from './Remark.module.css';
 
 const ICONS = { success: icons.Check, warning: icons.Info, problem: icons.Cross };
 
-export interface RemarkProps {
+interface RemarkProps {
   readonly tone: keyof typeof ICONS;
   readonly children: ReactNode;
 }
