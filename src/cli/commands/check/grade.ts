@@ -28,13 +28,14 @@ export async function gradeCommand(
   const task = prepareTask(await readTask(taskName));
   if (csvName !== undefined && [taskName, ...names].some((name) => resolveUserPath(name) === resolveUserPath(csvName)))
     throw new UsageError(`--csv would overwrite the input ${csvName}. Choose another file name.`);
-  const submissions = await collectSubmissions(names, csvName === undefined ? [taskName] : [taskName, csvName]);
+  const ownFiles = csvName === undefined ? [taskName] : [taskName, csvName];
+  const { byStudent: submissions, byFile } = await collectSubmissions(names, ownFiles);
   if (submissions.length === 0) throw new UsageError('No submissions were found.');
   const hasSubmissionLinks = submissions.some(
     ({ content }) => content.kind === 'link' && content.link.startsWith('#submission/'),
   );
   if (task.kind === 'run' && csvName === undefined && !hasSubmissionLinks)
-    return checkRuns(submissions, task, taskName, terminal);
+    return checkRuns(byFile, task, taskName, terminal);
 
   // A mistyped argument is not a student, and must not replace the saved grades.
   for (const { source, content } of submissions) {

@@ -80,6 +80,20 @@ describe('--expect', () => {
     expect(err).toContain('truncated');
   });
 
+  test('reports every file of a subfolder, including copies and files without a link', async () => {
+    mkdirSync(files.path('class/section'), { recursive: true });
+    for (const name of ['a', 'section/b', 'section/c']) files.writeFile(`class/${name}.txt`, submission.link);
+    files.writeFile('class/section/d.txt', 'No link');
+    const { code, out, err } = await callCli('check', files.path('class'), '--expect', task);
+    expect([code, out.split('\n').length]).toEqual([2, 3]);
+    expect(err).toMatch(/^UNREADABLE .*d\.txt/);
+  });
+
+  test('checks a link only once per file', async () => {
+    const list = files.writeFile('copies.csv', `Student 1,${submission.link}\nStudent 2,${submission.link}`);
+    expect((await callCli('check', list, '--expect', task)).out).toMatch(/^ok .*copies\.csv:1 .*$/);
+  });
+
   test('allows a safety violation only if the task expects it', async () => {
     const taskWithoutViolation = files.writeFile('bare.json', anyClusterTask({ leader: 'S5' }));
     // `breaks` lists the safety properties that the run must violate.

@@ -3,23 +3,32 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { readLink } from '../../../formats/link/index.ts';
 import { isJunk } from '../../../grading/submissions/documents.ts';
-import { findSubmissions } from '../../../grading/submissions/finder.ts';
+import { openFiles, submissionsInDocuments } from '../../../grading/submissions/finder.ts';
 import { linksIn, repairLinks } from '../../../grading/submissions/links.ts';
 import type { FoundSubmission, SubmittedContent, SubmittedFile } from '../../../grading/types.ts';
 import { readSource, resolveUserPath, statUserPath } from '../../input.ts';
 import { UsageError } from '../../options.ts';
 
+interface CollectedSubmissions {
+  readonly byStudent: FoundSubmission[];
+  /** Each file is read by itself, so a file without a link is reported even if it is next to one with a link. */
+  readonly byFile: FoundSubmission[];
+}
+
 /** `ownFiles` are the task and the grades, which are skipped if they are in a folder of submissions. */
 export async function collectSubmissions(
   names: readonly string[],
   ownFiles: readonly string[],
-): Promise<FoundSubmission[]> {
+): Promise<CollectedSubmissions> {
   const ownPaths = ownFiles.map(resolveUserPath);
-  const submissions: FoundSubmission[] = [];
+  const byStudent: FoundSubmission[][] = [];
+  const byFile: FoundSubmission[][] = [];
   // Files that follow each other are read together, because one student can have several.
   let paths: string[] = [];
   const readFiles = (): void => {
-    for (const submission of findSubmissions(paths.map(lazyFile))) submissions.push(submission);
+    const documents = openFiles(paths.map(lazyFile));
+    byStudent.push(submissionsInDocuments(documents));
+    byFile.push(documents.flatMap((document) => withoutRepeatedLinks(submissionsInDocuments([document]))));
     paths = [];
   };
   for (const name of names) {
@@ -29,12 +38,24 @@ export async function collectSubmissions(
       continue;
     }
     readFiles();
-    if (stats === undefined) submissions.push({ name: '', source: name, content: await readArgument(name) });
-    else paths = filesIn(name).filter((path) => !ownPaths.includes(resolveUserPath(path)));
+    if (stats === undefined) {
+      const submission = { name: '', source: name, content: await readArgument(name) };
+      byStudent.push([submission]);
+      byFile.push([submission]);
+      continue;
+    }
+    paths = filesIn(name).filter((path) => !ownPaths.includes(resolveUserPath(path)));
     readFiles();
   }
   readFiles();
-  return submissions;
+  return { byStudent: byStudent.flat(), byFile: byFile.flat() };
+}
+
+function withoutRepeatedLinks(submissions: readonly FoundSubmission[]): FoundSubmission[] {
+  const seenLinks = new Set<string>();
+  return submissions.filter(
+    ({ content }) => content.kind !== 'link' || (!seenLinks.has(content.link) && seenLinks.add(content.link)),
+  );
 }
 
 const withSlashes = (path: string): string => path.replaceAll(sep, '/');
