@@ -65,6 +65,17 @@ test('damaged assignments are backed up and reported', () => {
   expect(browser.notices).toHaveLength(1);
 });
 
+test('a damaged assignment doesn’t take the others with it', () => {
+  const { browser, storage } = createBrowser();
+  createSavedAssignments(storage).addAssignment(quiz('A'));
+  const text = browser.items.get('raftarium.assignments')!.replace('{', '{"a":{"task":"{","grades":[]},');
+  browser.items.set('raftarium.assignments', text);
+  createSavedAssignments(storage);
+  expect(summarize(createSavedAssignments(storage))).toEqual([['A', true]]);
+  expect(browser.items.get('raftarium.assignments.unreadable')).toBe(text);
+  expect(browser.notices).toHaveLength(1);
+});
+
 test('a student’s answers survive a second tab and full storage', () => {
   const { browser, storage } = createBrowser();
   const [first, second] = [createStudentWork(storage), createStudentWork(storage)];

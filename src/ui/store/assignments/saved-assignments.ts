@@ -4,6 +4,7 @@ import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import { readAssignment, writeAssignment } from '../../../formats/assignment/file.ts';
 import type { Assignment } from '../../../formats/assignment/types.ts';
 import type { GradeRow } from '../../../grading/types.ts';
+import { isRecord } from '../../../sim/util/validation.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 
 export interface SavedAssignment {
@@ -38,14 +39,14 @@ const gradeRowSchema = v.object({
   notes: v.array(v.string()),
 });
 /** `task` is the text of `task.json`. */
-const storedSchema = v.record(v.string(), v.object({ task: v.string(), grades: v.array(gradeRowSchema) }));
+const storedSchema = v.object({ task: v.string(), grades: v.array(gradeRowSchema) });
 
 export function createSavedAssignments(storage: DeviceStorage): SavedAssignments {
   /** The changes that could not be stored, by id. Null is a deletion. */
   const unstoredChanges = new Map<string, SavedAssignment | null>();
   const loadList = (): readonly SavedAssignment[] =>
     [
-      ...(storage.load(KEY, readStoredList) ?? []).filter(({ id }) => !unstoredChanges.has(id)),
+      ...loadStoredList(storage).filter(({ id }) => !unstoredChanges.has(id)),
       ...[...unstoredChanges.values()].filter((saved) => saved !== null),
     ].sort((a, b) => (a.id < b.id ? 1 : -1));
   const useSavedAssignments = create(() => ({ list: loadList() }));
@@ -54,11 +55,7 @@ export function createSavedAssignments(storage: DeviceStorage): SavedAssignments
   /** Starts from the stored list, so that the changes of another tab are kept. */
   function change(id: string, saved: SavedAssignment | null): void {
     unstoredChanges.set(id, saved);
-    const entries = loadList().map((item) => [
-      item.id,
-      { task: writeAssignment(item.assignment), grades: item.grades },
-    ]);
-    if (storage.save(KEY, Object.fromEntries(entries))) unstoredChanges.clear();
+    if (storeList(storage, loadList())) unstoredChanges.clear();
     reloadAssignments();
   }
   const saveAssignment: SavedAssignments['saveAssignment'] = (saved) => change(saved.id, { ...saved, isStored: false });
@@ -82,11 +79,25 @@ export function createSavedAssignments(storage: DeviceStorage): SavedAssignments
   };
 }
 
-function readStoredList(value: unknown): readonly SavedAssignment[] | null {
-  if (!v.is(storedSchema, value)) return null;
-  const list = Object.entries(value).map(([id, { task, grades }]) => {
-    const read = readAssignment(task);
-    return read.ok && /^[0-9a-z]{1,10}$/.test(id) ? { id, assignment: read.assignment, grades, isStored: true } : null;
+function storeList(storage: DeviceStorage, list: readonly SavedAssignment[]): boolean {
+  const entries = list.map(({ id, assignment, grades }) => [id, { task: writeAssignment(assignment), grades }]);
+  return storage.save(KEY, Object.fromEntries(entries));
+}
+
+/** If an assignment is damaged, the storage backs up the whole list, and the other assignments are stored again. */
+function loadStoredList(storage: DeviceStorage): readonly SavedAssignment[] {
+  let readableList: readonly SavedAssignment[] = [];
+  const intactList = storage.load(KEY, (value) => {
+    if (!isRecord(value)) return null;
+    readableList = Object.entries(value).flatMap(([id, stored]) => readStoredAssignment(id, stored) ?? []);
+    return readableList.length === Object.keys(value).length ? readableList : null;
   });
-  return list.every((saved) => saved !== null) ? list : null;
+  if (intactList === null && readableList.length > 0) storeList(storage, readableList);
+  return readableList;
+}
+
+function readStoredAssignment(id: string, stored: unknown): SavedAssignment | null {
+  if (!/^[0-9a-z]{1,10}$/.test(id) || !v.is(storedSchema, stored)) return null;
+  const read = readAssignment(stored.task);
+  return read.ok ? { id, assignment: read.assignment, grades: stored.grades, isStored: true } : null;
 }
