@@ -25,6 +25,8 @@ export function createPollStorage(
 ): PollStorage {
   /** Stored data must not replace newer data that could not be stored. */
   const unsavedKeys = new Set<string>();
+  /** The start times of the polls that this tab has ended. */
+  const endedPolls = new Set<number | undefined>();
 
   function write(key: string, value: unknown): boolean {
     const isSaved = storage.save(key, value);
@@ -36,9 +38,16 @@ export function createPollStorage(
   const readResults = (): readonly PollResults[] =>
     unsavedKeys.has(RESULTS_KEY) ? getState().pastResults : (storage.load(RESULTS_KEY, readPastResults) ?? []);
 
-  function writeResults(pastResults: readonly PollResults[]): boolean {
+  /** An ended poll stays in storage until its results are stored, so that a reload still finds its answers. */
+  function removeEndedPoll(): void {
+    if (!unsavedKeys.has(RESULTS_KEY) && endedPolls.has(storage.load(POLL_KEY, readPoll)?.startedAt))
+      storage.remove(POLL_KEY);
+  }
+
+  function writeResults(pastResults: readonly PollResults[]): void {
     setState({ pastResults });
-    return write(RESULTS_KEY, { polls: pastResults });
+    write(RESULTS_KEY, { polls: pastResults });
+    removeEndedPoll();
   }
 
   const resultsExcept = (startedAt: number) => readResults().filter((results) => results.startedAt !== startedAt);
@@ -59,10 +68,10 @@ export function createPollStorage(
       const results = toResults(poll);
       unsavedKeys.delete(POLL_KEY);
       setState({ poll: null, isUnsaved: unsavedKeys.size > 0 });
-      // If the results can't be stored, the stored poll stays, so that a reload still finds its answers.
-      if (results.questions.length === 0 || writeResults([...resultsExcept(poll.startedAt), results]))
-        storage.remove(POLL_KEY);
+      endedPolls.add(poll.startedAt);
+      if (results.questions.length === 0) removeEndedPoll();
+      else writeResults([...resultsExcept(poll.startedAt), results]);
     },
-    deleteResults: (startedAt) => void writeResults(resultsExcept(startedAt)),
+    deleteResults: (startedAt) => writeResults(resultsExcept(startedAt)),
   };
 }

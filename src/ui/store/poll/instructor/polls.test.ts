@@ -92,6 +92,18 @@ test('an answer that cannot be stored is shown, but not acknowledged until it is
   expect([tab.answer('a', 1), tab.state().isUnsaved]).toEqual([true, false]);
 });
 
+test('a poll that ends while storage is full stays stored only until its results can be stored', () => {
+  const tab = openTab().host();
+  tab.answer('a', 1);
+  vi.spyOn(tab.localStorage, 'setItem').mockImplementationOnce(() => {
+    throw new Error('full');
+  });
+  tab.actions.endPoll();
+  expect(openTab(tab.localStorage).state().poll).not.toBeNull();
+  tab.actions.deleteResults(1);
+  expect(openTab(tab.localStorage).state()).toMatchObject({ poll: null, pastResults: [{ startedAt: 100_000 }] });
+});
+
 test('another tab finds the poll without taking it over, and a poll that was left running ends by the next day', () => {
   const tab = openTab().host();
   tab.answer('a', 1);
