@@ -78,17 +78,7 @@ const projectorMessage = v.variant('kind', [
 ]);
 
 /** `code` toggles the QR code. `start`, `stop` and `reset` control the talk timer. */
-export const NOTES_COMMANDS = [
-  'next',
-  'previous',
-  'blank',
-  'code',
-  'reveal',
-  'askAgain',
-  'start',
-  'stop',
-  'reset',
-] as const;
+const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 'askAgain', 'start', 'stop', 'reset'] as const;
 
 const notesWindowMessage = v.variant('kind', [
   /** The notes window sends this poll every second, and the projector replies with the notes. */

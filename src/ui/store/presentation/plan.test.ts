@@ -5,6 +5,7 @@ import { createMixedPlan } from '../../../content/plans/testing/mixed-plan.ts';
 import { eventually } from '../testing/lessons.ts';
 import { pressClicker, reload, settle, shownSlide } from '../testing/presentation.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
+import { parseProjectorMessage } from './messages.ts';
 
 const placeIn = (testStore: TestStore) => ({ part: testStore.state().lesson!.plan?.part, ...shownSlide(testStore) });
 
@@ -50,4 +51,21 @@ test.each([1, 3])('item %i keeps its slide through a detour, an exit and a reloa
   expect(placeIn(testStore)).toEqual(place);
   const reloaded = await reload(testStore);
   await eventually(() => expect([reloaded.state().presenting, placeIn(reloaded)]).toEqual([true, place]));
+});
+
+test('the notes window crosses the items of a plan, and shows the question of the next item', async () => {
+  const { presentation } = (await presentPlan(4)).environment;
+  const notesAfter = async (act: string) => {
+    presentation.receive({ kind: 'act', presentation: 'me', act });
+    await settle();
+    const message = parseProjectorMessage(presentation.sentMessages.at(-1));
+    return message?.kind === 'note' ? message.note : null;
+  };
+  const quizNotes = await notesAfter('previous');
+  expect(quizNotes).toMatchObject({ title: 'Quiz question', phase: 'explaining' });
+  expect(await notesAfter('previous')).toMatchObject({ phase: 'asking', question: { poll: { counts: [] } } });
+  expect(await notesAfter('previous')).toMatchObject({
+    next: 'Next in the plan: Quiz question',
+    nextAsks: quizNotes!.question!.ask,
+  });
 });

@@ -46,7 +46,6 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
   const { lesson, position } = openLesson;
   const { step: stepIndex, phase } = position;
   const step = lesson.steps[stepIndex];
-  const nextStep = phase === 'ended' ? undefined : lesson.steps[stepIndex + 1];
   const { question } = step ?? {};
   return {
     title: lesson.title,
@@ -57,13 +56,23 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
     phase: phase === 'movingToStep' ? 'going' : phase === 'doingTask' ? 'doing' : phase,
     own: step?.speakerNotes ?? '',
     teacher: lesson.instructorNotes,
-    next: nextStep
-      ? nextStep.text
-      : phase === 'ended'
-        ? presentationText.nextLesson(nextLessonTitle)
-        : presentationText.lastStep(nextLessonTitle),
-    nextAsks: nextStep?.question?.text ?? '',
+    ...upNextNotes(openLesson, nextLessonTitle),
     question: question ? questionNotes(question, openLesson, serverCount) : null,
+  };
+}
+
+function upNextNotes(
+  { lesson, position: { step, phase }, plan }: OpenLesson,
+  nextLessonTitle: string,
+): Pick<StepNotes, 'next' | 'nextAsks'> {
+  const nextStep = phase === 'ended' ? undefined : lesson.steps[step + 1];
+  if (nextStep) return { next: nextStep.text, nextAsks: nextStep.question?.text ?? '' };
+  if (plan === undefined)
+    return { next: presentationText[phase === 'ended' ? 'nextLesson' : 'lastStep'](nextLessonTitle), nextAsks: '' };
+  const nextPart = plan.lessons[plan.part + 1];
+  return {
+    next: nextPart ? presentationText.nextInPlan(nextPart.title) : presentationText.endOfPlan,
+    nextAsks: nextPart?.steps[0]!.question?.text ?? '',
   };
 }
 
