@@ -2,6 +2,7 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
+import { ANSWERS } from '../../../content/plans/testing/mixed-plan.ts';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { button, clock, dialog, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
@@ -89,4 +90,21 @@ test.each([
   await renderApp('#teach');
   await user.click(button(name));
   expectResult();
+});
+
+test('closing an edited question asks before discarding the changes', async () => {
+  const plan = { raftariumPlan: 1, title: '', items: [{ kind: 'question', text: 'Who wins?', answers: ANSWERS }] };
+  localStorage.setItem('raftarium.plans', JSON.stringify({ open: 'p1', plans: { p1: plan } }));
+  await renderApp('#teach');
+  const questionField = () => screen.getByRole('textbox', { name: 'Question' });
+  await user.click(button('Edit Who wins?'));
+  await user.type(questionField(), '!{Escape}');
+  await user.click(button('Cancel', dialog()));
+  expect(questionField()).toHaveValue('Who wins?!');
+  await user.click(button('Close', dialog()));
+  await user.click(button('Discard changes', dialog()));
+  await user.click(button('Edit Who wins?'));
+  expect(questionField()).toHaveValue('Who wins?');
+  await user.click(button('Close', dialog()));
+  expect(screen.queryByRole('dialog')).toBeNull();
 });

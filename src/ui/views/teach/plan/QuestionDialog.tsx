@@ -6,8 +6,10 @@ import type { ScenarioAnswer } from '../../../../formats/scenario/types.ts';
 import { questionText } from '../../../components/question/text.ts';
 import { Button, Dialog, icons } from '../../../kit/controls/index.ts';
 import { markInitialFocus } from '../../../kit/focus/initial-focus.ts';
+import { deepEqual } from '../../../store/deep-equal.ts';
 import { actions } from '../../../store/index.ts';
 import { planActions } from '../../../store/plans/index.ts';
+import { ConfirmDialog } from '../ConfirmDialog.tsx';
 import { updateItem } from './items.ts';
 import { draftOf, EMPTY_DRAFT, EMPTY_OPTION, itemOf, type QuestionDraft } from './question-draft.ts';
 import { planText } from './text.ts';
@@ -29,6 +31,7 @@ export function QuestionDialog({ target, onClose }: { readonly target: QuestionT
   );
   const [problem, setProblem] = useState('');
   const [isSaving, setIsSaving] = useState(false);
+  const [isDiscarding, setIsDiscarding] = useState(false);
 
   const change = (changes: Partial<QuestionDraft>) => {
     setDraft({ ...draft, ...changes });
@@ -49,8 +52,20 @@ export function QuestionDialog({ target, onClose }: { readonly target: QuestionT
     onClose();
   }
 
+  const close = () => (isNew || deepEqual(draft, draftOf(target.item)) ? onClose() : setIsDiscarding(true));
+
+  // The confirmation replaces the form's dialog, because Escape has already closed that one.
+  if (isDiscarding)
+    return (
+      <ConfirmDialog
+        action={planText.discard}
+        question={planText.confirmDiscard}
+        onConfirm={onClose}
+        onClose={() => setIsDiscarding(false)}
+      />
+    );
   return (
-    <Dialog title={isNew ? planText.newQuestion : planText.editQuestion} closeLabel={planText.close} onClose={onClose}>
+    <Dialog title={isNew ? planText.newQuestion : planText.editQuestion} closeLabel={planText.close} onClose={close}>
       <form
         className={styles.form}
         onSubmit={(event) => {

@@ -115,4 +115,6 @@ export const planText = {
   badPicture: (problem: string) => `The picture cannot be shown. ${problem}`,
   addQuestion: 'Add to the plan',
   saveQuestion: 'Save',
+  discard: 'Discard changes',
+  confirmDiscard: 'Your changes to this question are not saved. Discard them?',
 } as const;

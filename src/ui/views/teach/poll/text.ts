@@ -14,7 +14,6 @@ export const livePollText = {
   available: (host: string) => `Poll server found at ${host}`,
   start: 'Start poll',
   cancel: 'Cancel',
-  close: 'Close',
   running: 'Now present a lesson or a plan. The phones follow your slides.',
   network: 'Network address',
   download: 'Download results (CSV)',

@@ -1,6 +1,6 @@
-import { Button, Dialog } from '../../../kit/controls/index.ts';
-import styles from './LivePollCard.module.css';
-import { livePollText } from './text.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import styles from './ConfirmDialog.module.css';
+import { teachText } from './text.ts';
 
 interface Props {
   /** The dialog's title, and the label of the button that confirms. */
@@ -16,13 +16,13 @@ export function ConfirmDialog({ action, question, onConfirm, onClose }: Props) {
     onConfirm();
   }
   return (
-    <Dialog title={action} closeLabel={livePollText.close} onClose={onClose}>
+    <Dialog title={action} closeLabel={teachText.close} onClose={onClose}>
       <p>{question}</p>
       <div className={styles.buttons}>
         <Button variant="danger" onClick={confirm}>
           {action}
         </Button>
-        <Button onClick={onClose}>{livePollText.cancel}</Button>
+        <Button onClick={onClose}>{teachText.cancel}</Button>
       </div>
     </Dialog>
   );
