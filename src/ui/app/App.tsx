@@ -142,7 +142,7 @@ function useFirstFocus(): void {
   }, [runsOpened, isPageOpen, isDialogOpen]);
 }
 
-/** Shows a Reload button instead of a blank page when a view throws. The run is safe in the store and in storage. */
+/** Shows a Reload button instead of a blank page when a view throws. It also covers a student's poll page. */
 export class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly hasError: boolean }> {
   override state = { hasError: false };
 
@@ -153,8 +153,10 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode }, {
   override render() {
     if (!this.state.hasError) return this.props.children;
     return (
-      <main className={styles.broken} role="alert">
-        <h1>{appText.crashed}</h1>
+      <main className={styles.broken}>
+        <div role="alert">
+          <h1>{appText.crashed}</h1>
+        </div>
         <p>{appText.crashAdvice}</p>
         <Button variant="primary" onClick={() => window.location.reload()}>
           {appText.reload}

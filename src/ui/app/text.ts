@@ -22,7 +22,7 @@ export const appText = {
   notices: 'Notifications',
   dismiss: 'Dismiss',
   crashed: 'The page stopped because of an unexpected error.',
-  crashAdvice: 'Your run is saved in this browser. Reload the page to continue.',
+  crashAdvice: 'Your work is saved in this browser. Reload the page to continue.',
   reload: 'Reload',
 
   /** Descriptions of search results. */
