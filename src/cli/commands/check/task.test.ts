@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterAll, describe, expect, test } from 'vitest';
 import { writeRunLink } from '../../../formats/link/index.ts';
 import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LESSONS, SYLLABUS_TOPICS, LESSON_PLANS } from '../../../content/lessons/index.ts';
 import { QUIZ } from '../../../content/quiz/index.ts';
@@ -92,7 +93,7 @@ describe('glossary terms', () => {
     expect(topic?.definition).toContain('Raftarium does not simulate');
   });
 
-  test('every name and alias leads to exactly one term', { tags: ['slow'] }, () => {
+  test('every name and alias leads to exactly one term', () => {
     const names = TOPICS.flatMap(({ name, aliases }) => [name, ...aliases]).map((name) => name.toLowerCase());
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
     expect(TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => find(name).topic !== topic))).toEqual(
