@@ -69,7 +69,8 @@ export function writeGradesCsv({ rows }: Pick<GradeReport, 'rows'>): string {
     ['Name', 'Score', 'Out of', 'Result', 'Reason', 'Notes', 'Source'],
     ...rows.map(({ name, score, maxScore, status, reason, notes, source }) => [
       name,
-      score,
+      // An LMS would import 0 as a grade.
+      status === 'unreadable' ? '' : score,
       maxScore,
       STATUS_LABELS[status],
       reason,

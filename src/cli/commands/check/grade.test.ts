@@ -79,7 +79,7 @@ test('grades a quiz by name, and continues after bad submissions', async () => {
   expect(code).toBe(2);
   expect(scores).toEqual([
     '1/3 Failed',
-    ...Array.from({ length: 4 }, () => '0/3 Not graded'),
+    ...Array.from({ length: 4 }, () => '/3 Not graded'),
     '3/3 Passed',
     '3/3 Passed',
   ]);
@@ -91,6 +91,7 @@ test('grades a quiz by name, and continues after bad submissions', async () => {
     expect.stringMatching(/another assignment.*Quiz 2/),
   ]);
   expect(rows[5]!['Notes']).toBe('The same link was handed in by Student 11.');
+  expect(out).toMatch(/^Student 4 +-\/3 +Not graded/m);
   expect(out).toContain('2 of 7 submissions passed, and 4 could not be graded. Average score: 2.33 of 3.');
 });
 
@@ -160,7 +161,7 @@ test('gives a point for each goal of a run, but none for a shortcut', async () =
     D: await solve(() => {}),
     E: await solve(timeout(2), 1_000_000),
   });
-  expect(scores).toEqual(['2/2 Passed', '1/2 Failed', '0/2 Failed', '0/2 Failed', '0/2 Not graded']);
+  expect(scores).toEqual(['2/2 Passed', '1/2 Failed', '0/2 Failed', '0/2 Failed', '/2 Not graded']);
   expect(rows[4]!['Reason']).toContain('too long');
 });
 

@@ -110,7 +110,7 @@ function withoutBlankRows(submissions: readonly FoundSubmission[]): FoundSubmiss
 function printReport({ rows, total }: GradeReport, terminal: Terminal): void {
   const nameWidth = rows.reduce((width, { name }) => Math.max(width, Math.min(name.length, MAX_NAME_WIDTH)), 0);
   for (const { name, score, maxScore, status, reason, notes, source } of rows) {
-    const scoreText = `${String(score).padStart(String(maxScore).length)}/${maxScore}`;
+    const scoreText = `${(status === 'unreadable' ? '-' : String(score)).padStart(String(maxScore).length)}/${maxScore}`;
     const place = status === 'unreadable' && source !== name ? [`(${source})`] : [];
     const label = STATUS_LABELS[status].padEnd(STATUS_LABELS.unreadable.length);
     terminal.out([name.padEnd(nameWidth), scoreText, label, [reason, ...notes, ...place].join(' ')].join('  '));
