@@ -1,6 +1,11 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { assignmentId } from '../../../../formats/assignment/file.ts';
-import type { RunAssignment, StudentAssignment, StudentWork } from '../../../../formats/assignment/types.ts';
+import type {
+  PuzzleAnswers,
+  RunAssignment,
+  StudentAssignment,
+  StudentWork,
+} from '../../../../formats/assignment/types.ts';
 import { formatList, plural } from '../../../../narration/index.ts';
 import { Page } from '../../../components/page/Page.tsx';
 import { Button } from '../../../kit/controls/index.ts';
@@ -102,7 +107,7 @@ function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAss
       {isOpen && (
         <HandInDialog assignment={assignment} work={work} onClose={() => setIsOpen(false)}>
           {assignment.kind === 'puzzle' ? (
-            <p>Your answers: {describePuzzleAnswers(answers, assignment.puzzle.firstIndex)}</p>
+            <PuzzleSummary answers={answers} firstIndex={assignment.puzzle.firstIndex} />
           ) : skipped.length > 0 ? (
             <Remark tone="warning">
               You haven’t answered {plural(skipped.length, 'question', 'questions')} {formatList(skipped, 'and')}.
@@ -113,5 +118,23 @@ function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAss
         </HandInDialog>
       )}
     </div>
+  );
+}
+
+/** An untouched form is also a possible answer, so it gets a warning but can be handed in. */
+function PuzzleSummary({
+  answers,
+  firstIndex,
+}: {
+  readonly answers: PuzzleAnswers;
+  readonly firstIndex: number;
+}): ReactNode {
+  const summary = describePuzzleAnswers(answers, firstIndex);
+  if (answers.winners.length > 0 || answers.lastSafeIndex > 0) return <p>Your answers: {summary}</p>;
+  return (
+    <Remark tone="warning">
+      You haven’t chosen a server or an index, so this link answers “{summary}” If you don’t mean that, close this
+      dialog and answer both questions.
+    </Remark>
   );
 }
