@@ -63,9 +63,25 @@ test('an instructor sets assignments, a student hands them in, and the instructo
     await cluster.button('Create an assignment').click();
     await expect(page.getByText('Answer key: S1 and S2 can win')).toBeVisible();
     const reviewUrl = await create();
+    const untouched = await handIn('You haven’t chosen a server or an index');
     await page.getByRole('checkbox', { name: 'S1' }).check();
     await page.getByRole('checkbox', { name: 'S2' }).check();
     await grade(reviewUrl, `Student 1 ${await handIn('S1 and S2 can win')}`);
     await expect(page.getByRole('row', { name: /^Student 1/ })).toContainText('1 of 2');
+
+    const names = page.getByRole('rowheader');
+    await grade(reviewUrl, `Student 2 ${untouched}`);
+    await expect(names).toHaveCount(2);
+    await grade(reviewUrl, `Student 3 ${untouched}`);
+    await expect(names).toHaveCount(3);
+    await cluster.button('Undo').click();
+    await expect(names).toHaveText(['Student 1', 'Student 2']);
+    await expect(cluster.button('Undo')).toBeHidden();
+    await cluster.button('Clear grades').click();
+    await cluster.button('Undo').click();
+    await expect(names).toHaveCount(2);
+    await page.getByRole('button', { name: /^Delete/ }).click();
+    await cluster.button('Undo').click();
+    await expect(cluster.button('Undo')).toBeHidden();
   });
 });

@@ -6,17 +6,29 @@ import { pluralize } from '../../../sim/util/english.ts';
 import type { GradingApi, GradingErrorKind } from '../../../workers/grading/protocol.ts';
 import { connectWorkerOnDemand, type RpcClient } from '../../../workers/rpc/client.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
-import type { NoticeActions } from '../notices/notices.ts';
 import type { SavedAssignment, SavedAssignments } from './saved-assignments.ts';
 
 export type GradingClient = RpcClient<GradingApi, GradingErrorKind>;
 
-export interface GradingState {
+export interface GradeChange {
+  /** The id of the saved assignment. */
+  readonly id: string;
+  readonly summary: string;
+  readonly before: readonly GradeRow[];
+  readonly after: readonly GradeRow[];
+}
+
+interface BatchState {
   /** The saved assignment that the other fields are about, or ''. */
   readonly id: string;
   /** Null unless a batch is being graded. `total` is 0 while the files are being read. */
   readonly progress: { readonly done: number; readonly total: number } | null;
   readonly problem: string;
+}
+
+export interface GradingState extends BatchState {
+  /** Only the latest change can be undone, because undoing an earlier one would also drop the later ones. */
+  readonly lastChange: GradeChange | null;
 }
 
 export interface Grading {
@@ -25,10 +37,12 @@ export interface Grading {
   gradeBatch(saved: SavedAssignment, input: readonly File[] | string): Promise<void>;
   /** Leaves the grades as they were before the batch. */
   cancelGrading(): void;
+  clearGrades(saved: SavedAssignment): void;
+  undoLastChange(): void;
 }
 
 const MAX_MEGABYTES = 200;
-const IDLE: GradingState = { id: '', progress: null, problem: '' };
+const IDLE: BatchState = { id: '', progress: null, problem: '' };
 
 const text = {
   tooLarge: `The files are larger than ${MAX_MEGABYTES} MB in total. Choose only the files that contain links.`,
@@ -36,6 +50,7 @@ const text = {
   stopped: 'Grading stopped unexpectedly. Try again, or use the “raftarium check” command.',
   nothingFound: 'No submissions were found. Each student needs a file or a line with the link from “Hand in”.',
   crashed: 'The simulator stopped while it replayed this submission.',
+  cleared: 'Cleared the grades.',
   added: (count: number, replacedCount: number) =>
     `Added ${pluralize(count, 'row', 'rows')} to the grades` +
     (replacedCount > 0
@@ -43,15 +58,18 @@ const text = {
       : '.'),
 };
 
+/** A change can't be undone once another tab has changed the same grades. */
+export const canUndo = ({ id, after }: GradeChange, saved: SavedAssignment): boolean =>
+  saved.id === id && JSON.stringify(saved.grades) === JSON.stringify(after);
+
 export function createGrading(
   { useSavedAssignments, saveAssignment, reloadAssignments }: SavedAssignments,
-  { showNotice }: Pick<NoticeActions, 'showNotice'>,
   startWorker: () => WorkerLike,
 ): Grading {
-  const useGrading = create<GradingState>()(() => IDLE);
+  const useGrading = create<GradingState>()(() => ({ ...IDLE, lastChange: null }));
   let activeClient: GradingClient | null = null;
 
-  function stop(state: GradingState): void {
+  function stop(state: BatchState): void {
     activeClient?.close();
     activeClient = null;
     useGrading.setState(state);
@@ -83,22 +101,43 @@ export function createGrading(
     stop(IDLE);
   }
 
-  function addGrades(id: string, rows: readonly GradeRow[]): void {
+  function loadAssignment(id: string): SavedAssignment | undefined {
     reloadAssignments();
-    const saved = useSavedAssignments.getState().list.find((item) => item.id === id);
+    return useSavedAssignments.getState().list.find((saved) => saved.id === id);
+  }
+
+  function changeGrades(saved: SavedAssignment, after: readonly GradeRow[], summary: string): void {
+    const { id, grades: before } = saved;
+    saveAssignment({ ...saved, grades: after });
+    useGrading.setState({ lastChange: before.length === 0 ? null : { id, summary, before, after } });
+  }
+
+  function undoLastChange(): void {
+    const { lastChange } = useGrading.getState();
+    if (lastChange === null) return;
+    const saved = loadAssignment(lastChange.id);
+    if (saved && canUndo(lastChange, saved)) saveAssignment({ ...saved, grades: lastChange.before });
+    useGrading.setState({ lastChange: null });
+  }
+
+  function addGrades(id: string, rows: readonly GradeRow[]): void {
+    const saved = loadAssignment(id);
     if (saved === undefined) return;
     const isUngraded = ({ status }: GradeRow) => status === 'unreadable';
     const newKeys = new Set(rows.map(studentKey));
     const gradedKeys = new Set(rows.filter((row) => !isUngraded(row)).map(studentKey));
     // A missing or damaged link never replaces a grade.
     const keptRows = saved.grades.filter((row) => !(isUngraded(row) ? newKeys : gradedKeys).has(studentKey(row)));
-    saveAssignment({ ...saved, grades: [...keptRows, ...rows] });
-    if (saved.grades.length === 0) return;
-    const undo = { label: 'Undo', run: () => saveAssignment(saved) };
-    showNotice(text.added(rows.length, saved.grades.length - keptRows.length), undo);
+    changeGrades(saved, [...keptRows, ...rows], text.added(rows.length, saved.grades.length - keptRows.length));
   }
 
-  return { useGrading, gradeBatch, cancelGrading: () => stop(IDLE) };
+  return {
+    useGrading,
+    gradeBatch,
+    cancelGrading: () => stop(IDLE),
+    clearGrades: (saved) => changeGrades(saved, [], text.cleared),
+    undoLastChange,
+  };
 }
 
 /** A row without a name is named after its source, such as a line number, which says nothing about the student. */

@@ -8,6 +8,7 @@ import { createStudentWork } from './student-work.ts';
 import { readTaskFile } from './task-file.ts';
 import { createTaskRuns } from './task-runs.ts';
 
+export { canUndo } from './grading.ts';
 export type { SavedAssignment } from './saved-assignments.ts';
 export { NO_WORK, type WorkInProgress } from './student-work.ts';
 
@@ -15,9 +16,8 @@ const savedAssignments = createSavedAssignments(appStore.storage);
 const studentWork = createStudentWork(appStore.storage);
 
 export const { useSavedAssignments, addAssignment, saveAssignment, removeAssignment } = savedAssignments;
-export const { useGrading, gradeBatch, cancelGrading } = createGrading(
+export const { useGrading, gradeBatch, cancelGrading, clearGrades, undoLastChange } = createGrading(
   savedAssignments,
-  appStore.actions,
   startGradingWorker,
 );
 export const { useWork, loadWork, updateWork } = studentWork;

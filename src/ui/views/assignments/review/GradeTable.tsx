@@ -2,8 +2,7 @@ import { type ReactNode, useEffect, useId, useMemo, useRef } from 'react';
 import { createReport, STATUS_LABELS } from '../../../../grading/report.ts';
 import type { GradeRow } from '../../../../grading/types.ts';
 import { Button, buttonClassName, cx, icons } from '../../../kit/controls/index.ts';
-import { saveAssignment, type SavedAssignment } from '../../../store/assignments/index.ts';
-import { actions } from '../../../store/index.ts';
+import { clearGrades, type SavedAssignment } from '../../../store/assignments/index.ts';
 import { downloadGrades } from '../shared/downloads.ts';
 import layout from '../shared/layout.module.css';
 import styles from './review.module.css';
@@ -17,10 +16,6 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
   const summary = useRef<HTMLParagraphElement>(null);
   // The table may be below the visible part of the page, and the focus makes screen readers read the new total.
   useEffect(() => summary.current!.focus(), [total]);
-  const clear = () => {
-    saveAssignment({ ...saved, grades: [] });
-    actions.showNotice('Cleared the grades.', { label: 'Undo', run: () => saveAssignment(saved) });
-  };
   return (
     <section className={cx(layout.card, layout.wide)} aria-labelledby={id}>
       <div className={layout.row}>
@@ -31,7 +26,7 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
         <Button variant="primary" onClick={() => downloadGrades(saved)}>
           Download grades (CSV)
         </Button>
-        <Button onClick={clear}>Clear grades</Button>
+        <Button onClick={() => clearGrades(saved)}>Clear grades</Button>
       </div>
       <table className={styles.grades} aria-labelledby={id}>
         <thead>

@@ -22,7 +22,12 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
   const remove = () => {
     actions.setPage('teach');
     removeAssignment(saved.id);
-    actions.showNotice(`Deleted “${assignment.title}”.`, { label: 'Undo', run: () => saveAssignment(saved) });
+    const undo = () => {
+      saveAssignment(saved);
+      // A second Undo would drop the grades that are added in the meantime.
+      actions.dismissNotice(useStore.getState().notices.find(({ button }) => button?.run === undo)!.id);
+    };
+    actions.showNotice(`Deleted “${assignment.title}”.`, { label: 'Undo', run: undo });
   };
   return (
     <section className={layout.card} aria-labelledby={id}>

@@ -5,6 +5,7 @@ import { cancelGrading, gradeBatch, type SavedAssignment, useGrading } from '../
 import { FileChooser } from '../shared/FileChooser.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
+import { LastChange } from './LastChange.tsx';
 import styles from './review.module.css';
 
 /** Takes submissions as files, a folder or a pasted list, and shows the progress of grading them. */
@@ -52,6 +53,7 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
         </div>
       )}
       {problem !== '' && <Remark tone="problem">{problem}</Remark>}
+      <LastChange saved={saved} />
     </section>
   );
 }
