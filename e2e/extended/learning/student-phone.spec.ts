@@ -67,6 +67,10 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     await option(page, 'A').click();
     await option(page, 'C').click();
     await expect(status).toContainText('Sending your answer C');
+    await context.setOffline(true);
+    await expect(status).toContainText('Your answer C hasn’t been sent yet.');
+    await expect(status).toContainText('This device is offline. Keep this page open, and your answer will be sent.');
+    await context.setOffline(false);
     ask(question, ['first'], false);
     judge = (answer) => answer.option === 0;
     await page.reload();
@@ -103,6 +107,7 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     ask(await slideOf('answer'), ['first', 'second'], false, [1]);
     await expect(status).toContainText('The correct answer is B. You answered A.');
     await expect(option(page, 'B')).toContainText('Correct');
+    await expect(option(page, 'A')).toContainText('Not quite');
     await expect(page.getByText('Why A is wrong: Two is not a majority.')).toBeVisible();
     await expectAccessible(page);
     expect(await findTextProblems(page)).toEqual([]);

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { Button, buttonClassName } from '../../kit/controls/index.ts';
 import { hasUnconfirmedAnswer } from '../../store/poll/student/joined-polls.ts';
@@ -21,22 +21,29 @@ async function loadNewestVersion(): Promise<void> {
   location.reload();
 }
 
+function watchNetwork(onChange: () => void): () => void {
+  const types = ['online', 'offline'];
+  types.forEach((type) => addEventListener(type, onChange));
+  return () => types.forEach((type) => removeEventListener(type, onChange));
+}
+
 /** The current slide and the state of the student's answer, or the reason that there is no slide. */
 export function JoinedPoll({ code, onJoin }: Props) {
   const [poll] = useState(() => createStudentPoll(code));
   useEffect(() => poll.join(), [poll]);
   const state = useStore(poll.store);
+  const isOnline = useSyncExternalStore(watchNetwork, () => navigator.onLine);
   const { status, slide, question, answers } = state;
   if (status === 'wrong-code') return <CodeForm wrongCode={code} onJoin={onJoin} />;
   const isRunning = status === 'connected' || status === 'connecting' || status === 'waiting';
-  const problem = problemText(state);
+  const problem = problemText(state, isOnline);
   if (isRunning && slide !== null)
     return (
       <>
         <PhoneSlideView {...{ slide, question, answers }} onChoose={poll.choose} />
         <footer className={styles.footer}>
           <div role="status">
-            <b>{mainStatusText(state)}</b>
+            <b>{mainStatusText(state, isOnline)}</b>
             <p className={problem === '' ? undefined : styles.problem}>{problem || hintText(state)}</p>
           </div>
           {question?.isOpen && <MoreOptionsButton />}

@@ -17,11 +17,13 @@ interface Props {
 
 /** The options are buttons instead of radio buttons, because choosing one sends it immediately. */
 export function PhoneOptions({ options, question, chosenOptions, onChoose }: Props) {
+  const correctOptions = question?.correctOptions ?? [];
   return (
     <ol className={styles.options} aria-label={questionText.options}>
       {options.map(({ text, detail }, i) => {
         const rounds = chosenOptions.flatMap((option, round) => (option === i ? [round] : []));
-        const isCorrect = question?.correctOptions?.includes(i) === true;
+        const isCorrect = correctOptions.includes(i);
+        const isMistake = correctOptions.length > 0 && !isCorrect && rounds.length > 0;
         return (
           <li key={i}>
             <button
@@ -45,6 +47,11 @@ export function PhoneOptions({ options, question, chosenOptions, onChoose }: Pro
                 {isCorrect && (
                   <b>
                     <icons.Check /> {questionText.correct}
+                  </b>
+                )}{' '}
+                {isMistake && (
+                  <b>
+                    <icons.Cross /> {questionText.incorrect}
                   </b>
                 )}{' '}
                 {rounds.length > 0 &&

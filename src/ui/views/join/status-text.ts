@@ -6,7 +6,7 @@ import { joinText } from './text.ts';
 
 const { optionLetter } = questionText;
 
-export function mainStatusText({ slide, question, answers }: StudentState): string {
+export function mainStatusText({ slide, question, answers }: StudentState, isOnline: boolean): string {
   if (slide !== 'damaged' && slide?.kind === 'question' && slide.options.length === 0) return joinText.answerInClass;
   if (question === null) return joinText.following;
   const { rounds, isOpen, correctOptions } = question;
@@ -19,7 +19,8 @@ export function mainStatusText({ slide, question, answers }: StudentState): stri
   }
   if (rounds.length === 0) return joinText.notOpen;
   const answer = answerIn(answers, rounds.at(-1));
-  if (answer?.status === 'sending') return joinText.sending(optionLetter(answer.option));
+  if (answer?.status === 'sending')
+    return (isOnline ? joinText.sending : joinText.notSent)(optionLetter(answer.option));
   if (!isOpen)
     return `${joinText.closed} ${answer ? joinText.answered(optionLetter(answer.option)) : joinText.notAnswered}`;
   if (answer) return joinText.received(optionLetter(answer.option));
@@ -27,9 +28,11 @@ export function mainStatusText({ slide, question, answers }: StudentState): stri
 }
 
 /** Returns the most important problem, or '' if there is none. */
-export function problemText({ status, question, answers, hasStorageProblem }: StudentState): string {
-  if (status !== 'connected') {
-    const cause = status === 'waiting' ? joinText.instructorAway : joinText.reconnecting;
+export function problemText({ status, question, answers, hasStorageProblem }: StudentState, isOnline: boolean): string {
+  // A socket can take a long time to notice that the network is gone.
+  if (!isOnline || status !== 'connected') {
+    const connectionProblem = status === 'waiting' ? joinText.instructorAway : joinText.reconnecting;
+    const cause = isOnline ? connectionProblem : joinText.offline;
     return hasUnconfirmedAnswer(answers) ? `${cause} ${joinText.keepOpen}` : cause;
   }
   const newest = answers.findLast(({ round }) => round === question?.rounds.at(-1));

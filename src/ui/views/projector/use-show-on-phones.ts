@@ -1,10 +1,17 @@
 import { useMemo } from 'react';
+import { pollQuestionText } from '../../../content/lessons/poll-choices.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { choicesOf } from '../../components/slide/footer-content.ts';
 import type { OpenLesson } from '../../store/index.ts';
 import { askedQuestionOf, pollActions, selectRoom, usePolls } from '../../store/instructor-polls.ts';
 import { encodeSlide } from '../../store/poll/slide/encoding.ts';
+
+/** A question without a headline has its lesson's title, such as "Question", which would be a stray line on a phone. */
+const withPhoneHeadline = (slide: Slide, lessonTitle: string): Slide =>
+  slide.question !== null && slide.headline === lessonTitle
+    ? { ...slide, headline: pollQuestionText(slide.question) }
+    : slide;
 
 /** Returns a function that sends a slide of this lesson to the phones, or undefined without a live poll. */
 export function useShowOnPhones({
@@ -17,7 +24,7 @@ export function useShowOnPhones({
     if (secret === undefined) return undefined;
     return (slide, scene) =>
       void pollActions.showOnPhones({
-        encoded: encodeSlide(slide, choicesOf(slide, scene.servers.length), scene),
+        encoded: encodeSlide(withPhoneHeadline(slide, lesson.title), choicesOf(slide, scene.servers.length), scene),
         asked: askedQuestionOf({ lesson, position, runs }, scene.servers.length),
         isRevealed: slide.kind === 'answer',
       });
