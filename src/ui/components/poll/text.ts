@@ -11,7 +11,7 @@ export const pollText = {
   qrCode: 'QR code for joining the poll',
   connected: (count: number) => `${pluralize(count, 'student', 'students')} connected`,
   noSiteUrl:
-    'Phones can’t reach this computer. Connect it to the classroom’s network, and restart Raftarium with --classroom.',
+    'Phones can’t reach this computer. If you started Raftarium with --host, restart it without that option. Otherwise, connect to the classroom’s network and reload this page.',
   unsaved: 'This browser’s storage is full or blocked. Download the results before you close this tab.',
   problems: {
     idle: IN_OTHER_TAB,

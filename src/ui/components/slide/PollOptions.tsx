@@ -28,7 +28,7 @@ export function PollOptions({ choices, rounds, layout: { optionTextSize, labelWi
         {series.map(({ name, total }, i) => (
           <span key={name} data-hollow={isHollow(i)}>
             <i />
-            {isRevealed ? `${name}: ${total}` : name}{' '}
+            {isRevealed ? `${name}: ${questionText.answerCount(total)}` : name}{' '}
           </span>
         ))}
       </p>
