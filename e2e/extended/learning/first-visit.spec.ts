@@ -17,6 +17,7 @@ test('a first visit has at most 22 controls, and on a phone the tour is finished
     const controls = page
       .locator(':is(button, a[href], select, input, [role=slider]):not([data-thing], [role=grid] *)')
       .filter({ visible: true, hasNotText: /^Skip to/ });
+    await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
     const labels = await controls.allInnerTexts();
     expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(22);
     await page.setViewportSize({ width: 390, height: 844 });

@@ -109,7 +109,7 @@ test('everything works when the server is closed after the first visit', async (
     await page.getByRole('link', { name: 'Open Consul' }).click();
     await expect(page.getByRole('region', { name: 'Leader changes' })).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(cluster.server(5)).toBeVisible();
+    await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
   });
 
   await test.step('the presentation and the notes window open', async () => {

@@ -47,7 +47,7 @@ export const Logs = memo(function Logs() {
   const isMinimal = isCompact && box.width < MIN_WIDE_WIDTH;
   const { inset, left, right, indexRow } = MARGINS[isCompact ? 'compact' : 'full'];
 
-  const { serverCount, logs: window } = useStoreFields('serverCount', 'logs');
+  const { serverCount, logs: window, isWelcomeOpen } = useStoreFields('serverCount', 'logs', 'isWelcomeOpen');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const sideColumn = useSideColumn();
   const notes = useRowNotes(window);
@@ -113,8 +113,8 @@ export const Logs = memo(function Logs() {
           <LogLegend
             {...{ visible, layout, serverIds, leader, showsApplied }}
             form={isMinimal ? 'minimal' : isCompact ? 'line' : 'columns'}
-            // The compact legend is too low for a touch target.
-            linksToHelp={!isCompact}
+            // The compact legend is too low for a touch target, and a first visit shows as few controls as possible.
+            linksToHelp={!isCompact && !isWelcomeOpen}
           />
         )}
         {isCompact && controls}
