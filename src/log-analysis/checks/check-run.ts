@@ -1,6 +1,6 @@
 /**
- * Checks a run's lines for violations. A check relies only on the order of each server's own lines and on terms, so
- * skewed clocks and missing lines can hide a violation but cannot create one.
+ * Checks a run's lines for violations. Clocks can be skewed and lines can be missing, so a proof relies on terms and on
+ * the order of each server's own lines.
  */
 import type { ObservedRun } from '../observation.ts';
 import {

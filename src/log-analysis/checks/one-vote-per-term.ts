@@ -18,8 +18,8 @@ export function checkOneVotePerTerm(context: CheckContext): void {
     const earlier = votesOfVoter.get(term);
     if (candidate !== null) votesOfVoter.set(term, earlier?.candidate === candidate ? merge(earlier, vote) : vote);
     if (votesOfVoter.size > REMEMBERED_TERMS) votesOfVoter.delete(votesOfVoter.keys().next().value!);
-    // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
     if (earlier === undefined || earlier.candidate === candidate) return;
+    // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
     if (!earlier.isSaved && !showsRestarts && !restartedBetween(voter, earlier.position, vote.position)) return;
     // Only the voter's own lines show which of the two votes came first.
     const wasBinding =
