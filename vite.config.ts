@@ -8,7 +8,7 @@ import { simulatorCopy } from './src/dev/build/simulator-copy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { manual } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
-import { filesWithSlowTests } from './src/dev/testing/slow-files.ts';
+import { filesWithFastTests, filesWithSlowTests } from './src/dev/testing/slow-files.ts';
 
 /** jsPDF imports these on demand, for features that the PDF export doesn't use. */
 const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
@@ -72,8 +72,10 @@ const singleFileBuild: UserConfig = {
 
 export default defineConfig(({ mode }) => {
   const { plugins, build, ...rest } = mode === 'single' ? singleFileBuild : hostedBuild;
-  const testFiles = (ending: string): string[] =>
-    mode === 'slow' ? filesWithSlowTests(ending) : [`src/**/*${ending}`];
+  const testFiles = (ending: string): string[] => {
+    if (mode === 'fast') return filesWithFastTests(ending);
+    return mode === 'slow' ? filesWithSlowTests(ending) : [`src/**/*${ending}`];
+  };
   return {
     ...rest,
     plugins: [react(), fastExports, plugins],

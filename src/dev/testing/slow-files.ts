@@ -1,17 +1,18 @@
+/** Selects test files by their text, because Vitest applies a tag filter only after it has loaded a file. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../setup/install.mjs';
 
-/**
- * The test files with this ending that mention the `slow` tag. Vitest applies a tag filter only after it has loaded a file,
- * and loading all the others would add half a minute to the extended tests.
- */
-export function filesWithSlowTests(ending: string): string[] {
+/** The test files with this ending that mention the `slow` tag. */
+export const filesWithSlowTests = (ending: string): string[] =>
+  findTestFiles(ending, (text) => /@module-tag slow\b|tags: .*'slow'/.test(text));
+
+/** The test files with this ending that are not slow as a whole. */
+export const filesWithFastTests = (ending: string): string[] =>
+  findTestFiles(ending, (text) => !/@module-tag slow\b/.test(text));
+
+function findTestFiles(ending: string, hasWantedTests: (text: string) => boolean): string[] {
   return readdirSync(join(repositoryRoot, 'src'), { recursive: true, encoding: 'utf8' })
     .map((path) => `src/${path.replaceAll('\\', '/')}`)
-    .filter(
-      (path) =>
-        path.endsWith(ending) &&
-        /@module-tag slow\b|tags: .*'slow'/.test(readFileSync(join(repositoryRoot, path), 'utf8')),
-    );
+    .filter((path) => path.endsWith(ending) && hasWantedTests(readFileSync(join(repositoryRoot, path), 'utf8')));
 }

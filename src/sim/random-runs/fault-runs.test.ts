@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { isJoint } from '../../raft/core/configuration.ts';
 import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
@@ -86,7 +87,7 @@ function isCaught(disabledRule: MutantId): boolean {
   return false;
 }
 
-describe('random runs catch the disabled rule', { tags: ['slow'] }, () => {
+describe('random runs catch the disabled rule', () => {
   // Rules that affect only clients are tested in `client-runs.test.ts`.
   test.each(MUTANT_IDS.filter((name) => !RARELY_CAUGHT_RULES.includes(name) && !(name in CLIENT_MUTANTS)))(
     '%s',
