@@ -87,8 +87,9 @@ export function layOutPoll(
     const labelWidth = longestLabel <= width - LETTER_WIDTH - Math.max(MIN_BARS_WIDTH, width / 3) ? longestLabel : null;
     const labelHeightOf = (text: string) =>
       labelWidth === null ? heightOf([{ text, isBold: true }], width - LETTER_WIDTH, optionTextSize) : 0;
+    const paragraphHeights = textAbove.map((runs) => heightOf(runs, width, textSize));
     const neededHeight =
-      sum(textAbove, (runs) => heightOf(runs, width, textSize) && heightOf(runs, width, textSize) + PARAGRAPH_GAP) +
+      sum(paragraphHeights, (textHeight) => (textHeight === 0 ? 0 : textHeight + PARAGRAPH_GAP)) +
       LEGEND_HEIGHT +
       sum(options, (text) => OPTION_PADDING + BARS_HEIGHT + labelHeightOf(text));
     const fits = isStacked ? optionTextSize === TEXT_SIZE : neededHeight <= height;
