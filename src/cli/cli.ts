@@ -9,6 +9,12 @@ import { searchCommand, searchHelp } from './commands/search/search.ts';
 import { swarmCommand, swarmHelp } from './commands/swarm/swarm.ts';
 import { testCommand, testHelp } from './commands/test/test.ts';
 import { escapingTerminal, type Terminal } from './terminal.ts';
+import type { StartThread } from './threads/threads.ts';
+
+interface Command {
+  run(args: readonly string[], terminal: Terminal, startThread: StartThread): Promise<number>;
+  readonly help: string;
+}
 
 const COMMANDS = {
   run: { run: runCommand, help: runHelp },
@@ -62,13 +68,13 @@ Run "raftarium <command> --help" for more information on a command.`;
 const HELP_FLAGS: readonly string[] = ['--help', '-h'];
 
 /** Runs a command and returns its exit code. */
-export async function runCli(args: readonly string[], output: Terminal): Promise<number> {
+export async function runCli(args: readonly string[], output: Terminal, startThread: StartThread): Promise<number> {
   const terminal = escapingTerminal(output);
   // The arguments after “--” belong to the program that `test` runs.
   const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   const wantsHelp = ownArgs.some((arg) => HELP_FLAGS.includes(arg)) || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
-  const command = isCommand(name) ? COMMANDS[name] : undefined;
+  const command: Command | undefined = isCommand(name) ? COMMANDS[name] : undefined;
   if (wantsHelp || name === undefined) {
     for (const line of (command?.help ?? HELP).split('\n')) terminal.out(line);
     return wantsHelp ? 0 : 2;
@@ -80,7 +86,7 @@ export async function runCli(args: readonly string[], output: Terminal): Promise
     return 2;
   }
   try {
-    return await command.run(rest, terminal);
+    return await command.run(rest, terminal, startThread);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     terminal.progress('');

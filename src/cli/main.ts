@@ -1,16 +1,27 @@
 /**
  * The command line without the web server. `bin.ts` imports this file, and `npm run raftarium` bundles and runs it.
+ * Worker threads run this file too, so they need no bundle of their own.
  */
+import { parentPort, workerData } from 'node:worker_threads';
+import type { MessagePortLike } from '../workers/rpc/port.ts';
 import { runCli } from './cli.ts';
 import { processTerminal } from './terminal.ts';
+import { serveThread } from './threads/services.ts';
+import { type StartThread, startWorkerThread, type ThreadService } from './threads/threads.ts';
 
-for (const stream of [process.stdout, process.stderr]) {
-  stream.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-    // The reader closed the pipe, as `head` does.
-    if (code === 'EPIPE') process.exit(0);
-    if (stream === process.stdout) process.stderr.write(`Cannot write the output: ${message}\n`);
-    process.exit(2);
-  });
+if (parentPort === null) {
+  exitOnOutputError();
+  const startThread: StartThread = (service) => startWorkerThread(new URL(import.meta.url), service);
+  process.exitCode = await runCli(process.argv.slice(2), processTerminal(), startThread);
+} else serveThread(parentPort as unknown as MessagePortLike, workerData as ThreadService);
+
+function exitOnOutputError(): void {
+  for (const stream of [process.stdout, process.stderr]) {
+    stream.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      // The reader closed the pipe, as `head` does.
+      if (code === 'EPIPE') process.exit(0);
+      if (stream === process.stdout) process.stderr.write(`Cannot write the output: ${message}\n`);
+      process.exit(2);
+    });
+  }
 }
-
-process.exitCode = await runCli(process.argv.slice(2), processTerminal());

@@ -15,6 +15,7 @@ import { findLibraryScenario, SCENARIO_LIBRARY } from '../content/scenarios/inde
 import { readLink } from '../formats/link/index.ts';
 import { readEmbedAttributes } from '../ui/app/embed/attributes.ts';
 import { runCli } from './cli.ts';
+import { startFakeThread } from './testing/fake-thread.ts';
 import { asksForServer, readListenOptions } from './server/listen-options.mjs';
 import { codeExamples, commandExamples, examplesMarkedAs, splitArguments } from './testing/manual-examples.ts';
 import { createTempFolder, type TempFolder } from './testing/session.ts';
@@ -34,7 +35,7 @@ const testsImplementation = ({ line }: { readonly line: string }): boolean => /^
 async function runInTerminal(line: string): Promise<{ exitCode: number; output: string }> {
   const lines: string[] = [];
   const print = (text: string) => void lines.push(text);
-  const exitCode = await runCli(splitArguments(line), { out: print, err: print, progress: () => {} });
+  const exitCode = await runCli(splitArguments(line), { out: print, err: print, progress: () => {} }, startFakeThread);
   return { exitCode, output: lines.join('\n') };
 }
 

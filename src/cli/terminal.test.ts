@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { escapeControls } from './escape-controls.mjs';
 import { runCli } from './cli.ts';
+import { startFakeThread } from './testing/fake-thread.ts';
 import { createTempFolder, scenarioText } from './testing/session.ts';
 
 const files = createTempFolder();
@@ -33,7 +34,7 @@ describe('input cannot forge a line of output', () => {
   async function printedLines(args: readonly string[]): Promise<string[]> {
     const lines: string[] = [];
     const collectLine = (line: string): void => void lines.push(line);
-    await runCli(args, { out: collectLine, err: collectLine, progress: collectLine });
+    await runCli(args, { out: collectLine, err: collectLine, progress: collectLine }, startFakeThread);
     return lines;
   }
 

@@ -22,6 +22,7 @@ const layers = [
   'test-harness',
   'model-checker',
   'content',
+  'workers',
   'cli',
 ].map((layer) => `src/${layer}`);
 

@@ -3,10 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runCli } from '../cli.ts';
+import { startFakeThread } from './fake-thread.ts';
 
 export async function callCli(...args: readonly string[]) {
   const [out, err]: [string[], string[]] = [[], []];
-  const code = await runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line), progress: () => {} });
+  const code = await runCli(
+    args,
+    { out: (line) => out.push(line), err: (line) => err.push(line), progress: () => {} },
+    startFakeThread,
+  );
   return { code, out: out.join('\n'), err: err.join('\n') };
 }
 

@@ -57,6 +57,7 @@ const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
     'model-checker',
     'content',
     'grading',
+    'workers',
   ],
 };
 

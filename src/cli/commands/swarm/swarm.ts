@@ -1,18 +1,10 @@
 /** `swarm`: checks random runs with random faults, and prints a link to each failure. */
-import { writeRunLink } from '../../../formats/link/index.ts';
 import { CLIENT_MUTANTS } from '../../../raft/mutants/clients.ts';
-import {
-  simulateClientRun,
-  type ClientRunOptions,
-  RETRY_POLICIES,
-  SAFE_READ_MODES,
-} from '../../../sim/random-runs/client-runs.ts';
+import { type ClientRunOptions, RETRY_POLICIES, SAFE_READ_MODES } from '../../../sim/random-runs/client-runs.ts';
 import { READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
-import { simulateCombinedRun } from '../../../sim/random-runs/combined-runs.ts';
 import { pluralize } from '../../../sim/util/english.ts';
 import { defaultRun, parseRun } from '../../../sim/index.ts';
-import { describeActions } from '../../../sim/shrinking/action-list.ts';
-import { simulateFaultRun, type RandomRunOptions } from '../../../sim/random-runs/fault-runs.ts';
+import type { RandomRunOptions } from '../../../sim/random-runs/fault-runs.ts';
 import { optionsFlagHelp } from '../../option-help.ts';
 import {
   UsageError,
@@ -26,8 +18,7 @@ import {
   readProtocolOptions,
 } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
-import { type Failure, failureIn, type RandomRun } from './failures.ts';
-import { shrinkFailure, timeAfter } from './shrinking.ts';
+import { checkRun } from './service.ts';
 
 export const swarmHelp = `Test Raft with random faults.
 
@@ -78,7 +69,6 @@ Exit codes:
   2   Invalid input`;
 
 const MAX_FAILURES = 5;
-const MAX_LISTED_ACTIONS = 20;
 const MILLISECONDS_PER_MINUTE = 60_000;
 const KINDS = ['basic', 'combined'] as const;
 /** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
@@ -112,21 +102,19 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
     Object.keys(clients).length > 0 || options.extraDisabledRules?.some((id) => id in CLIENT_MUTANTS) === true;
   const onlyKind = values['only'] === undefined ? undefined : readChoice('--only', values['only'], KINDS);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
+  const plan = { options: { ...options, ...clients }, hasClients, pageUrl, shrinks: !flags.has('no-shrink') };
   const startTime = performance.now();
   let [runs, events, failures] = [0, 0, 0];
   for (let seed = firstSeed; seed <= lastSeed && failures < MAX_FAILURES; seed++) {
     if (performance.now() - startTime > minutes * MILLISECONDS_PER_MINUTE) break;
     const kinds = onlyKind === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [onlyKind ?? 'basic'];
     for (const kind of kinds) {
-      const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : simulateFaultRun;
-      const outcome: RandomRun = simulate(seed, { ...options, ...clients });
+      const result = await checkRun({ plan, seed, kind });
       runs++;
-      events += outcome.events;
-      const failure = failureIn(outcome);
-      if (failure !== null && failures < MAX_FAILURES) {
+      events += result.events;
+      if (result.failureReport !== null && failures < MAX_FAILURES) {
         failures++;
-        for (const line of await describeFailure(outcome, failure, pageUrl, !flags.has('no-shrink')))
-          terminal.err(line);
+        for (const line of result.failureReport) terminal.err(line);
       }
     }
     if (seed % 10 === 0)
@@ -153,36 +141,6 @@ function clientOptions({ reads, retries, clocks }: Readonly<Record<string, strin
 function progressText(seeds: number, totalSeeds: number, minutes: number, startTime: number): string {
   const seconds = Math.round((performance.now() - startTime) / 1000);
   return minutes === Infinity ? `${seeds} of ${totalSeeds} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
-}
-
-async function describeFailure(
-  outcome: RandomRun,
-  failure: Failure,
-  pageUrl: string,
-  shrinks: boolean,
-): Promise<string[]> {
-  const shrunk = shrinks ? shrinkFailure(outcome, failure) : null;
-  const shown = shrunk ?? { outcome, failure };
-  const lines = [
-    `FAILED seed ${outcome.run.seed}: ${shown.failure.description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
-    `  ${pageUrl}${await linkTo(shown.outcome, shown.failure)}`,
-  ];
-  if (shrunk === null) return lines;
-  const actions = describeActions(shrunk.faults);
-  const before = describeActions(outcome.run).length;
-  return [
-    ...lines,
-    `  Shrunk from ${before} to ${pluralize(actions.length, 'action', 'actions')}${actions.length === 0 ? '.' : ':'}`,
-    ...actions.slice(0, MAX_LISTED_ACTIONS).map((action) => `    ${action}`),
-    ...(actions.length > MAX_LISTED_ACTIONS ? [`    The link has ${actions.length - MAX_LISTED_ACTIONS} more.`] : []),
-  ];
-}
-
-/** Returns a link to the whole run that opens at the failing event, or at the end if there is no such event. */
-function linkTo({ run, events, now }: RandomRun, { event }: Failure): Promise<string> {
-  const end = { events, now };
-  const moment = event === null ? end : { events: event + 1, now: timeAfter(run, event + 1) };
-  return writeRunLink({ run, branches: null, moment, end, viewState: {}, title: `Swarm, seed ${run.seed}` });
 }
 
 /** Parses `--unsafe`, and rejects rules that cannot be disabled together. */

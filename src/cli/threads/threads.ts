@@ -1,0 +1,30 @@
+/** Worker threads, which let a command use every core. They serve requests in the same way as the page's Web Workers. */
+import { availableParallelism } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import type { WorkerLike } from '../../workers/rpc/port.ts';
+import { readNumber } from '../options.ts';
+
+/** The services that a thread can run. `services.ts` has their code. */
+export type ThreadService = 'swarm';
+
+/** Starts a thread for `connectWorker`. The thread keeps the process alive until it is terminated. */
+export type StartThread = (service: ThreadService) => WorkerLike;
+
+const MAX_JOBS = 256;
+
+/** Parses `--jobs`, the number of cores that a command may use. */
+export function readJobs(text: string | undefined): number {
+  return text === undefined ? availableParallelism() : readNumber('--jobs', text, 1, MAX_JOBS);
+}
+
+/** Starts a thread that runs `script`, and gives it the interface of a Web Worker. */
+export function startWorkerThread(script: URL, service: ThreadService): WorkerLike {
+  const thread = new Worker(script, { workerData: service });
+  return {
+    postMessage: (message) => thread.postMessage(message),
+    addEventListener(type: string, listener: (event: { readonly data: unknown }) => void) {
+      thread.on(type, (data: unknown) => listener({ data }));
+    },
+    terminate: () => void thread.terminate(),
+  };
+}
