@@ -1,5 +1,4 @@
 import { Activity, Component, type ReactNode, useEffect, useRef } from 'react';
-import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { pageText } from '../components/page/text.ts';
 import { useDocumentTitle } from '../hooks/use-document-title.ts';
 import { useIsNarrowWindow } from '../hooks/use-screen.ts';
@@ -14,14 +13,12 @@ import styles from './App.module.css';
 import { findFirstControl, focusPlay } from './frame/first-control.ts';
 import { Frame, LoadingPlaceholder } from './frame/Frame.tsx';
 import { LiveRegions } from './frame/Notices.tsx';
+import { OpenDialog } from './OpenDialog.tsx';
 import { OpenPage } from './pages/OpenPage.tsx';
 import { loadAssignmentViews } from './pages/registry.ts';
 import { RunLayout } from './run/RunLayout.tsx';
 import { appText } from './text.ts';
 import { useAppearance } from './use-appearance.ts';
-
-/** Preloaded right after the first paint, because a user who opens a dialog may start typing immediately. */
-const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
 
 const LessonLayout = lazyComponent(async () => (await import('./lesson/LessonLayout.tsx')).LessonLayout);
 
@@ -55,9 +52,7 @@ export function App() {
 
 function FullApp() {
   useEffect(watchFileDrops, []);
-  useEffect(() => void afterFirstPaint().then(Dialogs.preload), []);
   const presenting = useStore((state) => state.presenting);
-  const dialog = useStore((state) => state.dialog);
   return (
     <>
       {presenting && <ProjectorLayout />}
@@ -65,7 +60,7 @@ function FullApp() {
       <Activity mode={presenting ? 'hidden' : 'visible'}>
         <Workspace />
       </Activity>
-      {dialog !== 'none' && <Dialogs dialog={dialog} />}
+      <OpenDialog />
     </>
   );
 }

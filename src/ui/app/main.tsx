@@ -5,8 +5,8 @@ import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { start } from '../store/index.ts';
-import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { App, ErrorBoundary } from './App.tsx';
+import { startBackgroundLoading } from './background-loading.ts';
 
 const root = createRoot(document.getElementById('root')!);
 const show = (page: ReactNode) => root.render(<ErrorBoundary>{page}</ErrorBoundary>);
@@ -30,22 +30,9 @@ function startApp(): void {
   if (presentationName === undefined) {
     show(<App />);
     start();
+    startBackgroundLoading();
   } else
     void import('../views/notes-window/NotesWindow.tsx').then(({ connectNotesWindow }) =>
       show(connectNotesWindow(presentationName)),
     );
-
-  // Load the print code in advance, because the browser's Print command doesn't wait for an import.
-  void afterFirstPaint()
-    .then(() => import('../views/print/print-job.tsx'))
-    .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
-    .catch(() => undefined);
-
-  // Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
-  // cache.
-  if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
-    void afterFirstPaint()
-      .then(() => import('./offline.ts'))
-      .then(({ registerServiceWorker }) => registerServiceWorker())
-      .catch(() => undefined);
 }

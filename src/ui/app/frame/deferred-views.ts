@@ -1,10 +1,13 @@
-/**
- * The timeline and the logs load together after the first paint, so the logs are ready when a phone switches to them.
- */
+/** The views around the cluster. Each one loads when the layout first shows it, but not before the cluster has appeared. */
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 
-const load = () => Promise.all([import('../../views/timeline/Timeline.tsx'), import('../../views/logs/Logs.tsx')]);
-
-export const Timeline = lazyComponent(async () => (await load())[0].Timeline, afterFirstPaint);
-export const Logs = lazyComponent(async () => (await load())[1].Logs, afterFirstPaint);
+export const Timeline = lazyComponent(
+  async () => (await import('../../views/timeline/Timeline.tsx')).Timeline,
+  afterFirstPaint,
+);
+export const Logs = lazyComponent(async () => (await import('../../views/logs/Logs.tsx')).Logs, afterFirstPaint);
+export const SidePanel = lazyComponent(
+  async () => (await import('../../views/side-panel/SidePanel.tsx')).SidePanel,
+  afterFirstPaint,
+);

@@ -1,15 +1,7 @@
-import { useStore, type State } from '../../store/index.ts';
+import { whenState } from './state-condition.ts';
 
 /** Resolves once the cluster has been rendered. Code that the first paint doesn't need is loaded after that. */
-export function afterFirstPaint(): Promise<void> {
-  return new Promise((resolve) => {
-    const isLoaded = ({ phase }: State) => phase !== 'loading';
-    const resolveAfterRender = () => void setTimeout(resolve);
-    if (isLoaded(useStore.getState())) return resolveAfterRender();
-    const unsubscribe = useStore.subscribe((state) => {
-      if (!isLoaded(state)) return;
-      unsubscribe();
-      resolveAfterRender();
-    });
-  });
+export async function afterFirstPaint(): Promise<void> {
+  await whenState(({ phase }) => phase !== 'loading');
+  await new Promise((resolve) => setTimeout(resolve));
 }

@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { afterFirstInput } from '../../components/loading/first-input.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { whenIdle } from '../../components/loading/idle.ts';
 import { useEndedMessage } from '../../hooks/use-ended-message.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import {
@@ -9,7 +11,6 @@ import {
 } from '../../components/membership/planned-configuration.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
@@ -47,7 +48,7 @@ import { stageText } from './text.ts';
 
 const LessonMarks = lazyComponent(async () => (await import('./LessonMarks.tsx')).LessonMarks);
 
-/** Preloaded when the browser is idle, so that the card is ready when the user picks the Membership tool. */
+/** Preloaded after the first input, so that the card is ready when the user picks the Membership tool. */
 const MembershipCard = lazyComponent(
   async () => (await import('./membership/MembershipCard.tsx')).MembershipCard,
   afterFirstPaint,
@@ -164,12 +165,7 @@ export function Stage() {
     animator,
   };
 
-  // Preload the menu and the membership card once the run is on the screen and the browser is idle.
-  const hasRun = useStore((state) => state.run !== null);
-  useEffect(
-    () => (hasRun ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
-    [hasRun],
-  );
+  useEffect(() => void afterFirstInput().then(whenIdle).then(MembershipCard.preload), []);
   useEffect(() => onAnimationFrame(() => animator.drawFrame()), [animator]);
   useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messagesInFlight]);
 
@@ -290,13 +286,3 @@ function useIsResizing(size: number): boolean {
 }
 
 const pointsOf = (line: readonly Point[]): string => line.map(({ x, y }) => `${x},${y}`).join(' ');
-
-function whenIdle(load: () => Promise<unknown>): () => void {
-  const fetch = () => void load().catch(() => undefined);
-  if (typeof requestIdleCallback === 'undefined') {
-    const timer = setTimeout(fetch, 2000);
-    return () => clearTimeout(timer);
-  }
-  const idleCallbackId = requestIdleCallback(fetch);
-  return () => cancelIdleCallback(idleCallbackId);
-}

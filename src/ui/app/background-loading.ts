@@ -1,0 +1,49 @@
+/** Decides when the page downloads the code that isn't on the screen yet. */
+import { afterFirstInput } from '../components/loading/first-input.ts';
+import { afterFirstPaint } from '../components/loading/first-paint.ts';
+import { whenIdle } from '../components/loading/idle.ts';
+import { whenState } from '../components/loading/state-condition.ts';
+import { LazyMenu } from '../kit/controls/lazy-popups.ts';
+import { type State, useStore } from '../store/index.ts';
+import { DEMO_WRITES } from '../store/run/demo-run.ts';
+import { Logs, SidePanel } from './frame/deferred-views.ts';
+import { Dialogs } from './OpenDialog.tsx';
+
+export function startBackgroundLoading(): void {
+  const firstInput = afterFirstInput().then(afterFirstPaint);
+  const quietMoment = afterFirstPaint()
+    .then(() => whenState(isOpeningOver))
+    .then(whenIdle);
+
+  void firstInput.then(preloadControls);
+
+  // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page.
+  void Promise.race([firstInput.then(whenIdle), quietMoment])
+    .then(() => import('../views/print/print-job.tsx'))
+    .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
+    .catch(() => undefined);
+
+  // Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
+  // cache.
+  if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
+    void quietMoment
+      .then(() => import('./offline.ts'))
+      .then(({ registerServiceWorker }) => registerServiceWorker())
+      .catch(() => undefined);
+}
+
+/** Loads whatever one click or key can open. The likeliest comes first, and has the network to itself. */
+async function preloadControls(): Promise<void> {
+  const components = useStore.getState().embedded ? [LazyMenu] : [SidePanel, Logs, Dialogs, LazyMenu];
+  for (const component of components) {
+    await component.preload();
+    await whenIdle();
+  }
+}
+
+/** Whether the run is paused, or has shown what a visit begins with: the welcome's writes, or otherwise an election. */
+function isOpeningOver({ playing, servers, isWelcomeOpen }: State): boolean {
+  // The leader's no-op takes the first index.
+  const lastOpeningIndex = isWelcomeOpen ? DEMO_WRITES.length + 1 : 0;
+  return !playing || servers.some((server) => server?.role === 'leader' && server.commitIndex >= lastOpeningIndex);
+}
