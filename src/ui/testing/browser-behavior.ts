@@ -7,7 +7,7 @@ const FOCUSABLE = 'button, a[href], input, select, textarea, summary, [tabindex]
 
 /** Returns a function that removes the additions. */
 export function installBrowserBehavior(): () => void {
-  const removals = [installModalDialogs(), installPopovers()];
+  const removals = [installModalDialogs(), installPopovers(), installAnimationCanceling()];
   return () => removals.forEach((remove) => remove());
 }
 
@@ -61,4 +61,15 @@ function installPopovers(): () => void {
     style.remove();
     document.removeEventListener('click', toggle);
   };
+}
+
+/** Canceling an animation rejects its `finished` promise, which a browser marks as handled. */
+function installAnimationCanceling(): () => void {
+  const { prototype } = Animation;
+  const { cancel } = prototype;
+  prototype.cancel = function () {
+    this.finished.catch(() => undefined);
+    cancel.call(this);
+  };
+  return () => void Object.assign(prototype, { cancel });
 }
