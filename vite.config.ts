@@ -1,8 +1,9 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
-import type { BuildEnvironmentOptions, UserConfig } from 'vite';
+import type { BuildEnvironmentOptions, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
+import { PAGE_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { simulatorCopy } from './src/dev/build/simulator-copy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
@@ -13,21 +14,10 @@ import { filesWithFastTests, filesWithSlowTests } from './src/dev/testing/slow-f
 /** jsPDF imports these on demand, for features that the PDF export doesn't use. */
 const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
 
-/**
- * The code for the first paint is one chunk, in the page and in each worker, because many small chunks compress worse. The
- * timeline and the logs, which load right after it, are a second one.
- */
-const groupedChunks: BuildEnvironmentOptions['rolldownOptions'] = {
+const groupedChunks = (groups: Rolldown.CodeSplittingGroup[]): BuildEnvironmentOptions['rolldownOptions'] => ({
   external: UNUSED_PACKAGES,
-  output: {
-    codeSplitting: {
-      groups: [
-        { name: 'first', tags: ['$initial'], priority: 1 },
-        { name: 'beside', test: /\/src\/ui\/views\/(timeline|logs)\// },
-      ],
-    },
-  },
-};
+  output: { codeSplitting: { groups } },
+});
 
 const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
   external: UNUSED_PACKAGES,
@@ -43,15 +33,12 @@ const hostedBuild: UserConfig = {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 700,
-    // Every supported browser has modulepreload. Lazy chunks preload nothing, because the lists of their dependencies would
-    // enlarge the first download, and the service worker has cached most of them by then.
-    modulePreload: {
-      polyfill: false,
-      resolveDependencies: (_, deps, { hostType }) => (hostType === 'html' ? deps : []),
-    },
-    rolldownOptions: groupedChunks,
+    // Every supported browser has modulepreload.
+    modulePreload: { polyfill: false },
+    rolldownOptions: groupedChunks(PAGE_CHUNKS),
   },
-  worker: { format: 'es', rolldownOptions: groupedChunks },
+  // The code that a worker starts with is one chunk, because many small chunks compress worse.
+  worker: { format: 'es', rolldownOptions: groupedChunks([{ name: 'first', tags: ['$initial'] }]) },
 };
 
 /** `npm run build:single`: one file that opens with a double click. */

@@ -1,0 +1,55 @@
+/** Decides which of the page's modules are downloaded together. */
+import type { Rolldown } from 'vite';
+
+/**
+ * Without groups, every set of modules that two lazy views share becomes its own file, and one screen needs about a
+ * hundred of them. A group takes the modules that its pattern matches, and their dependencies, unless an earlier group
+ * has taken them. A screen that needs one module of a group downloads all of it, so widely used code comes first.
+ */
+export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  { name: 'first', tags: ['$initial'] },
+  // Slides share these with the logs and the timeline, which a student's poll page doesn't need.
+  {
+    name: 'drawing',
+    test: matching(
+      'ui/geometry/logs/(cells|cut-corners|table)',
+      'ui/geometry/timeline/(partition-bands|role-bars)',
+      'ui/components/(incoming-snapshot|quorum/configuration-names|timeline/text)',
+    ),
+  },
+
+  // The first screen, as far as the window has room for it.
+  { name: 'narration', test: matching('ui/store/commentary/announcement-text') },
+  { name: 'overview', test: matching('ui/views/transport/timeline-controls') },
+  { name: 'logs', test: matching('ui/views/logs/Logs') },
+  { name: 'timeline', test: matching('ui/views/timeline/Timeline') },
+
+  {
+    name: 'common',
+    test: matching(
+      'ui/kit/controls/(Dialog|NumberField|NumberForm|Slider|Tabs|ToggleGroup)',
+      'ui/components/page/(PageLoadStatus|catalog-content|use-async-result)',
+      'ui/components/question/(TickOrCross|answers|text)',
+      'ui/components/text/as-sentence',
+      'formats/link/payload/(base64url|deflate)',
+      'narration/(linearizability/operation-text|rules/disabled-rules)',
+    ),
+  },
+  { name: 'picture', test: matching('ui/components/picture/Picture') },
+  // Dialogs and handouts use these parts of the side panel.
+  { name: 'panel-parts', test: matching('ui/views/side-panel/clients/OperationForm', 'ui/components/text/Prose') },
+  // Lessons show these parts of the side panel too.
+  {
+    name: 'details',
+    test: matching(
+      'ui/views/side-panel/(details/DetailsTab|network/NetworkSettings)',
+      'ui/components/(question/OptionCards|selection-actions/SelectionActions)',
+    ),
+  },
+  { name: 'image-export', test: matching('ui/components/image-export/(composition|files)') },
+];
+
+/** Matches the source files with these paths, which are patterns without `src` and without an extension. */
+function matching(...paths: readonly string[]): RegExp {
+  return new RegExp(`/src/(${paths.join('|')})\\.tsx?$`);
+}
