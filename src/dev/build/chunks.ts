@@ -31,6 +31,7 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'ui/components/page/(PageLoadStatus|catalog-content|use-async-result)',
       'ui/components/question/(TickOrCross|answers|text)',
       'ui/components/text/as-sentence',
+      'ui/geometry/picture/text',
       'formats/link/payload/(base64url|deflate)',
       'narration/(linearizability/operation-text|rules/disabled-rules)',
     ),

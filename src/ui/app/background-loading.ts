@@ -11,14 +11,14 @@ import { Dialogs } from './OpenDialog.tsx';
 
 export function startBackgroundLoading(): void {
   const firstInput = afterFirstInput().then(afterFirstPaint);
-  const quietMoment = afterFirstPaint()
-    .then(() => whenState(isOpeningOver))
-    .then(whenIdle);
+  const openingOver = afterFirstPaint().then(() => whenState(isOpeningOver));
 
   void firstInput.then(preloadControls);
 
-  // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page.
-  void Promise.race([firstInput.then(whenIdle), quietMoment])
+  // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page. Only the
+  // welcome has nothing worth a handout.
+  void Promise.race([firstInput, openingOver.then(() => whenState((state) => !state.isWelcomeOpen))])
+    .then(whenIdle)
     .then(() => import('../views/print/print-job.tsx'))
     .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
     .catch(() => undefined);
@@ -26,7 +26,8 @@ export function startBackgroundLoading(): void {
   // Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
   // cache.
   if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
-    void quietMoment
+    void openingOver
+      .then(whenIdle)
       .then(() => import('./offline.ts'))
       .then(({ registerServiceWorker }) => registerServiceWorker())
       .catch(() => undefined);
