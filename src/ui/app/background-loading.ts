@@ -4,7 +4,7 @@ import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { whenIdle } from '../components/loading/idle.ts';
 import { whenState } from '../components/loading/state-condition.ts';
 import { LazyMenu } from '../kit/controls/lazy-popups.ts';
-import { type State, useStore } from '../store/index.ts';
+import { loadDeferredSlices, type State, useStore } from '../store/index.ts';
 import { DEMO_WRITES } from '../store/run/demo-run.ts';
 import { Logs, SidePanel } from './frame/deferred-views.ts';
 import { Dialogs } from './OpenDialog.tsx';
@@ -14,6 +14,7 @@ export function startBackgroundLoading(): void {
   const openingOver = afterFirstPaint().then(() => whenState(isOpeningOver));
 
   void firstInput.then(preloadControls);
+  void firstInput.then(loadDeferredSlices).catch(() => undefined);
 
   // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page. Only the
   // welcome has nothing worth a handout.

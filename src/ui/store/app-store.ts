@@ -6,19 +6,17 @@ import { type CommandActions, createCommands } from './commands/commands.ts';
 import { type AnnouncerActions, createAnnouncer } from './commentary/announcer.ts';
 import { createEventList, type EventListActions } from './commentary/event-list.ts';
 import { createHint, type HintActions } from './commentary/hint.ts';
+import { createDeferredSliceLoader } from './deferred-actions.ts';
+import type { DeferredActions } from './deferred-slices.ts';
 import type { StoreEnvironment } from './environment.ts';
-import { createLessonPlayer, type LessonActions } from './lessons/lesson-player.ts';
 import { createProgressTracker } from './lessons/progress.ts';
-import { createQuiz, type QuizActions } from './lessons/quiz.ts';
 import { createLessonPolicy } from './lessons/restrictions.ts';
-import { createSyllabus, type SyllabusActions } from './lessons/syllabus.ts';
 import { createAutosave } from './lifecycle/autosave.ts';
 import { type CrashRecoveryActions, createCrashRecovery } from './lifecycle/crash-recovery.ts';
 import { createPreviousRun } from './lifecycle/previous-run.ts';
 import { createRunCapture, type RunCapture } from './lifecycle/run-capture.ts';
 import { createRuns, type RunActions, type Runs } from './lifecycle/runs.ts';
 import type { LinkResolver } from './links/link-target.ts';
-import { createRunHashWriter } from './links/link-writer.ts';
 import { createUrlSync } from './links/url-sync.ts';
 import { createNotices, type NoticeActions } from './notices/notices.ts';
 import { createPages, type PageActions } from './playback/pages.ts';
@@ -35,12 +33,9 @@ import { expireNoticesOnJump } from './run/notice-expiry.ts';
 import { createQueries, type QueryActions } from './run/queries.ts';
 import { createWorkerSession, type WorkerSession } from './run/session.ts';
 import { loadCompletedScenarios } from './scenarios/completion.ts';
-import { createScenarios, type ScenarioActions } from './scenarios/scenarios.ts';
-import { createStoryEditor, type StoryEditorActions } from './scenarios/story-editor.ts';
-import { createSharing, type SharingActions } from './sharing/sharing.ts';
+import { type BaseUrlActions, createBaseUrl } from './sharing/base-url.ts';
 import { initialState, type State } from './state.ts';
 import { createDeviceStorage, type DeviceStorage } from './storage/device-storage.ts';
-import { createSavedScenarios, type SavedScenarioActions } from './storage/saved-scenarios.ts';
 import { createSettingsNavigation, type SettingsNavigationActions } from './view/settings-navigation.ts';
 import { createView, type ViewActions } from './view/view.ts';
 import { createWelcome, type WelcomeActions } from './welcome/welcome.ts';
@@ -49,7 +44,6 @@ import { createWelcome, type WelcomeActions } from './welcome/welcome.ts';
 export interface Actions
   extends
     NoticeActions,
-    SavedScenarioActions,
     ViewActions,
     SettingsNavigationActions,
     QueryActions,
@@ -66,12 +60,8 @@ export interface Actions
     CommandActions,
     BranchActions,
     BookmarkActions,
-    ScenarioActions,
-    StoryEditorActions,
-    LessonActions,
-    QuizActions,
-    SyllabusActions,
-    SharingActions,
+    BaseUrlActions,
+    DeferredActions,
     PresentationActions {}
 
 export interface AppStore {
@@ -81,6 +71,8 @@ export interface AppStore {
   readonly actions: Actions;
   /** Call once: reads the stored data, starts the worker and opens the run in the URL. */
   start(): void;
+  /** Loads the slices that the first screen doesn't need, so that their actions won't have to wait. */
+  loadDeferredSlices(): Promise<unknown>;
 
   // For the model checker's stores, which are created when their page loads, and for tests. Views don't use these.
   readonly storage: DeviceStorage;
@@ -101,7 +93,6 @@ export function createAppStore(
   // Notices, storage and view
   const notices = createNotices(store);
   const storage = createDeviceStorage({ environment, notices });
-  const savedScenarios = createSavedScenarios(environment.storage);
   const view = createView(store);
   const settingsNavigation = createSettingsNavigation(store, view.actions);
 
@@ -141,34 +132,37 @@ export function createAppStore(
   const branchActions = createBranches({ store, notices, player, search, runs, policy });
   const bookmarks = createBookmarks({ store, seek, branchActions });
 
-  // Scenarios
-  const scenarios = createScenarios({ store, environment, notices, storage, session, runs, policy });
-  // Edits a scenario's story: its notes and questions.
-  const storyEditor = createStoryEditor({ store, notices, session, playback });
-
-  // Lessons
+  // Scenarios, lessons and sharing
   const progress = createProgressTracker({ store, storage });
-  const lessons = createLessonPlayer({
+  const baseUrl = createBaseUrl({ environment, storage });
+  const deferred = createDeferredSliceLoader({
     store,
+    environment,
+    policy,
     notices,
+    storage,
+    session,
+    queries,
     player,
+    playback,
     seek,
+    pages,
     capture,
     runs,
     branchActions,
-    scenarios,
     progress,
+    baseUrl,
   });
-  const quiz = createQuiz({ store, notices, pages, runs, scenarios, progress });
-  const syllabusActions = createSyllabus({ store, notices, progress });
 
-  // Links, sharing and presentation
+  // Links and presentation
   // The code that reads links loads on first use, because a URL without a hash doesn't need it.
   const resolveLink: LinkResolver = async (hash) => {
-    const { createLinkResolver } = await import('./links/link-target.ts');
+    const [{ createLinkResolver }, { scenarios, lessons }] = await Promise.all([
+      import('./links/link-target.ts'),
+      deferred.load(),
+    ]);
     return createLinkResolver({ environment, previousRun, scenarios, lessons })(hash);
   };
-  const writeRunHash = createRunHashWriter({ queries, scenarios });
   const urlSync = createUrlSync({
     store,
     environment,
@@ -178,9 +172,8 @@ export function createAppStore(
     previousRun,
     runs,
     resolveLink,
-    writeRunHash,
+    writeRunHash: async (source) => (await deferred.load()).writeRunHash(source),
   });
-  const sharing = createSharing({ store, environment, storage, session, capture, writeRunHash });
   const presentation = createPresentation(
     {
       store,
@@ -192,15 +185,15 @@ export function createAppStore(
       pages,
       capture,
       runs,
-      lessons,
-      syllabusActions,
+      syllabusActions: deferred.actions,
+      lessonActions: deferred.actions,
+      loadLessonPlayer: async () => (await deferred.load()).lessons,
     },
     presentationEnvironment,
   );
 
   const actions: Actions = {
     ...notices.actions,
-    ...savedScenarios,
     ...view.actions,
     ...settingsNavigation,
     ...queries,
@@ -217,12 +210,8 @@ export function createAppStore(
     ...commands,
     ...branchActions,
     ...bookmarks,
-    ...scenarios.actions,
-    ...storyEditor,
-    ...lessons.actions,
-    ...quiz,
-    ...syllabusActions,
-    ...sharing,
+    ...baseUrl,
+    ...deferred.actions,
     ...presentation.actions,
   };
 
@@ -243,5 +232,5 @@ export function createAppStore(
     urlSync.start();
   }
 
-  return { store, live, actions, start, storage, session, player, runs, capture };
+  return { store, live, actions, start, loadDeferredSlices: deferred.load, storage, session, player, runs, capture };
 }

@@ -24,10 +24,9 @@ export {
   countEventsSharedWithScenario,
   getScenarioBranch,
 } from './run/story.ts';
-export { whyQuestionIncomplete } from './scenarios/story-editor.ts';
-export { isLocalUrl, type ShareLink } from './sharing/sharing.ts';
+export { isLocalUrl } from './sharing/base-url.ts';
+export type { ShareLink } from './sharing/sharing.ts';
 export type { LinkStart } from './links/link-writer.ts';
-export { hasShareableQuestion } from './links/shared-story.ts';
 export type { State } from './state.ts';
 export type { SavedScenario } from './storage/saved-scenarios.ts';
 export { isManualClockIdle } from './run/position.ts';
@@ -98,3 +97,4 @@ export const live = appStore.live;
 export const actions = appStore.actions;
 /** Call once, at startup: reads the stored data, starts the worker and opens the run. */
 export const start = appStore.start;
+export const loadDeferredSlices = appStore.loadDeferredSlices;

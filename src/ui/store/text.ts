@@ -10,6 +10,10 @@ export const storeText = {
   runRejected: (problem: string) => `This run cannot be opened. ${problem} Your current run is unchanged.`,
   waitsForAnswer: 'The run is paused until you answer the question.',
   waitsForLesson: 'The run is paused until you continue the lesson.',
+  predictFirst: 'Submit an answer to the question first, and then the simulation will continue.',
+  revealFirst: 'Press Enter to reveal the answer first, and then the simulation will continue.',
+  cannotUndoLesson:
+    'In a lesson, you can undo only your own actions. To see an earlier step again, use the Back button.',
   noServerRunning: 'No server is running. Restart or resume a server to continue.',
   manualClockIdle:
     'With the manual clock, nothing happens until you choose the next event. Choose an event, or turn off the manual clock.',

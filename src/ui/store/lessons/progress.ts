@@ -1,5 +1,4 @@
 /** Stores the user's lesson progress and answers on this device. */
-import { formatCsvCell, CSV_LINE_END } from '../../../formats/csv.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { GivenAnswer, LessonProgress, LessonState } from './state.ts';
@@ -94,13 +93,4 @@ function isLessonEntry(value: unknown): boolean {
 function isAnswer(value: unknown): value is GivenAnswer {
   const { question, right, given, misconception, when } = fieldsOf(value);
   return typeof right === 'boolean' && [question, given, misconception, when].every((text) => typeof text === 'string');
-}
-
-const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
-
-export function formatResultsCsv(answers: readonly GivenAnswer[]): string {
-  const lines = answers.map(({ when, question, given, right, misconception }) =>
-    [when, question, given, right ? 'yes' : 'no', misconception].map(formatCsvCell).join(','),
-  );
-  return [COLUMNS.join(','), ...lines, ''].join(CSV_LINE_END);
 }

@@ -6,7 +6,6 @@ import { countUserCommands } from '../run/story.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { LessonState } from './state.ts';
-import { lessonText } from './text.ts';
 
 type State = ViewState & RunState & LessonState;
 
@@ -16,13 +15,15 @@ const PREDICTION_PHASES: readonly LessonPhase[] = ['asking', 'watching', 'observ
 export function whyCommandsBlocked({ lesson, presenting }: State): string {
   if (lesson === null || !PREDICTION_PHASES.includes(lesson.position.phase)) return '';
   // A presentation has no Submit button. The presenter reveals the answer instead.
-  return presenting ? lessonText.revealFirst : lessonText.predictFirst;
+  return presenting ? storeText.revealFirst : storeText.predictFirst;
 }
 
 /** The user can't undo the lesson's own commands. */
 const whyUndoBlocked = ({ lesson, scenario, run }: State): string =>
   // `acts` are the scenario's own commands.
-  lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0 ? lessonText.nothingToUndo : '';
+  lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0
+    ? storeText.cannotUndoLesson
+    : '';
 
 /** Explains why playback can't continue past the lesson's playback limit. */
 const whyPlaybackLimited = ({ lesson }: State): string =>

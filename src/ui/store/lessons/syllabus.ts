@@ -1,10 +1,11 @@
 /** The list of lessons, which is loaded on first use, and the user's results in them. */
 import type { SyllabusTopic, LessonPlan, Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
+import { formatCsvCell, CSV_LINE_END } from '../../../formats/csv.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { SliceStore } from '../slice.ts';
-import { formatResultsCsv, type ProgressTracker } from './progress.ts';
-import type { LessonState } from './state.ts';
+import type { ProgressTracker } from './progress.ts';
+import type { GivenAnswer, LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
 export interface Syllabus {
@@ -40,4 +41,13 @@ export function createSyllabus({ store, notices, progress }: Dependencies): Syll
       notices.show('info', lessonText.erased);
     },
   };
+}
+
+const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
+
+function formatResultsCsv(answers: readonly GivenAnswer[]): string {
+  const lines = answers.map(({ when, question, given, right, misconception }) =>
+    [when, question, given, right ? 'yes' : 'no', misconception].map(formatCsvCell).join(','),
+  );
+  return [COLUMNS.join(','), ...lines, ''].join(CSV_LINE_END);
 }

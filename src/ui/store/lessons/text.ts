@@ -14,8 +14,5 @@ export const lessonText = {
   exampleRunUnavailable:
     'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   unknownQuizItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,
-  predictFirst: 'Submit an answer to the question first, and then the simulation will continue.',
-  revealFirst: 'Press Enter to reveal the answer first, and then the simulation will continue.',
-  nothingToUndo: 'In a lesson, you can undo only your own actions. To see an earlier step again, use the Back button.',
   erased: 'Your lesson progress and answers have been deleted from this device.',
 } as const;

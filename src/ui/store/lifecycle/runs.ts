@@ -1,6 +1,5 @@
 /** Opens new runs, and returns to the previous run on undo. */
 import { versionNotice } from '../../../formats/scenario/file/version.ts';
-import { impossibleStartWarning } from '../../../narration/safety/impossible-logs.ts';
 import { toRunSettings } from '../../../sim/settings/settings.ts';
 import { type Run, SIMULATOR_VERSION } from '../../../sim/state/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
@@ -112,13 +111,14 @@ export function createRuns({
       return problem;
     }
     setState(VIEW_OF_NEW_RUN);
-    warnIfImpossible(storedRun.run);
+    notices.dismissAll(({ topic }) => topic === STARTING_LOGS_TOPIC);
     if (notice !== '') notices.show('info', notice);
     // The check of `openId` below keeps this call from playing a newer run that was opened in the meantime.
     const { reducedMotion, embedded } = getState();
     // An embed plays only if its `autoplay` parameter says so.
     const staysPaused = reducedMotion || embedded || isManualClockIdle(getState());
     if (playing && openId === lastOpenId && !staysPaused) player.play();
+    if (run.initial !== undefined) await warnIfImpossible(run, openId);
     return '';
   }
 
@@ -126,10 +126,12 @@ export function createRuns({
    * Warns about starting logs that Raft can't produce. The run still opens, because the user may want to see what
    * happens.
    */
-  function warnIfImpossible(run: Run): void {
-    notices.dismissAll(({ topic }) => topic === STARTING_LOGS_TOPIC);
-    const problem = impossibleStartWarning(run);
-    if (problem !== '') notices.show('problem', problem, STARTING_LOGS_TOPIC);
+  async function warnIfImpossible(run: Run, openId: number): Promise<void> {
+    const problem = await import('../../../narration/safety/impossible-logs.ts').then(
+      ({ impossibleStartWarning }) => impossibleStartWarning(run),
+      () => storeText.loadFailed,
+    );
+    if (problem !== '' && openId === lastOpenId) notices.show('problem', problem, STARTING_LOGS_TOPIC);
   }
 
   async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: SwitchOptions): Promise<string> {

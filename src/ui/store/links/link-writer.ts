@@ -1,5 +1,5 @@
 /** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
-import { writeClusterLink, writeLessonLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
+import { writeClusterLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
 import { writePageLink } from '../../../formats/link/page-paths.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
@@ -10,33 +10,11 @@ import type { QueryActions } from '../run/queries.ts';
 import type { RunState } from '../run/state.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import type { ViewState } from '../view/state.ts';
+import { loadRunEncoder, stepHash } from './linked-state.ts';
 import { getStoryUpToQuestion, getSharedStory } from './shared-story.ts';
 import { toViewParams } from './view-params.ts';
 
 type State = ViewState & RunState & LessonState;
-
-/** The state fields that affect the URL. */
-export const LINKED_FIELDS = [
-  'run',
-  'scenario',
-  'eventCount',
-  'clock',
-  'branch',
-  'branches',
-  'historyView',
-  'singleView',
-  'panelTab',
-  'settingsSection',
-  'selection',
-  'viewAsServer',
-  'selectedRule',
-  'playing',
-  'page',
-  'pageSection',
-  'logPuzzle',
-  'shownModelCheck',
-  'lesson',
-] as const satisfies readonly (keyof State)[];
 
 /**
  * Where a link opens. `question` is the scenario's current question, without its answer or any later events.
@@ -62,18 +40,6 @@ async function pageHash({ page, pageSection, logPuzzle, shownModelCheck }: State
   if (page === 'modelChecker' && shownModelCheck?.start)
     return (await import('./model-check-link.ts')).writePresetLink(shownModelCheck);
   return page === 'run' ? null : writePageLink(page, pageSection);
-}
-
-/** Returns the hash of the open lesson without the `#`, or null if no lesson with a URL is open. */
-export function writeLessonHash({ lesson }: Pick<State, 'lesson'>): string | null {
-  return lesson?.sharedLinkHash ?? stepHash(lesson)?.slice(1) ?? null;
-}
-
-/** Returns the hash of the current lesson step, or null if the lesson has no URL. */
-function stepHash(lesson: State['lesson']): string | null {
-  if (lesson === null || lesson.isFromScenario) return null;
-  const { id, steps } = lesson.lesson;
-  return writeLessonLink(id, steps[lesson.position.step]!.id);
 }
 
 /** Returns the hash of a link to the run, without the `#`. */
@@ -158,9 +124,6 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     return (await hash).slice(1);
   };
 }
-
-export const loadRunEncoder = (): Promise<{ writeRunLink(sharedRun: SharedRun): Promise<string> }> =>
-  import('../../../formats/link/writer.ts');
 
 /** Encodes a whole run. The encoder is loaded on first use. */
 const writeRun = async (sharedRun: SharedRun): Promise<string> => (await loadRunEncoder()).writeRunLink(sharedRun);

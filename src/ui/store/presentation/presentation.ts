@@ -1,6 +1,6 @@
 /** Starts and ends a presentation. The rest of the work is in `presenter.ts`, which is not part of the first download. */
 import type { StoreEnvironment } from '../environment.ts';
-import type { LessonPlayer } from '../lessons/lesson-player.ts';
+import type { LessonActions, LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { SyllabusActions } from '../lessons/syllabus.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
@@ -48,7 +48,7 @@ export interface Presentation {
   restore(): void;
 }
 
-export interface PresentationDependencies {
+export interface PresenterDependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly notices: Pick<Notices, 'show'>;
@@ -62,19 +62,24 @@ export interface PresentationDependencies {
   readonly syllabusActions: Pick<SyllabusActions, 'fetchSyllabus'>;
 }
 
+interface Dependencies extends Omit<PresenterDependencies, 'lessons'> {
+  readonly lessonActions: Pick<LessonActions, 'leaveLesson'>;
+  readonly loadLessonPlayer: () => Promise<LessonPlayer>;
+}
+
 export function createPresentation(
-  dependencies: PresentationDependencies,
+  dependencies: Dependencies,
   browser: PresentationEnvironment = browserPresentationEnvironment,
 ): Presentation {
-  const { store, notices, lessons } = dependencies;
+  const { store, notices, lessonActions, loadLessonPlayer } = dependencies;
   const { getState, setState, subscribe } = store;
   let loading: Promise<Presenter> | null = null;
   let loadedPresenter: Presenter | null = null;
 
   /** Calls keep their order, even while the code is loading. */
   function withPresenter(use: (presenter: Presenter) => unknown): void {
-    loading ??= import('./presenter.ts').then(
-      ({ createPresenter }) => (loadedPresenter = createPresenter(dependencies, browser)),
+    loading ??= Promise.all([import('./presenter.ts'), loadLessonPlayer()]).then(
+      ([{ createPresenter }, lessons]) => (loadedPresenter = createPresenter({ ...dependencies, lessons }, browser)),
     );
     void loading.then(use, () => {
       // The next attempt downloads the code again.
@@ -94,7 +99,7 @@ export function createPresentation(
       setState(NOT_PRESENTING);
       const { lesson } = getState();
       // Close a lesson that was built from the scenario, but keep a shared question and the place in a plan.
-      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.plan) lessons.actions.leaveLesson();
+      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.plan) lessonActions.leaveLesson();
     },
     presentNext: () => withPresenter((presenter) => presenter.press('next')),
     presentPrevious: () => withPresenter((presenter) => presenter.press('previous')),

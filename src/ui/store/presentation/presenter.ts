@@ -7,7 +7,7 @@ import { type Clicker, createClicker } from './clicker.ts';
 import { createDetour } from './detour.ts';
 import type { PresentationEnvironment } from './environment.ts';
 import { linkPolls, pollNotesOf } from './poll-link.ts';
-import type { PresentationDependencies } from './presentation.ts';
+import type { PresenterDependencies } from './presentation.ts';
 import { createProjectorConnection, type ProjectorCommand, type ProjectorConnection } from './projector-connection.ts';
 import { restorePlace, serializePlace } from './reload.ts';
 import { lastSlidePosition } from './slide-positions.ts';
@@ -24,7 +24,7 @@ export interface Presenter {
   openNotesWindow(): string;
 }
 
-export function createPresenter(dependencies: PresentationDependencies, browser: PresentationEnvironment): Presenter {
+export function createPresenter(dependencies: PresenterDependencies, browser: PresentationEnvironment): Presenter {
   const { store, environment, pages, capture, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
   const polls = pollsOf(dependencies.storage);

@@ -1,16 +1,14 @@
 /** Shares the run as a link, and fetches the data for exported files. */
 import type { RangeExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
 import type { RpcValue } from '../../../workers/rpc/types.ts';
-import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { LinkStart, RunHashWriter } from '../links/link-writer.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
-import type { DeviceStorage } from '../storage/device-storage.ts';
-import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
+import { type BaseUrlActions, isLocalUrl } from './base-url.ts';
 
 export interface ShareLink {
   /** The full URL. */
@@ -31,10 +29,6 @@ export interface ShareLink {
 export interface SharingActions {
   /** Null when there is no run yet. */
   fetchLink(opensAt: LinkStart): Promise<ShareLink | null>;
-  /** Saves the base URL for shared links on this device; '' restores the default. Returns '' or a validation error. */
-  setShareBaseUrl(url: string): string;
-  /** Returns the user's base URL, or else the build's default, or else the URL of this page. */
-  getShareBaseUrl(): string;
   /** Returns one chunk of the trace. Pass `next` to get the following chunk; it is null after the last one. */
   fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null>;
   /** Returns all recorded events as CSV. */
@@ -47,8 +41,6 @@ export interface SharingActions {
   fetchStateHash(): Promise<string | null>;
 }
 
-/** The storage key of the base URL. */
-const KEY = 'address';
 /** Some chat apps limit a message to this many characters. */
 export const MAX_LINK_LENGTH = 2000;
 /** The number of characters in one chunk of a trace. */
@@ -56,46 +48,22 @@ const TRACE_CHUNK_SIZE = 400_000;
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly environment: Pick<StoreEnvironment, 'getPageUrl' | 'getDefaultBaseUrl'>;
-  readonly storage: DeviceStorage;
+  readonly baseUrl: Pick<BaseUrlActions, 'getShareBaseUrl'>;
   readonly session: Pick<WorkerSession, 'request'>;
   readonly capture: Pick<RunCapture, 'fetchBranches'>;
   readonly writeRunHash: RunHashWriter;
 }
 
-export function createSharing({
-  store,
-  environment,
-  storage,
-  session,
-  capture,
-  writeRunHash,
-}: Dependencies): SharingActions {
+export function createSharing({ store, baseUrl, session, capture, writeRunHash }: Dependencies): SharingActions {
   const { getState } = store;
-  let customBaseUrl: string | null = null;
-
-  function getShareBaseUrl(): string {
-    customBaseUrl ??=
-      storage.load(KEY, (value) => (typeof value === 'string' && validateBaseUrl(value) === '' ? value : '')) ?? '';
-    return customBaseUrl || environment.getDefaultBaseUrl() || environment.getPageUrl();
-  }
 
   return {
-    getShareBaseUrl,
-    setShareBaseUrl(input) {
-      const normalizedUrl = input.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
-      const problem = validateBaseUrl(normalizedUrl);
-      if (problem !== '') return problem;
-      customBaseUrl = normalizedUrl;
-      storage.save(KEY, normalizedUrl);
-      return '';
-    },
     async fetchLink(opensAt) {
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await capture.fetchBranches(), opensAt })}`;
-      const url = getShareBaseUrl() + hash;
+      const url = baseUrl.getShareBaseUrl() + hash;
       const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {
         url,
@@ -118,20 +86,4 @@ export function createSharing({
       return reply?.ok ? (reply.value >>> 0).toString(16).padStart(8, '0') : null;
     },
   };
-}
-
-/** Validates a base URL. It appears in every link, followed by `?embed` or `#`. */
-function validateBaseUrl(url: string): string {
-  if (url === '') return '';
-  if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url)) return storeText.invalidUrl;
-  const { username, password } = new URL(url);
-  if (username + password !== '') return storeText.urlHasCredentials;
-  return /[?#]/.test(url) ? storeText.urlHasQueryOrHash : '';
-}
-
-/** Whether the URL is useless to other people, because it points to this machine or to a file. */
-export function isLocalUrl(url: string): boolean {
-  if (!URL.canParse(url)) return true;
-  const { protocol, hostname } = new URL(url);
-  return !/^https?:$/.test(protocol) || /^(localhost|.*\.localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
 }

@@ -23,6 +23,7 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
   prepare(environment);
   const appStore = createAppStore(environment, environment.presentation);
   appStore.start();
+  await appStore.loadDeferredSlices();
   // Preload the module that the worker imports on demand to restore branches.
   await import('../../../workers/simulation/session/saved-branches.ts');
   await flushPromises();

@@ -1,5 +1,6 @@
 /** Decides which targets a link can open, and which target the large QR code shows. */
-import { hasShareableQuestion, type LinkStart, countUserCommands, type State } from '../../store/index.ts';
+import { type LinkStart, countUserCommands, type State } from '../../store/index.ts';
+import { hasShareableQuestion } from '../../store/links/shared-story.ts';
 
 const LESSON_TARGETS: readonly LinkStart[] = ['lessonStep', 'moment'];
 const QUESTION_TARGETS: readonly LinkStart[] = ['moment', 'question', 'start', 'withoutCommands'];

@@ -1,6 +1,6 @@
 /** Runs a live poll: connects to the relay, sends it the slides, and stores the answers before acknowledging them. */
 import type { PollAnswer } from '../../../../formats/poll/types.ts';
-import { isLocalUrl } from '../../sharing/sharing.ts';
+import { isLocalUrl } from '../../sharing/base-url.ts';
 import type { SliceStore } from '../../slice.ts';
 import type { DeviceStorage } from '../../storage/device-storage.ts';
 import type { InstructorConnection } from '../connection/instructor-connection.ts';

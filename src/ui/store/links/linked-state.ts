@@ -1,0 +1,46 @@
+/** What the URL sync needs immediately, while the rest of link writing (`link-writer.ts`) loads on demand. */
+import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
+import type { SharedRun } from '../../../formats/link/types.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { RunState } from '../run/state.ts';
+import type { ViewState } from '../view/state.ts';
+
+type State = ViewState & RunState & LessonState;
+
+/** The state fields that affect the URL. */
+export const LINKED_FIELDS = [
+  'run',
+  'scenario',
+  'eventCount',
+  'clock',
+  'branch',
+  'branches',
+  'historyView',
+  'singleView',
+  'panelTab',
+  'settingsSection',
+  'selection',
+  'viewAsServer',
+  'selectedRule',
+  'playing',
+  'page',
+  'pageSection',
+  'logPuzzle',
+  'shownModelCheck',
+  'lesson',
+] as const satisfies readonly (keyof State)[];
+
+/** Returns the hash of the open lesson without the `#`, or null if no lesson with a URL is open. */
+export function writeLessonHash({ lesson }: Pick<State, 'lesson'>): string | null {
+  return lesson?.sharedLinkHash ?? stepHash(lesson)?.slice(1) ?? null;
+}
+
+/** Returns the hash of the current lesson step, or null if the lesson has no URL. */
+export function stepHash(lesson: State['lesson']): string | null {
+  if (lesson === null || lesson.isFromScenario) return null;
+  const { id, steps } = lesson.lesson;
+  return writeLessonLink(id, steps[lesson.position.step]!.id);
+}
+
+export const loadRunEncoder = (): Promise<{ writeRunLink(sharedRun: SharedRun): Promise<string> }> =>
+  import('../../../formats/link/writer.ts');

@@ -1,0 +1,56 @@
+/** The base URL of shared links, which the user can change. */
+import type { StoreEnvironment } from '../environment.ts';
+import type { DeviceStorage } from '../storage/device-storage.ts';
+import { storeText } from '../text.ts';
+
+export interface BaseUrlActions {
+  /** Saves the base URL for shared links on this device; '' restores the default. Returns '' or a validation error. */
+  setShareBaseUrl(url: string): string;
+  /** Returns the user's base URL, or else the build's default, or else the URL of this page. */
+  getShareBaseUrl(): string;
+}
+
+const KEY = 'address';
+
+interface Dependencies {
+  readonly environment: Pick<StoreEnvironment, 'getPageUrl' | 'getDefaultBaseUrl'>;
+  readonly storage: DeviceStorage;
+}
+
+export function createBaseUrl({ environment, storage }: Dependencies): BaseUrlActions {
+  let customBaseUrl: string | null = null;
+
+  function getShareBaseUrl(): string {
+    customBaseUrl ??=
+      storage.load(KEY, (value) => (typeof value === 'string' && validateBaseUrl(value) === '' ? value : '')) ?? '';
+    return customBaseUrl || environment.getDefaultBaseUrl() || environment.getPageUrl();
+  }
+
+  return {
+    getShareBaseUrl,
+    setShareBaseUrl(input) {
+      const normalizedUrl = input.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
+      const problem = validateBaseUrl(normalizedUrl);
+      if (problem !== '') return problem;
+      customBaseUrl = normalizedUrl;
+      storage.save(KEY, normalizedUrl);
+      return '';
+    },
+  };
+}
+
+/** Validates a base URL. It appears in every link, followed by `?embed` or `#`. */
+function validateBaseUrl(url: string): string {
+  if (url === '') return '';
+  if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url)) return storeText.invalidUrl;
+  const { username, password } = new URL(url);
+  if (username + password !== '') return storeText.urlHasCredentials;
+  return /[?#]/.test(url) ? storeText.urlHasQueryOrHash : '';
+}
+
+/** Whether the URL is useless to other people, because it points to this machine or to a file. */
+export function isLocalUrl(url: string): boolean {
+  if (!URL.canParse(url)) return true;
+  const { protocol, hostname } = new URL(url);
+  return !/^https?:$/.test(protocol) || /^(localhost|.*\.localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
+}
