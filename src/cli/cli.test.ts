@@ -274,6 +274,7 @@ describe('invalid input', () => {
     [['swarm', '--seeds', '1-2-3'], '1-1000'],
     [['swarm', '--servers', '52'], '1 to 51'],
     [['swarm', '--minutes', '0'], 'from 1'],
+    [['swarm', '--jobs', '0'], 'from 1 to 256'],
     [['swarm', '--options', 'preVot'], 'Did you mean “preVote”'],
     [['swarm', '--unsafe', 'commitByCount'], 'Did you mean “commitsByCount”'],
     [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same part of the protocol'],

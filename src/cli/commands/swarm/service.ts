@@ -1,41 +1,62 @@
-/** The part of `swarm` that any thread can do: simulating one run, and describing it if it fails. */
+/** The part of `swarm` that any thread can do: simulating the runs of one seed. */
 import { type ClientRunOptions, simulateClientRun } from '../../../sim/random-runs/client-runs.ts';
 import { simulateCombinedRun } from '../../../sim/random-runs/combined-runs.ts';
 import { type RandomRunOptions, simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { createRpcHandler } from '../../../workers/rpc/server.ts';
 import type { RpcCall } from '../../../workers/rpc/types.ts';
-import { describeFailure } from './failure-report.ts';
-import { failureIn } from './failures.ts';
+import { type Failure, failureIn, type RandomRun } from './failures.ts';
 
-/** The settings that all runs of one command share. */
+export const RUN_KINDS = ['basic', 'combined'] as const;
+
+/** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
+const SEEDS_PER_COMBINED_RUN = 10;
+
+/** The runs that a command simulates. */
 export interface SwarmPlan {
-  readonly options: RandomRunOptions & ClientRunOptions;
+  readonly firstSeed: number;
+  readonly lastSeed: number;
+  readonly onlyKind: (typeof RUN_KINDS)[number] | undefined;
   readonly hasClients: boolean;
-  readonly pageUrl: string;
-  readonly shrinks: boolean;
+  readonly options: RandomRunOptions & ClientRunOptions;
 }
 
-export interface RunRequest {
-  readonly plan: SwarmPlan;
+export interface SeedResult {
   readonly seed: number;
-  readonly kind: 'basic' | 'combined';
-}
-
-export interface CheckedRun {
+  readonly runs: number;
   readonly events: number;
-  readonly failureReport: readonly string[] | null;
+  readonly failedRuns: readonly { readonly outcome: RandomRun; readonly failure: Failure }[];
 }
 
 export interface SwarmApi {
-  checkRun(request: RunRequest): CheckedRun;
+  /**
+   * Checks the first seed that no thread has taken yet, or returns null if there is none. All threads share the memory
+   * of `takenSeedCount`, which has one element.
+   */
+  checkNextSeed(params: { readonly plan: SwarmPlan; readonly takenSeedCount: Uint32Array }): SeedResult | null;
 }
 
-export async function checkRun({ plan, seed, kind }: RunRequest): Promise<CheckedRun> {
-  const simulate = kind === 'combined' ? simulateCombinedRun : plan.hasClients ? simulateClientRun : simulateFaultRun;
-  const outcome = simulate(seed, plan.options);
-  const failure = failureIn(outcome);
-  const failureReport = failure && (await describeFailure(outcome, failure, plan.pageUrl, plan.shrinks));
-  return { events: outcome.events, failureReport };
+export function checkSeed({ onlyKind, hasClients, options }: SwarmPlan, seed: number): SeedResult {
+  const kinds = onlyKind === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? RUN_KINDS : [onlyKind ?? 'basic'];
+  const outcomes = kinds.map((kind): RandomRun => {
+    const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : simulateFaultRun;
+    return simulate(seed, options);
+  });
+  return {
+    seed,
+    runs: outcomes.length,
+    events: outcomes.reduce((sum, { events }) => sum + events, 0),
+    failedRuns: outcomes.flatMap((outcome) => {
+      const failure = failureIn(outcome);
+      return failure === null ? [] : [{ outcome, failure }];
+    }),
+  };
 }
 
-export const createSwarmService = (): RpcCall<SwarmApi> => createRpcHandler<SwarmApi>({ checkRun });
+export function createSwarmService(): RpcCall<SwarmApi> {
+  return createRpcHandler<SwarmApi>({
+    checkNextSeed({ plan, takenSeedCount }) {
+      const seed = plan.firstSeed + Atomics.add(takenSeedCount, 0, 1);
+      return seed <= plan.lastSeed ? checkSeed(plan, seed) : null;
+    },
+  });
+}

@@ -18,7 +18,10 @@ import {
   readProtocolOptions,
 } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
-import { checkRun } from './service.ts';
+import { readJobs, type StartThread } from '../../threads/threads.ts';
+import { describeFailure } from './failure-report.ts';
+import { checkSeeds } from './seed-results.ts';
+import { RUN_KINDS } from './service.ts';
 
 export const swarmHelp = `Test Raft with random faults.
 
@@ -56,6 +59,8 @@ ${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (d
   --clocks <mode>       Choose whether server clocks can drift, stop or jump even in runs
                         that use lease reads: "bad" allows this, and "good" does not.
   --no-shrink           Print each failed run as it was simulated
+  --jobs <n>            Use at most this many cores (default: all). The output for a range
+                        of seeds is the same for any number.
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help
 
@@ -70,18 +75,19 @@ Exit codes:
 
 const MAX_FAILURES = 5;
 const MILLISECONDS_PER_MINUTE = 60_000;
-const KINDS = ['basic', 'combined'] as const;
-/** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
-const SEEDS_PER_COMBINED_RUN = 10;
 
-export async function swarmCommand(args: readonly string[], terminal: Terminal): Promise<number> {
+export async function swarmCommand(
+  args: readonly string[],
+  terminal: Terminal,
+  startThread: StartThread,
+): Promise<number> {
   const {
     positionals: names,
     values,
     flags,
   } = readOptions(
     args,
-    ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'page'],
+    ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'jobs', 'page'],
     terminal,
     ['no-shrink'],
   );
@@ -100,25 +106,22 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   const clients = clientOptions(values);
   const hasClients =
     Object.keys(clients).length > 0 || options.extraDisabledRules?.some((id) => id in CLIENT_MUTANTS) === true;
-  const onlyKind = values['only'] === undefined ? undefined : readChoice('--only', values['only'], KINDS);
+  const onlyKind = values['only'] === undefined ? undefined : readChoice('--only', values['only'], RUN_KINDS);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
-  const plan = { options: { ...options, ...clients }, hasClients, pageUrl, shrinks: !flags.has('no-shrink') };
+  const jobs = readJobs(values['jobs']);
+  const plan = { firstSeed, lastSeed, onlyKind, hasClients, options: { ...options, ...clients } };
   const startTime = performance.now();
   let [runs, events, failures] = [0, 0, 0];
-  for (let seed = firstSeed; seed <= lastSeed && failures < MAX_FAILURES; seed++) {
-    if (performance.now() - startTime > minutes * MILLISECONDS_PER_MINUTE) break;
-    const kinds = onlyKind === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [onlyKind ?? 'basic'];
-    for (const kind of kinds) {
-      const result = await checkRun({ plan, seed, kind });
-      runs++;
-      events += result.events;
-      if (result.failureReport !== null && failures < MAX_FAILURES) {
-        failures++;
-        for (const line of result.failureReport) terminal.err(line);
-      }
+  for await (const result of checkSeeds(plan, jobs, startThread)) {
+    runs += result.runs;
+    events += result.events;
+    for (const { outcome, failure } of result.failedRuns.slice(0, MAX_FAILURES - failures)) {
+      failures++;
+      for (const line of await describeFailure(outcome, failure, pageUrl, !flags.has('no-shrink'))) terminal.err(line);
     }
-    if (seed % 10 === 0)
-      terminal.progress(progressText(seed - firstSeed + 1, lastSeed - firstSeed + 1, minutes, startTime));
+    if (failures === MAX_FAILURES || performance.now() - startTime > minutes * MILLISECONDS_PER_MINUTE) break;
+    if (result.seed % 10 === 0)
+      terminal.progress(progressText(result.seed - firstSeed + 1, lastSeed - firstSeed + 1, minutes, startTime));
   }
   terminal.progress('');
   terminal.out(
