@@ -1,7 +1,6 @@
 /** Describes an event: chooses its most relevant outcome, and lets the outcome's feature write the sentence. */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
-import { RULES } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { CommandName } from '../../sim/index.ts';
 import { lowercaseFirst, plainText, type RichText, S, say } from '../core/parts.ts';
@@ -96,6 +95,6 @@ function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleFir
   ) => Sentence;
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
     fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ??
-    say`The rule “${RULES[rule].name}” does not allow it.`;
+    say`The protocol does not allow it.`;
   return writeSentence(outcome, me, { fired: ruleFirings, rejectionReasonFor, isUserTriggered: kind === 'command' });
 }

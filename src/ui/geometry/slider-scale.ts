@@ -2,24 +2,26 @@
  * Maps slider positions to a setting's values. Durations and entry counts use a cubic scale, so that both small and
  * large values are easy to pick.
  */
-import { scalePow } from 'd3';
 import type { SettingDefinition } from '../../sim/settings/settings.ts';
 
 /** The number of steps on a setting's slider. */
 export const SLIDER_STEPS = 1000;
 
-/** Returns the scale from slider positions to values. */
-const scaleOf = ({ unit, min, max }: SettingDefinition) =>
-  scalePow([0, SLIDER_STEPS], [min, max])
-    .exponent(unit === 'ms' || unit === 'entries' ? 3 : 1)
-    .clamp(true);
+// d3's power scale would add its color and number formatting to the side panel's download.
+const exponentOf = ({ unit }: SettingDefinition): number => (unit === 'ms' || unit === 'entries' ? 3 : 1);
+const clampFraction = (fraction: number): number => Math.max(0, Math.min(1, fraction));
 
-export const sliderPositionOf = (setting: SettingDefinition, value: number): number =>
-  Math.round(scaleOf(setting).invert(value));
+export function sliderPositionOf(setting: SettingDefinition, value: number): number {
+  const fraction = clampFraction((value - setting.min) / (setting.max - setting.min));
+  return Math.round(SLIDER_STEPS * fraction ** (1 / exponentOf(setting)));
+}
 
 /** Returns the value at a slider position, rounded to the setting's step. */
-export const sliderValueAt = (setting: SettingDefinition, position: number): number =>
-  Math.round(scaleOf(setting)(position) / setting.step) * setting.step;
+export function sliderValueAt(setting: SettingDefinition, position: number): number {
+  const { min, max, step } = setting;
+  const fraction = clampFraction(position / SLIDER_STEPS) ** exponentOf(setting);
+  return Math.round((min + fraction * (max - min)) / step) * step;
+}
 
 /**
  * Returns the new value after the slider moves to `position`. The value changes by at least one step, so that rounding

@@ -100,6 +100,20 @@ test('an install fails and leaves no cache behind if a required file is missing 
   expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 1`]);
 });
 
+test('an install downloads three files at a time', { tags: ['slow'] }, async () => {
+  const files = Array.from({ length: 10 }, (_, i) => [`assets/${i}.js`, ''] as const);
+  let activeCount = 0;
+  const activeCounts: number[] = [];
+  const slowFetch = async () => {
+    activeCounts.push(++activeCount);
+    await new Promise((resolve) => setTimeout(resolve));
+    activeCount--;
+    return new Response('');
+  };
+  await createPrecache({ version: '1', files }, { scope: SCOPE, caches, fetch: slowFetch }).install();
+  expect(activeCounts).toEqual([1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);
+});
+
 test('an install succeeds if an optional file is missing or has the wrong content', async () => {
   publish('1');
   serverFiles.delete(`${SCOPE}icon.svg`);

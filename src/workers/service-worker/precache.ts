@@ -30,6 +30,8 @@ export interface Precache {
 export const RELAY_FILE = 'relay.json';
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
 const ASSETS_FOLDER = 'assets/';
+/** Browsers open six connections to a host. The rest stay free for the code that the page is waiting for. */
+const PARALLEL_DOWNLOADS = 3;
 /**
  * Whether a file is required. Some servers won't serve fonts or the web manifest, and the page works without those.
  */
@@ -48,7 +50,7 @@ export function createPrecache(
     const url = scope + path;
     // During a deployment a server may have files from two builds. The integrity check rejects those from the wrong
     // one.
-    const response = await fetch(new Request(url, { cache: 'no-cache', integrity }));
+    const response = await fetch(new Request(url, { cache: 'no-cache', integrity, priority: 'low' }));
     if (!response.ok) throw new Error(`${url}: ${response.status}`);
     await cache.put(url, response.redirected ? await withoutRedirectFlag(response) : response);
   }
@@ -72,15 +74,19 @@ export function createPrecache(
   return {
     async install() {
       const cache = await caches.open(currentCacheName);
+      const queue = [...files];
+      async function fetchQueuedFiles(): Promise<void> {
+        for (let file = queue.shift(); file !== undefined; file = queue.shift()) {
+          const [path, integrity] = file;
+          await fetchInto(cache, path, integrity).catch((error: unknown) => {
+            if (isRequired(path)) throw error;
+          });
+        }
+      }
       try {
-        await Promise.all(
-          files.map(([path, integrity]) =>
-            fetchInto(cache, path, integrity).catch((error: unknown) => {
-              if (isRequired(path)) throw error;
-            }),
-          ),
-        );
+        await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, fetchQueuedFiles));
       } catch (error) {
+        queue.length = 0;
         await caches.delete(currentCacheName);
         throw error;
       }
