@@ -6,6 +6,7 @@
 type FrameCallback = (now: DOMHighResTimeStamp) => boolean;
 
 const callbacks = new Set<FrameCallback>();
+let preparations: ((now: DOMHighResTimeStamp) => void)[] = [];
 let frameRequestId = 0;
 
 /**
@@ -18,6 +19,12 @@ export function onAnimationFrame(callback: FrameCallback): () => void {
   return () => void callbacks.delete(callback);
 }
 
+/** Calls back once, in the next frame and before every registered callback, so that all of them draw the same moment. */
+export function beforeNextDrawing(prepare: (now: DOMHighResTimeStamp) => void): void {
+  preparations.push(prepare);
+  frameRequestId ||= requestAnimationFrame(tick);
+}
+
 /** Restarts the loop after a change, such as a new simulation frame or the start of playback. */
 export function wakeAnimationLoop(): void {
   if (frameRequestId === 0 && callbacks.size > 0) frameRequestId = requestAnimationFrame(tick);
@@ -25,6 +32,9 @@ export function wakeAnimationLoop(): void {
 
 function tick(now: DOMHighResTimeStamp): void {
   frameRequestId = 0;
+  const duePreparations = preparations;
+  preparations = [];
+  for (const prepare of duePreparations) prepare(now);
   let needsNextFrame = false;
   for (const callback of callbacks) needsNextFrame = callback(now) || needsNextFrame;
   if (needsNextFrame) wakeAnimationLoop();

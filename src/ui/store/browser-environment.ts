@@ -1,4 +1,5 @@
 /** The real browser's implementation of `StoreEnvironment`. */
+import { beforeNextDrawing } from '../kit/animation-loop.ts';
 import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
@@ -9,7 +10,7 @@ const RETURNING_VISITOR_KEYS = [WELCOME_CLOSED_KEY, 'raftarium.progress', 'rafta
 export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
-  onAnimationFrame: (callback) => void requestAnimationFrame(callback),
+  onAnimationFrame: beforeNextDrawing,
   setTimer(milliseconds, callback) {
     const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);

@@ -272,7 +272,7 @@ describe('screen reader announcements', () => {
   });
 
   test('alert the user to a safety violation, which pauses playback and stays in the headline after resuming', async () => {
-    const { state, actions, environment } = await startTestStore();
+    const { state, actions, environment, advanceUntil } = await startTestStore();
     await environment.advance(1000);
     const serve = environment.worker.serve!;
     const violation: Violation = {
@@ -287,10 +287,10 @@ describe('screen reader announcements', () => {
     environment.worker.serve = async (request) => {
       const reply = await serve(request);
       if (request.type !== 'advance') return reply;
+      environment.worker.serve = serve;
       return { ok: true, value: { ...(reply.value as Frame), hasNewViolation: true, violations: [violation] } };
     };
-    await environment.nextFrame();
-    environment.worker.serve = serve;
+    await advanceUntil(() => environment.worker.serve === serve);
     expect(state()).toMatchObject({ playing: false, headline: { isViolation: true }, selection: { kind: 'none' } });
     await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();

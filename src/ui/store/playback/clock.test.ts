@@ -5,7 +5,7 @@ import { makeFrame } from '../testing/frames.ts';
 import { createPlaybackClock } from './clock.ts';
 
 // The test plays the role of the worker.
-function setUp({ speed = 1, interval = 0, isDwelling = (): boolean => false } = {}) {
+function setUp({ speed = 1, interval = 0, isDwelling = (): boolean => false, needsEveryFrame = true } = {}) {
   const environment = new FakeEnvironment();
   // The state that changes on every animation frame, such as the playhead.
   const live = createLiveState();
@@ -22,6 +22,7 @@ function setUp({ speed = 1, interval = 0, isDwelling = (): boolean => false } = 
     getSpeed: () => speed,
     getMinFrameInterval: () => interval,
     isDwelling,
+    needsFrameAt: () => needsEveryFrame,
     onTick: () => {},
   });
   /** Advances real time, and answers every request before the next animation frame. */
@@ -49,6 +50,27 @@ describe('the playback clock', () => {
     await advanceRealTime(1010);
     expect(live.playhead).toBeCloseTo(30, 6);
     expect(requestedTimes.every(Number.isInteger)).toBe(true);
+  });
+
+  test('between events, moves the playhead on every animation frame but requests few frames', async () => {
+    const { clock, live, requestedTimes, advanceRealTime } = setUp({ needsEveryFrame: false });
+    clock.start();
+    await advanceRealTime(20, 255_000);
+    for (let expectedTime = 10_000; expectedTime < 260_000; expectedTime += 10_000) {
+      await advanceRealTime(10, 255_000);
+      // A reply moves the playhead to the time that the next animation frame would draw.
+      expect([expectedTime, expectedTime + 10_000]).toContain(live.playhead);
+    }
+    expect(requestedTimes).toEqual([0, 90_000, 180_000, 260_000]);
+  });
+
+  test.each(['stop', 'catchUp'] as const)('%s advances the worker to the playhead', async (method) => {
+    const { clock, requestedTimes, advanceRealTime } = setUp({ needsEveryFrame: false });
+    clock.start();
+    await advanceRealTime(50);
+    clock[method]();
+    clock[method]();
+    expect(requestedTimes).toEqual([0, 40_000]);
   });
 
   test('never has two frames in flight', async () => {

@@ -1,7 +1,8 @@
 /**
- * The playback clock. On each animation frame it requests the next frame from the worker, with at most one request in
- * flight. While a reply is late, the playhead keeps moving, but never past the next event, whose outcome isn't known
- * yet.
+ * The playback clock. It moves the playhead on each animation frame, and requests a frame from the worker when an event
+ * is due, with at most one request in flight. Between events it requests only a few frames a second, because a request
+ * costs about as much as drawing. While a reply is late, the playhead keeps moving, but never past the next event, whose
+ * outcome isn't known yet.
  */
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
@@ -18,6 +19,8 @@ interface ClockDependencies {
   getMinFrameInterval(): number;
   /** Whether playback is lingering on the last event, so that no frame should be requested. */
   isDwelling(realTime: number): boolean;
+  /** Whether a frame at the time `to` is needed even if no event happens until then. */
+  needsFrameAt(to: number): boolean;
   /** Called on each animation frame during playback. */
   onTick(realTime: number): void;
 }
@@ -27,8 +30,10 @@ export interface PlaybackClock {
   stop(): void;
   /** Call when the page becomes visible again. */
   resumeAfterHidden(): void;
-  /** While paused, requests the current frame again because the viewport has changed. */
+  /** Requests the current frame again because the viewport has changed. */
   refresh(): void;
+  /** Advances the worker to the playhead, so that the next request applies to the moment that is drawn. */
+  catchUp(): void;
   /** `isClockFrame` is true if the frame is the reply to `requestFrame`. */
   receiveFrame(frame: Frame, isClockFrame: boolean): void;
   /** Call when the requested frame will never arrive. */
@@ -42,6 +47,8 @@ export interface PlaybackClock {
 
 /** A longer gap between frames, in real time, counts as only this long, so that playback doesn't jump ahead. */
 const MAX_FRAME_MS = 100;
+/** Without events, a frame is requested after this much real time, which keeps the displayed clock moving. */
+const QUIET_FRAME_INTERVAL_MS = 90;
 
 export function createPlaybackClock(dependencies: ClockDependencies): PlaybackClock {
   const { environment, live } = dependencies;
@@ -53,19 +60,23 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
   let needsRefresh = false;
   let suspendCount = 0;
   let lastTickAt = NaN;
-  let lastRequestAt = NaN;
+  let lastAdvanceAt = NaN;
+  /** Until this real time, the playhead may move toward the next event without a frame. */
+  let quietUntil = -Infinity;
+  let isAheadOfWorker = false;
 
   function startLoop(): void {
     if (isLoopRunning || !live.playing || environment.isPageHidden()) return;
     isLoopRunning = true;
-    lastTickAt = lastRequestAt = NaN;
+    lastTickAt = lastAdvanceAt = NaN;
+    quietUntil = -Infinity;
     environment.onAnimationFrame(tick);
   }
 
   function tick(realTime: number): void {
     isLoopRunning = live.playing && !environment.isPageHidden();
     if (!isLoopRunning) return;
-    if (suspendCount === 0 && requestedTo === null) requestNext(realTime);
+    if (suspendCount === 0 && requestedTo === null) advance(realTime);
     else if (dependencies.getMinFrameInterval() === 0) extrapolate(realTime);
     lastTickAt = realTime;
     dependencies.onTick(realTime);
@@ -81,18 +92,30 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     live.playhead = Math.max(live.playhead, reachableTime);
   }
 
-  function requestNext(realTime: number): void {
-    if (dependencies.isDwelling(realTime) || realTime - lastRequestAt < dependencies.getMinFrameInterval()) return;
-    live.speed = dependencies.getSpeed(realElapsed(realTime, lastRequestAt), realTime);
-    targetTime += simulatedElapsed(realTime, lastRequestAt);
-    lastRequestAt = realTime;
+  function advance(realTime: number): void {
+    const minInterval = dependencies.getMinFrameInterval();
+    if (dependencies.isDwelling(realTime) || realTime - lastAdvanceAt < minInterval) return;
+    // A reply moves the playhead only after this animation frame. Moving it with the same delay keeps its steps even.
+    if (isAheadOfWorker) live.playhead = targetTime;
+    live.speed = dependencies.getSpeed(realElapsed(realTime, lastAdvanceAt), realTime);
+    targetTime += simulatedElapsed(realTime, lastAdvanceAt);
+    lastAdvanceAt = realTime;
+    const isQuiet = minInterval === 0 && targetTime < nextEventAt && !dependencies.needsFrameAt(targetTime);
+    isAheadOfWorker = isQuiet && realTime < quietUntil;
+    if (isAheadOfWorker) return;
+    quietUntil = realTime + QUIET_FRAME_INTERVAL_MS;
     sendRequest();
   }
   function sendRequest(): void {
+    isAheadOfWorker = false;
     requestedTo = Math.floor(targetTime);
     dependencies.requestFrame(requestedTo);
   }
+  function catchUp(): void {
+    if (isAheadOfWorker) sendRequest();
+  }
   function refresh(): void {
+    quietUntil = -Infinity;
     if (live.playing) return;
     needsRefresh = requestedTo !== null || suspendCount > 0;
     if (!needsRefresh) sendRequest();
@@ -113,11 +136,17 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     },
     stop() {
       live.playing = false;
+      catchUp();
     },
     resumeAfterHidden: startLoop,
     refresh,
+    catchUp,
     receiveFrame(frame, isClockFrame) {
-      if (!isClockFrame || frame.now !== requestedTo) targetTime = frame.now;
+      if (!isClockFrame || frame.now !== requestedTo) {
+        targetTime = frame.now;
+        quietUntil = -Infinity;
+        isAheadOfWorker = false;
+      }
       if (isClockFrame) requestedTo = null;
       nextEventAt = frame.nextEventAt;
       live.playhead = Math.max(targetTime, frame.now);

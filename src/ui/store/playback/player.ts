@@ -67,7 +67,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly live: WritableLiveState;
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
-  readonly session: Pick<WorkerSession, 'request'>;
+  readonly session: Pick<WorkerSession, 'request' | 'onBeforeMove'>;
   readonly frames: FramePublisher;
   readonly policy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
 }
@@ -139,6 +139,13 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     isDwelling: (realTime) =>
       remainingDwell(realTime) > 0 &&
       (manualStepMs > 0 || store.getState().reducedMotion || nextEventAt <= live.playhead),
+    needsFrameAt(to) {
+      const { playbackLimit, servers } = store.getState();
+      const stop = guidedPlayback?.stopAt ?? findQuestionToStopAt();
+      // The timer of a paused server moves along with the time, which only the worker computes.
+      const hasPausedServer = servers.some((server) => server?.status === 'paused');
+      return hasPausedServer || to >= Math.min(stop?.now ?? Infinity, playbackLimit?.now ?? Infinity);
+    },
     getMinFrameInterval: () => Math.max(manualStepMs, store.getState().reducedMotion ? STEP_MS / stepSpeedFactor() : 0),
     onTick(realTime) {
       reportSpeed(realTime);
@@ -152,7 +159,15 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     const state = store.getState();
     if (!live.playing || guidedPlayback !== null || state.embedded || state.scenario === null) return null;
     // The state lags behind the frames during playback.
-    return findNextQuestionMoment({ ...state, eventCount: previousEventCount, clock: previousFrameTime });
+    const { scenario, run, branch, branches } = state;
+    return findNextQuestionMoment({
+      scenario,
+      run,
+      branch,
+      branches,
+      eventCount: previousEventCount,
+      clock: previousFrameTime,
+    });
   }
 
   /** The Details tab holds the question. */
@@ -228,6 +243,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   });
 
   view.onViewportChange(clock.refresh);
+  session.onBeforeMove(clock.catchUp);
 
   return {
     play(guidance) {

@@ -1,6 +1,6 @@
 /**
- * Publishes the worker's frames to the state. During playback, structural changes are limited to about twelve a second
- * and the clock to ten. While paused, everything is published immediately. Values that change faster are in `live`.
+ * Publishes the worker's frames to the state. During playback, changes are limited to about ten a second. While paused,
+ * everything is published immediately. Values that change faster are in `live`.
  */
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { headlineOf } from '../../../narration/index.ts';
@@ -32,8 +32,9 @@ export interface FramePublisher {
   onPublish(listener: (mergedFrame: MergedFrame) => void): void;
 }
 
-const PUBLISH_INTERVAL_MS = 80;
-const CLOCK_INTERVAL_MS = 100;
+const PUBLISH_INTERVAL_MS = 90;
+/** With the manual clock, playback can take events in quicker succession, and each of them should be shown. */
+const MANUAL_CLOCK_INTERVAL_MS = 80;
 
 type State = ViewState & RunState;
 
@@ -50,7 +51,6 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   let mergedFrame = emptyMergedFrame;
   let publishedFrame: MergedFrame | null = null;
   let publishedAt = -Infinity;
-  let clockPublishedAt = -Infinity;
   let jumpCount = 0;
 
   const beforeFrame = createSliceEvent<Parameters<FrameListener>>();
@@ -108,7 +108,9 @@ export function createFramePublisher({ store, environment, live, notices, sessio
       serverCount,
       network: mergedFrame.network ?? state.network,
       logs: mergedFrame.logs ?? state.logs,
-      ...takeClockUpdate(realTime),
+      // While paused the frame's own time is exact; while playing the playhead may be ahead of it.
+      clock: live.playing ? Math.floor(live.playhead) : mergedFrame.now,
+      speed: live.reportedSpeed,
     };
     setState({
       ...changes,
@@ -117,24 +119,13 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     publication.emit(mergedFrame);
   }
 
-  function takeClockUpdate(realTime: number): Pick<RunState, 'clock' | 'speed'> {
-    clockPublishedAt = realTime;
-    // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
-    return { clock: live.playing ? Math.floor(live.playhead) : mergedFrame.now, speed: live.reportedSpeed };
-  }
-
   function tick(realTime: number): void {
     const isUrgent =
       !live.playing ||
       mergedFrame.violations !== publishedFrame?.violations ||
       mergedFrame.clientVerdict !== publishedFrame.clientVerdict;
-    if (
-      mergedFrame !== publishedFrame &&
-      (isUrgent || realTime - publishedAt >= PUBLISH_INTERVAL_MS) &&
-      differs(mergedFrame, publishedFrame)
-    )
-      publish(realTime);
-    else if (realTime - clockPublishedAt >= CLOCK_INTERVAL_MS) setState(takeClockUpdate(realTime));
+    const interval = mergedFrame.isManualClock ? MANUAL_CLOCK_INTERVAL_MS : PUBLISH_INTERVAL_MS;
+    if (mergedFrame !== publishedFrame && (isUrgent || realTime - publishedAt >= interval)) publish(realTime);
   }
 
   return {
@@ -153,14 +144,6 @@ function deselectMissingServers({ selection, viewAsServer }: State, size: number
     (selection.kind === 'link' && Math.max(selection.from, selection.to) > size) ||
     ('server' in selection && selection.server > size);
   return { ...(isMissing && { selection: { kind: 'none' } }), ...(viewAsServer > size && { viewAsServer: 0 }) };
-}
-
-/** Whether anything other than the time has changed. */
-function differs(a: MergedFrame, b: MergedFrame | null): boolean {
-  return (
-    b === null ||
-    (Object.keys(a) as (keyof MergedFrame)[]).some((key) => key !== 'now' && key !== 'nextEventAt' && a[key] !== b[key])
-  );
 }
 
 function reuseIfEqual(previousHeadline: HeadlineText, nextHeadline: HeadlineText): HeadlineText {

@@ -24,6 +24,8 @@ export interface WorkerSession {
   /** Starts the worker without opening a run, for requests that don't need one. */
   connect(): void;
   onFrame(listener: FrameListener): void;
+  /** A command, a seek or another request that depends on the worker's current time is about to be sent. */
+  onBeforeMove(listener: () => void): void;
   /** The worker has crashed or stopped responding. The next `open` starts a new one. */
   onCrash(listener: () => void): void;
 }
@@ -38,6 +40,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   let connection: SimulationConnection | null = null;
   let lastOpenedRun: StoredRun | null = null;
   const frameArrival = createSliceEvent<Parameters<FrameListener>>();
+  const beforeMove = createSliceEvent();
   const crash = createSliceEvent();
 
   function handleCrash(): void {
@@ -47,6 +50,8 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   }
 
   const request: SimulationCall<null> = async (message) => {
+    // Only the requests that reply with a frame have a viewport.
+    if ('view' in message && message.type !== 'advance') beforeMove.emit();
     const usedConnection = connection;
     const reply = (await usedConnection?.request(message)) ?? null;
     if (reply === null || usedConnection !== connection) return null;
@@ -82,6 +87,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     getLastOpened: () => lastOpenedRun,
     connect: () => void (store.getState().phase !== 'stopped' && ensureConnected()),
     onFrame: frameArrival.subscribe,
+    onBeforeMove: beforeMove.subscribe,
     onCrash: crash.subscribe,
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The state of the run, updated at most about twelve times a second during playback. `live` has the per-frame values.
+ * The state of the run, updated at most about ten times a second during playback. `live` has the per-frame values.
  */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
