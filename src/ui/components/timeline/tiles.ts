@@ -8,7 +8,14 @@ import type { LinkCutInterval } from '../../geometry/timeline/partition-bands.ts
 import { joinSegments, type RoleSegment, segmentAt } from '../../geometry/timeline/role-bars.ts';
 import type { LeasePeriod } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import type { TimelineData, TimelineCommit, TimelineMark, TimelineConfiguration } from '../../store/index.ts';
+import { deepEqual } from '../../store/deep-equal.ts';
+import type {
+  TimelineData,
+  TimelineCommit,
+  TimelineMark,
+  TimelineMessage,
+  TimelineConfiguration,
+} from '../../store/index.ts';
 
 export interface TimelineTile {
   readonly index: number;
@@ -85,7 +92,10 @@ export class TileCache {
     const hasMessageInFlight = timeline.messages.some(
       (message) => message.end === 'inFlight' && (this.drawsPassingMessages || message.sentAt >= from),
     );
-    this.cachedTiles.set(key, { index, from, to, timeline, isFinal: end >= to && !hasMessageInFlight });
+    const isFinal = end >= to && !hasMessageInFlight;
+    const cachedTile = this.cachedTiles.get(key);
+    // Without new events the reply is the same object. The tile then keeps its identity, so that it isn't drawn again.
+    if (cachedTile?.timeline !== timeline || isFinal) this.cachedTiles.set(key, { index, from, to, timeline, isFinal });
   }
 
   // Creates a placeholder for the tile after `previous`, in which each server's last state continues.
@@ -123,6 +133,18 @@ export const stripOrigin = (from: Micros, length: Micros): Micros =>
 
 export const areSameTiles = (tiles: readonly TimelineTile[], previous: readonly TimelineTile[]): boolean =>
   tiles.length === previous.length && tiles.every((tile, i) => tile === previous[i]);
+
+/** Whether two versions of a tile differ only in the lines of messages, as they do after a heartbeat. */
+export function differOnlyInMessageLines(a: TimelineTile, b: TimelineTile): boolean {
+  return (
+    !a.timeline.messages.some(leavesMark) &&
+    !b.timeline.messages.some(leavesMark) &&
+    deepEqual({ ...a.timeline, messages: null }, { ...b.timeline, messages: null })
+  );
+}
+
+const leavesMark = ({ kind, end, ignored }: TimelineMessage): boolean =>
+  kind === 'preVoteRequest' || ignored === true || (end !== 'arrived' && end !== 'inFlight');
 
 /** Returns the segments of a server's lifeline within a tile. */
 export const lifelineSegmentsInTile = (tile: TimelineTile, server: number): readonly RoleSegment[] =>

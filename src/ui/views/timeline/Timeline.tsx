@@ -84,7 +84,7 @@ export const Timeline = memo(function Timeline() {
     onScrollRows: (steps) => scrollRows(steps, rows),
   });
   const dragHandlers = useRowDrag(layout.rowHeight, (steps) => scrollRows(steps, rows));
-  const tiles = useTiles(axis);
+  const { tiles, messageTiles } = useTiles(axis);
   const chain = useSelectedEventChain();
 
   const isScrolledAway = useTimelineViewport(selectIsScrolledAway);
@@ -114,6 +114,7 @@ export const Timeline = memo(function Timeline() {
           rows={rows}
           axis={axis}
           tiles={tiles}
+          messageTiles={messageTiles}
           rings={rings}
           causalChain={chain}
           onZoom={onZoom}

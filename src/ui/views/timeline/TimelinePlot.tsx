@@ -50,13 +50,13 @@ import {
   EdgeTermBullets,
   DimmedRows,
 } from './fixed-layers.tsx';
+import type { ViewportTiles } from './use-tiles.ts';
 import { seekToClicked, useTimelinePointer } from './use-timeline-pointer.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
-interface Props {
+interface Props extends ViewportTiles {
   readonly rows: ServerRows;
   readonly axis: TimelineScale;
-  readonly tiles: readonly TimelineTile[];
   readonly rings: readonly HighlightRing[];
   /** The selected event's causal chain. All other messages are dimmed. */
   readonly causalChain: readonly EventRow[] | null;
@@ -84,6 +84,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   rows: { layout, ids: serverIds },
   axis,
   tiles,
+  messageTiles,
   rings,
   causalChain,
   onZoom,
@@ -127,7 +128,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       seekToClicked({
         at: getTimeAtX(x, axis),
         y: y - headerHeight,
-        tiles,
+        tiles: messageTiles,
         ids: serverIds,
         rowHeight,
         scale,
@@ -199,12 +200,12 @@ export const TimelinePlot = memo(function TimelinePlot({
           />
           <g transform={`translate(0 ${headerHeight})`}>
             {partitionBands}
-            {tiles.map((tile) => (
+            {messageTiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
             {leasesOf(tiles).length > 0 && <LeaseBars {...layerProps} height={allRowsHeight(layout)} />}
-            {causalChain && <CausalChainOverlay {...layerProps} chain={causalChain} />}
-            <SelectedMessageOverlay {...layerProps} />
+            {causalChain && <CausalChainOverlay {...layerProps} tiles={messageTiles} chain={causalChain} />}
+            <SelectedMessageOverlay {...layerProps} tiles={messageTiles} />
             {tiles.map((tile) => (
               <TileMarks key={tile.index} {...tileProps(tile)} />
             ))}
@@ -225,7 +226,7 @@ export const TimelinePlot = memo(function TimelinePlot({
           {ruler}
           <g transform={`translate(0 ${headerHeight})`}>
             {partitionBands}
-            {tiles.map((tile) => (
+            {messageTiles.map((tile) => (
               <TilePendingArrivals key={tile.index} {...tileProps(tile)} />
             ))}
           </g>

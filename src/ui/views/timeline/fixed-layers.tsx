@@ -1,6 +1,7 @@
 import { memo, type RefCallback } from 'react';
 import { termBulletHalfWidth, TermBulletShape } from '../../kit/glyphs/index.ts';
 import { allRowsHeight, type RowLayout } from '../../geometry/row-layout.ts';
+import { deepEqual } from '../../store/deep-equal.ts';
 import { useStore } from '../../store/index.ts';
 import { bulletRadius } from '../../components/timeline/tile-layers.tsx';
 import shapeStyles from '../../components/timeline/shapes.module.css';
@@ -43,7 +44,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
       )}
     </svg>
   );
-});
+}, deepEqual);
 
 /** When the view shows one server's perspective, dims the other servers' rows. */
 export const DimmedRows = memo(function DimmedRows(props: {
@@ -100,7 +101,7 @@ export const playheadFlagOffset = (layout: RowLayout, flagMovesAside: boolean): 
 export const playheadFlagWidth = ({ screen }: RowLayout): number => (screen === 'presentation' ? 52 : 42);
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
-export function Playhead({ layout, elementRef, flagMovesAside }: Props) {
+export const Playhead = memo(function Playhead({ layout, elementRef, flagMovesAside }: Props) {
   const { headerHeight, screen, axisHeight, height } = layout;
   const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 2 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
@@ -118,4 +119,4 @@ export function Playhead({ layout, elementRef, flagMovesAside }: Props) {
       </svg>
     </div>
   );
-}
+});

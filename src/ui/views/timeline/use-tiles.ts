@@ -4,7 +4,13 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type State, type TimelineMessage, type TimelineData, useStore } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/refresh.ts';
 import { getTimelineOrigin, useTimelineViewport } from '../../store/viewports/timeline.ts';
-import { areSameTiles, drawableTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
+import {
+  areSameTiles,
+  differOnlyInMessageLines,
+  drawableTiles,
+  type TimelineTile,
+  TileCache,
+} from '../../components/timeline/tiles.ts';
 
 /** Each step of the manual clock takes this many microseconds. */
 const MANUAL_STEP = 1000;
@@ -14,20 +20,29 @@ const MAX_MESSAGES = 1000;
 const isSameMoment = (a: State, b: State) =>
   a.eventCount === b.eventCount && a.clock === b.clock && a.recordedEnd === b.recordedEnd;
 
+export interface ViewportTiles {
+  /** For drawing the lines of messages, which change with every heartbeat. */
+  readonly messageTiles: readonly TimelineTile[];
+  /** For drawing everything else. These keep their identity while only the lines of messages change. */
+  readonly tiles: readonly TimelineTile[];
+}
+
+const NO_TILES: ViewportTiles = { messageTiles: [], tiles: [] };
+
 /** Returns the tiles for the viewport, and refreshes them a few times a second. */
-export function useTiles(axis: TimelineScale): readonly TimelineTile[] {
+export function useTiles(axis: TimelineScale): ViewportTiles {
   // `historyVersion` changes whenever another run or branch is shown, which invalidates the cached tiles.
   const historyVersion = useStore((state) => state.historyVersion);
-  const [tiles, setTiles] = useState<readonly TimelineTile[]>([]);
-  const shownTiles = useRef<readonly TimelineTile[]>([]);
+  const [viewportTiles, setViewportTiles] = useState(NO_TILES);
+  const shownTiles = useRef(NO_TILES);
 
   useEffect(() => {
     const cache = new TileCache(fetchTile);
     const show = () => {
       const newTiles = cache.tiles(timelineTiling(getTimelineOrigin(axis), axis));
-      if (areSameTiles(newTiles, shownTiles.current)) return;
-      shownTiles.current = newTiles;
-      setTiles(newTiles);
+      if (areSameTiles(newTiles, shownTiles.current.messageTiles)) return;
+      shownTiles.current = { messageTiles: newTiles, tiles: reuseUnchangedTiles(newTiles, shownTiles.current) };
+      setViewportTiles(shownTiles.current);
     };
     const refresh = async (isStopped: () => boolean) => {
       const { clock, recordedEnd } = useStore.getState();
@@ -50,7 +65,22 @@ export function useTiles(axis: TimelineScale): readonly TimelineTile[] {
     });
   }, [axis, historyVersion]);
 
-  return useMemo(() => drawableTiles(tiles, axis.tileDuration), [tiles, axis]);
+  const { messageTiles, tiles } = viewportTiles;
+  return {
+    messageTiles: useMemo(() => drawableTiles(messageTiles, axis.tileDuration), [messageTiles, axis]),
+    tiles: useMemo(() => drawableTiles(tiles, axis.tileDuration), [tiles, axis]),
+  };
+}
+
+function reuseUnchangedTiles(newTiles: readonly TimelineTile[], previous: ViewportTiles): readonly TimelineTile[] {
+  const tiles = newTiles.map((tile) => {
+    const position = previous.tiles.findIndex(({ index }) => index === tile.index);
+    const oldTile = previous.tiles[position];
+    const isUnchanged =
+      oldTile && (previous.messageTiles[position] === tile || differOnlyInMessageLines(oldTile, tile));
+    return isUnchanged ? oldTile : tile;
+  });
+  return areSameTiles(tiles, previous.tiles) ? previous.tiles : tiles;
 }
 
 /** Under the manual clock, a message has no arrival time, so it is drawn as arriving in the next step. */
