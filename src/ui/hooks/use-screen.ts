@@ -13,29 +13,43 @@ import { type State, useStore } from '../store/index.ts';
  * Subscribes to a value that is derived from the window size. The component renders only when the value changes, not on
  * every resize.
  */
-export const useWindowValue = <T extends string | number | boolean>(read: () => T, serverValue: T): T =>
-  useSyncExternalStore(subscribe, read, () => serverValue);
+export const useWindowValue = <T extends string | number | boolean>(read: (size: WindowSize) => T, serverValue: T): T =>
+  useSyncExternalStore(
+    subscribe,
+    () => read(getWindowSize()),
+    () => serverValue,
+  );
 
 function subscribe(onChange: () => void): () => void {
   window.addEventListener('resize', onChange);
   return () => window.removeEventListener('resize', onChange);
 }
 
-const readWindowSize = (): WindowSize => ({ width: window.innerWidth, height: window.innerHeight });
+let windowSize: WindowSize | null = null;
+
+/** The size is cached until the next resize, because reading it forces a layout on a phone. */
+function getWindowSize(): WindowSize {
+  if (windowSize === null) {
+    windowSize = { width: window.innerWidth, height: window.innerHeight };
+    // The capture phase comes before the listeners that read the new size.
+    window.addEventListener('resize', () => (windowSize = null), { capture: true, once: true });
+  }
+  return windowSize;
+}
 
 /** Returns the window's size. The component renders on every resize, so prefer one of the narrower hooks. */
 export function useWindowSize(): WindowSize {
-  const width = useWindowValue(() => window.innerWidth, 1440);
-  const height = useWindowValue(() => window.innerHeight, 900);
+  const width = useWindowValue((size) => size.width, 1440);
+  const height = useWindowValue((size) => size.height, 900);
   return useMemo(() => ({ width, height }), [width, height]);
 }
 
 /** Returns the Playground's layout for the window's size. */
-export const useLayout = (): Layout => useWindowValue(() => layoutOf(readWindowSize()), 'wide');
+export const useLayout = (): Layout => useWindowValue(layoutOf, 'wide');
 
 /** Whether the timeline shows its rows. Until the user chooses, that depends on the window's height. */
 export function useIsTimelineOpen(): boolean {
-  const startsOpen = useWindowValue(() => startsWithTimelineOpen(readWindowSize()), true);
+  const startsOpen = useWindowValue(startsWithTimelineOpen, true);
   return useStore((state) => isTimelineOpen(state, startsOpen));
 }
 
@@ -46,15 +60,14 @@ const isTimelineOpen = ({ isTimelineExpanded, lesson, isPictureShown }: State, s
 /** Whether the user can open the timeline's rows. Presentations always show them, and embeds never do. */
 export function isTimelineCollapsed(): boolean {
   const state = useStore.getState();
-  return !state.presenting && !state.embedded && !isTimelineOpen(state, startsWithTimelineOpen(readWindowSize()));
+  return !state.presenting && !state.embedded && !isTimelineOpen(state, startsWithTimelineOpen(getWindowSize()));
 }
 
 /** Returns the height that is available for the timeline, in pixels. */
-export const useTimelineHeight = (): number =>
-  useWindowValue(() => availableTimelineHeight(readWindowSize()), Infinity);
+export const useTimelineHeight = (): number => useWindowValue(availableTimelineHeight, Infinity);
 
 /** Whether the window is as narrow as a phone in portrait orientation. */
-export const useIsNarrowWindow = (): boolean => useWindowValue(() => window.innerWidth < 600, false);
+export const useIsNarrowWindow = (): boolean => useWindowValue(({ width }) => width < 600, false);
 
 const SCREEN_CLASS_BY_LAYOUT: Readonly<Record<Layout, ScreenClass>> = {
   wide: 'desktop',

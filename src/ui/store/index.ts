@@ -5,6 +5,7 @@
  * checks. An early check is stricter than Figure 3, so it can fail while the five safety properties still hold.
  */
 import { appStore } from './instance.ts';
+import { createSelectorHook } from './selector-hook.ts';
 
 export { whyCommandsBlocked } from './lessons/restrictions.ts';
 export type * from './lessons/state.ts';
@@ -91,7 +92,7 @@ export type {
 } from '../../history/index.ts';
 
 /** Subscribe with the narrowest selector possible, to avoid needless renders. */
-export const useStore = appStore.store;
+export const useStore = createSelectorHook(appStore.store);
 /** Read by the animation loop only, never by a component while rendering. */
 export const live = appStore.live;
 export const actions = appStore.actions;

@@ -23,20 +23,23 @@ export function StatusHeadline({ term, text, detail, isViolation = false }: Prop
   useLayoutEffect(() => {
     const sentences = ref.current!;
     const headline = sentences.parentElement!;
+    let fittedSize = '';
+    const sizeOf = () => `${sentences.offsetWidth} ${sentences.offsetHeight}`;
     const fit = () => {
       const { minHeight, paddingTop, paddingBottom } = getComputedStyle(headline);
       const room = Number.parseFloat(minHeight) - Number.parseFloat(paddingTop) - Number.parseFloat(paddingBottom);
       for (let shrinkLevel = 0; shrinkLevel <= MAX_SHRINK_LEVEL; shrinkLevel++) {
-        sentences.dataset['shrink'] = String(shrinkLevel);
-        if (!(sentences.offsetHeight > room)) return;
+        if (sentences.dataset['shrink'] !== String(shrinkLevel)) sentences.dataset['shrink'] = String(shrinkLevel);
+        if (!(sentences.offsetHeight > room)) break;
       }
+      fittedSize = sizeOf();
     };
     fit();
     // Fitting can change the observed size, which a ResizeObserver's own callback must not do.
     let frame = 0;
     const observer = new ResizeObserver(() => {
       cancelAnimationFrame(frame);
-      frame = requestAnimationFrame(fit);
+      if (sizeOf() !== fittedSize) frame = requestAnimationFrame(fit);
     });
     observer.observe(sentences);
     return () => {

@@ -1,7 +1,7 @@
 /** Keyboard and pointer handling that makes an overview of the whole run work as a time slider. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
-import { actions } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 
 export interface TimeSlider {
   readonly label: string;
@@ -9,6 +9,23 @@ export interface TimeSlider {
   readonly end: Micros;
   /** The current position as text, for screen readers. */
   readonly positionText: string;
+}
+
+/** During playback, a slider's value changes at most once in this many real milliseconds. */
+const PLAYBACK_INTERVAL_MS = 1000;
+
+/** Returns the slider's values. Only screen readers present them, so they change slowly during playback. */
+export function useSliderPosition(): Pick<TimeSlider, 'clock' | 'end'> {
+  const position = useRef({ clock: NaN, end: NaN, jumpCount: NaN, updatedAt: -Infinity });
+  return useStore(({ clock, recordedEnd, playing, jumpCount }) => {
+    const previous = position.current;
+    const end = Math.max(recordedEnd.now, clock);
+    const isRecent =
+      playing && jumpCount === previous.jumpCount && performance.now() - previous.updatedAt < PLAYBACK_INTERVAL_MS;
+    if (!isRecent && (clock !== previous.clock || end !== previous.end))
+      position.current = { clock, end, jumpCount, updatedAt: performance.now() };
+    return position.current;
+  });
 }
 
 /** The Up and Down keys move by 1% of the run, but by at least this much. */

@@ -21,7 +21,7 @@ const MIN_WIDTH_WITH_SIDEBAR = 900;
 
 /** Puts the list of topics beside the content, or a topic picker above it on a narrow screen. */
 export function LearnLayout({ syllabus, topic, children }: Props & { readonly children: ReactNode }) {
-  const hasSidebar = useWindowValue(() => window.innerWidth >= MIN_WIDTH_WITH_SIDEBAR, true);
+  const hasSidebar = useWindowValue(({ width }) => width >= MIN_WIDTH_WITH_SIDEBAR, true);
   const layout = useRef<HTMLDivElement>(null);
   // Each topic starts at its top.
   useLayoutEffect(() => {

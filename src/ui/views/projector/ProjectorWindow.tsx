@@ -1,5 +1,6 @@
 import { type CSSProperties, type HTMLAttributes, useEffect, useRef } from 'react';
 import { cx } from '../../kit/controls/index.ts';
+import type { WindowSize } from '../../geometry/frame-layout.ts';
 import { useWindowValue } from '../../hooks/use-screen.ts';
 import { actions, useStore } from '../../store/index.ts';
 import styles from './projector.module.css';
@@ -11,8 +12,8 @@ const HEIGHT = 540;
 const MIN_WIDTH = 640;
 
 /** Returns the scale factor, which is 2 at 1920 x 1080 and never less than 1. */
-const getScale = (): string =>
-  String(Math.max(1, Math.min(window.innerHeight / HEIGHT, window.innerWidth / MIN_WIDTH)));
+const getScale = ({ width, height }: WindowSize): string =>
+  String(Math.max(1, Math.min(height / HEIGHT, width / MIN_WIDTH)));
 
 /** The presentation's container. It scales up its content, and overlays the pointer ring and the blank screen. */
 export function ProjectorWindow({ className, style, children, ...divProps }: HTMLAttributes<HTMLDivElement>) {

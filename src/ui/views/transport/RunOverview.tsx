@@ -1,5 +1,5 @@
 import { memo, useCallback, useMemo, useRef } from 'react';
-import { timeSliderProps, useSliderDrag } from '../../components/time-axis/time-slider.ts';
+import { timeSliderProps, useSliderDrag, useSliderPosition } from '../../components/time-axis/time-slider.ts';
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
@@ -74,8 +74,7 @@ export const RunOverview = memo(function RunOverview() {
 
 /** Returns the slider's props, including text that names the leader at the current time. */
 function useSlider(timeline: TimelineData | null) {
-  const clock = useStore((state) => state.clock);
-  const end = useStore((state) => Math.max(state.recordedEnd.now, state.clock));
+  const { clock, end } = useSliderPosition();
   const leaders = useMemo(() => (timeline ? leaderSegments(timeline.tracks) : []), [timeline]);
   // A segment is a period with the same leader and term. Its `server` is 0 if there is no leader.
   const segment = segmentAt(leaders, clock);

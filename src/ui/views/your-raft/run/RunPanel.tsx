@@ -33,7 +33,7 @@ function OutlinedRun({ report, outline }: RunProps): ReactNode {
   const { run } = report;
   const observation = useYourRaft((state) => state.selectedObservation);
   const [view, setView] = useState<ServerView>(outline.features.has('logs') ? 'terms' : 'state');
-  const windowHeight = useWindowValue(() => window.innerHeight, 900);
+  const windowHeight = useWindowValue(({ height }) => height, 900);
   const layout = panelLayout(outline, view, windowHeight, useIsNarrowWindow());
   const { entryCount } = layout;
   /** The user's choice of log entries lasts until another event is selected. */
