@@ -18,13 +18,19 @@ export const TimeTicks = memo(function TimeTicks(props: Props) {
   const { originTime, from, to, scale: pixelsPerMicrosecond, y = 0, gridLineLength, labelSide = 'above' } = props;
   const isAbove = labelSide === 'above';
   const halfTickX = (niceStep(TICK_SPACING / pixelsPerMicrosecond) * pixelsPerMicrosecond) / 2;
-  return timeTicks(from, to, pixelsPerMicrosecond).map(({ at, text }) => (
-    <g key={at} transform={`translate(${(at - originTime) * pixelsPerMicrosecond} ${y})`}>
-      <path className={styles.tick} d={`M0,0V${isAbove ? gridLineLength : -gridLineLength}`} />
-      {isAbove && <path className={styles.halfTick} d={`M${halfTickX},0V${gridLineLength}`} />}
-      <text className={styles.tickText} textAnchor="middle" y={isAbove ? -8 : 17}>
-        {`${text} s`}
-      </text>
-    </g>
-  ));
+  const ticks = timeTicks(from, to, pixelsPerMicrosecond).map((tick) => ({ ...tick, x: (tick.at - originTime) * pixelsPerMicrosecond }));
+  const gridLinesPath = (offset: number) =>
+    ticks.map(({ x }) => `M${x + offset},${y}v${isAbove ? gridLineLength : -gridLineLength}`).join('');
+  // The lines share one path and have no transforms, because Chromium would give each transformed tick its own layer.
+  return (
+    <>
+      <path className={styles.tick} d={gridLinesPath(0)} />
+      {isAbove && <path className={styles.halfTick} d={gridLinesPath(halfTickX)} />}
+      {ticks.map(({ at, x, text }) => (
+        <text key={at} className={styles.tickText} textAnchor="middle" x={x} y={y + (isAbove ? -8 : 17)}>
+          {`${text} s`}
+        </text>
+      ))}
+    </>
+  );
 });

@@ -1,6 +1,7 @@
 import { type RefCallback, useEffect, useLayoutEffect, useState } from 'react';
 import { live, useStore } from '../../store/index.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
+import { createTransformTrack } from '../../kit/transform-track.ts';
 import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
 /** A change to one of these fields moves the drawing while playback is paused. */
@@ -29,20 +30,31 @@ export function useTranslateX<Name extends string>(
   return refs;
 }
 
+/** No element moves farther than this many pixels. A power of two keeps whole pixels exact. */
+const MAX_OFFSET = 2 ** 22;
+const TRACK_ENDS = [`translateX(${-MAX_OFFSET}px)`, `translateX(${MAX_OFFSET}px)`];
+
 function createTranslator<Name extends string>(names: readonly Name[]) {
-  const elements = new Map<Name, HTMLElement>();
-  const refOf = (name: Name) => (element: HTMLElement | null) => void (element && elements.set(name, element));
+  const movers = new Map<Name, { readonly track: Animation; x: number }>();
+  const refOf = (name: Name) => (element: HTMLElement) => {
+    const track = createTransformTrack(element, TRACK_ENDS, 2 * MAX_OFFSET);
+    track.currentTime = MAX_OFFSET;
+    movers.set(name, { track, x: 0 });
+    return () => {
+      track.cancel();
+      movers.delete(name);
+    };
+  };
   const refs = Object.fromEntries(names.map((name) => [name, refOf(name)])) as Record<Name, RefCallback<HTMLElement>>;
 
   /** Moves the elements now and on each frame, until the returned function is called. */
   function startTranslating(getPositions: () => Readonly<Record<Name, number>>): () => void {
-    const appliedXByName = new Map<Name, number>();
     const move = () => {
       const xByName = getPositions();
-      for (const [name, element] of elements) {
-        if (appliedXByName.get(name) === xByName[name]) continue;
-        appliedXByName.set(name, xByName[name]);
-        element.style.transform = `translateX(${xByName[name]}px)`;
+      for (const [name, mover] of movers) {
+        if (mover.x === xByName[name] || !Number.isFinite(xByName[name])) continue;
+        mover.x = xByName[name];
+        mover.track.currentTime = MAX_OFFSET + mover.x;
       }
       return live.playing;
     };

@@ -34,7 +34,7 @@ export interface FramePublisher {
 
 const PUBLISH_INTERVAL_MS = 90;
 /** With the manual clock, playback can take events in quicker succession, and each of them should be shown. */
-const MANUAL_CLOCK_INTERVAL_MS = 80;
+const MANUAL_CLOCK_INTERVAL_MS = 50;
 
 type State = ViewState & RunState;
 

@@ -32,17 +32,17 @@ export const OverviewBars = memo(function OverviewBars({ timeline, scale, span }
   return (
     <svg className={styles.layer} width="1" height="1">
       <path className={styles.line} d={`M0,0H${span * scale}`} />
-      {candidacyBars(tracks, span, scale).map(({ x, width, term }) => (
+      {candidacyBars(tracks, span, scale).map(({ x, width, term }, i) => (
         <path
-          key={`${x} ${term}`}
+          key={i}
           className={styles.candidacy}
           data-term={termColorSlot(term)}
           d={`M${x},0h${width}`}
         />
       ))}
-      {leaderBars(tracks, timeline?.to ?? 0, scale).map(({ x, width, term, lane, isOngoing }) => (
+      {leaderBars(tracks, timeline?.to ?? 0, scale).map(({ x, width, term, lane, isOngoing }, i) => (
         <rect
-          key={`${x} ${term} ${lane}`}
+          key={i}
           className={styles.leader}
           data-term={termColorSlot(term)}
           x={x}
@@ -71,16 +71,16 @@ export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Pr
   }, [timeline, scale]);
   return (
     <svg className={styles.layer} width="1" height="1">
-      {marks.map(({ x, kind }) => {
+      {marks.map(({ x, kind }, i) => {
         const isNearBullet = bullets.some((bullet) => Math.abs(bullet.x - x) < 2 * BULLET_RADIUS - 3);
         return (
-          <g key={`${kind} ${x}`} transform={`translate(${x} 0)`}>
+          <g key={i} transform={`translate(${x} 0)`}>
             {kind === 'crash' && isNearBullet ? MARK_SHAPES.fault : MARK_SHAPES[kind]}
           </g>
         );
       })}
-      {bullets.map(({ x, term, lane }) => (
-        <TermBulletShape key={x} term={term} radius={BULLET_RADIUS} rimCount={0} x={x} y={lane * LANE_OFFSET} />
+      {bullets.map(({ x, term, lane }, i) => (
+        <TermBulletShape key={i} term={term} radius={BULLET_RADIUS} rimCount={0} x={x} y={lane * LANE_OFFSET} />
       ))}
       {bookmarks.map(({ id, moment: { now } }) => (
         <path key={id} className={styles.bookmark} d={`M${now * scale - 3.5},-21h7v10l-3.5,-3.2l-3.5,3.2z`} />
