@@ -18,7 +18,10 @@ export const TimeTicks = memo(function TimeTicks(props: Props) {
   const { originTime, from, to, scale: pixelsPerMicrosecond, y = 0, gridLineLength, labelSide = 'above' } = props;
   const isAbove = labelSide === 'above';
   const halfTickX = (niceStep(TICK_SPACING / pixelsPerMicrosecond) * pixelsPerMicrosecond) / 2;
-  const ticks = timeTicks(from, to, pixelsPerMicrosecond).map((tick) => ({ ...tick, x: (tick.at - originTime) * pixelsPerMicrosecond }));
+  const ticks = timeTicks(from, to, pixelsPerMicrosecond).map((tick) => ({
+    ...tick,
+    x: (tick.at - originTime) * pixelsPerMicrosecond,
+  }));
   const gridLinesPath = (offset: number) =>
     ticks.map(({ x }) => `M${x + offset},${y}v${isAbove ? gridLineLength : -gridLineLength}`).join('');
   // The lines share one path and have no transforms, because Chromium would give each transformed tick its own layer.

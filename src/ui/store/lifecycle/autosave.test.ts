@@ -253,7 +253,8 @@ describe('screen reader announcements', () => {
         (announcementCount += Number(currentState.announcements.polite !== previousState.announcements.polite)),
     );
     await environment.advance(10_000);
-    expect(announcementCount).toBeGreaterThan(0);
+    // The text of the announcements loads on demand.
+    await vi.waitFor(() => expect(announcementCount).toBeGreaterThan(0));
     expect(announcementCount).toBeLessThanOrEqual(5);
   });
 

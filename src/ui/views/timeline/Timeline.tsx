@@ -1,5 +1,7 @@
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { afterFirstInput } from '../../components/loading/first-input.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { whenIdle } from '../../components/loading/idle.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { branchListHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
@@ -24,7 +26,6 @@ import {
 } from '../../store/viewports/timeline.ts';
 import { commitsOf, headerMarksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
-import { BranchStrip } from '../branches/BranchStrip.tsx';
 import { type HighlightRing, useSelectedEventChain } from './overlays.tsx';
 import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
@@ -88,7 +89,9 @@ export const Timeline = memo(function Timeline() {
   const chain = useSelectedEventChain();
 
   const isScrolledAway = useTimelineViewport(selectIsScrolledAway);
-  const showsBranches = useStore((state) => state.branches.length > 1) && branchListHeight(2, screen) > 0;
+  const branchCount = useStore((state) => state.branches.length);
+  const showsBranches = branchCount > 1 && branchListHeight(2, screen) > 0;
+  useEffect(() => void afterFirstInput().then(whenIdle).then(BranchStrip.preload), []);
   const [focusRing, setFocusRing] = useState<HighlightRing | null>(null);
   const selectedRing = useSelectedRing(tiles, ids, chain);
   const rings = useMemo(() => [selectedRing, focusRing].filter((ring) => ring !== null), [selectedRing, focusRing]);
@@ -101,7 +104,13 @@ export const Timeline = memo(function Timeline() {
 
   return (
     <div className={styles.dock} data-picture="timeline">
-      {showsBranches && <BranchStrip layout={layout} axis={axis} />}
+      {showsBranches && (
+        <BranchStrip
+          layout={layout}
+          axis={axis}
+          fallback={<div style={{ height: branchListHeight(branchCount, screen) }} />}
+        />
+      )}
       <section
         ref={element}
         className={styles.timeline}
@@ -136,6 +145,8 @@ export const Timeline = memo(function Timeline() {
     </div>
   );
 });
+
+const BranchStrip = lazyComponent(async () => (await import('../branches/BranchStrip.tsx')).BranchStrip);
 
 const ClientRows = lazyComponent(
   async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows,

@@ -33,12 +33,7 @@ export const OverviewBars = memo(function OverviewBars({ timeline, scale, span }
     <svg className={styles.layer} width="1" height="1">
       <path className={styles.line} d={`M0,0H${span * scale}`} />
       {candidacyBars(tracks, span, scale).map(({ x, width, term }, i) => (
-        <path
-          key={i}
-          className={styles.candidacy}
-          data-term={termColorSlot(term)}
-          d={`M${x},0h${width}`}
-        />
+        <path key={i} className={styles.candidacy} data-term={termColorSlot(term)} d={`M${x},0h${width}`} />
       ))}
       {leaderBars(tracks, timeline?.to ?? 0, scale).map(({ x, width, term, lane, isOngoing }, i) => (
         <rect
