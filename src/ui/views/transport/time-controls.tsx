@@ -61,9 +61,14 @@ export const NextKeyEventButton = () => (
 );
 
 /** Shows the simulated time. */
-export const ClockDisplay = () => (
-  <span className={styles.clock}>{useStore((state) => `${formatClock(state.clock)} s`)}</span>
-);
+export function ClockDisplay() {
+  const text = useStore((state) => `${formatClock(state.clock)} s`);
+  return (
+    <span className={styles.clock} data-zeros={text.replace(/\d/g, '0')}>
+      <span>{text}</span>
+    </span>
+  );
+}
 
 const selectActualSpeedText = (state: State) => {
   // A replay with the manual clock has no speed in simulated time.
