@@ -1,46 +1,44 @@
-// `npm run bench [part ...]` runs the benchmarks and prints each result next to its reference and its target. A missed
-// target is only reported. The exit code is 1 only if a part fails or times out.
-import { spawnSync } from 'node:child_process';
+// `npm run bench` runs the benchmarks and prints each result next to its reference and its target. A missed target is
+// only reported. The exit code is 1 only if an argument is invalid, or a part fails or times out.
+import { availableParallelism, cpus } from 'node:os';
+import { errorLine } from '../cli/escape-controls.mjs';
+import { HELP, PART_NAMES, PARTS, readBenchOptions } from './bench/harness/options.mjs';
+import { clearProgress, elapsedTime } from './bench/harness/progress.mjs';
 import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
 
 requireSupportedNode();
-installMissingPackages();
+const options = readArguments();
+if (options.wantsHelp) console.log(HELP);
+else await runParts();
 
-const parts = {
-  'engine-node': './bench/engine/engine-node.mjs',
-  'engine-browser': './bench/engine/engine-browser.mjs',
-  'history-node': './bench/history/history-node.mjs',
-  'history-browser': './bench/history/history-browser.mjs',
-  linearizability: './bench/linearizability/linearizability.mjs',
-  search: './bench/model-checker/model-checker.mjs',
-  logs: './bench/logs/logs.mjs',
-  classroom: './bench/classroom/classroom.mjs',
-  page: './bench/page/desktop.mjs',
-  phone: './bench/page/phone.mjs',
-  size: './bench/page/size.mjs',
-};
-const requestedParts = process.argv.slice(2);
-const unknownParts = requestedParts.filter((name) => !(name in parts));
-if (unknownParts.length > 0) {
-  console.error(`Unknown benchmark: ${unknownParts.join(', ')}. Choose from: ${Object.keys(parts).join(', ')}.`);
-  process.exit(1);
-}
-const cpuModel = spawnSync('sh', ['-c', "grep -m1 'model name' /proc/cpuinfo | cut -d: -f2"], { encoding: 'utf8' });
-console.log(
-  `Node ${process.version}, ${process.platform} ${process.arch}, ${cpuModel.stdout?.trim() || 'unknown CPU'}\n`,
-);
-
-for (const [name, file] of Object.entries(parts)) {
-  if (requestedParts.length > 0 && !requestedParts.includes(name)) continue;
-  const { title, measure } = await import(file);
-  console.log(title);
+function readArguments() {
   try {
-    printTable(await measure());
+    // npm runs scripts in the repository's root, and sets `INIT_CWD` to the folder in which it was started.
+    return readBenchOptions(process.argv.slice(2), process.env['INIT_CWD'] ?? process.cwd());
   } catch (error) {
-    console.error(`  The ${name} benchmark failed: ${error instanceof Error ? error.message : error}`);
-    process.exitCode = 1;
+    console.error(`${errorLine(error)}\n\n${HELP}`);
+    process.exit(1);
   }
-  console.log('');
+}
+
+async function runParts() {
+  installMissingPackages();
+  const processor = `${cpus()[0]?.model.trim() ?? 'unknown CPU'}, ${availableParallelism()} cores`;
+  console.log(`Node ${process.version}, ${process.platform} ${process.arch}, ${processor}\n`);
+  for (const [i, name] of options.parts.entries()) {
+    const { title, measure } = await import(`./bench/${PARTS[name].file}`);
+    console.log(`[${i + 1}/${options.parts.length}] ${name}: ${title}`);
+    try {
+      printTable(await measure(options).finally(clearProgress));
+    } catch (error) {
+      console.error(`  The ${name} benchmark failed: ${error instanceof Error ? error.message : error}`);
+      process.exitCode = 1;
+    }
+    console.log('');
+  }
+  console.log(`Finished in ${elapsedTime()}.`);
+  const skippedParts = PART_NAMES.filter((name) => !options.parts.includes(name));
+  if (skippedParts.length > 0) console.log(`Name these parts or use --full to run them: ${skippedParts.join(', ')}.`);
 }
 
 /** @param {import('./bench/harness/row.d.ts').BenchRow[]} rows */

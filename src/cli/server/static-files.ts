@@ -40,8 +40,10 @@ export function serveFiles(folder: string): RequestListener {
     if (headers['if-none-match'] === file.etag) return void response.writeHead(304).end();
 
     response.setHeader('content-type', CONTENT_TYPES[extname(name)] ?? 'application/octet-stream');
-    if (ALREADY_COMPRESSED.test(name) || !headers['accept-encoding']?.includes('gzip')) response.end(file.content);
-    else response.setHeader('content-encoding', 'gzip').end((file.compressed ??= gzipSync(file.content)));
+    const usesGzip = !ALREADY_COMPRESSED.test(name) && headers['accept-encoding']?.includes('gzip');
+    if (usesGzip) response.setHeader('content-encoding', 'gzip');
+    const body = usesGzip ? (file.compressed ??= gzipSync(file.content)) : file.content;
+    response.setHeader('content-length', body.length).end(body);
   };
 }
 

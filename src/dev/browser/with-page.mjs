@@ -17,10 +17,7 @@ export async function withPage(folder, viewport, use) {
     build: { outDir: folder },
     preview: { host: '127.0.0.1', port: 0 },
   });
-  const browser = await chromium.launch({
-    executablePath: await ensureChromium(),
-    args: [...CHROMIUM_ARGUMENTS, '--disable-gpu'],
-  });
+  const browser = await launchChromium();
   try {
     const page = await browser.newPage({ viewport });
     page.setDefaultTimeout(600_000);
@@ -31,4 +28,9 @@ export async function withPage(folder, viewport, use) {
     await browser.close();
     await server.close();
   }
+}
+
+/** Launches Chromium without a GPU, so that it renders in the same way on every machine. */
+export async function launchChromium() {
+  return chromium.launch({ executablePath: await ensureChromium(), args: [...CHROMIUM_ARGUMENTS, '--disable-gpu'] });
 }

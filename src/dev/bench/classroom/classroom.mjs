@@ -4,12 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildCli, buildPage } from '../../package/build.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
+import { showProgress } from '../harness/progress.mjs';
 
 export const title = 'Live polls on the loopback interface, Node';
 
 export async function measure() {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
   try {
+    showProgress('Building the package');
     await buildCli(folder);
     await buildPage(folder);
     /** @type {import('./classroom.node.ts').LectureResult[]} */

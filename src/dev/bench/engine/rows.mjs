@@ -26,13 +26,13 @@ export function engineRows({ comparisons, slowdown }, hasTargets) {
       metric: `${servers} servers, message deliveries without history`,
       value: `${millions(rateWithoutHistory)} = ${ratioWithoutHistory.toFixed(3)}x`,
       reference: millions(referenceRate),
-      ...(checksRatios && { target: '>= 0.2x', isTargetMet: ratioWithoutHistory >= 0.2 }),
+      ...(checksRatios && { target: '>= 0.3x', isTargetMet: ratioWithoutHistory >= 0.3 }),
     });
     rows.push({
       metric: `${servers} servers, message deliveries with history and checks`,
       value: `${millions(rateWithHistory)} = ${ratioWithHistory.toFixed(3)}x`,
       reference: millions(referenceRate),
-      ...(checksRatios && { target: '>= 0.08x', isTargetMet: ratioWithHistory >= 0.08 }),
+      ...(checksRatios && { target: '>= 0.16x', isTargetMet: ratioWithHistory >= 0.16 }),
     });
     if (servers === 51) {
       const coreShare = 100 / simulatedSecondsPerSecond;

@@ -7,6 +7,7 @@ import { advance, createHistory } from '../../../history/index.ts';
 import { advanceTo, createWorld, defaultRun } from '../../../sim/index.ts';
 import type { Run, RunCommand } from '../../../sim/state/types.ts';
 import { SECOND } from '../../../sim/util/time.ts';
+import { median } from '../harness/median.mjs';
 import { MinimalLoop } from './minimal-loop.ts';
 
 const COMMAND_INTERVAL_MICROS = 100_000;
@@ -141,9 +142,3 @@ export function measureSlowdownOverTime(
 }
 
 const rateOf = ({ deliveries, milliseconds }: EngineTiming): number => (deliveries / milliseconds) * 1000;
-
-function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
-}

@@ -1,10 +1,11 @@
 // Runs a benchmark in a separate Node process. It is bundled first, because Node 20 can't run TypeScript.
-import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { repositoryRoot } from '../../setup/install.mjs';
-import { LONG_WAIT_MS, timeoutError, withTimeout } from './deadline.mjs';
+import { LONG_WAIT_MS, withTimeout } from './deadline.mjs';
+import { runNodeProcess } from './node-process.mjs';
+import { showProgress } from './progress.mjs';
 
 /**
  * Runs `<path>.node.ts` and returns the line of JSON that it prints.
@@ -23,11 +24,7 @@ export async function runInNode(path, args = []) {
   });
   await withTimeout(LONG_WAIT_MS, `the ${name} benchmark to build`, pendingBuild);
   const file = `${outDir}/${name}.node.js`;
-  const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file, ...args], {
-    encoding: 'utf8',
-    timeout: LONG_WAIT_MS,
-  });
-  if (error && 'code' in error && error.code === 'ETIMEDOUT') throw timeoutError(LONG_WAIT_MS, `the ${name} benchmark`);
-  if (status !== 0) throw new Error(`The ${name} benchmark failed.\n${stderr}`);
+  showProgress(`Running the ${name} benchmark`);
+  const { stdout } = await runNodeProcess(`the ${name} benchmark`, ['--expose-gc', file, ...args]);
   return JSON.parse(stdout);
 }

@@ -1,11 +1,9 @@
 // Measures the time and the peak memory of `raftarium log` on 100 MB of each kind of log.
-import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { repositoryRoot } from '../../setup/install.mjs';
-import { LONG_WAIT_MS } from '../harness/deadline.mjs';
-import { PRINT_USAGE_ON_EXIT, readUsage } from '../harness/resource-usage.mjs';
+import { measureCli } from '../harness/node-process.mjs';
+import { showProgress } from '../harness/progress.mjs';
 import { LOG_GENERATORS } from './generators.mjs';
 
 export const title = 'Reading a 100 MB log, Node';
@@ -16,22 +14,25 @@ const WRITE_BYTES = 1_000_000;
 export async function measure() {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
   try {
-    // The first call may have to bundle the CLI.
-    runCli('--help');
-    return Object.entries(LOG_GENERATORS).map(([metric, generateLines]) => {
+    showProgress('Building the CLI');
+    await measureCli('--help');
+    const rows = [];
+    for (const [metric, generateLines] of Object.entries(LOG_GENERATORS)) {
+      showProgress(metric);
       const path = join(folder, 'raft.log');
       writeLog(path, generateLines());
-      const { userCPUTime, systemCPUTime, maxRSS } = runCli('log', path);
+      const { userCPUTime, systemCPUTime, maxRSS } = (await measureCli('log', path)).usage;
       rmSync(path);
       const seconds = (userCPUTime + systemCPUTime) / 1e6;
       const megabytes = Math.round((maxRSS * 1024) / 1e6);
-      return {
+      rows.push({
         metric,
         value: `${seconds.toFixed(1)} s, ${megabytes} MB`,
         target: '< 10 s, < 500 MB',
         isTargetMet: seconds < 10 && megabytes < 500,
-      };
-    });
+      });
+    }
+    return rows;
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -48,18 +49,4 @@ function writeLog(path, lines) {
     appendFileSync(path, text);
     size += text.length;
   }
-}
-
-/**
- * @param {string[]} args
- * @returns {NodeJS.ResourceUsage}
- */
-function runCli(...args) {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [...PRINT_USAGE_ON_EXIT, `${repositoryRoot}/src/dev/raftarium.mjs`, ...args],
-    { encoding: 'utf8', timeout: LONG_WAIT_MS },
-  );
-  if (status !== 0) throw new Error(`The CLI exited with ${status}.\n${stdout}${stderr}`);
-  return readUsage(stderr);
 }

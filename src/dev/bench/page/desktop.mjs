@@ -1,148 +1,147 @@
 // Measures frame times, main-thread work and worker message sizes in headless Chromium at 1440x900, without a GPU.
+import { pairRows, withBuilds } from '../harness/app-runner.mjs';
 import { SHORT_WAIT_MS, withTimeout } from '../harness/deadline.mjs';
-import { startPlaying, countDroppedFrames, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frame-times.mjs';
-import { measureApp } from '../harness/browser-runner.mjs';
+import { DESKTOP } from './devices.mjs';
+import { startPlaying, droppedFramePercent, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frame-times.mjs';
 
 export const title = 'Page, 1440x900, software rendering';
 
-const cases = [
+/** @typedef {import('playwright').Page} Page */
+/** @typedef {import('../harness/row.d.ts').BenchRow} BenchRow */
+
+/** The targets are for the main-thread work per frame, and for the largest message from the worker. */
+const CLUSTERS = [
   { servers: 5, maxWorkMs: 4, maxBytes: 32_000 },
   { servers: 25, maxWorkMs: 8, maxBytes: 40_000 },
   { servers: 51, maxWorkMs: 12, maxBytes: 50_000 },
 ];
+const SPEEDS = [1, 100];
 const SEEK_COUNT = 40;
-const VIEWPORT = { width: 1440, height: 900 };
 
-export async function measure() {
-  /** @type {import('../harness/row.d.ts').BenchRow[]} */
-  const rows = [];
-  for (const { servers, maxWorkMs, maxBytes } of cases) {
-    for (const speed of [1, 100]) {
-      const name = `${servers} servers, ${speed}x`;
-      const result = await measureApp(name, VIEWPORT, (page, url) => measurePlayback(page, url, servers, speed));
-      const droppedPercent = (100 * result.dropped) / (result.frames + result.dropped);
-      rows.push(
-        {
-          metric: `${name}, frame p95`,
-          value: `${result.p95.toFixed(1)} ms`,
-          target: '<= 17.5 ms',
-          isTargetMet: result.p95 <= 17.5,
-        },
-        {
-          metric: `${name}, dropped frames`,
-          value: `${droppedPercent.toFixed(1)}%`,
-          target: '<= 2%',
-          isTargetMet: droppedPercent <= 2,
-        },
-        {
-          metric: `${name}, main-thread work per frame`,
-          value: `${result.workMsPerFrame.toFixed(2)} ms`,
-          target: `<= ${maxWorkMs} ms`,
-          isTargetMet: result.workMsPerFrame <= maxWorkMs,
-        },
-        {
-          metric: `${name}, worker messages per frame, largest message`,
-          value: `${(result.messages / result.animationFrames).toFixed(2)}, ${(result.largest / 1000).toFixed(1)} kB`,
-          target: `<= 1, ${maxBytes / 1000} kB`,
-          isTargetMet: result.messages <= result.animationFrames + 1 && result.largest <= maxBytes,
-        },
-      );
+/** @param {import('../harness/options.mjs').BenchOptions} options */
+export function measure({ otherBuild }) {
+  return withBuilds(otherBuild, async (measureBuilds) => {
+    /** @type {BenchRow[]} */
+    const rows = [];
+    /** @param {string} name @param {(page: Page, url: string) => Promise<BenchRow[]>} measureRows */
+    async function addRows(name, measureRows) {
+      const pair = await measureBuilds(name, DESKTOP, (page, { url }) => measureRows(page, url));
+      for (const row of pairRows(pair)) rows.push({ ...row, metric: `${name}, ${row.metric}` });
     }
-  }
-  for (const { servers, maxWorkMs } of cases)
-    rows.push(await seekRow(servers), ...(await spaceTimeRows(servers, maxWorkMs)));
-  return rows;
+    for (const cluster of CLUSTERS) {
+      const name = `${cluster.servers} servers`;
+      for (const speed of SPEEDS) {
+        await addRows(`${name}, ${speed}x`, (page, url) => playbackRows(page, url, cluster, speed));
+        await addRows(`${name}, ${speed}x, space-time`, (page, url) => spaceTimeRows(page, url, cluster, speed));
+      }
+      await addRows(`${name}, timeline`, (page, url) => seekRows(page, url, cluster.servers));
+    }
+    return rows;
+  });
 }
 
 /**
- * Measures the frames from a click on the timeline until the page shows that moment.
- * @param {number} servers
+ * @param {Page} page
+ * @param {string} url
+ * @param {(typeof CLUSTERS)[number]} cluster
+ * @param {number} speed
  */
-async function seekRow(servers) {
-  const frameDelays = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, url) => {
-    await page.addInitScript(installSeekCounter);
-    await startPlaying(page, url, servers, 100);
-    await page.waitForTimeout(WARM_UP_MS);
-    await page.getByRole('button', { name: 'Pause' }).click();
-    const box = await page.getByRole('slider', { name: 'Time', exact: true }).boundingBox();
-    if (box === null) throw new Error('The timeline slider is not visible.');
-    /** @type {number[]} */
-    const frames = [];
-    for (let i = 0; i < SEEK_COUNT; i++) {
-      // Multiplying by 37 visits the positions in a scrambled order.
-      const fraction = 0.02 + (((i * 37) % SEEK_COUNT) / SEEK_COUNT) * 0.8;
-      // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
-      await page.evaluate('countFromNextPress()');
-      await page.mouse.click(box.x + fraction * box.width, box.y + box.height / 2);
-      const next = withTimeout(SHORT_WAIT_MS, 'the click on the timeline', page.evaluate('framesUntilClockChanges'));
-      frames.push(/** @type {number} */ (await next));
-    }
-    return frames.sort((a, b) => a - b);
-  });
-  const p95Delay = frameDelays[Math.floor(frameDelays.length * 0.95)] ?? Infinity;
-  return {
-    metric: `${servers} servers, delay from a timeline click to the update, p50 and p95`,
-    value: `${frameDelays[frameDelays.length >> 1]} and ${p95Delay} frames`,
-    target: '<= 2 frames',
-    isTargetMet: p95Delay <= 2,
-  };
+async function playbackRows(page, url, { servers, maxWorkMs, maxBytes }, speed) {
+  await page.addInitScript(installMessageCounter);
+  await startPlaying(page, url, servers, speed);
+  await page.waitForTimeout(WARM_UP_MS);
+  const { frames, workMsPerFrame } = await recordFrameTimes(page);
+  const { messages, animationFrames, largest } =
+    /** @type {{ messages: number, animationFrames: number, largest: number }} */ (
+      await withTimeout(SHORT_WAIT_MS, 'the worker’s messages', page.evaluate('measureMessages(1500)'))
+    );
+  const p95 = p95FrameTime(frames);
+  const droppedPercent = droppedFramePercent(frames);
+  return [
+    { metric: 'frame p95', value: `${p95.toFixed(1)} ms`, target: '<= 17.5 ms', isTargetMet: p95 <= 17.5 },
+    {
+      metric: 'dropped frames',
+      value: `${droppedPercent.toFixed(1)}%`,
+      target: '<= 2%',
+      isTargetMet: droppedPercent <= 2,
+    },
+    {
+      metric: 'main-thread work per frame',
+      value: `${workMsPerFrame.toFixed(2)} ms`,
+      target: `<= ${maxWorkMs} ms`,
+      isTargetMet: workMsPerFrame <= maxWorkMs,
+    },
+    {
+      metric: 'worker messages per frame, largest message',
+      value: `${(messages / animationFrames).toFixed(2)}, ${(largest / 1000).toFixed(1)} kB`,
+      target: `<= 1, ${maxBytes / 1000} kB`,
+      isTargetMet: messages <= animationFrames + 1 && largest <= maxBytes,
+    },
+  ];
 }
 
 /**
  * Measures frame times while the space-time diagram is playing.
- * @param {number} servers
- * @param {number} maxWorkMs the target for main-thread work per frame, in milliseconds
+ * @param {Page} page
+ * @param {string} url
+ * @param {(typeof CLUSTERS)[number]} cluster
+ * @param {number} speed
  */
-async function spaceTimeRows(servers, maxWorkMs) {
-  /** @type {import('../harness/row.d.ts').BenchRow[]} */
-  const rows = [];
-  for (const speed of [1, 100]) {
-    const name = `${servers} servers, ${speed}x, space-time`;
-    const { p95, workMsPerFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
-      await startPlaying(page, url, servers, speed);
-      // The E key opens the space-time diagram.
-      await page.keyboard.press('e');
-      await page
-        .getByRole('button', { name: /^Back to cluster/ })
-        .first()
-        .waitFor();
-      await page.waitForTimeout(WARM_UP_MS);
-      const { frames, seconds } = await recordFrameTimes(page);
-      return { p95: p95FrameTime(frames), workMsPerFrame: (seconds * 1000) / frames.length };
-    });
-    rows.push({
-      metric: `${name}: frame p95, main-thread work per frame`,
+async function spaceTimeRows(page, url, { servers, maxWorkMs }, speed) {
+  await startPlaying(page, url, servers, speed);
+  // The E key opens the space-time diagram.
+  await page.keyboard.press('e');
+  await page
+    .getByRole('button', { name: /^Back to cluster/ })
+    .first()
+    .waitFor();
+  await page.waitForTimeout(WARM_UP_MS);
+  const { frames, workMsPerFrame } = await recordFrameTimes(page);
+  const p95 = p95FrameTime(frames);
+  return [
+    {
+      metric: 'frame p95, main-thread work per frame',
       value: `${p95.toFixed(1)} ms, ${workMsPerFrame.toFixed(2)} ms`,
       target: `<= 17.5 ms, ${maxWorkMs} ms`,
       isTargetMet: p95 <= 17.5 && workMsPerFrame <= maxWorkMs,
-    });
-  }
-  return rows;
+    },
+  ];
 }
 
 /**
- * @param {import('playwright').Page} page
+ * Measures the frames from a click on the timeline until the page shows that moment.
+ * @param {Page} page
  * @param {string} url
  * @param {number} servers
- * @param {number} speed
  */
-async function measurePlayback(page, url, servers, speed) {
-  await page.addInitScript(installMessageCounter);
-  await startPlaying(page, url, servers, speed);
+async function seekRows(page, url, servers) {
+  await page.addInitScript(installSeekCounter);
+  await startPlaying(page, url, servers, 100);
   await page.waitForTimeout(WARM_UP_MS);
-  const { frames, seconds } = await recordFrameTimes(page);
-  const messageStats = /** @type {{ messages: number, animationFrames: number, largest: number }} */ (
-    await withTimeout(SHORT_WAIT_MS, 'the worker’s messages', page.evaluate('measureMessages(1500)'))
-  );
-  return {
-    frames: frames.length,
-    p95: p95FrameTime(frames),
-    dropped: countDroppedFrames(frames),
-    workMsPerFrame: (seconds * 1000) / frames.length,
-    messages: messageStats.messages,
-    animationFrames: messageStats.animationFrames,
-    largest: messageStats.largest,
-  };
+  await page.getByRole('button', { name: 'Pause' }).click();
+  const box = await page.getByRole('slider', { name: 'Time', exact: true }).boundingBox();
+  if (box === null) throw new Error('The timeline slider is not visible.');
+  /** @type {number[]} */
+  const frameDelays = [];
+  for (let i = 0; i < SEEK_COUNT; i++) {
+    // Multiplying by 37 visits the positions in a scrambled order.
+    const fraction = 0.02 + (((i * 37) % SEEK_COUNT) / SEEK_COUNT) * 0.8;
+    // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
+    await page.evaluate('countFromNextPress()');
+    await page.mouse.click(box.x + fraction * box.width, box.y + box.height / 2);
+    const next = withTimeout(SHORT_WAIT_MS, 'the click on the timeline', page.evaluate('framesUntilClockChanges'));
+    frameDelays.push(/** @type {number} */ (await next));
+  }
+  frameDelays.sort((a, b) => a - b);
+  const p95Delay = frameDelays[Math.floor(frameDelays.length * 0.95)] ?? Infinity;
+  return [
+    {
+      metric: 'delay from a click to the update, p50 and p95',
+      value: `${frameDelays[frameDelays.length >> 1]} and ${p95Delay} frames`,
+      target: '<= 2 frames',
+      isTargetMet: p95Delay <= 2,
+    },
+  ];
 }
 
 /** An init script that defines `countFromNextPress`, which counts the frames from a click until the clock changes. */

@@ -21,15 +21,21 @@ export async function startPlaying(page, url, servers, speed) {
 }
 
 /**
- * Records frame times for `MEASURE_MS`, and the seconds of main-thread work during that time.
+ * Records frame times, and the main-thread work during those frames.
  * @param {import('playwright').Page} page
  */
-export async function recordFrameTimes(page) {
+export async function recordFrameTimes(page, milliseconds = MEASURE_MS) {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
-  const secondsBefore = await taskSeconds(devtools);
-  const frames = await withTimeout(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, MEASURE_MS));
-  return { frames, seconds: (await taskSeconds(devtools)) - secondsBefore };
+  const before = await readClocks(devtools);
+  const frames = await withTimeout(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, milliseconds));
+  const after = await readClocks(devtools);
+  const workSeconds = after.taskSeconds - before.taskSeconds;
+  return {
+    frames,
+    workMsPerFrame: (workSeconds * 1000) / frames.length,
+    busyPercent: (100 * workSeconds) / (after.realSeconds - before.realSeconds),
+  };
 }
 
 /**
@@ -42,20 +48,22 @@ export function p95FrameTime(frames) {
 }
 
 /**
- * Counts dropped frames at 60 Hz: a frame that lasts n intervals has dropped n - 1 frames.
+ * Returns the percentage of dropped frames at 60 Hz: a frame that lasts n intervals has dropped n - 1 frames.
  * @param {readonly number[]} frames
  */
-export function countDroppedFrames(frames) {
-  return frames.reduce((sum, frame) => sum + Math.max(0, Math.round(frame / (1000 / 60)) - 1), 0);
+export function droppedFramePercent(frames) {
+  const dropped = frames.reduce((sum, frame) => sum + Math.max(0, Math.round(frame / (1000 / 60)) - 1), 0);
+  return (100 * dropped) / (frames.length + dropped);
 }
 
 /**
- * Returns the total duration of main-thread tasks so far, in seconds.
+ * Returns the real time, and the total duration of main-thread tasks so far.
  * @param {import('playwright').CDPSession} devtools
  */
-async function taskSeconds(devtools) {
-  const { metrics: list } = await devtools.send('Performance.getMetrics');
-  return list.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
+async function readClocks(devtools) {
+  const { metrics } = await devtools.send('Performance.getMetrics');
+  const valueOf = (/** @type {string} */ metric) => metrics.find(({ name }) => name === metric)?.value ?? NaN;
+  return { realSeconds: valueOf('Timestamp'), taskSeconds: valueOf('TaskDuration') };
 }
 
 /**

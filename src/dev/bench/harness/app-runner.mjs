@@ -1,0 +1,86 @@
+// Measures the built app in Chromium. In a paired run, it measures another build in alternation.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { runnerImport } from 'vite';
+import { launchChromium } from '../../browser/with-page.mjs';
+import { buildApp } from '../../build/app.mjs';
+import { repositoryRoot } from '../../setup/install.mjs';
+import { LONG_WAIT_MS, SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
+import { showProgress } from './progress.mjs';
+
+/**
+ * @typedef {object} Site
+ * @property {string} url
+ * @property {number[]} responseSizes the bytes in the body of each response during the current measurement
+ */
+
+/**
+ * Runs `measure` once for each build, in a page without a cache or stored data. `measure` must open the site itself.
+ * @typedef {<T>(
+ *   name: string,
+ *   device: import('playwright').BrowserContextOptions,
+ *   measure: (page: import('playwright').Page, site: Site) => Promise<T>,
+ * ) => Promise<{ own: T, other: T | undefined }>} MeasureBuilds
+ */
+
+/**
+ * Builds the app, and keeps its server and the browser running until `use` has finished.
+ * @template T
+ * @param {string | undefined} otherBuild
+ * @param {(measureBuilds: MeasureBuilds) => Promise<T>} use
+ * @returns {Promise<T>}
+ */
+export async function withBuilds(otherBuild, use) {
+  showProgress('Building the app');
+  await withTimeout(LONG_WAIT_MS, 'the app to build', buildApp());
+  const ownSite = await serveSite(`${repositoryRoot}/dist`);
+  const otherSite = otherBuild === undefined ? undefined : await serveSite(otherBuild);
+  const browser = await launchChromium();
+  try {
+    return await use(async (name, device, measure) => {
+      /** @param {Site} site @param {string} step */
+      async function measureSite(site, step) {
+        showProgress(step);
+        const page = await browser.newPage(device);
+        page.setDefaultTimeout(SHORT_WAIT_MS);
+        site.responseSizes.length = 0;
+        const result = await withTimeout(3 * SHORT_WAIT_MS, `the measurement “${step}”`, measure(page, site));
+        await page.close();
+        return result;
+      }
+      return {
+        own: await measureSite(ownSite, name),
+        other: otherSite && (await measureSite(otherSite, `${name} (other build)`)),
+      };
+    });
+  } finally {
+    await browser.close();
+    ownSite.close();
+    otherSite?.close();
+  }
+}
+
+/**
+ * Shows the other build's values as the references.
+ * @param {{ own: import('./row.d.ts').BenchRow[], other: import('./row.d.ts').BenchRow[] | undefined }} rows
+ */
+export const pairRows = ({ own, other }) => own.map((row, i) => ({ ...row, reference: other?.[i]?.value ?? '' }));
+
+/**
+ * Serves a build in the same way as the package does: with gzip and cache headers.
+ * @param {string} folder
+ */
+async function serveSite(folder) {
+  /** @type {{ module: typeof import('../../../cli/server/static-files.ts') }} */
+  const { module } = await runnerImport(`${repositoryRoot}/src/cli/server/static-files.ts`);
+  const respond = module.serveFiles(folder);
+  /** @type {number[]} */
+  const responseSizes = [];
+  const server = createServer((request, response) => {
+    respond(request, response);
+    responseSizes.push(Number(response.getHeader('content-length') ?? 0));
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return { url: `http://127.0.0.1:${port}/`, responseSizes, close: () => void server.close() };
+}

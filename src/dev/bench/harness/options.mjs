@@ -1,0 +1,77 @@
+// The benchmark's command line.
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+
+/**
+ * @typedef {object} BenchOptions
+ * @property {string | undefined} otherBuild the folder of a built site to measure in alternation with this one
+ * @property {number} rounds the number of first visits per device and build
+ */
+
+/** The parts in the order in which they run. The default ones must finish in five minutes on two cores. */
+export const PARTS = {
+  load: { file: 'page/load.mjs', isDefault: true },
+  phone: { file: 'page/phone.mjs', isDefault: true },
+  page: { file: 'page/desktop.mjs', isDefault: false },
+  'engine-node': { file: 'engine/engine-node.mjs', isDefault: false },
+  'engine-browser': { file: 'engine/engine-browser.mjs', isDefault: true },
+  'history-node': { file: 'history/history-node.mjs', isDefault: false },
+  'history-browser': { file: 'history/history-browser.mjs', isDefault: false },
+  linearizability: { file: 'linearizability/linearizability.mjs', isDefault: true },
+  search: { file: 'model-checker/model-checker.mjs', isDefault: true },
+  swarm: { file: 'swarm/swarm.mjs', isDefault: false },
+  logs: { file: 'logs/logs.mjs', isDefault: false },
+  classroom: { file: 'classroom/classroom.mjs', isDefault: false },
+};
+
+/** @typedef {keyof typeof PARTS} PartName */
+
+export const PART_NAMES = /** @type {PartName[]} */ (Object.keys(PARTS));
+const DEFAULT_PARTS = PART_NAMES.filter((name) => PARTS[name].isDefault);
+
+export const HELP = `Usage: npm run bench -- [part ...] [options]
+
+Default parts: ${DEFAULT_PARTS.join(', ')}
+Other parts: ${PART_NAMES.filter((name) => !PARTS[name].isDefault).join(', ')}
+
+Options:
+  --full               Run all parts
+  --against <folder>   In load, phone and page, alternate with another build of the site,
+                       such as the dist folder of another checkout
+  --rounds <n>         In load, report the medians of this many visits (default: 3)
+  -h, --help           Print help`;
+
+/**
+ * Throws an error that explains the first invalid argument.
+ * @param {readonly string[]} args
+ * @param {string} currentFolder
+ * @returns {BenchOptions & { parts: PartName[], wantsHelp: boolean }}
+ */
+export function readBenchOptions(args, currentFolder) {
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: {
+      full: { type: 'boolean', default: false },
+      against: { type: 'string' },
+      rounds: { type: 'string', default: '3' },
+      help: { type: 'boolean', short: 'h', default: false },
+    },
+  });
+  // `size` is the former name of `load`.
+  const names = positionals.map((name) => (name === 'size' ? 'load' : name));
+  const unknownName = names.find((name) => !Object.hasOwn(PARTS, name));
+  if (unknownName !== undefined) throw new Error(`Unknown part “${unknownName}”.`);
+  if (values.full && names.length > 0) throw new Error('Use either --full or the names of parts.');
+  if (!/^[1-9]\d*$/.test(values.rounds))
+    throw new Error(`--rounds must be a positive whole number, not “${values.rounds}”.`);
+  const otherBuild = values.against === undefined ? undefined : resolve(currentFolder, values.against);
+  // A checkout has an index.html too, but no assets.
+  if (otherBuild !== undefined && !['index.html', 'assets'].every((name) => existsSync(join(otherBuild, name))))
+    throw new Error(`--against: “${otherBuild}” is not a built site. Use the dist folder that “npm run build” writes.`);
+
+  const namedParts = PART_NAMES.filter((name) => values.full || names.includes(name));
+  const parts = namedParts.length > 0 ? namedParts : DEFAULT_PARTS;
+  return { parts, otherBuild, rounds: Number(values.rounds), wantsHelp: values.help };
+}

@@ -1,0 +1,13 @@
+// The devices that the page benchmarks emulate.
+
+export const DESKTOP = { viewport: { width: 1440, height: 900 } };
+export const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true };
+
+/**
+ * Slows the page's main thread to a quarter of its speed, like the processor of a cheap phone.
+ * @param {import('playwright').Page} page
+ */
+export async function throttleCpu(page) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+}

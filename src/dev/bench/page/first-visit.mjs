@@ -1,0 +1,76 @@
+// Measures a first visit: opening the bare URL, and watching the first election for ten seconds.
+import { droppedFramePercent, recordFrameTimes } from './frame-times.mjs';
+
+const VISIT_MS = 10_000;
+/** The page counts as playing from this time on. */
+const PLAYING_FROM_MS = 3000;
+/** The part of a task that exceeds this duration counts as blocking time. */
+const LONG_TASK_MS = 50;
+
+/**
+ * Times are in milliseconds since the navigation.
+ * @typedef {object} Visit
+ * @property {number} kilobytes
+ * @property {number} requests
+ * @property {number} firstPaint the first contentful paint
+ * @property {number} clusterShown
+ * @property {number} blockingTime the total after the first paint
+ * @property {number} busyPercent the time in main-thread tasks while playing
+ * @property {number} droppedPercent the dropped frames while playing
+ */
+
+/**
+ * @typedef {object} StartupTimes
+ * @property {number | undefined} firstPaint
+ * @property {number | undefined} clusterShown
+ * @property {{ start: number, end: number }[]} longTasks
+ */
+
+/**
+ * @param {import('playwright').Page} page
+ * @param {import('../harness/app-runner.mjs').Site} site
+ * @returns {Promise<Visit>}
+ */
+export async function measureFirstVisit(page, { url, responseSizes }) {
+  await page.addInitScript(recordStartupTimes);
+  const startTime = performance.now();
+  await page.goto(url, { waitUntil: 'commit' });
+  await page.waitForTimeout(PLAYING_FROM_MS - (performance.now() - startTime));
+  const { frames, busyPercent } = await recordFrameTimes(page, VISIT_MS - PLAYING_FROM_MS);
+  const { firstPaint, clusterShown, longTasks } = /** @type {StartupTimes} */ (await page.evaluate('startupTimes'));
+  if (firstPaint === undefined || clusterShown === undefined)
+    throw new Error(`The cluster did not appear within ${VISIT_MS / 1000} s.`);
+  const blockingTimes = longTasks.map(({ start, end }) =>
+    Math.max(0, end - Math.max(start, firstPaint) - LONG_TASK_MS),
+  );
+  return {
+    kilobytes: sum(responseSizes) / 1000,
+    requests: responseSizes.length,
+    firstPaint,
+    clusterShown,
+    blockingTime: sum(blockingTimes),
+    busyPercent,
+    droppedPercent: droppedFramePercent(frames),
+  };
+}
+
+/** @param {readonly number[]} values */
+const sum = (values) => values.reduce((total, value) => total + value, 0);
+
+/** An init script that defines `startupTimes`. */
+function recordStartupTimes() {
+  /** @type {StartupTimes} */
+  const startupTimes = { firstPaint: undefined, clusterShown: undefined, longTasks: [] };
+  Object.assign(window, { startupTimes });
+  new PerformanceObserver((list) => {
+    for (const { name, entryType, startTime, duration } of list.getEntries()) {
+      if (name === 'first-contentful-paint') startupTimes.firstPaint = startTime;
+      if (entryType === 'longtask') startupTimes.longTasks.push({ start: startTime, end: startTime + duration });
+    }
+  }).observe({ entryTypes: ['paint', 'longtask'] });
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector('[aria-label^="S5, "]')) return;
+    startupTimes.clusterShown = performance.now();
+    observer.disconnect();
+  }).observe(document, { childList: true, subtree: true });
+}

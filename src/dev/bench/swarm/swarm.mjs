@@ -1,0 +1,24 @@
+// Compares `raftarium swarm` on all cores with the same command on one.
+import { availableParallelism } from 'node:os';
+import { measureCli } from '../harness/node-process.mjs';
+import { showProgress } from '../harness/progress.mjs';
+
+export const title = 'Swarm, 1,000 seeds, Node';
+
+export async function measure() {
+  showProgress('Building the CLI');
+  await measureCli('--help');
+  showProgress('One core');
+  const oneCore = await measureCli('swarm', '--jobs', '1');
+  showProgress('All cores');
+  const allCores = await measureCli('swarm');
+  const isSame = allCores.stdout === oneCore.stdout;
+  return [
+    {
+      metric: `time on ${availableParallelism()} cores vs. one`,
+      value: `${allCores.seconds.toFixed(1)} s = ${(allCores.seconds / oneCore.seconds).toFixed(2)}x`,
+      reference: `${oneCore.seconds.toFixed(1)} s`,
+    },
+    { metric: 'output', value: isSame ? 'same' : 'different', target: 'same', isTargetMet: isSame },
+  ];
+}
