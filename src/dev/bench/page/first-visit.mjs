@@ -1,4 +1,5 @@
 // Measures a first visit: opening the bare URL, and watching the first election for ten seconds.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { droppedFramePercent, recordFrameTimes } from './frame-times.mjs';
 
 const VISIT_MS = 10_000;
@@ -34,8 +35,10 @@ const LONG_TASK_MS = 50;
 export async function measureFirstVisit(page, { url, responseSizes }) {
   await page.addInitScript(recordStartupTimes);
   const startTime = performance.now();
+  // A busy page starts recording late, so the downloads have their own timer.
+  const pendingDownloads = sleep(VISIT_MS).then(() => [...responseSizes]);
   await page.goto(url, { waitUntil: 'commit' });
-  await page.waitForTimeout(PLAYING_FROM_MS - (performance.now() - startTime));
+  await sleep(PLAYING_FROM_MS - (performance.now() - startTime));
   const { frames, busyPercent } = await recordFrameTimes(page, VISIT_MS - PLAYING_FROM_MS);
   const { firstPaint, clusterShown, longTasks } = /** @type {StartupTimes} */ (await page.evaluate('startupTimes'));
   if (firstPaint === undefined || clusterShown === undefined)
@@ -43,9 +46,10 @@ export async function measureFirstVisit(page, { url, responseSizes }) {
   const blockingTimes = longTasks.map(({ start, end }) =>
     Math.max(0, end - Math.max(start, firstPaint) - LONG_TASK_MS),
   );
+  const downloads = await pendingDownloads;
   return {
-    kilobytes: sum(responseSizes) / 1000,
-    requests: responseSizes.length,
+    kilobytes: sum(downloads) / 1000,
+    requests: downloads.length,
     firstPaint,
     clusterShown,
     blockingTime: sum(blockingTimes),
