@@ -3,8 +3,9 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
-import { PAGE_CHUNKS } from './src/dev/build/chunks.ts';
+import { compileHintFor, PAGE_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
+import { firstScreen } from './src/dev/build/first-screen.ts';
 import { simulatorCopy } from './src/dev/build/simulator-copy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { manual } from './src/dev/manual/plugin.ts';
@@ -14,9 +15,9 @@ import { filesWithFastTests, filesWithSlowTests } from './src/dev/testing/slow-f
 /** jsPDF imports these on demand, for features that the PDF export doesn't use. */
 const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
 
-const groupedChunks = (groups: Rolldown.CodeSplittingGroup[]): BuildEnvironmentOptions['rolldownOptions'] => ({
+const groupedChunks = (groups: Rolldown.CodeSplittingGroup[]): Rolldown.RolldownOptions => ({
   external: UNUSED_PACKAGES,
-  output: { codeSplitting: { groups } },
+  output: { codeSplitting: { groups }, postBanner: compileHintFor },
 });
 
 const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
@@ -28,7 +29,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [simulatorCopy, contentSecurityPolicy, manual(), serviceWorker()],
+  plugins: [simulatorCopy, contentSecurityPolicy, firstScreen, manual(), serviceWorker()],
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,

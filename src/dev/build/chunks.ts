@@ -8,6 +8,10 @@ import type { Rolldown } from 'vite';
  */
 export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'first', tags: ['$initial'] },
+  // `early.ts` imports these three, and the browser runs each of them in its own task.
+  { name: 'react-dom', test: /\/node_modules\/react-dom\/client\.js$/ },
+  { name: 'store', test: matching('ui/store/instance') },
+  { name: 'app', test: matching('ui/app/main') },
   // Slides share these with the logs and the timeline, which a student's poll page doesn't need.
   {
     name: 'drawing',
@@ -49,6 +53,13 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   },
   { name: 'image-export', test: matching('ui/components/image-export/(composition|files)') },
 ];
+
+/**
+ * Returns the comment that makes Chromium compile all of a chunk's functions in the background while it downloads. By
+ * default, it compiles each one on the main thread when it is first called. Only startup code calls enough of them.
+ */
+export const compileHintFor = ({ name }: Rolldown.RenderedChunk): string =>
+  ['store', 'react-dom', 'app'].includes(name) ? '//# allFunctionsCalledOnLoad' : '';
 
 /** Matches the source files with these paths, which are patterns without `src` and without an extension. */
 function matching(...paths: readonly string[]): RegExp {

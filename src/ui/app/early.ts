@@ -1,15 +1,47 @@
 /**
- * Runs before the rest of the app: checks that the browser is supported, and starts the simulation worker early. The
- * speaker notes window and a student's poll page need no worker.
+ * The page's entry point. It checks that the browser is supported, shows the first screen, starts the simulation worker
+ * and loads the app. The first paint waits for this file and its static imports, so keep them small.
  */
-import './early.css';
+import { browserEnvironment } from '../store/browser-environment.ts';
+import { holdPlayback } from '../store/playback-hold.ts';
 import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
+import { recordPendingInput } from './first-screen/pending-input.ts';
+import { revealFirstScreen } from './first-screen/reveal.ts';
+import { getNotesPresentation, isJoinLink } from './page-kind.ts';
 
 if (!('popover' in HTMLElement.prototype && 'canParse' in URL)) {
   document.getElementById('too-old')!.removeAttribute('popover');
   throw new Error('This browser is too old to run Raftarium.');
 }
 
-export const isJoinLink = (): boolean => /^#join([/?]|$)/i.test(window.location.hash);
+// A student's poll page replaces the whole app, so the page reloads to switch between them.
+const isJoinPage = isJoinLink();
+window.addEventListener('hashchange', (event) => {
+  if (isJoinLink() === isJoinPage) return;
+  event.stopImmediatePropagation();
+  window.location.reload();
+});
 
-if (!/[?&]speaker=/.test(window.location.search) && !isJoinLink()) prestartSimulationWorker();
+const isApp = !isJoinPage && getNotesPresentation() === undefined;
+// The development server and the single-file build have no first screen.
+const firstScreen = document.getElementById('first-screen');
+if (firstScreen && isApp && !browserEnvironment.isEmbeddedPage()) {
+  revealFirstScreen(firstScreen);
+  recordPendingInput(firstScreen);
+}
+if (isApp) prestartSimulationWorker();
+
+// Each import runs in its own task, so that a slow phone stays responsive, and the worker opens the run in the meantime.
+Promise.all([isApp && startStore(), import('react-dom/client'), import('./main.tsx')])
+  .then(([, { createRoot }, { showPage }]) => showPage(createRoot(document.getElementById('root')!)))
+  .catch((error: unknown) => {
+    firstScreen?.remove();
+    document.getElementById('load-failed')!.hidden = false;
+    reportError(error);
+  });
+
+async function startStore(): Promise<void> {
+  const { appStore } = await import('../store/instance.ts');
+  holdPlayback('page');
+  appStore.start();
+}

@@ -1,38 +1,41 @@
-import { isJoinLink } from './early.ts';
+/** Renders the page. `early.ts` loads this file, and starts the store. */
 import '../kit/tokens.css';
 import '../kit/base.css';
-import type { ReactNode } from 'react';
-import { createRoot } from 'react-dom/client';
+import './first-screen/first-screen.css';
+import { type ReactNode, startTransition, useEffect } from 'react';
+import type { Root } from 'react-dom/client';
+import { isEmptyHash } from '../../formats/link/empty-hash.ts';
+import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
-import { start } from '../store/index.ts';
+import { releasePlayback } from '../store/playback-hold.ts';
 import { App, ErrorBoundary } from './App.tsx';
 import { startBackgroundLoading } from './background-loading.ts';
+import { replayPendingInput } from './first-screen/pending-input.ts';
+import { getNotesPresentation, isJoinLink } from './page-kind.ts';
 
-const root = createRoot(document.getElementById('root')!);
-const show = (page: ReactNode) => root.render(<ErrorBoundary>{page}</ErrorBoundary>);
+const JoinPage = lazyComponent(async () => (await import('../views/join/JoinPage.tsx')).JoinPage);
 
-// A student's poll page replaces the whole app, so the page reloads to switch between them.
-const isJoinPage = isJoinLink();
-window.addEventListener('hashchange', (event) => {
-  if (isJoinLink() === isJoinPage) return;
-  event.stopImmediatePropagation();
-  window.location.reload();
-});
+export async function showPage(root: Root): Promise<void> {
+  const page = await preparePage();
+  // React splits a transition into short tasks.
+  startTransition(() => root.render(<ErrorBoundary>{page}</ErrorBoundary>));
+}
 
-if (isJoinPage) {
-  const JoinPage = lazyComponent(async () => (await import('../views/join/JoinPage.tsx')).JoinPage);
-  show(<JoinPage />);
-} else startApp();
+async function preparePage(): Promise<ReactNode> {
+  if (isJoinLink()) return <JoinPage />;
+  const presentationName = getNotesPresentation();
+  if (presentationName !== undefined)
+    return (await import('../views/notes-window/NotesWindow.tsx')).connectNotesWindow(presentationName);
+  // The first screen stays until the default run can replace it in one step. A link may need long downloads first.
+  if (isEmptyHash(window.location.hash)) await afterFirstPaint();
+  return <StartingApp />;
+}
 
-function startApp(): void {
-  // The speaker notes window loads this same page, with `?speaker=` and the name of its presentation.
-  const presentationName = /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
-  if (presentationName === undefined) {
-    show(<App />);
-    start();
+function StartingApp() {
+  useEffect(() => {
+    releasePlayback('page');
     startBackgroundLoading();
-  } else
-    void import('../views/notes-window/NotesWindow.tsx').then(({ connectNotesWindow }) =>
-      show(connectNotesWindow(presentationName)),
-    );
+    replayPendingInput();
+  }, []);
+  return <App />;
 }

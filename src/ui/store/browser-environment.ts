@@ -1,5 +1,5 @@
 /** The real browser's implementation of `StoreEnvironment`. */
-import { beforeNextDrawing } from '../kit/animation-loop.ts';
+import { requestPlaybackFrame } from './playback-hold.ts';
 import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
@@ -10,7 +10,7 @@ const RETURNING_VISITOR_KEYS = [WELCOME_CLOSED_KEY, 'raftarium.progress', 'rafta
 export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
-  onAnimationFrame: beforeNextDrawing,
+  onAnimationFrame: requestPlaybackFrame,
   setTimer(milliseconds, callback) {
     const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);

@@ -14,8 +14,8 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button, cx } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore } from '../../store/index.ts';
-import { Stage } from '../../views/stage/Stage.tsx';
 import { Logs, Timeline } from './deferred-views.ts';
+import { DeferredStage } from './DeferredStage.tsx';
 import { Frame, type FrameRegions, LoadingPlaceholder, useTimelineSize } from './Frame.tsx';
 import styles from './PlaygroundFrame.module.css';
 import { SheetHandle, type SheetSize } from './SheetHandle.tsx';
@@ -80,7 +80,7 @@ export function PlaygroundFrame({
     if (showsSpaceTime) return { stage: <SpaceTime /> };
     if (picture) return { stage: picture };
     if (logsPlacement === 'instead' && singleView === 'logs') return { stage: <Logs /> };
-    return { stage: <Stage />, logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs /> };
+    return { stage: <DeferredStage />, logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs /> };
   }
   const playback = { transport, timeline: showsTimeline && <Timeline /> };
   const sizes = { '--sheet-height': `${sheetHeight}px`, '--stacked-logs-height': `${STACKED_LOGS_HEIGHT}px` };

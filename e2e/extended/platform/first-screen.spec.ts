@@ -1,0 +1,76 @@
+import type { Page } from 'playwright/test';
+import { expect, test } from '../../support/test.ts';
+
+// The app bar and the welcome are in the HTML, and appear before the app has loaded.
+
+const welcome = (page: Page) => page.getByRole('complementary', { name: 'Welcome to Raftarium' });
+const cluster = (page: Page) => page.getByRole('button', { name: /^S5, / });
+
+/** Keeps the app's code from loading, and returns a function that lets it load. */
+async function delayApp(page: Page): Promise<() => void> {
+  let loadApp = () => {};
+  const isAllowed = new Promise<void>((resolve) => (loadApp = resolve));
+  await page.route(/\/(app|store|react-dom)-[^/]*\.js$/, (route) => isAllowed.then(() => route.continue()));
+  return loadApp;
+}
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.goto(url, { waitUntil: 'domcontentloaded' });
+  await page.evaluate(() => document.fonts.ready);
+}
+
+const positionsOf = (page: Page) =>
+  Promise.all(
+    [page.getByRole('banner'), page.getByRole('navigation', { name: 'Main' }), welcome(page)].map((part) =>
+      part.boundingBox(),
+    ),
+  );
+
+for (const [width, height] of [
+  [1440, 900],
+  [390, 844],
+] as const)
+  test(`at ${width} x ${height}, the app takes over without moving anything, and receives an early click`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const loadApp = await delayApp(page);
+    await open(page, './');
+    const positions = await positionsOf(page);
+    await page.getByRole('button', { name: 'Menu' }).click();
+
+    loadApp();
+    await expect(cluster(page)).toBeVisible();
+    expect(await positionsOf(page)).toEqual(positions);
+    await expect(page.getByRole('radio', { name: 'Dark' })).toBeAttached();
+  });
+
+test('the first screen shows only what this visitor will see', async ({ page }) => {
+  await delayApp(page);
+  // Each URL has a different query, so that it loads a new page.
+  for (const url of ['?embed', '?speaker=a', '?a#join']) {
+    await open(page, url);
+    await expect(page.getByRole('banner')).toBeHidden();
+  }
+
+  await open(page, '?b#figure-8');
+  await expect(page.getByRole('banner')).toBeVisible();
+  await expect(welcome(page)).toBeHidden();
+
+  await page.evaluate(() => {
+    localStorage.setItem('raftarium.tourOffered', 'answered');
+    localStorage.setItem('raftarium.preferences', '{"theme":"dark"}');
+  });
+  await open(page, './');
+  await expect(page.getByRole('banner')).toBeVisible();
+  await expect(welcome(page)).toBeHidden();
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+});
+
+test('a message appears if the app fails to load', async ({ page, pageErrors }) => {
+  await page.route(/\/app-[^/]*\.js$/, (route) => route.abort());
+  await page.goto('./');
+  await expect(page.getByRole('alert')).toHaveText(/failed to load/);
+  await expect(welcome(page)).toBeHidden();
+  pageErrors.length = 0;
+});

@@ -1,0 +1,52 @@
+/** A Vite plugin that renders the app bar and the welcome into index.html, so that they appear before the app has loaded. */
+import { build, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite';
+import { repositoryRoot } from '../setup/install.mjs';
+
+const PLACEHOLDER = '<!-- first screen -->';
+
+export const firstScreen: Plugin = {
+  name: 'first-screen',
+  apply: 'build',
+  transformIndexHtml: {
+    order: 'post',
+    async handler(html, { bundle = {} }) {
+      const markup = await renderFirstScreen();
+      return {
+        // The entry script applies the stored theme, so the browser must not paint before it has run.
+        html: html.replace('<script ', '<script blocking="render" ').replace(PLACEHOLDER, () => markup),
+        tags: styleSheetsOfApp(bundle).map(linkTo),
+      };
+    },
+  },
+};
+
+/** Bundles the components first, because Node can't import JSX or CSS modules. */
+async function renderFirstScreen(): Promise<string> {
+  const result = await build({
+    root: repositoryRoot,
+    configFile: false,
+    logLevel: 'warn',
+    // Rendering loads nothing on demand, so most of the app needn't be bundled.
+    plugins: [{ name: 'skip-lazy-code', enforce: 'pre', resolveDynamicImport: () => false }],
+    ssr: { noExternal: true },
+    build: { ssr: 'src/dev/build/first-screen-markup.tsx', write: false, copyPublicDir: false },
+  });
+  if (!('output' in result)) throw new Error('Expected the build of the first screen to produce a single bundle.');
+  const url = `data:text/javascript,${encodeURIComponent(result.output[0].code)}`;
+  return ((await import(url)) as { markup: string }).markup;
+}
+
+/** The first screen shares these with the app, which would otherwise load them only with its script. */
+function styleSheetsOfApp(bundle: Rolldown.OutputBundle): string[] {
+  return Object.values(bundle).flatMap((file) =>
+    file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith('/src/ui/app/App.tsx'))
+      ? [...(file.viteMetadata?.importedCss ?? [])]
+      : [],
+  );
+}
+
+const linkTo = (fileName: string): HtmlTagDescriptor => ({
+  tag: 'link',
+  attrs: { rel: 'stylesheet', crossorigin: true, href: `./${fileName}` },
+  injectTo: 'head',
+});

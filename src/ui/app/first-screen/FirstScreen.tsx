@@ -1,0 +1,41 @@
+import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
+import { LOADING_TEXT } from '../../components/headline/text.ts';
+import { cx } from '../../kit/controls/index.ts';
+import { AppBar } from '../../views/app-bar/AppBar.tsx';
+import { BottomNavigation } from '../../views/app-bar/BottomNavigation.tsx';
+import { Welcome } from '../../views/welcome/Welcome.tsx';
+import appStyles from '../App.module.css';
+import frameStyles from '../frame/Frame.module.css';
+import playgroundStyles from '../frame/PlaygroundFrame.module.css';
+
+/**
+ * The parts of the app that need no run, in the places where the app shows them. The build renders this component into
+ * index.html, and `reveal.ts` adapts it to the visitor. It never runs in the browser.
+ */
+export function FirstScreen() {
+  return (
+    <div id="first-screen" className={appStyles.workspace} hidden>
+      <div data-window="wide">
+        <AppBar showsNavigation />
+      </div>
+      <div data-window="narrow">
+        <AppBar showsNavigation={false} />
+      </div>
+      <div className={appStyles.content}>
+        <div className={cx(frameStyles.frame, playgroundStyles.playground)} data-layout="" data-panel-size="content">
+          <main>
+            <div className={frameStyles.region} data-region="headline">
+              <StatusHeadline term={0} text={LOADING_TEXT} detail="" />
+            </div>
+          </main>
+          <div className={cx(frameStyles.region, frameStyles.panel)} data-region="panel">
+            <Welcome />
+          </div>
+        </div>
+      </div>
+      <div data-window="narrow">
+        <BottomNavigation />
+      </div>
+    </div>
+  );
+}

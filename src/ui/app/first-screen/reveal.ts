@@ -1,0 +1,31 @@
+/** Adapts the first screen in index.html to this visitor, and shows it. */
+import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
+import { hasBottomSheet, layoutOf } from '../../geometry/frame-layout.ts';
+import { browserEnvironment } from '../../store/browser-environment.ts';
+
+export function revealFirstScreen(firstScreen: HTMLElement): void {
+  const hasLink = !isEmptyHash(browserEnvironment.getHash());
+  // A stored run may be offered in place of the welcome, which only the store can tell.
+  const showsWelcome = !hasLink && browserEnvironment.isFirstVisit() && readStored('run') === undefined;
+  firstScreen.querySelector<HTMLElement>('[data-region="panel"]')!.hidden = !showsWelcome;
+  // A link may lead to any page.
+  if (hasLink) for (const link of firstScreen.querySelectorAll('[aria-current]')) link.removeAttribute('aria-current');
+
+  const theme = readStored('preferences')?.['theme'];
+  if (theme === 'light' || theme === 'dark') document.documentElement.dataset['theme'] = theme;
+
+  const layout = layoutOf({ width: window.innerWidth, height: window.innerHeight });
+  const { dataset } = firstScreen.querySelector<HTMLElement>('[data-layout]')!;
+  dataset['layout'] = layout;
+  dataset['panel'] = hasBottomSheet(layout) ? 'sheet' : 'side';
+  firstScreen.hidden = false;
+}
+
+/** Ignores blocked storage and unreadable values, because the store reports those when it starts. */
+function readStored(key: string): Readonly<Record<string, unknown>> | undefined {
+  try {
+    return JSON.parse(browserEnvironment.storage().getItem(`raftarium.${key}`) ?? '') as Record<string, unknown>;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,6 @@
+/** The same HTML file is the app, a student's poll page or the speaker notes window, depending on the URL. */
+
+export const isJoinLink = (): boolean => /^#join([/?]|$)/i.test(window.location.hash);
+
+/** The name of the presentation that this window shows the notes of, if it is a speaker notes window. */
+export const getNotesPresentation = (): string | undefined => /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
