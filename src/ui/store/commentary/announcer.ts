@@ -9,6 +9,7 @@ import type { FramePublisher } from '../run/frames.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
+import type { WelcomeState } from '../welcome/state.ts';
 import type { CommentaryState } from './state.ts';
 import type * as AnnouncementText from './announcement-text.ts';
 
@@ -22,7 +23,7 @@ const MIN_INTERVAL_MS = 2500;
 /** The maximum number of events that wait to be announced. Older ones are only counted. */
 const MAX_PENDING_EVENTS = 32;
 
-type State = ViewState & RunState & CommentaryState;
+type State = ViewState & RunState & CommentaryState & WelcomeState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
@@ -37,6 +38,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
   /** The number of events at the time of the last announcement. */
   let announcedEventCount = 0;
   let announcedAt = -Infinity;
+  let announcedHeadline: string | undefined;
   let announcementText: typeof AnnouncementText | undefined;
 
   /** `getText` receives the state from the time of this call, even if the text module still has to load. */
@@ -47,6 +49,16 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     const { announcements } = getState();
     // A live region stays silent if its text doesn't change, so add a no-break space to repeat an announcement.
     setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });
+  }
+  /** Announces the headline if it has changed since the page opened, or since it was last announced. */
+  function announceHeadline(realTime: number): void {
+    const { headline, announcements } = getState();
+    const text = `${headline.text}. ${headline.detail}`;
+    announcedHeadline ??= text;
+    if (text === announcedHeadline || realTime - announcedAt < MIN_INTERVAL_MS) return;
+    announcedHeadline = text;
+    announcedAt = realTime;
+    setState({ announcements: { ...announcements, polite: text } });
   }
   function clearPending(frame: Frame): void {
     pendingEvents = [];
@@ -62,7 +74,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
   frames.onVerdict(announceVerdict);
   frames.onBeforeFrame((frame) => {
     const realTime = environment.realTime();
-    const { announcementLevel, playing, violations } = getState();
+    const { announcementLevel, playing, violations, isWelcomeOpen } = getState();
     // A full-state frame follows a jump, such as a seek or an undo, which makes earlier announcements obsolete.
     if (frame.isFullState) setState({ announcements: { polite: '', alert: '' } });
     announceVerdict(frame.clientVerdict);
@@ -73,6 +85,11 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     if (frame.isFullState) {
       if (announcementLevel !== 'off' && frame.recentEvents.length > 0)
         void announcePolitely((texts, state) => texts.jumpAnnouncement(state, frame));
+      return clearPending(frame);
+    }
+    // Events mention clients and rules, which the welcome hasn't introduced. A first visit then needs no event narration.
+    if (isWelcomeOpen && playing && announcementLevel === 'key') {
+      announceHeadline(realTime);
       return clearPending(frame);
     }
     // `recentEvents` is ordered newest first.

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { DEMO_WRITES } from '../run/demo-run.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import { findLeader, startTestStore } from '../testing/test-store.ts';
@@ -20,6 +20,15 @@ test('the demo opens with a leader and committed writes, and replicates the othe
   expect(state().run!.commands).toHaveLength(DEMO_WRITES.length);
   expect(state().branches).toHaveLength(1);
   expect([state().isWelcomeOpen, environment.hash]).toEqual([true, '']);
+});
+
+test('announces the headline while the demo plays, and events once the welcome is closed', async () => {
+  const { state, actions, advanceUntil } = await startFirstVisit();
+  await advanceUntil(({ announcements }) => announcements.polite !== '');
+  expect(state().announcements.polite).toMatch(/^S\d is the leader of term 1\. .*[Ee]ntry 4/);
+  actions.pause();
+  await actions.command('crash', { server: 2 });
+  await vi.waitFor(() => expect(state().announcements.polite).toMatch(/You crash S2/));
 });
 
 test('the user’s first command closes the welcome and ends the demo, and only that command counts as their work', async () => {
