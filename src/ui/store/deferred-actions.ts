@@ -9,6 +9,7 @@ export interface DeferredSliceLoader {
 }
 
 const ACTION_NAMES = [
+  'startWithLogs',
   // Saved scenarios
   'fetchSavedScenarios',
   'saveScenario',

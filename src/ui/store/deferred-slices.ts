@@ -6,6 +6,7 @@ import { createLessonPlayer, type LessonActions, type LessonPlayer } from './les
 import type { ProgressTracker } from './lessons/progress.ts';
 import { createQuiz, type QuizActions } from './lessons/quiz.ts';
 import { createSyllabus, type SyllabusActions } from './lessons/syllabus.ts';
+import { createInitialLogs, type InitialLogActions } from './lifecycle/initial-logs.ts';
 import type { RunCapture } from './lifecycle/run-capture.ts';
 import type { Runs } from './lifecycle/runs.ts';
 import { createRunHashWriter, type RunHashWriter } from './links/link-writer.ts';
@@ -28,6 +29,7 @@ import { createSavedScenarios, type SavedScenarioActions } from './storage/saved
 /** Each of these returns a promise or nothing, because it may have to wait for this module to load. */
 export interface DeferredActions
   extends
+    InitialLogActions,
     SavedScenarioActions,
     ScenarioActions,
     StoryEditorActions,
@@ -67,6 +69,7 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies): D
   const lessons = createLessonPlayer({ ...dependencies, scenarios });
   const writeRunHash = createRunHashWriter({ ...dependencies, scenarios });
   const actions: DeferredActions = {
+    ...createInitialLogs(dependencies),
     ...createSavedScenarios(dependencies.environment.storage),
     ...scenarios.actions,
     // Edits a scenario's story: its notes and questions.

@@ -1,6 +1,6 @@
 /** Sends the user's commands, such as "crash S3", to the simulator. */
 import type { CommandArgs } from '../../../sim/commands/params.ts';
-import { type CommandFunction, type CommandName, commandRejectionText } from '../../../sim/index.ts';
+import type { CommandFunction, CommandName, CommandRejection } from '../../../sim/index.ts';
 import type { SettingId } from '../../../sim/settings/settings.ts';
 import type { EventList } from '../commentary/event-list.ts';
 import type { HintActions } from '../commentary/hint.ts';
@@ -57,7 +57,7 @@ export function createCommands({
     const isLatestEventSelected = selection.kind === 'event' && selection.event === eventCount - 1;
     const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(serverCount) });
     if (!reply?.ok) return reply?.error.message ?? storeText.workerStopped;
-    if (reply.value.rejection !== null) return commandRejectionText(reply.value.rejection);
+    if (reply.value.rejection !== null) return describeRejection(reply.value.rejection);
     if (name === 'write' || name === 'read') reportRedirect(store, notices, reply.value.clientOperations ?? []);
     search.cancelTimeSearch();
     hint.dismissHint();
@@ -84,3 +84,9 @@ export function createCommands({
       getState().network.settings[setting] === value ? '' : command('setDial', { dial: setting, value }),
   };
 }
+
+const describeRejection = (rejection: CommandRejection): Promise<string> =>
+  import('../../../sim/commands/rejections.ts').then(
+    ({ commandRejectionText }) => commandRejectionText(rejection),
+    () => storeText.loadFailed,
+  );

@@ -1,18 +1,48 @@
-/** Builds a run that starts with logs from the log editor. */
+/** Opens a run that starts with logs from the log editor. */
 import type { Moment } from '../../../history/index.ts';
 import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { inferVotedFor } from '../../../sim/starting-logs/votes.ts';
 import type { InitialServer, Run } from '../../../sim/state/types.ts';
+import type { StoreEnvironment } from '../environment.ts';
+import type { Notices } from '../notices/notices.ts';
+import { toStoredRun } from '../run/stored-run.ts';
+import { storeText } from '../text.ts';
+import type { Runs } from './runs.ts';
 
-export interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log'> {
+interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log'> {
   readonly down: boolean;
+}
+
+export interface InitialLogActions {
+  /**
+   * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
+   */
+  startWithLogs(servers: readonly StartingServer[]): Promise<void>;
+}
+
+interface Dependencies {
+  readonly environment: Pick<StoreEnvironment, 'randomSeed'>;
+  readonly notices: Notices;
+  readonly runs: Pick<Runs, 'switchToPrebuiltRun'>;
+}
+
+export function createInitialLogs({ environment, notices, runs }: Dependencies): InitialLogActions {
+  return {
+    async startWithLogs(servers) {
+      const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
+      // `known` is the stored name for the end of the recorded part of the run.
+      const storedRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
+      const problem = await runs.switchToPrebuiltRun(storedRun);
+      if (problem !== '') notices.show('problem', storeText.runRejected(problem));
+    },
+  };
 }
 
 /**
  * The run has all rules enabled, regardless of the current run. `recordedEnd` is the moment after the `down` servers
  * have crashed.
  */
-export function createRunWithLogs(
+function createRunWithLogs(
   seed: number,
   servers: readonly StartingServer[],
 ): { readonly run: Run; readonly recordedEnd: Moment } {

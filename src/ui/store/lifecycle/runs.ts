@@ -15,7 +15,6 @@ import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
-import { createRunWithLogs, type StartingServer } from './initial-logs.ts';
 import type { PreviousRun } from './previous-run.ts';
 import type { RunCapture } from './run-capture.ts';
 import type { LifecycleState } from './state.ts';
@@ -24,10 +23,6 @@ export interface RunActions {
   newRun(changes: { readonly seed?: number; readonly servers?: number }): void;
   restartWithSameSeed(): void;
   restartWithNewSeed(): void;
-  /**
-   * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
-   */
-  startWithLogs(servers: readonly StartingServer[]): Promise<void>;
   /** Reopens the run that was saved during the user's last visit. */
   continuePreviousRun(): void;
   discardPreviousRun(): void;
@@ -183,12 +178,6 @@ export function createRuns({
     newRun: (changes) => void restart({ seed: environment.randomSeed(), ...changes }),
     restartWithSameSeed: () => void restart({}),
     restartWithNewSeed: () => void restart({ seed: environment.randomSeed() }),
-    async startWithLogs(servers) {
-      const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
-      // `known` is the stored name for the end of the recorded part of the run.
-      prebuiltRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
-      await switchOrReport(prebuiltRun, false);
-    },
     continuePreviousRun() {
       const storedRun = previousRun.get();
       previousRun.discard();
