@@ -46,14 +46,12 @@ export const CLIENT_COMMANDS = [
       },
       CLIENT_PARAM,
     ],
-    help: 'A client sends a command that changes the key-value store. Unless you choose a server, the client has to find the leader. It relies on the last response that it received, or else it guesses.',
     sentence: (args) => {
       const recipient = args.target === 0 ? 'the server that it believes is the leader' : `S${args.target}`;
       return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${writeText(args)} to ${recipient}.`;
     },
     summary: () => 'Client write',
     shortSummary: (args) => writeText(args),
-    consequence: 'The client waits for a response.',
   }),
   defineCommand({
     id: 'read',
@@ -67,12 +65,10 @@ export const CLIENT_COMMANDS = [
       { name: 'target', type: 'target', label: 'Target server', meaningOfZero: 'a server that the client chooses' },
       CLIENT_PARAM,
     ],
-    help: 'A client requests the value of a key. The read mode determines whether the result can be stale.',
     sentence: ({ key, way: readMode, target, client = FIRST_CLIENT }) =>
       `C${client} reads ${key}${target === 0 ? '' : ` from S${target}`}${isReadModeId(readMode) ? ` in “${readModeOf(readMode).label}” mode` : ''}.`,
     summary: () => 'Client read',
     shortSummary: ({ key }) => `get ${key}`,
-    consequence: 'The client waits for a response.',
   }),
   defineCommand({
     id: 'cutClient',
@@ -83,14 +79,12 @@ export const CLIENT_COMMANDS = [
     params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Servers', mayBeEmpty: true }],
     // With an empty list, the command reconnects the client, so it is not a fault.
     heals: ({ servers }) => servers.length === 0,
-    help: 'Blocks all messages between the client and the servers that you choose. The client can still reach every other server.',
     sentence: ({ client = FIRST_CLIENT, servers }) =>
       servers.length === 0
         ? `You reconnect C${client} to all servers.`
         : `You disconnect C${client} from ${serverNames(servers)}.`,
     summary: ({ client = FIRST_CLIENT, servers }) =>
       `C${client} ${servers.length === 0 ? 'reconnected' : 'disconnected'}`,
-    consequence: 'The client is not notified of the change.',
     glyph: 'cut',
   }),
 ] as const;

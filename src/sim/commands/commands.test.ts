@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { COMMAND_HELP } from './help.ts';
 import {
   advanceTo,
   type CommandArgs,
@@ -30,7 +31,7 @@ describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (defi
   test('has text, and parameters that forms can show', () => {
     const { id, label } = definition;
     expect(label).toMatch(/^[A-Z][a-z ]+$/);
-    expect(definition.help).toMatch(/^[A-Z].*\.$/);
+    expect(COMMAND_HELP[id]).toMatch(/^[A-Z].*\.$/);
     expect(commandSentence(id, randomArgs(settledWorld(), definition, random))).toMatch(/^(You|A client|C\d+) .*\.$/);
     expect(new Set(definition.params.map(({ name }) => name)).size).toBe(definition.params.length);
   });

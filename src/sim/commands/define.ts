@@ -1,6 +1,6 @@
 /**
  * The definition of a command: its name, parameters and text. Menus, forms, keyboard shortcuts, validation, narration and
- * random runs are all derived from it. The code that executes a command is in `../command-handlers`.
+ * random runs are all derived from it. Its help text is in `help.ts`, and the code that executes it in `../command-handlers`.
  */
 import type { Index, RoleName, ServerId } from '../../raft/core/types.ts';
 import type { ArgsOf, CommandArgs, CommandParam } from './params.ts';
@@ -63,16 +63,12 @@ export interface CommandDefinition<
   readonly params: Params;
   /** Validates the arguments together, after each has passed by itself. Returns an error sentence or null. */
   validateArgs?(args: Args): string | null;
-  /** What the command does, in one or two sentences. */
-  readonly help: string;
   /** Its sentence in the event list. `message` is the name of the message that it applies to, if any. */
   sentence(args: Args, message: string): string;
   /** A few words, used as the name of a branch. */
   summary(args: Args, message: string): string;
   /** Its label above the timeline. Defaults to `summary`. */
   shortSummary?(args: Args): string;
-  /** A sentence about its effect; '' if `sentence` says enough. */
-  readonly consequence: string;
   /** Its icon above the timeline. Defaults to a plain mark. */
   readonly glyph?: Glyph;
   /** Whether menus offer it for this target. Defaults to true. Its handler can still reject it. */

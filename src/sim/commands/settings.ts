@@ -29,11 +29,9 @@ export const SETTING_COMMANDS = [
       { name: 'value', type: 'integer', label: 'Value', min: 0, max: Math.max(...SETTINGS.map(({ max }) => max)) },
     ],
     validateArgs: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
-    help: 'Changes a setting for the rest of the run. Messages that are already in flight are not affected.',
     sentence: ({ dial: settingId, value }) =>
       `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)}.`,
     summary: () => 'Setting changed',
-    consequence: 'The new value applies from now on.',
   }),
   defineCommand({
     id: 'setClientDial',
@@ -58,11 +56,9 @@ export const SETTING_COMMANDS = [
       },
     ],
     validateArgs: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
-    help: 'Gives one client its own request rate, timeout or retry limit, until you change that setting for all clients.',
     sentence: ({ client = FIRST_CLIENT, dial: settingId, value }) =>
       `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)} for C${client}.`,
     summary: () => 'Setting changed',
-    consequence: 'The new value applies from now on.',
   }),
   defineCommand({
     id: 'setClock',
@@ -70,11 +66,9 @@ export const SETTING_COMMANDS = [
     subject: 'clock',
     shortcut: '',
     params: [{ name: 'clock', type: 'choice', label: 'Clock', choices: ['manual', 'auto'], default: 'manual' }],
-    help: 'With the manual clock, nothing happens until you choose the next event. When you switch back to the automatic clock, waiting messages and timers are rescheduled.',
     sentence: ({ clock }) =>
       clock === 'manual' ? 'You switch to the manual clock.' : 'You switch to the automatic clock.',
     summary: ({ clock }) => (clock === 'manual' ? 'Manual clock' : 'Automatic clock'),
-    consequence: '',
   }),
   defineCommand({
     id: 'setOption',
@@ -85,10 +79,8 @@ export const SETTING_COMMANDS = [
       { name: 'option', type: 'choice', label: 'Option', choices: OPTION_IDS, default: OPTION_IDS[0]! },
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on' },
     ],
-    help: 'Turns a protocol option on or off at every server. The five safety properties never depend on an option, but options can affect availability and the guarantees that clients get.',
     sentence: ({ option, state }) => `You turn ${state} the ${optionOf(option).label} option.`,
     summary: ({ option, state }) => `${optionOf(option).label} ${state}`,
-    consequence: '',
   }),
   defineCommand({
     id: 'setPreset',
@@ -98,10 +90,8 @@ export const SETTING_COMMANDS = [
     params: [
       { name: 'preset', type: 'choice', label: 'Preset', choices: PRESETS.map(({ id }) => id), default: PRESETS[0].id },
     ],
-    help: 'Sets several options to match the ones used in the Raft paper, in etcd or in hashicorp/raft. A preset sets only these options, and is not a full model of a real system.',
     sentence: ({ preset }) => `You choose the ${presetNamed(preset).label} preset.`,
     summary: ({ preset }) => `Preset: ${presetNamed(preset).label}`,
-    consequence: '',
   }),
   defineCommand({
     id: 'setReads',
@@ -109,11 +99,9 @@ export const SETTING_COMMANDS = [
     subject: 'option',
     shortcut: '',
     params: [{ name: 'way', type: 'choice', label: 'Read mode', choices: READ_MODE_IDS, default: DEFAULT_READ_MODE }],
-    help: 'Sets the read mode of all clients. Choosing lease reads also turns on leader leases, leader stickiness and CheckQuorum.',
     sentence: ({ way: readMode }) =>
       `You set the read mode to “${readModeOf(readMode).label}”${readMode === 'lease' ? ', with leader leases, leader stickiness and CheckQuorum turned on' : ''}.`,
     summary: ({ way: readMode }) => `Read mode: ${readModeOf(readMode).label}`,
-    consequence: '',
   }),
   defineCommand({
     id: 'setRule',
@@ -124,11 +112,9 @@ export const SETTING_COMMANDS = [
       { name: 'rule', type: 'choice', label: 'Rule', choices: MUTANT_IDS, default: MUTANT_IDS[0]! },
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', nonDefaultIsFault: true },
     ],
-    help: 'Turning off a rule can break Raft’s guarantees, which shows why the rule is needed.',
     sentence: ({ rule, state }) => `You turn ${state} the ${disabledRuleName(rule)}.`,
     summary: ({ rule, state }) => `Rule ${state}: ${MUTANTS[rule].requirementName}`,
     shortSummary: ({ state }) => `Rule ${state}`,
-    consequence: '',
   }),
 ] as const;
 

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_SETTINGS, findSetting, formatSetting, SETTINGS } from '../index.ts';
+import { SETTING_HELP } from './help.ts';
 import { settingProblem, settingsProblem } from './settings.ts';
 
 describe.each(SETTINGS)('the setting $id', (setting) => {
   test('has text, a range, and a default within it', () => {
     expect(setting.label).toMatch(/^[A-Z][a-z, ]+$/);
-    expect(setting.description).toMatch(/^[A-Z].*\.$/);
+    expect(SETTING_HELP[setting.id]).toMatch(/^[A-Z].*\.$/);
     for (const value of [setting.min, setting.default, setting.max]) expect(settingProblem(setting, value)).toBeNull();
     expect((setting.default - setting.min) % setting.step).toBe(0);
     expect(DEFAULT_SETTINGS[setting.id]).toBe(setting.default);

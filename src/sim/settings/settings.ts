@@ -14,8 +14,6 @@ interface Definition {
   readonly max: number;
   readonly step: number;
   readonly default: number;
-  /** What the setting controls. */
-  readonly description: string;
   /**
    * Set if the setting was added after the first release. It is hashed only when changed, so older runs keep their
    * hashes.
@@ -38,7 +36,6 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 5 * MS,
-    description: 'The minimum time that a message takes to reach its destination.',
   },
   {
     id: 'jitter',
@@ -48,7 +45,6 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 5 * MS,
-    description: 'The maximum random delay added to each message. With jitter, messages can arrive out of order.',
   },
   {
     id: 'loss',
@@ -58,7 +54,6 @@ export const SETTINGS = [
     max: 1000,
     step: 10,
     default: 0,
-    description: 'The percentage of messages that the network drops.',
   },
   {
     id: 'duplication',
@@ -68,7 +63,6 @@ export const SETTINGS = [
     max: 1000,
     step: 10,
     default: 0,
-    description: 'The percentage of messages between servers that are delivered twice.',
   },
   {
     id: 'electionTimeoutMin',
@@ -78,7 +72,6 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 150 * MS,
-    description: 'The shortest time that a follower waits to hear from a leader before it starts an election.',
   },
   {
     id: 'electionTimeoutMax',
@@ -88,7 +81,6 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 300 * MS,
-    description: 'Each election timeout is chosen at random between the minimum and this maximum.',
   },
   {
     id: 'heartbeatInterval',
@@ -98,7 +90,6 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 75 * MS,
-    description: 'The time between the heartbeats that a leader sends to each follower.',
   },
   {
     id: 'diskLatency',
@@ -108,8 +99,6 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 0,
-    description:
-      'The time that a disk write takes. A message that depends on a write is not sent until the write finishes. If the server crashes, its unfinished writes are lost.',
   },
   {
     id: 'timerJitter',
@@ -119,7 +108,6 @@ export const SETTINGS = [
     max: 100 * MS,
     step: 10,
     default: 0,
-    description: 'The maximum random delay added to each timer, to model imprecise clocks and schedulers.',
   },
   {
     id: 'writeRate',
@@ -129,7 +117,6 @@ export const SETTINGS = [
     max: 100,
     step: 1,
     default: 0,
-    description: 'The rate at which each client sends writes automatically.',
     addedAfterFirstRelease: true,
     scope: 'eachClient',
   },
@@ -141,8 +128,6 @@ export const SETTINGS = [
     max: 10_000,
     step: 1,
     default: 0,
-    description:
-      'The number of entries that a server applies before it takes its next snapshot. A value of 0 turns off automatic snapshots.',
     addedAfterFirstRelease: true,
   },
   {
@@ -153,7 +138,6 @@ export const SETTINGS = [
     max: MAX_CLIENTS,
     step: 1,
     default: 1,
-    description: 'The number of clients that send requests to the cluster.',
     addedAfterFirstRelease: true,
     scope: 'clients',
   },
@@ -165,7 +149,6 @@ export const SETTINGS = [
     max: 100,
     step: 1,
     default: 0,
-    description: 'The rate at which each client sends reads automatically. Slow responses lower the actual rate.',
     addedAfterFirstRelease: true,
     scope: 'eachClient',
   },
@@ -177,7 +160,6 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: 10 * MS,
     default: 1000 * MS,
-    description: 'The time that a client waits for a response before its request times out.',
     addedAfterFirstRelease: true,
     scope: 'eachClient',
   },
@@ -189,8 +171,6 @@ export const SETTINGS = [
     max: 10,
     step: 1,
     default: 0,
-    description:
-      'The maximum number of times that a client resends a write whose outcome is unknown. Retrying is safe only with client sessions.',
     addedAfterFirstRelease: true,
     scope: 'eachClient',
   },
@@ -202,8 +182,6 @@ export const SETTINGS = [
     max: 100,
     step: 1,
     default: 50,
-    description:
-      'The maximum number of client sessions that servers keep. When a new session would exceed the limit, the least recently used session expires.',
     addedAfterFirstRelease: true,
     scope: 'clients',
   },
@@ -215,8 +193,6 @@ export const SETTINGS = [
     max: 4000,
     step: 10,
     default: 100,
-    description:
-      'The leader shortens its lease to allow for clock drift. The lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',
     addedAfterFirstRelease: true,
     scope: 'clients',
   },

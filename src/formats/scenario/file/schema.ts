@@ -5,6 +5,8 @@
  * A verb is a step that exists only in scenario files, such as `campaign`, as opposed to a simulator command.
  */
 import * as v from 'valibot';
+import { COMMAND_HELP } from '../../../sim/commands/help.ts';
+import { SETTING_HELP } from '../../../sim/settings/help.ts';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
@@ -59,10 +61,10 @@ const NEW_SERVER_PARAM = {
 } as const;
 /** The commands and verbs that a step's `do` field can name. */
 export const STEP_KINDS: readonly StepKind[] = [
-  ...COMMANDS.map(({ id, params, help }) => ({
+  ...COMMANDS.map(({ id, params }) => ({
     id,
     params: id === 'addServer' ? [NEW_SERVER_PARAM, ...params] : params,
-    help,
+    help: COMMAND_HELP[id],
   })),
   ...(VERBS as readonly ScenarioVerb[]),
 ];
@@ -213,9 +215,9 @@ const UNIT_SUFFIXES = {
 const settingsSchema = objectSchema(
   '“settings”',
   Object.fromEntries(
-    SETTINGS.map(({ id, label, unit, min, max, description }) => {
+    SETTINGS.map(({ id, label, unit, min, max }) => {
       const value = unit === 'ms' ? durationSettingSchema(label, min, max) : integerSchema(label, min, max);
-      return [id, optional(withDescription(`${description}${UNIT_SUFFIXES[unit]}`, value))];
+      return [id, optional(withDescription(`${SETTING_HELP[id]}${UNIT_SUFFIXES[unit]}`, value))];
     }),
   ),
 );

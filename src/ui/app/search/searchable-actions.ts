@@ -1,4 +1,5 @@
 /** The actions that the search dialog offers. Choosing one runs it, or opens the panel or dialog that contains it. */
+import { COMMAND_HELP, SETTING_HELP } from '../../../narration/index.ts';
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { startTour } from '../../components/tour/start-tour.ts';
@@ -50,15 +51,15 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     return [{ id: actionName, ...details, run: () => triggerShortcut(key) }];
   });
   const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {
-    const { id, label, help, shortcut } = command;
+    const { id, label, shortcut } = command;
     const run = handlerFor(command, hasPanel);
     if (run === null || COVERED_ELSEWHERE.includes(id)) return [];
-    return [{ id, title: label, help, shortcutKey: shortcut && formatChord(shortcut, isMac), run }];
+    return [{ id, title: label, help: COMMAND_HELP[id], shortcutKey: shortcut && formatChord(shortcut, isMac), run }];
   });
-  const settings = catalog.settings.map(({ id, label, description: help }): SearchableAction => ({
+  const settings = catalog.settings.map(({ id, label }): SearchableAction => ({
     id,
     title: label,
-    help,
+    help: SETTING_HELP[id],
     shortcutKey: '',
     run: () => actions.openSetting(id),
   }));

@@ -58,8 +58,6 @@ interface LinkCommand {
   readonly command: CommandName;
   readonly args: Readonly<Record<string, number>>;
   readonly label: string;
-  readonly shortcutKey: string;
-  readonly help: string;
 }
 
 /**
@@ -69,13 +67,13 @@ interface LinkCommand {
 export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkCommand[] {
   return catalog.commands
     .filter(({ subject }) => subject === 'link')
-    .flatMap(({ id, label, shortcut, help, params }) => {
+    .flatMap(({ id, label, params }) => {
       const variants = params.some(({ name }) => name === 'from')
         ? [forDirection(label, a, b), forDirection(label, b, a)]
         : [{ label, args: { a, b } }];
       return variants
         .filter(({ args }) => isOfferedForLink(id, network, args))
-        .map(({ label, args }) => ({ command: id, shortcutKey: shortcut, help, label, args }));
+        .map(({ label, args }) => ({ command: id, label, args }));
     });
 }
 

@@ -1,5 +1,6 @@
 /** The actions that both the row of buttons and the menu offer. */
 import { greatest, range } from 'd3';
+import { COMMAND_HELP } from '../../../narration/index.ts';
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import { actions, type CatalogCommand, MAX_CLIENTS, type NetworkState } from '../../store/index.ts';
 import { commandsForLink, findCommand, findMissingParameter, isDirectionCut } from '../commands/available-commands.ts';
@@ -22,9 +23,9 @@ export const canOpenPages = (context: ActionContext): boolean => isFullApp(conte
 
 /** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
 export function commandAction(command: CatalogCommand, args: CommandArgs, serverCount: number): SelectionAction {
-  const { id, label, help, shortcut } = command;
+  const { id, label, shortcut } = command;
   const missing = findMissingParameter(command, args);
-  const action = { id, label, help, shortcut };
+  const action = { id, label, help: COMMAND_HELP[id], shortcut };
   if (!missing) return { ...action, effect: commandEffect(id, args) };
   if (missing.type !== 'server') return { ...action, effect: { kind: 'amount', command, args } };
   const choices = allServers(serverCount)

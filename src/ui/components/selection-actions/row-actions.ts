@@ -1,5 +1,6 @@
 /** The buttons for a selection. Each kind of target always has the same number of them, in the same order. */
 import type { ComponentType } from 'react';
+import { COMMAND_HELP } from '../../../narration/index.ts';
 import type { CommandName } from '../../../sim/index.ts';
 import { icons } from '../../kit/controls/index.ts';
 import { actions, type ServerState } from '../../store/index.ts';
@@ -112,7 +113,7 @@ function linkRow(from: number, to: number, context: ActionContext): RowAction[] 
       id,
       label,
       Icon,
-      help: findCommand(id)!.help,
+      help: COMMAND_HELP[id],
       disabledReason: choices.length === 0 ? whyNotOffered : '',
       effect: choices[0]?.effect.kind === 'commands' ? choices[0].effect : choice,
     };

@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { SETTING_HELP } from '../../../narration/index.ts';
 import type { Violation } from '../../../sim/state/types.ts';
 import { catalog, type State } from '../../store/index.ts';
 import { sampleState, sampleServers } from '../../testing/scene.ts';
@@ -146,7 +147,9 @@ describe('the client settings', () => {
 
   test('shows every read mode, client setting and client option', () => {
     const settings = [
-      ...catalog.settings.filter(({ scope: settingScope }) => settingScope),
+      ...catalog.settings
+        .filter(({ scope: settingScope }) => settingScope)
+        .map(({ id }) => ({ description: SETTING_HELP[id] })),
       ...catalog.options
         .filter(({ group }) => group === 'clients')
         .map(({ label, help }) => ({ label, description: help })),

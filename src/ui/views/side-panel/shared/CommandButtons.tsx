@@ -1,5 +1,6 @@
 import { range } from 'd3';
 import { type ComponentProps, useState } from 'react';
+import { COMMAND_HELP } from '../../../../narration/index.ts';
 import type { CommandArgs } from '../../../../sim/commands/params.ts';
 import type { CommandFunction } from '../../../../sim/index.ts';
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
@@ -38,7 +39,7 @@ export function CommandButtons({ label, commands, args }: Props) {
       {sortByLabelLength(commands).map((item) => (
         <Button
           key={item.id}
-          title={item.help}
+          title={COMMAND_HELP[item.id]}
           aria-expanded={findMissingParameter(item, args) ? openCommandId === item.id : undefined}
           onClick={() => {
             if (findMissingParameter(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
@@ -123,7 +124,7 @@ function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof Amount
   return (
     <div ref={focusField} className={styles.inlineForm}>
       <AmountForm command={command} args={args} onDone={handleDone} />
-      <PanelNote size="small">{command.help}</PanelNote>
+      <PanelNote size="small">{COMMAND_HELP[command.id]}</PanelNote>
     </div>
   );
 }

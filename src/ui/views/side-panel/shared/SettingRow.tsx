@@ -2,7 +2,7 @@ import { memo, useEffect, useRef, useState } from 'react';
 import type { SettingId, Settings } from '../../../../sim/settings/settings.ts';
 import { NumberField, Slider } from '../../../kit/controls/index.ts';
 import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/slider-scale.ts';
-import { formatPerMille, formatDuration } from '../../../../narration/index.ts';
+import { SETTING_HELP, formatPerMille, formatDuration } from '../../../../narration/index.ts';
 import type { SettingDefinition } from '../../../../sim/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
@@ -105,7 +105,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
           />
         }
       />
-      <PanelNote size="small">{setting.description}</PanelNote>
+      <PanelNote size="small">{SETTING_HELP[setting.id]}</PanelNote>
       {effectNote && <p className={styles.verdict}>{effectNote}</p>}
       <RejectionMessage text={problem} />
     </div>

@@ -1,0 +1,54 @@
+import type { CommandName } from '../../sim/index.ts';
+
+/** A sentence about each command's effect; '' if the command's own sentence says enough. */
+export const COMMAND_CONSEQUENCES: Readonly<Record<CommandName, string>> = {
+  crash: 'The server keeps only the state that it has written to disk.',
+  restart: 'The server comes back as a follower and loads any state that is on its disk.',
+  pause: 'The server keeps all its state, and incoming messages are queued until it resumes.',
+  resume: 'The server continues where it left off.',
+  timeout: 'The server’s election timer expires immediately.',
+  heartbeat: 'The leader sends AppendEntries to every follower immediately.',
+  completeWrite: 'The server can now send any messages that were waiting for this write.',
+  compact: 'As leader, the server sends the snapshot to any follower that needs a compacted entry.',
+  transfer: 'The leader accepts no new commands until the transfer completes or an election timeout passes.',
+  checkQuorum: 'The leader steps down unless it has heard from a majority since its last check.',
+  silence:
+    'If this server is a follower, leader stickiness no longer prevents it from voting. If it is a leader that is adding a server, it concludes that the current catch-up round has taken too long.',
+  stall: 'The server’s clock keeps running, and incoming messages are queued until the server resumes.',
+  drift: 'All of the server’s timers run at the new speed.',
+
+  promote: 'The server must catch up with the leader’s log before it becomes a voter.',
+  demote: 'A learner receives every entry but doesn’t count toward a majority.',
+  replaceServer: 'The leader adds the new server before it removes the old one (dissertation §4.4).',
+  removeServer: 'The server leaves the cluster when the leader completes the membership change.',
+  addServer: 'The new server starts with an empty log.',
+  changeMembers: 'Any new voters must first catch up with the leader’s log.',
+
+  write: 'The client waits for a response.',
+  read: 'The client waits for a response.',
+  cutClient: 'The client is not notified of the change.',
+
+  cut: 'The two servers can no longer send messages to each other.',
+  cutOneWay: 'Messages in the opposite direction are not affected.',
+  flakyLink: 'Only messages sent from now on are affected.',
+  slowLink: 'Only messages sent from now on are affected.',
+  healLink: 'The two servers can exchange messages normally again.',
+  healOneWay: 'Messages in the opposite direction are not affected.',
+  partition: 'Messages can’t cross the partition.',
+  healAll: 'The links work again, but messages that were already lost are not recovered.',
+
+  deliver: 'The message arrives ahead of all other messages.',
+  drop: 'The message never arrives.',
+  delay: 'Other messages may overtake the delayed message.',
+  duplicate: 'Two copies of the message are now in flight.',
+  hold: 'The message stays in the network until you release it.',
+  release: 'The message is in flight again.',
+
+  setDial: 'The new value applies from now on.',
+  setClientDial: 'The new value applies from now on.',
+  setClock: '',
+  setOption: '',
+  setPreset: '',
+  setReads: '',
+  setRule: '',
+};
