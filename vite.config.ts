@@ -6,7 +6,6 @@ import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { compileHintFor, PAGE_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
-import { simulatorCopy } from './src/dev/build/simulator-copy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { manual } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
@@ -29,7 +28,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [simulatorCopy, contentSecurityPolicy, firstScreen, manual(), serviceWorker()],
+  plugins: [contentSecurityPolicy, firstScreen, manual(), serviceWorker()],
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,
