@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { chooseLabeledMessages } from '../message-priority.ts';
-import { pointOnRoute, routeProgress, createRoute, timerFractionLeft } from './routes.ts';
+import { pointOnRoute, routeProgress, createRoute, routeSegments, timerFractionLeft, trailDashes } from './routes.ts';
+import { distance } from '../plane.ts';
 import { firstThatFits } from '../text-width.ts';
 
 test('runs a route from the edge of one server to the edge of the other', () => {
@@ -20,6 +21,19 @@ test('offsets the route of a duplicate sideways', () => {
 test('moves a message linearly in simulated time, and clamps it to its route', () => {
   // The message is sent at time 10 and arrives at time 20.
   expect([0, 10, 15, 20, 30].map((now) => routeProgress(10, 20, now))).toEqual([0, 0, 0.5, 1, 1]);
+});
+
+test('ends a trail at the glyph, with whole dashes before it', () => {
+  const route = createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0);
+  expect(trailDashes(route, 18, false)).toBe('18.0 99999');
+  expect(trailDashes(route, 18, true)).toBe('5 3 5 3 2.0 99999');
+  expect(trailDashes(route, 15, true)).toBe('5 3 5.0 99999');
+});
+
+test.each([90, -90])('measures the trail along a curve of height %i', (height) => {
+  const route = { ...createRoute({ x: 0, y: 0 }, { x: 300, y: 0 }, 0), curve: { height, span: 400 } };
+  const length = routeSegments(route).reduce((total, { a, b }) => total + distance(a, b), 0);
+  expect(Number.parseFloat(trailDashes(route, 300, false))).toBeCloseTo(length, 0);
 });
 
 test('shows a held message at the midpoint', () => expect(routeProgress(10, Infinity, 5000)).toBe(0.5));

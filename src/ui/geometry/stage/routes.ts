@@ -70,6 +70,29 @@ export function routeSegments(route: MessageRoute): readonly { readonly a: Point
   return Array.from({ length: count }, (_, i) => ({ a: at(i), b: at(i + 1) }));
 }
 
+/** Returns the length of the route's line up to a distance from its start. Only a curve makes the two differ. */
+function arcLengthTo({ curve }: MessageRoute, routeDistance: number): number {
+  if (!curve?.height) return routeDistance;
+  const startSlope = (4 * curve.height) / curve.span;
+  const endSlope = startSlope * (1 - (2 * routeDistance) / curve.span);
+  const integral = (slope: number) => slope * Math.hypot(1, slope) + Math.asinh(slope);
+  return (curve.span * (integral(startSlope) - integral(endSlope))) / (4 * startSlope);
+}
+
+/** The lengths of a dashed trail's dashes and gaps, in pixels. */
+export const TRAIL_DASH = 5;
+export const TRAIL_GAP = 3;
+const LONGER_THAN_ANY_ROUTE = 99_999;
+
+/** Returns the `stroke-dasharray` that shows a route's path only up to a distance from its start. */
+export function trailDashes(route: MessageRoute, routeDistance: number, isDashed: boolean): string {
+  const length = arcLengthTo(route, routeDistance);
+  if (!isDashed) return `${length.toFixed(1)} ${LONGER_THAN_ANY_ROUTE}`;
+  const period = TRAIL_DASH + TRAIL_GAP;
+  const wholeDashes = `${TRAIL_DASH} ${TRAIL_GAP} `.repeat(Math.floor(length / period));
+  return `${wholeDashes}${Math.min(TRAIL_DASH, length % period).toFixed(1)} ${LONGER_THAN_ANY_ROUTE}`;
+}
+
 /** The fraction of its route at which a held message waits and a lost message ends. */
 export const ROUTE_MIDPOINT = 0.5;
 

@@ -242,7 +242,9 @@ export function Stage() {
           playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showRejection)
         }
       />
-      <HealButtons stageLayout={stageLayout} linkFaults={linkFaults} showError={showRejection} />
+      {(network.cuts.length > 0 || linkFaults.length > 0) && (
+        <HealButtons stageLayout={stageLayout} linkFaults={linkFaults} showError={showRejection} />
+      )}
       <p className="visually-hidden">{stageText.inFlight(inFlight.length)}</p>
       <MessagePiles piles={piles} onOpen={onOpen} />
       {showsSelectionActions ? (

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { memo, useEffect, useMemo, useRef } from 'react';
 import { Button, recoverFocus } from '../../../kit/controls/index.ts';
 import { actions, type State, useStore, whyCommandsBlocked } from '../../../store/index.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
@@ -21,7 +21,7 @@ const BUTTON_SIZE = { width: 54, height: 32 };
 const TOUCH_BUTTON_SIZE = { width: 54, height: 44 };
 
 /** A Heal button for each network fault. */
-export function HealButtons({ stageLayout, linkFaults, showError }: Props) {
+export const HealButtons = memo(function HealButtons({ stageLayout, linkFaults, showError }: Props) {
   const network = useStore((state) => state.network);
   const isTouch = matchMedia('(pointer: coarse), (max-width: 599px)').matches;
   const faultGroups = useMemo(
@@ -36,7 +36,7 @@ export function HealButtons({ stageLayout, linkFaults, showError }: Props) {
       showError={showError}
     />
   ));
-}
+});
 
 const NAMES: Readonly<Record<FaultGroup['kind'], (a: number, b: number) => string>> = {
   partition: () => stageText.healPartition,

@@ -1,5 +1,5 @@
 import { range, sort } from 'd3';
-import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectClientName } from '../../../components/clients/client-status.ts';
 import { focusPassively } from '../../../kit/controls/index.ts';
@@ -72,29 +72,54 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 
   return (
     <div ref={group} role="group" aria-label={stageText.targets} className={styles.targets} onKeyDown={onKeyDown}>
-      {targets.map(({ target, name, at, width, height }, i) => {
-        const selected = isSelected(target, selection);
-        return (
-          <button
-            key={keys[i]}
-            ref={
-              target.kind === 'message' ? (element) => animator.setMessageButton(target.message, element) : undefined
-            }
-            type="button"
-            className={styles.target}
-            data-thing={keys[i]}
-            data-selected={selected || undefined}
-            aria-label={name}
-            aria-pressed={selected}
-            tabIndex={keys[i] === tabStop ? 0 : -1}
-            style={{ width, height, left: at.x - width / 2, top: at.y - height / 2 }}
-            onFocus={() => setFocusedKey(keys[i]!)}
-          />
-        );
-      })}
+      {targets.map(({ target, name, at, width, height }, i) => (
+        <TargetButton
+          key={keys[i]}
+          {...{ name, width, height, animator }}
+          {...at}
+          targetId={keys[i]!}
+          messageId={target.kind === 'message' ? target.message : null}
+          isSelected={isSelected(target, selection)}
+          isTabStop={keys[i] === tabStop}
+          onFocus={setFocusedKey}
+        />
+      ))}
     </div>
   );
 }
+
+interface TargetButtonProps
+  extends Point, Pick<NamedTarget, 'name' | 'width' | 'height'>, Pick<StageContent, 'animator'> {
+  /** The target's key. */
+  readonly targetId: string;
+  /** The message that the button follows, or null if it stays in place. */
+  readonly messageId: number | null;
+  readonly isSelected: boolean;
+  readonly isTabStop: boolean;
+  readonly onFocus: (targetId: string) => void;
+}
+
+const TargetButton = memo(function TargetButton(props: TargetButtonProps) {
+  const { targetId, messageId, name, x, y, width, height, animator } = props;
+  const followMessage = useCallback(
+    (element: HTMLElement | null) => void (messageId !== null && animator.setMessageButton(messageId, element)),
+    [animator, messageId],
+  );
+  return (
+    <button
+      ref={followMessage}
+      type="button"
+      className={styles.target}
+      data-thing={targetId}
+      data-selected={props.isSelected || undefined}
+      aria-label={name}
+      aria-pressed={props.isSelected}
+      tabIndex={props.isTabStop ? 0 : -1}
+      style={{ width, height, left: x - width / 2, top: y - height / 2 }}
+      onFocus={() => props.onFocus(targetId)}
+    />
+  );
+});
 
 interface NamedTarget {
   readonly target: StageTarget;
@@ -112,8 +137,43 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 /** Returns the buttons in order, with their accessible names: servers, clients, and then messages by arrival time. */
 function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
-  const { stageLayout, cluster, messages, selection, messageDisplayMode, perspective } = props;
+  const {
+    stageLayout: { positions },
+    messages,
+    selection,
+    messageDisplayMode,
+    perspective: { viewAs },
+  } = props;
   const pausedTime = useStore(selectPausedTime);
+  const targets = [...useServerAndClientTargets(props, pausedTime)];
+  const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
+  for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
+    const target: StageTarget = { kind: 'message', message: message.id };
+    if (messageDisplayMode === 'clickableGlyphs' || isSelected(target, selection))
+      targets.push({
+        target,
+        name: messageAccessibleName(message, Number.isNaN(pausedTime) ? null : pausedTime),
+        at: ORIGIN,
+        ...MESSAGE_BUTTON,
+      });
+  }
+  // A selected link has a button too, so that its menu can be reached.
+  const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];
+  if (selection.kind === 'link' && a && b) {
+    targets.push({
+      target: selection,
+      name: stageText.linkName(selection.from, selection.to),
+      at: pointBetween(a, b, 0.5),
+      ...MESSAGE_BUTTON,
+    });
+  }
+  return targets;
+}
+
+function useServerAndClientTargets(
+  { stageLayout, cluster, perspective }: StageContent,
+  pausedTime: number,
+): readonly NamedTarget[] {
   const timerFractions = useTimerFractions(pausedTime, cluster.servers);
   const clientNames = useStore(useShallow((state) => stageLayout.clients.map(({ id }) => selectClientName(state, id))));
   return useMemo(() => {
@@ -142,39 +202,8 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
         height: Math.max(messageAnchor ? 0 : MESSAGE_BUTTON.height, bottom - top),
       });
     }
-    const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
-    for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
-      const target: StageTarget = { kind: 'message', message: message.id };
-      if (messageDisplayMode === 'clickableGlyphs' || isSelected(target, selection))
-        targets.push({
-          target,
-          name: messageAccessibleName(message, Number.isNaN(pausedTime) ? null : pausedTime),
-          at: ORIGIN,
-          ...MESSAGE_BUTTON,
-        });
-    }
-    // A selected link has a button too, so that its menu can be reached.
-    const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];
-    if (selection.kind === 'link' && a && b) {
-      targets.push({
-        target: selection,
-        name: stageText.linkName(selection.from, selection.to),
-        at: pointBetween(a, b, 0.5),
-        ...MESSAGE_BUTTON,
-      });
-    }
     return targets;
-  }, [
-    stageLayout,
-    cluster,
-    messages,
-    selection,
-    messageDisplayMode,
-    pausedTime,
-    perspective,
-    timerFractions,
-    clientNames,
-  ]);
+  }, [stageLayout, cluster, perspective, timerFractions, clientNames]);
 }
 
 const NO_TIMERS: readonly (number | null)[] = [];
@@ -187,17 +216,16 @@ const NO_TIMERS: readonly (number | null)[] = [];
 function useTimerFractions(pausedTime: number, servers: readonly ServerState[]): readonly (number | null)[] {
   const [fractions, setFractions] = useState(NO_TIMERS);
   useEffect(() => {
+    if (Number.isNaN(pausedTime)) return;
     const frame = requestAnimationFrame(() =>
       setFractions(
-        Number.isNaN(pausedTime)
-          ? NO_TIMERS
-          : range(live.timers.length / 2).map((i) => {
-              const fractionLeft = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
-              return Number.isNaN(fractionLeft) ? null : fractionLeft;
-            }),
+        range(live.timers.length / 2).map((i) => {
+          const fractionLeft = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
+          return Number.isNaN(fractionLeft) ? null : fractionLeft;
+        }),
       ),
     );
     return () => cancelAnimationFrame(frame);
   }, [pausedTime, servers]);
-  return fractions;
+  return Number.isNaN(pausedTime) ? NO_TIMERS : fractions;
 }

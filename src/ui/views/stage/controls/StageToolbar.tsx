@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -21,7 +21,7 @@ interface StageToolbarProps {
 const selectOffersTools = ({ lesson }: State): boolean => lesson === null || lesson.position.phase === 'doingTask';
 
 /** The tools of the cluster view, and a note about the active tool or perspective. */
-export function StageToolbar({ form, width }: StageToolbarProps) {
+export const StageToolbar = memo(function StageToolbar({ form, width }: StageToolbarProps) {
   const { pointerTool, viewAsServer, isWelcomeOpen } = useStoreFields('pointerTool', 'viewAsServer', 'isWelcomeOpen');
   const hasTools = useStore(selectOffersTools) && form !== 'none';
   const hasRow = hasTools && form === 'row';
@@ -47,7 +47,7 @@ export function StageToolbar({ form, width }: StageToolbarProps) {
       {showsRunButtons && <RunButtons width={width} />}
     </div>
   );
-}
+});
 
 function MainButtons() {
   const isPartitioning = useStore(({ pointerTool }) => pointerTool === 'partition');

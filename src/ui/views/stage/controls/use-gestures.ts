@@ -90,8 +90,13 @@ export function useGestures(input: GestureInput) {
     drawingTool === 'partition'
       ? partitionFromGesture(stroke, { positions, serverRadius: ring.serverRadius, frame })
       : NO_PARTITION;
-  const segments = links.map((link) => ({ id: link, from: link.a, to: link.b }));
-  const linksToCut = drawingTool === 'cut' ? linksCrossed(stroke, segments) : NO_LINKS;
+  const linksToCut =
+    drawingTool === 'cut'
+      ? linksCrossed(
+          stroke,
+          links.map((link) => ({ id: link, from: link.a, to: link.b })),
+        )
+      : NO_LINKS;
 
   const endGesture = () => {
     if (press.current) clearTimeout(press.current.timer);

@@ -1,83 +1,113 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { createRoute } from '../../../geometry/stage/routes.ts';
 import { live } from '../../../store/index.ts';
-import { createStageAnimator, type AnimatedMessage } from './animator.ts';
+import { type AnimatedMessage, createStageAnimator, type StageAnimator } from './animator.ts';
 
-/** Returns a fake element that records the attributes written to it. */
-function element() {
-  const written: Record<string, string> = {};
-  return { written, setAttribute: (name: string, value: string) => void (written[name] = value) };
+// `live` is the mutable playback state that the animation loop reads.
+const initialLiveState = { ...live };
+afterEach(() => void Object.assign(live, initialLiveState));
+
+/** Returns a fake element that records its attributes, its style and its running animations. */
+function fakeElement() {
+  const attributes: Record<string, string> = {};
+  const animations = new Set<{ currentTime: number }>();
+  const fake = {
+    written: attributes,
+    animations,
+    style: {},
+    setAttribute: (name: string, value: string) => void (attributes[name] = value),
+    animate() {
+      const animation = { currentTime: 0, pause: () => undefined, cancel: () => void animations.delete(animation) };
+      animations.add(animation);
+      return animation;
+    },
+  };
+  return fake as unknown as Pick<typeof fake, 'written' | 'animations'> & SVGGeometryElement;
 }
-const elements = () => ({ root: element(), trail: element(), glyph: element(), label: element() });
-type Elements = Parameters<ReturnType<typeof createStageAnimator>['addMessage']>[2];
 
-test('moves the glyph along a curved route, with the trail ending at the glyph', () => {
+const straightRoute = createRoute({ x: 0, y: 100 }, { x: 400, y: 100 }, 0);
+
+/** Adds a message that is in flight from time 0 to time 100. */
+function addMessage(animator: StageAnimator, id: number, changes: Partial<AnimatedMessage> = {}) {
+  const [glyph, label, line] = [fakeElement(), fakeElement(), fakeElement()];
+  const flight = { sentAt: 0, deliverAt: 100, fixedFraction: null, labelPlacement: null, labelWidth: 60 };
+  animator.setMessageTrail(id, { root: fakeElement(), background: fakeElement(), line, isDashed: false });
+  animator.addMessage(id, { route: straightRoute, ...flight, ...changes }, { glyph, label });
+  return { glyph, label, trailLength: () => Number.parseFloat(line.written['stroke-dasharray']!) };
+}
+
+function drawAt(animator: StageAnimator, playhead: number, playing = true): void {
+  Object.assign(live, { playhead, playing });
+  animator.drawFrame();
+}
+
+test('moves the glyph along a curved route, and hides it on arrival', () => {
   const animator = createStageAnimator();
-  const route = { ...createRoute({ x: 0, y: 0 }, { x: 400, y: 0 }, 0), curve: { height: 40, span: 400 } };
-  const fakeElements = elements();
-  // `live` is the mutable playback state that the animation loop reads.
-  const { playhead } = live;
-  live.playhead = 50;
-  animator.addMessage(
-    1,
-    { route, sentAt: 0, deliverAt: 100, fixedFraction: null, labelPlacement: null, labelWidth: 0 },
-    fakeElements as unknown as Elements,
-  );
-  expect(animator.messagePosition(1)).toEqual({ x: 200, y: 40 });
-  expect(fakeElements.glyph.written['transform']).toBe('translate(200.0 40.0)');
-  // The matrix maps the end of the unit curve, (1, 1), to the glyph at (200, 80 - 40).
-  expect(fakeElements.trail.written['transform']).toBe('matrix(200.0 80.00 0 -40.0000 0 0)');
-  live.playhead = playhead;
+  const { glyph } = addMessage(animator, 1, { route: { ...straightRoute, curve: { height: 40, span: 400 } } });
+  drawAt(animator, 50, false);
+  expect(animator.messagePosition(1)).toEqual({ x: 200, y: 140 });
+  expect(glyph.style).toEqual({ transform: 'translate(200.0px, 140.0px)', visibility: '' });
+  drawAt(animator, 100, false);
+  expect(animator.messagePosition(1)).toBeNull();
+  expect(glyph.style.visibility).toBe('hidden');
 });
 
-test.each([
-  ['straight', null],
-  ['curved', { height: 4, span: 900 }],
-])('the trail of a %s flight never has a scale of 0, which WebKit does not recover from', (_, curve) => {
-  const route = { ...createRoute({ x: 0, y: 0 }, { x: 900, y: 0 }, 0), ...(curve && { curve }) };
-  const fakeElements = elements();
-  const message = {
-    route,
-    sentAt: live.playhead,
-    deliverAt: live.playhead + 100,
-    fixedFraction: null,
-    labelPlacement: null,
-    labelWidth: 0,
+test('moves a glyph with an animation only during playback, and only if there are few messages', () => {
+  const animator = createStageAnimator();
+  const { glyph } = addMessage(animator, 1);
+  drawAt(animator, 25);
+  expect([...glyph.animations]).toMatchObject([{ currentTime: 100 }]);
+  drawAt(animator, 25, false);
+  expect(glyph.animations.size).toBe(0);
+  expect(glyph.style.transform).toBe('translate(100.0px, 100.0px)');
+  for (let id = 2; id <= 100; id++) addMessage(animator, id);
+  drawAt(animator, 50);
+  expect(glyph.animations.size).toBe(0);
+  expect(glyph.style.transform).toBe('translate(200.0px, 100.0px)');
+});
+
+test('lets a trail lag by at most one frame, and only while the glyph hides its end', () => {
+  const animator = createStageAnimator();
+  const { trailLength } = addMessage(animator, 1);
+  const lengthAt = (playhead: number, playing = true) => {
+    drawAt(animator, playhead, playing);
+    return trailLength();
   };
-  createStageAnimator().addMessage(1, message, fakeElements as unknown as Elements);
-  const numbers = fakeElements.trail.written['transform']!.split(/[() ]/).slice(1, -1).map(Number);
-  const scales = curve ? [numbers[0]!, numbers[3]!] : numbers;
-  expect(scales.map((scale) => Math.abs(scale) > 0)).toEqual([true, true]);
+  expect([1, 2, 3, 4].map((playhead) => lengthAt(playhead))).toEqual([0, 8, 8, 16]);
+  expect([10, 20].map((playhead) => lengthAt(playhead))).toEqual([40, 80]);
+  expect(lengthAt(21, false)).toBe(84);
+});
+
+test('drains a timer ring, and shows its thick arc only in the last fifth', () => {
+  const animator = createStageAnimator();
+  const arcs = [fakeElement(), fakeElement()] as const;
+  Object.assign(live, { timers: Float64Array.of(0, 100) });
+  animator.timerRings.setArc(1, 'rest', arcs[0]);
+  animator.timerRings.setArc(1, 'last', arcs[1]);
+  const offsetsAt = (playhead: number) => {
+    drawAt(animator, playhead);
+    return arcs.map(({ written }) => Number(written['stroke-dashoffset']));
+  };
+  expect([50, 95, 10].map(offsetsAt)).toEqual([
+    [50, 20],
+    [95, 15],
+    [10, 20],
+  ]);
 });
 
 test('hides a label while another message passes over it', () => {
   const animator = createStageAnimator();
-  const at = (x: number, y: number) => ({ x, y });
-  const sharedProps = { sentAt: 0, deliverAt: 100, fixedFraction: null, labelWidth: 60 };
-  const labeledMessage: AnimatedMessage = {
-    ...sharedProps,
-    route: createRoute(at(0, 100), at(400, 100), 0),
-    labelPlacement: { x: 0, y: -23, anchor: 'middle', minDistance: 0, maxDistance: 400 },
-  };
+  const labelPlacement = { x: 0, y: -23, anchor: 'middle', minDistance: 0, maxDistance: 400 } as const;
+  const { label } = addMessage(animator, 1, { labelPlacement });
   // Crosses the label when both messages are halfway.
-  const crossingMessage: AnimatedMessage = {
-    ...sharedProps,
-    route: createRoute(at(200, -60), at(200, 220), 0),
-    labelPlacement: null,
+  addMessage(animator, 2, { route: createRoute({ x: 200, y: -60 }, { x: 200, y: 220 }, 0) });
+  const isLabelShownAt = (playhead: number, playing = true) => {
+    drawAt(animator, playhead, playing);
+    return label.style.visibility !== 'hidden';
   };
-  const fakeElements = elements();
-  animator.addMessage(1, labeledMessage, fakeElements as unknown as Elements);
-  animator.addMessage(2, crossingMessage, elements() as unknown as Elements);
-  const savedState = { playhead: live.playhead, playing: live.playing };
-  const labelTransformAt = (playhead: number, playing = true) => {
-    Object.assign(live, { playhead, playing });
-    animator.drawFrame();
-    return fakeElements.label.written['transform'];
-  };
-  expect(labelTransformAt(20)).toBe('translate(80.0 0)');
-  expect(labelTransformAt(50)).toBe('scale(0)');
-  expect(labelTransformAt(80)).toBe('translate(320.0 0)');
+  expect([20, 50, 80].map((playhead) => isLabelShownAt(playhead))).toEqual([true, false, true]);
+  expect([...label.animations]).toMatchObject([{ currentTime: 320 }]);
   // While paused, labels are placed clear of all messages, so they stay visible.
-  expect(labelTransformAt(50, false)).toBe('translate(200.0 0)');
-  Object.assign(live, savedState);
+  expect(isLabelShownAt(50, false)).toBe(true);
+  expect(label.style.transform).toBe('translate(200.0px, 100.0px)');
 });

@@ -28,7 +28,7 @@ const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
 /** Returns the groups to outline. The array keeps its identity while the groups don't change. */
 export function useServerGroups(cluster: StageCluster): readonly ServerGroup[] {
   const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
-  const joint = activeJointConfiguration(cluster);
+  const joint = useMemo(() => activeJointConfiguration(cluster), [cluster]);
   return useMemo(() => {
     if (conflict) return disjointGroups(conflict);
     return joint

@@ -10,10 +10,10 @@ import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import type { MessageRecord } from '../../../store/index.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
 import { MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
-import { MESSAGE_LABEL_SIZE, SELECTION_RING_RADIUS } from './MessagesInFlight.tsx';
+import { MESSAGE_LABEL_SIZE, SELECTION_RING_RADIUS } from './MovingMessage.tsx';
 import styles from './network.module.css';
 
-interface EndedMessagePlacement {
+export interface EndedMessagePlacement {
   readonly message: MessageRecord;
   readonly isLost: boolean;
   /** The part of the route up to the glyph. */

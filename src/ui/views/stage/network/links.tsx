@@ -110,30 +110,32 @@ function Hatching({ band }: { band: PartitionBand }) {
 
 /** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
 const selectNetworkDelay = ({ network: { settings } }: State) => Math.max(10_000, settings.latency + settings.jitter);
+/** -1 skips the query if no link is cut or playback is fast. */
+const selectBlockedQueryTime = ({ network, playing, speed, clock }: State): number =>
+  network.cuts.length === 0 || (playing && speed > 1) ? -1 : clock;
 const MAX_BLOCKED = 60;
+const NONE_BLOCKED: readonly TimelineMessage[] = [];
 
 /** Returns the messages that cut links have recently blocked. */
 export function useBlockedMessages(): readonly TimelineMessage[] {
-  const hasCuts = useStore((state) => state.network.cuts.length > 0);
   const networkDelay = useStore(selectNetworkDelay);
-  // -1 skips the query during fast playback.
-  const queryTime = useStore((state) => (state.playing && state.speed > 1 ? -1 : state.clock));
+  const queryTime = useStore(selectBlockedQueryTime);
   // Changes when another run or branch is shown, which requires a new query.
   const { historyVersion } = useStoreFields('historyVersion');
-  const [messages, setMessages] = useState<readonly TimelineMessage[]>([]);
+  const [messages, setMessages] = useState(NONE_BLOCKED);
 
   useEffect(() => {
     let isCurrent = true;
-    if (hasCuts && queryTime >= 0)
+    if (queryTime >= 0)
       void actions.fetchTimeline(Math.max(0, queryTime - networkDelay), queryTime, MAX_BLOCKED).then((timeline) => {
-        if (isCurrent)
-          setMessages(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - networkDelay));
+        const blocked = timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - networkDelay);
+        if (isCurrent) setMessages(blocked.length === 0 ? NONE_BLOCKED : blocked);
       });
     return () => {
       isCurrent = false;
     };
-  }, [hasCuts, networkDelay, queryTime, historyVersion]);
-  return hasCuts && queryTime >= 0 ? messages : [];
+  }, [networkDelay, queryTime, historyVersion]);
+  return queryTime >= 0 ? messages : NONE_BLOCKED;
 }
 
 interface BlockedProps {
@@ -145,7 +147,7 @@ interface BlockedProps {
  * Draws a dashed line from the sender to a stop sign. Only the newest message in each direction is drawn, because an
  * isolated leader's heartbeats would otherwise pile up.
  */
-export function BlockedMessages({ blocked, stageLayout }: BlockedProps) {
+export const BlockedMessages = memo(function BlockedMessages({ blocked, stageLayout }: BlockedProps) {
   const { positions, partitionBand, links, ring } = stageLayout;
   if (ring.mode !== 'ring') return null;
   const newestByDirection = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
@@ -167,7 +169,7 @@ export function BlockedMessages({ blocked, stageLayout }: BlockedProps) {
       </g>
     );
   });
-}
+});
 
 interface Loss {
   readonly id: number;

@@ -1,7 +1,6 @@
-import { useEffect, useState } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 import { onAnimationFrame } from '../../../kit/animation-loop.ts';
-import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { live, type MessageInFlight, type State } from '../../../store/index.ts';
+import { live, type MessageInFlight, type State, useStore } from '../../../store/index.ts';
 
 /** How messages are drawn, from the slowest playback to the fastest. The last mode also omits successful AppendEntries replies. */
 export type MessageDisplayMode = 'clickableGlyphs' | 'movingGlyphs' | 'lines' | 'linesWithoutHeartbeats';
@@ -25,42 +24,62 @@ export const selectPausedTime = ({ playing, clock }: State): number => (playing 
 /** Role changes aren't animated above 4x, because one animation would still be running when the next starts. */
 export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !playing || speed <= 4;
 
-/** The real milliseconds between updates when messages are drawn as lines. A slow rate avoids flicker. */
+/** The minimum real milliseconds between updates when messages are drawn as lines. A slow rate avoids flicker. */
 const LINES_INTERVAL = 250;
 
-/** Returns the messages to draw. They update on every frame, or four times a second if they are drawn as lines. */
+/** Returns the messages to draw. They update on every frame, or up to four times a second if they are drawn as lines. */
 export function useVisibleMessages(displayMode: MessageDisplayMode): readonly MessageInFlight[] {
-  const { messagesInFlight: storeMessages, jumpCount } = useStoreFields('messagesInFlight', 'jumpCount');
-  const [visibleMessages, setVisibleMessages] = useState(storeMessages);
   const drawsLines = displayMode === 'lines' || displayMode === 'linesWithoutHeartbeats';
-  // Update immediately after a jump in time, so that the old messages are never drawn with the new state.
-  const [seenJumps, setSeenJumps] = useState(jumpCount);
-  if (jumpCount !== seenJumps) {
-    setSeenJumps(jumpCount);
-    setVisibleMessages(storeMessages);
-  }
+  const { subscribe, getMessages } = useMemo(
+    () => (drawsLines ? createMessageSampler() : CURRENT_MESSAGES),
+    [drawsLines],
+  );
+  const messages = useSyncExternalStore(subscribe, getMessages);
+  return useMemo(
+    // 'stored' is a successful AppendEntries reply.
+    () =>
+      displayMode === 'linesWithoutHeartbeats'
+        ? messages.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')
+        : messages,
+    [messages, displayMode],
+  );
+}
 
-  useEffect(() => {
-    if (drawsLines) return;
-    return onAnimationFrame(() => {
-      setVisibleMessages(live.messages);
+interface MessageSource {
+  subscribe(onChange: () => void): () => void;
+  getMessages(): readonly MessageInFlight[];
+}
+
+/** React renders a change within the animation frame that finds it, so the browser updates the page only once. */
+const CURRENT_MESSAGES: MessageSource = {
+  subscribe(onChange) {
+    const stopFollowingStore = useStore.subscribe(onChange);
+    const stopFollowingFrames = onAnimationFrame(() => {
+      onChange();
       return live.playing;
     });
-  }, [drawsLines, storeMessages]);
-
-  useEffect(() => {
-    if (!drawsLines) return;
-    const refresh = () => setVisibleMessages(live.messages);
-    const initialTimer = setTimeout(refresh);
-    const timer = setInterval(refresh, LINES_INTERVAL);
     return () => {
-      clearTimeout(initialTimer);
-      clearInterval(timer);
+      stopFollowingStore();
+      stopFollowingFrames();
     };
-  }, [drawsLines]);
+  },
+  // The store lags behind during playback.
+  getMessages: () => (live.playing ? live.messages : useStore.getState().messagesInFlight),
+};
 
-  // 'stored' is a successful AppendEntries reply.
-  return displayMode === 'linesWithoutHeartbeats'
-    ? visibleMessages.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')
-    : visibleMessages;
+/** Samples the messages when the store changes, so that the lines share a repaint with the rest of the page. */
+function createMessageSampler(): MessageSource {
+  let messages = CURRENT_MESSAGES.getMessages();
+  let sampledAt = performance.now();
+  return {
+    subscribe: (onChange) =>
+      useStore.subscribe((state, previousState) => {
+        // After a jump in time, the old messages must not be drawn with the new state.
+        if (state.jumpCount === previousState.jumpCount && performance.now() - sampledAt < LINES_INTERVAL) return;
+        messages = CURRENT_MESSAGES.getMessages();
+        sampledAt = performance.now();
+        onChange();
+      }),
+    getMessages: () => messages,
+  };
 }

@@ -2,6 +2,7 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import { configurationKnownTo } from '../../../../narration/index.ts';
 import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
+import { useStore } from '../../../store/index.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import styles from './servers.module.css';
 import type { StageCluster } from './status-lines.ts';
@@ -40,7 +41,7 @@ export const QuorumRing = memo(function QuorumRing({
       <path className={styles.silent} d={ring.remainingArcs.path} />
       {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
       <path
-        ref={(element) => animator.setTimerArc(id, 'rest', element)}
+        ref={(element) => animator.timerRings.setArc(id, 'rest', element)}
         className={styles.timer}
         d={ring.repliedArcs.path}
         strokeWidth={width}
@@ -62,14 +63,18 @@ const DROP_DELAY = 400;
 /**
  * Returns how many voters have replied to each leader since its last check, indexed by id. Other servers get undefined.
  */
-export function useQuorumResponses(cluster: StageCluster, playing: boolean): readonly (number | undefined)[] {
+export function useQuorumResponses(cluster: StageCluster): readonly (number | undefined)[] {
+  const playing = useStore((state) => state.playing);
   // A string, so that equal counts compare as equal.
   const currentKey = useMemo(
     () => (cluster.servers.some((server) => server?.respondedServers) ? serializeReplyCounts(cluster) : ''),
     [cluster],
   );
   const [shownKey, setShownKey] = useState(currentKey);
-  const [counts, shownCounts] = [parseReplyCounts(currentKey), parseReplyCounts(shownKey)];
+  const [counts, shownCounts] = useMemo(
+    () => [parseReplyCounts(currentKey), parseReplyCounts(shownKey)],
+    [currentKey, shownKey],
+  );
   const hasDropped = playing && counts.some((count = 0, id) => count > 0 && count < (shownCounts[id] ?? 0));
   if (!hasDropped && shownKey !== currentKey) setShownKey(currentKey);
 
@@ -79,7 +84,10 @@ export function useQuorumResponses(cluster: StageCluster, playing: boolean): rea
     return () => clearTimeout(timer);
   }, [hasDropped]);
 
-  return counts.map((count, id) => count && Math.max(count, hasDropped ? (shownCounts[id] ?? 0) : 0));
+  return useMemo(
+    () => (hasDropped ? counts.map((count, id) => count && Math.max(count, shownCounts[id] ?? 0)) : counts),
+    [counts, shownCounts, hasDropped],
+  );
 }
 
 /**

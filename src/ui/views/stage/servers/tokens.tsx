@@ -199,7 +199,7 @@ function Timer({
       {ARCS.map(({ arc, length, thickness }) => (
         <circle
           key={arc}
-          ref={(element) => animator.setTimerArc(id, arc, element)}
+          ref={(element) => animator.timerRings.setArc(id, arc, element)}
           className={styles.timer}
           r={radius}
           strokeWidth={width * thickness}

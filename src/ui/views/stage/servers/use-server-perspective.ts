@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { actions } from '../../../store/index.ts';
+import { actions, type State, useStore } from '../../../store/index.ts';
 import type { ServerBelief } from './beliefs.ts';
 
 export interface ServerPerspective {
@@ -14,11 +14,13 @@ export interface ServerPerspective {
   readonly diffLabels: ReadonlyMap<number, string>;
 }
 
+const selectBeliefTime = ({ viewAsServer, clock }: State): number => (viewAsServer === 0 ? 0 : clock);
+
 export function useServerPerspective(): ServerPerspective {
-  const { viewAsServer, comparedBranch, clock } = useStoreFields('viewAsServer', 'comparedBranch', 'clock');
+  const { viewAsServer, comparedBranch } = useStoreFields('viewAsServer', 'comparedBranch');
   const beliefs = useWorkerQuery(fetchBeliefs, viewAsServer === 0 ? null : viewAsServer);
   const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
-  const beliefTime = viewAsServer === 0 ? 0 : clock;
+  const beliefTime = useStore(selectBeliefTime);
   return useMemo(
     () => ({
       viewAs: viewAsServer,

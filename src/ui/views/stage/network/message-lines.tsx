@@ -1,0 +1,87 @@
+/** The lines along the routes of messages. */
+import { memo, useLayoutEffect, useMemo, useRef } from 'react';
+import { pointOnRoute, type MessageRoute, routePath, TRAIL_DASH, TRAIL_GAP } from '../../../geometry/stage/routes.ts';
+import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
+import type { MessageInFlight } from '../../../store/index.ts';
+import type { StageAnimator } from '../layout/animator.ts';
+import type { StageLayout } from '../layout/arrangement.ts';
+import { isClientMessage, routeBetween } from '../layout/message-routes.ts';
+import styles from './network.module.css';
+
+/** A reply's line is dashed. The kinds 'stored', 'mismatch', 'oldTerm' and 'snapshotPart' answer a leader. */
+const isReply = ({ kind }: MessageInFlight): boolean =>
+  /Granted|Refused|stored|mismatch|oldTerm|snapshotPart|clientAnswer/.test(kind);
+
+const colorSlotOf = (message: MessageInFlight) =>
+  isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
+
+export interface RouteProps {
+  readonly stageLayout: StageLayout;
+  readonly message: MessageInFlight;
+  readonly isDimmed: boolean;
+}
+
+export function useRoute({ stageLayout, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
+  return useMemo(
+    () => routeBetween({ from, to, fate, duplicate, client }, stageLayout)!,
+    [stageLayout, from, to, fate, duplicate, client],
+  );
+}
+
+const lineGroupAttributes = ({ message, isDimmed }: RouteProps) => ({
+  className: styles.flight,
+  'data-kind': message.kind,
+  'data-reply': isReply(message) || undefined,
+  'data-term': colorSlotOf(message),
+  'data-unknown': isDimmed || undefined,
+});
+
+const dashesOf = (message: MessageInFlight) => (isReply(message) ? `${TRAIL_DASH} ${TRAIL_GAP}` : undefined);
+
+/** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
+export const MessageLine = memo(function MessageLine(props: RouteProps) {
+  return (
+    <path {...lineGroupAttributes(props)} d={routePath(useRoute(props))} strokeDasharray={dashesOf(props.message)} />
+  );
+});
+
+interface MessageTrailProps extends RouteProps {
+  readonly reducedMotion: boolean;
+  readonly animator: StageAnimator;
+}
+
+/** Draws a line behind a message's glyph and a dotted line ahead of it. With reduced motion, it draws an arrow. */
+export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps) {
+  const { message, reducedMotion, animator } = props;
+  const route = useRoute(props);
+  const path = routePath(route);
+  const root = useRef<SVGGElement>(null);
+  const background = useRef<SVGPathElement>(null);
+  const line = useRef<SVGPathElement>(null);
+  const { id } = message;
+  const isDashed = isReply(message);
+  useLayoutEffect(() => {
+    animator.setMessageTrail(id, {
+      root: root.current!,
+      background: background.current!,
+      line: line.current!,
+      isDashed,
+    });
+    return () => animator.setMessageTrail(id, null);
+  }, [animator, id, isDashed]);
+  return (
+    <g ref={root} {...lineGroupAttributes(props)}>
+      <path className={reducedMotion ? undefined : styles.ahead} d={path} strokeDasharray={dashesOf(message)} />
+      <path ref={background} className={styles.under} d={path} />
+      <path ref={line} d={path} />
+      {reducedMotion && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
+    </g>
+  );
+});
+
+/** Returns the transform for an arrowhead at the end of a route. */
+function tipOf(route: MessageRoute): string {
+  const [beforeTip, tip] = [pointOnRoute(route, route.length - 1), pointOnRoute(route, route.length)];
+  const degrees = (Math.atan2(tip.y - beforeTip.y, tip.x - beforeTip.x) * 180) / Math.PI;
+  return `translate(${tip.x} ${tip.y}) rotate(${degrees})`;
+}
