@@ -3,7 +3,7 @@ import { afterFirstInput } from '../../components/loading/first-input.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { whenIdle } from '../../components/loading/idle.ts';
 import { useEndedMessage } from '../../hooks/use-ended-message.ts';
-import { useSize } from '../../hooks/use-size.ts';
+import { type ElementSize, useSize } from '../../hooks/use-size.ts';
 import {
   type PlannedConfiguration,
   plannedConfiguration,
@@ -67,6 +67,8 @@ const SelectionActions = lazyComponent(
   async () => (await import('../../components/selection-actions/SelectionActions.tsx')).SelectionActions,
 );
 
+const preloadControls = () => Promise.all([MembershipCard.preload(), HealButtons.preload()]);
+
 /** The size to assume until the element has been measured. It matches a 1366 x 657 window. */
 const DEFAULT_SIZE = { width: 596, height: 460 };
 const selectPlannedConfiguration = ({ membership }: State) => plannedConfiguration(membership);
@@ -85,9 +87,9 @@ function chooseToolbar(width: number, height: number, page: Pick<State, 'present
 }
 
 /** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
-export function Stage() {
+export function Stage({ initialSize = DEFAULT_SIZE }: { readonly initialSize?: ElementSize | undefined }) {
   const root = useRef<HTMLElement>(null);
-  const { width, height } = useSize(root, DEFAULT_SIZE);
+  const { width, height } = useSize(root, initialSize);
   const clusterState = useStoreFields('servers', 'serverCount', 'membership', 'network', 'logs', 'disabledRules');
   const { selection, pointerTool, playing, presenting, embedded } = useStoreFields(
     'selection',
@@ -165,7 +167,7 @@ export function Stage() {
     animator,
   };
 
-  useEffect(() => void afterFirstInput().then(whenIdle).then(MembershipCard.preload), []);
+  useEffect(() => void afterFirstInput().then(whenIdle).then(preloadControls), []);
   useEffect(() => onAnimationFrame(() => animator.drawFrame()), [animator]);
   useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messagesInFlight]);
 
