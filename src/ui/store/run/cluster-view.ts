@@ -3,13 +3,14 @@ import { branchName, type ClusterView } from '../../../narration/index.ts';
 import type { ServerState } from '../../../workers/simulation/frame/types.ts';
 import type { RunState } from './state.ts';
 
-export function toClusterView(state: RunState): ClusterView {
-  const { branch, branches, recordedEnd, clock, ...rest } = state;
+type ClusterState = Omit<RunState, 'phase' | 'headline' | 'bookmarks' | 'scenario'>;
+
+export function toClusterView(state: ClusterState): ClusterView {
+  const { branch, branches, recordedEnd, clock } = state;
   const index = branches.findIndex(({ id }) => id === branch);
   const currentBranch = branches[index];
   return {
-    ...rest,
-    clock,
+    ...state,
     choiceCount: countChoices(state),
     timeBeforeEnd: Math.max(0, recordedEnd.now - clock),
     branch:
@@ -30,7 +31,7 @@ function countChoices({
   servers,
   messagesInFlight,
   omittedMessageCount,
-}: RunState): number | undefined {
+}: ClusterState): number | undefined {
   if (!isManualClock || eventCount < serverCount) return undefined;
   const pendingWriteCount = servers.filter((server) => server?.pendingWriteCount > 0).length;
   const runningServers = servers.filter((server) => server?.status === 'up');

@@ -114,7 +114,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     };
     setState({
       ...changes,
-      headline: reuseIfEqual(state.headline, headlineOf(toClusterView({ ...state, ...changes }))),
+      headline: reuseIfEqual(state.headline, headlineOf(toClusterView({ ...changes, playing: state.playing }))),
     });
     publication.emit(mergedFrame);
   }
