@@ -94,7 +94,6 @@ function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleFir
     context: SentenceContext,
   ) => Sentence;
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
-    fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ??
-    say`The protocol does not allow it.`;
+    fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ?? say`The protocol does not allow it.`;
   return writeSentence(outcome, me, { fired: ruleFirings, rejectionReasonFor, isUserTriggered: kind === 'command' });
 }

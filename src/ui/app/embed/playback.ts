@@ -12,7 +12,7 @@ export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () 
     if (autoplay && !useStore.getState().reducedMotion) toggleEmbedPlayback({ from, to });
   });
   return useStore.subscribe(({ playing, clock, lesson }) => {
-    // The clock updates only about twelve times a second, so playback overshoots `to` and has to seek back.
+    // The clock updates only about ten times a second, so playback overshoots `to` and has to seek back.
     if (to !== null && playing && clock >= to && lesson === null) actions.seek(to);
   });
 }

@@ -1,7 +1,7 @@
 /** A tile is a time slice of the timeline that is fetched and cached as a unit. */
 import { describe, expect, test } from 'vitest';
 import type { TimelineMessage, TimelineData } from '../../store/index.ts';
-import { drawableTiles, type TimelineTile, TileCache } from './tiles.ts';
+import { differOnlyInMessageLines, drawableTiles, type TimelineTile, TileCache } from './tiles.ts';
 
 const track = { server: 1, segments: [{ at: 0, role: 'follower', term: 1, status: 'up' }] } as const;
 const timeline = (from: number, to: number, messages: readonly TimelineMessage[] = []): TimelineData => ({
@@ -45,7 +45,29 @@ function createCache(reply: (from: number, to: number) => TimelineData = timelin
   return { fetchedStartTimes, tiles };
 }
 
+test('a message changes more than its line if it is lost, and so does a commit', () => {
+  const tileWith = (changes: Partial<TimelineData>) => ({
+    index: 1,
+    from: 100,
+    to: 200,
+    timeline: { ...timeline(100, 200), ...changes },
+  });
+  const differs = (changes: Partial<TimelineData>) => !differOnlyInMessageLines(tileWith({}), tileWith(changes));
+  expect(differs({ messages: [inFlightMessage] })).toBe(false);
+  expect(differs({ messages: [{ ...inFlightMessage, end: 'cut' }] })).toBe(true);
+  expect(differs({ commits: [{ event: 2, server: 1, at: 160, index: 1 }] })).toBe(true);
+});
+
 describe('TileCache', () => {
+  test('keeps the identity of a growing tile while the reply is the same', async () => {
+    const reply = timeline(0, 100);
+    const { tiles } = createCache(() => reply);
+    await tiles.refresh(tiling(0, 0), 10);
+    const [tile] = tiles.tiles(tiling(0, 0));
+    await tiles.refresh(tiling(0, 0), 20);
+    expect(tiles.tiles(tiling(0, 0))[0]).toBe(tile);
+  });
+
   test('fetches each tile once, and refetches only the tile that is still growing', async () => {
     const { fetchedStartTimes, tiles } = createCache();
     // The second argument is the time at which the run ends.

@@ -17,6 +17,47 @@ async function startPaused(prepare: Parameters<typeof startTestStore>[0] = () =>
 const requestsOfType = ({ environment }: TestStore, type: string) =>
   environment.worker.requests.filter((request) => request.type === type);
 
+describe('between events', { tags: ['slow'] }, () => {
+  /** Plays the start of the run slowly, so that no election timer expires. */
+  async function playSlowly(): Promise<TestStore> {
+    const testStore = await startTestStore();
+    testStore.actions.setSpeed(0.01);
+    await testStore.environment.advance(1000);
+    return testStore;
+  }
+
+  test('playback requests about ten frames a second', async () => {
+    const testStore = await playSlowly();
+    const countBefore = requestsOfType(testStore, 'advance').length;
+    await testStore.environment.advance(1000);
+    expect(requestsOfType(testStore, 'advance').length - countBefore).toBeLessThanOrEqual(11);
+  });
+
+  test('a command happens at the playhead, never before it', async () => {
+    const { actions, environment, live, state } = await playSlowly();
+    for (const server of [1, 2, 3]) {
+      await environment.advance(50);
+      const drawnTime = Math.floor(live.playhead);
+      await actions.command('crash', { server });
+      actions.pause();
+      expect(state().run!.commands.at(-1)!.at).toBeGreaterThanOrEqual(drawnTime);
+      actions.play();
+    }
+  });
+
+  test('the timer of a paused server stands still', async () => {
+    const { actions, environment, live } = await playSlowly();
+    await actions.command('pause', { server: 1 });
+    await environment.advance(200);
+    const timeLeft = () => live.timers[1]! - live.playhead;
+    const timeLeftAtPause = timeLeft();
+    for (let frame = 0; frame < 10; frame++) {
+      await environment.nextFrame();
+      expect(Math.abs(timeLeft() - timeLeftAtPause)).toBeLessThan(1);
+    }
+  });
+});
+
 describe('seeking', () => {
   test('sends one seek at a time, and keeps only the latest of the waiting ones', async () => {
     const testStore = await startPaused();
