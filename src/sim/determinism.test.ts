@@ -38,9 +38,11 @@ describe('a run is deterministic', () => {
     const history = randomCommandHistory(seed + 20);
     advance(history, history.world.now + 90_000 * MS);
     expect(history.checkpoints.length).toBeGreaterThan(1);
+    const replayedWorld = createWorld(history.world.run);
     for (const checkpoint of history.checkpoints) {
-      expect(stateHash(checkpoint.world)).toBe(checkpoint.hash);
-      const world = forkWorld(checkpoint.world);
+      advanceTo(replayedWorld, checkpoint.now, checkpoint.events - replayedWorld.events);
+      expect(stateHash(checkpoint)).toBe(stateHash(replayedWorld));
+      const world = forkWorld(checkpoint);
       // A checkpoint has only the commands up to its time, so use the full run.
       world.run = history.world.run;
       advanceTo(world, history.world.now);

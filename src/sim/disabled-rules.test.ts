@@ -159,10 +159,13 @@ describe('switching a rule during a run', () => {
       ['halfIsEnough'],
       [],
     ]);
-    for (const { world, hash: expectedHash } of history.checkpoints) expect(stateHash(world)).toBe(expectedHash);
     seekTime(history, 60_000 * MS);
     expect(stateHash(history.world)).toBe(finalHash);
     const replayedWorld = createWorld(history.world.run);
+    for (const checkpoint of history.checkpoints) {
+      advanceTo(replayedWorld, checkpoint.now, checkpoint.events - replayedWorld.events);
+      expect(stateHash(checkpoint)).toBe(stateHash(replayedWorld));
+    }
     advanceTo(replayedWorld, 60_000 * MS);
     expect(stateHash(replayedWorld)).toBe(finalHash);
   });

@@ -6,12 +6,11 @@ import { timeOutRequest, findOpenOperation, retryOperation, startWorkloadOperati
 import { clientOf } from './state/clients.ts';
 import { executeNextCommand } from './command-handlers/execution.ts';
 import { beginEvent } from './state/event-draft.ts';
-import type { Envelope } from './state/envelope.ts';
 import { finishEvent } from './engine/event-completion.ts';
 import { deliverMessage, bootNode, finishWrite, fireTimer, loseMessage, reportWrite } from './engine/event-handlers.ts';
-import { ScheduledKind, dequeue, firstSlot } from './state/event-queue.ts';
+import { ScheduledKind, dequeue, type QueueEntry } from './state/event-queue.ts';
 import { isTimerDue, requeueTimer, markTimerDequeued } from './engine/timers.ts';
-import type { EventId, EventKind, Micros, SimEvent } from './state/types.ts';
+import type { EventId, EventKind, Micros, RunCommand, SimEvent } from './state/types.ts';
 import { nodeOf, type World } from './state/world.ts';
 
 const TIMER_BY_DUE_KIND = {
@@ -23,8 +22,9 @@ const TIMER_BY_DUE_KIND = {
 
 /** Returns the time of the next event or command, or Infinity if there is none. */
 export function nextEventTime(world: World): Micros {
-  dropStaleEntries(world);
-  return Math.min(nextDueTime(world), commandTime(world));
+  const dueTime = nextEntry(world)?.time ?? Infinity;
+  const command = nextCommand(world);
+  return command === null ? dueTime : Math.min(dueTime, Math.max(world.now, command.at));
 }
 
 /** Processes the next event or command in (time, sequence) order and returns it. Returns null if there is none. */
@@ -34,37 +34,31 @@ export function processNextEvent(world: World): SimEvent | null {
 
 /** Processes the next event if it is due by `time`, and leaves it in `world.currentEvent`. Returns false if there is none. */
 export function processNextEventDueBy(world: World, time: Micros): boolean {
-  dropStaleEntries(world);
-  const { queue } = world;
-  const dueTime = nextDueTime(world);
-  if (commandTime(world) <= dueTime && commandIsNext(world, dueTime)) {
-    if (commandTime(world) > time) return false;
-    passTimeTo(world, commandTime(world));
+  const entry = nextEntry(world);
+  const command = nextCommand(world);
+  if (command !== null && (entry === null || isCommandFirst(world, command, entry.time))) {
+    if (Math.max(world.now, command.at) > time) return false;
+    passTimeTo(world, command.at);
     executeNextCommand(world);
     return true;
   }
-  if (dueTime > time || queue.size === 0) return false;
-  const slot = firstSlot(queue);
-  const kind = queue.kind[slot]! as ScheduledKind;
-  // Depending on `kind`, this is the id of a server, client, request or event.
-  const data = queue.data[slot]!;
-  const envelope = queue.envelope[slot]!;
-  passTimeTo(world, dueTime);
-  dequeue(queue);
+  if (entry === null || entry.time > time) return false;
+  passTimeTo(world, entry.time);
+  dequeue(world.queue);
   beginEvent(world);
-  finishEvent(world, dispatchEvent(world, kind, data, envelope));
+  finishEvent(world, dispatchEvent(world, entry));
   return true;
 }
 
-/** Handles a dequeued event and returns its kind. `envelope` is set only for events that involve a message. */
-function dispatchEvent(world: World, kind: ScheduledKind, data: number, envelope: Envelope): EventKind {
+/** Handles a dequeued event and returns its kind. */
+function dispatchEvent(world: World, { kind, data, envelope }: QueueEntry): EventKind {
   switch (kind) {
     case ScheduledKind.message:
-      if (envelope.fate === 'lose') loseMessage(world, envelope, 'loss');
-      else deliverMessage(world, envelope);
+      if (envelope!.fate === 'lose') loseMessage(world, envelope!, 'loss');
+      else deliverMessage(world, envelope!);
       return world.currentEvent.lossReason === null ? 'deliver' : 'lost';
     case ScheduledKind.lossOnCutLink:
-      loseMessage(world, envelope, 'cut');
+      loseMessage(world, envelope!, 'cut');
       world.currentEvent.cause = data;
       return 'lost';
     case ScheduledKind.electionTimer:
@@ -109,10 +103,8 @@ export function advanceTo(world: World, time: Micros, budget = Infinity): number
 }
 
 /** Whether the next event is the loss of a message whose link was cut by the event `id`. */
-export function nextIsConsequenceOf({ queue, now }: World, id: EventId): boolean {
-  if (queue.size === 0) return false;
-  const slot = firstSlot(queue);
-  return queue.kind[slot] === ScheduledKind.lossOnCutLink && queue.data[slot] === id && queue.time[slot] === now;
+export function nextIsConsequenceOf({ queue: { first }, now }: World, id: EventId): boolean {
+  return first?.kind === ScheduledKind.lossOnCutLink && first.data === id && first.time === now;
 }
 
 /** Advances the clock to `time`. Does nothing if that is in the past. */
@@ -122,66 +114,59 @@ export function passTimeTo(world: World, time: Micros): void {
   world.eventsAtNow = 0;
 }
 
-function nextDueTime({ queue }: World): Micros {
-  return queue.size === 0 ? Infinity : queue.time[firstSlot(queue)]!;
-}
-
-/** Returns the time of the run's next command, or Infinity if there is none. */
-function commandTime({ run, nextCommandIndex, now }: World): Micros {
-  return nextCommandIndex === run.commands.length ? Infinity : Math.max(now, run.commands[nextCommandIndex]!.at);
+function nextCommand({ run: { commands }, nextCommandIndex }: World): RunCommand | null {
+  return nextCommandIndex === commands.length ? null : commands[nextCommandIndex]!;
 }
 
 /**
- * Whether the next command precedes the event at `dueTime`. If their times are equal, the command waits for `after`
- * events at that time.
+ * Whether the command precedes the event at `dueTime`. If their times are equal, the command waits for `after` events at
+ * that time.
  */
-function commandIsNext({ run, nextCommandIndex, now, eventsAtNow }: World, dueTime: Micros): boolean {
-  if (nextCommandIndex === run.commands.length) return false;
-  const { at, after } = run.commands[nextCommandIndex]!;
+function isCommandFirst({ now, eventsAtNow }: World, { at, after }: RunCommand, dueTime: Micros): boolean {
+  if (at > dueTime || now > dueTime) return false;
   return at < dueTime || after <= (now === at ? eventsAtNow : 0);
 }
 
-/**
- * Removes obsolete entries, such as postponed timers, from the front of the queue until the first entry is a real
- * event.
- */
-function dropStaleEntries(world: World): void {
-  const { queue } = world;
-  while (queue.size > 0) {
-    const slot = firstSlot(queue);
-    const kind = queue.kind[slot]! as ScheduledKind;
-    if (kind === ScheduledKind.message) return;
-    const data = queue.data[slot]!;
-    const seq = queue.seq[slot]!;
-    switch (kind) {
-      case ScheduledKind.electionTimer:
-      case ScheduledKind.heartbeatTimer:
-      case ScheduledKind.minElectionTimer: {
-        const timer = TIMER_BY_DUE_KIND[kind];
-        if (isTimerDue(nodeOf(world, data), timer, seq)) return;
-        dequeue(queue);
-        requeueTimer(world, nodeOf(world, data), timer, seq);
-        continue;
-      }
-      case ScheduledKind.diskWrite:
-        if (nodeOf(world, data).oldestWriteSeq === seq) return;
-        break;
-      case ScheduledKind.boot:
-        if (!nodeOf(world, data).hasBooted) return;
-        break;
-      case ScheduledKind.writeNotification:
-        if (nodeOf(world, data).writeNotifications[0]?.seq === seq) return;
-        break;
-      case ScheduledKind.clientTimeout:
-      case ScheduledKind.clientRetry:
-        if (findOpenOperation(world, data) !== undefined) return;
-        break;
-      case ScheduledKind.workloadOperation:
-        if (clientOf(world.clients, data).nextWorkloadSeq === seq) return;
-        break;
-      case ScheduledKind.lossOnCutLink:
-        return;
-    }
-    dequeue(queue);
+/** Returns the first entry that is a real event, after removing obsolete ones, such as postponed timers. */
+function nextEntry(world: World): QueueEntry | null {
+  for (;;) {
+    const entry = world.queue.first;
+    if (entry === null || entry.kind === ScheduledKind.message || !dropIfObsolete(world, entry)) return entry;
+  }
+}
+
+function dropIfObsolete(world: World, entry: QueueEntry): boolean {
+  if (isStillDue(world, entry)) return false;
+  dequeue(world.queue);
+  const { kind, data, seq } = entry;
+  if (
+    kind === ScheduledKind.electionTimer ||
+    kind === ScheduledKind.heartbeatTimer ||
+    kind === ScheduledKind.minElectionTimer
+  )
+    requeueTimer(world, nodeOf(world, data), TIMER_BY_DUE_KIND[kind], seq);
+  return true;
+}
+
+function isStillDue(world: World, { kind, data, seq }: QueueEntry): boolean {
+  switch (kind) {
+    case ScheduledKind.electionTimer:
+    case ScheduledKind.heartbeatTimer:
+    case ScheduledKind.minElectionTimer:
+      return isTimerDue(nodeOf(world, data), TIMER_BY_DUE_KIND[kind], seq);
+    case ScheduledKind.diskWrite:
+      return nodeOf(world, data).oldestWriteSeq === seq;
+    case ScheduledKind.boot:
+      return !nodeOf(world, data).hasBooted;
+    case ScheduledKind.writeNotification:
+      return nodeOf(world, data).writeNotifications[0]?.seq === seq;
+    case ScheduledKind.clientTimeout:
+    case ScheduledKind.clientRetry:
+      return findOpenOperation(world, data) !== undefined;
+    case ScheduledKind.workloadOperation:
+      return clientOf(world.clients, data).nextWorkloadSeq === seq;
+    case ScheduledKind.message:
+    case ScheduledKind.lossOnCutLink:
+      return true;
   }
 }

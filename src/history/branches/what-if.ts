@@ -76,7 +76,7 @@ export function forkWithSwitch(
  */
 function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const { checkpoints, commandEvents, end } = history;
-  const { world } = checkpoints[0]!;
+  const world = checkpoints[0]!;
   const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
   const switches = commandEvents.flatMap((event, position) => {
     const command = end.run.commands[position]!;

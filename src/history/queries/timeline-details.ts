@@ -102,14 +102,14 @@ function toTimelineMessage(envelope: Envelope, endEvent: SimEvent | null): Timel
 
 /** Returns the first event of the last checkpoint before `time`, as a starting point for a scan. */
 function firstEvent({ checkpoints }: History, time: Micros): EventId {
-  const earlierCheckpoints = countWhile(checkpoints, ({ world }) => world.now < time);
-  return earlierCheckpoints === 0 ? 0 : checkpoints[earlierCheckpoints - 1]!.world.events;
+  const earlierCheckpoints = countWhile(checkpoints, ({ now }) => now < time);
+  return earlierCheckpoints === 0 ? 0 : checkpoints[earlierCheckpoints - 1]!.events;
 }
 
 /** Returns a lower bound on the messages delivered between servers in the range, computed from checkpoints only. */
 function minDeliveries({ checkpoints, end }: History, from: Micros, to: Micros): number {
-  const startWorld = checkpoints[countWhile(checkpoints, ({ world }) => world.now < from)]?.world ?? end;
-  const checkpointCount = countWhile(checkpoints, ({ world }) => world.now <= to);
-  const endWorld = to >= end.now ? end : (checkpoints[checkpointCount - 1]?.world ?? startWorld);
+  const startWorld = checkpoints[countWhile(checkpoints, ({ now }) => now < from)] ?? end;
+  const checkpointCount = countWhile(checkpoints, ({ now }) => now <= to);
+  const endWorld = to >= end.now ? end : (checkpoints[checkpointCount - 1] ?? startWorld);
   return endWorld.deliveryCount - startWorld.deliveryCount;
 }

@@ -39,15 +39,15 @@ function longHistory(): History {
 }
 
 describe('checkpoints', () => {
-  test('store the same state hash that a replay produces', () => {
+  test('have the same state hash that a replay produces', () => {
     const history = longHistory();
     expect(history.checkpoints.length).toBeGreaterThan(3);
-    for (const [i, { world, hash: storedHash }] of history.checkpoints.entries()) {
+    for (const [i, world] of history.checkpoints.entries()) {
       if (i === 0) continue;
       // Seek to just before the checkpoint and step across it.
       seek(history, { events: world.events - 3, now: 0 });
       for (let step = 0; step < 3; step++) stepEvent(history);
-      expect([history.world.events, stateHash(history.world)]).toEqual([world.events, storedHash]);
+      expect([history.world.events, stateHash(history.world)]).toEqual([world.events, stateHash(world)]);
     }
   });
 
@@ -64,11 +64,11 @@ describe('checkpoints', () => {
       ({ before, after }) => after !== null && after.volatile.lastApplied - before!.volatile.lastApplied > 500,
     );
     expect(bulkApplyEvents.map(({ server }) => server)).toEqual([follower]);
-    expect(history.checkpoints.map(({ world }) => world.events)).toContain(bulkApplyEvents[0]!.id + 1);
+    expect(history.checkpoints.map(({ events }) => events)).toContain(bulkApplyEvents[0]!.id + 1);
   });
 
   test('store no commands, so that old command lists can be garbage collected', () => {
-    for (const { world } of longHistory().checkpoints) expect(world.run.commands).toEqual([]);
+    for (const world of longHistory().checkpoints) expect(world.run.commands).toEqual([]);
   });
 
   test('can be thinned without making any moment unreachable', () => {
@@ -84,12 +84,12 @@ describe('checkpoints', () => {
   });
 
   test('are thinned evenly in the older half, and the first is always kept', () => {
-    const { world } = longHistory().checkpoints[0]!;
+    const world = longHistory().checkpoints[0]!;
     let keptCheckpoints: Checkpoint[] = [];
     for (let events = 0; events < 20_000_000; events += 1000) {
-      keptCheckpoints = thinCheckpoints([...keptCheckpoints, { world: { ...world, events }, hash: 0 }], 1000);
+      keptCheckpoints = thinCheckpoints([...keptCheckpoints, { ...world, events }], 1000);
     }
-    const positions = keptCheckpoints.map(({ world: { events } }) => events);
+    const positions = keptCheckpoints.map(({ events }) => events);
     expect(positions[0]).toBe(0);
     expect(positions.length).toBeLessThanOrEqual(2000);
     // No gap is more than eight times the gap of a perfectly even spacing.
@@ -99,13 +99,13 @@ describe('checkpoints', () => {
   });
 
   test('are thinned identically in branches that share them', () => {
-    const { world } = longHistory().checkpoints[0]!;
+    const world = longHistory().checkpoints[0]!;
     const makeBranch = (ownCount: number) => ({
       segmentSize: 1000,
       checkpoints: [...sharedCheckpoints, ...makeCheckpoints(1500, ownCount)],
     });
     const makeCheckpoints = (from: number, count: number): Checkpoint[] =>
-      Array.from({ length: count }, (_, i) => ({ world: { ...world, events: (from + i) * 1000 }, hash: 0 }));
+      Array.from({ length: count }, (_, i) => ({ ...world, events: (from + i) * 1000 }));
     const sharedCheckpoints = makeCheckpoints(0, 1500);
     const branches = [makeBranch(1200), makeBranch(1200), makeBranch(1200)];
     thinSharedCheckpoints(branches);

@@ -1,14 +1,8 @@
 /** Checkpoints are past worlds from which the history can be replayed. */
 import type { World } from '../../sim/state/world.ts';
 
-export interface Checkpoint {
-  /**
-   * The world just before event `world.events`, without the run's commands. It is only ever forked, never advanced.
-   */
-  readonly world: World;
-  /** The state hash of the world, for verifying that a replay reaches the same state. */
-  readonly hash: number;
-}
+/** The world just before event `events`, without the run's commands. It is only ever forked, never advanced. */
+export type Checkpoint = World;
 
 /** The approximate memory that one world does not share with others, measured with 5 and with 51 servers. */
 const BYTES_PER_WORLD = 3_000;
@@ -32,7 +26,7 @@ export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Ch
   // Doubles the spacing until at most three quarters of the limit remain.
   for (let spacing = 2 * interval; 4 * keptCheckpoints.length > 3 * limit && spacing <= LARGEST_GAP; spacing *= 2) {
     keptCheckpoints = checkpoints.filter(
-      ({ world: { events } }, i) => i >= middleIndex || events % interval !== 0 || events % spacing === 0,
+      ({ events }, i) => i >= middleIndex || events % interval !== 0 || events % spacing === 0,
     );
   }
   return keptCheckpoints;
@@ -52,12 +46,12 @@ export function thinSharedCheckpoints(
   // Every branch keeps the same shared checkpoints, which always include the start.
   for (let spacing = 2 * firstHistory.segmentSize; count() > limit; spacing *= 2) {
     for (const history of histories)
-      history.checkpoints = history.checkpoints.filter(({ world }) => world.events % spacing === 0);
+      history.checkpoints = history.checkpoints.filter(({ events }) => events % spacing === 0);
   }
 }
 
 function maxCheckpoints(checkpoints: readonly Checkpoint[]): number {
-  const serverCount = checkpoints.at(-1)!.world.nodes.length;
+  const serverCount = checkpoints.at(-1)!.nodes.length;
   const bytesPerCheckpoint =
     BYTES_PER_WORLD + BYTES_PER_SERVER * serverCount + BYTES_PER_LINK * (serverCount + 1) * (serverCount + 1);
   return Math.min(MAX_CHECKPOINTS, Math.floor(MAX_BYTES / bytesPerCheckpoint));

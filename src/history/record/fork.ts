@@ -6,6 +6,7 @@ import { currentMoment } from './navigation.ts';
 import { segmentEvents, segmentOf, worldAt } from './replay.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import { createSegmentCache, cacheSegment } from './segment-cache.ts';
+import { addToTally, continueTally } from './tally.ts';
 import { forkTimeline } from './timeline-record.ts';
 
 /** Returns a copy of `history` up to `moment`, without any later events or commands. */
@@ -17,6 +18,8 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
   // The events of the newest segment, which is still growing.
   const openSegment =
     events % history.segmentSize === 0 ? [] : segmentEvents(history, segment).slice(0, events % history.segmentSize);
+  const openTally = continueTally(history.tallies[segment]!);
+  for (const event of openSegment) addToTally(openTally, event, history.ruleNumbers);
   const segmentCache = createSegmentCache();
   for (const [cachedNumber, list] of history.segmentCache)
     if (cachedNumber < segment) cacheSegment(segmentCache, cachedNumber, list);
@@ -28,12 +31,13 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     segmentSize: history.segmentSize,
     checkpoints: history.checkpoints.slice(
       0,
-      countWhile(history.checkpoints, (checkpoint) => checkpoint.world.events <= events),
+      countWhile(history.checkpoints, (checkpoint) => checkpoint.events <= events),
     ),
     // The cumulative event counts at each segment boundary. `ruleNumbers` gives each rule's position in those counts.
     tallies: history.tallies.slice(0, segment + 1),
     ruleNumbers: history.ruleNumbers,
     openSegment,
+    openTally,
     segmentCache,
     rowCache: new Map(),
     timeline: forkTimeline(history.timeline, world),

@@ -4,14 +4,13 @@
  */
 import { type LinearizationRecord, createLinearizationRecord } from '../../sim/linearization/record.ts';
 import { createWorld, type WorldOptions } from '../../sim/world-factory.ts';
-import { stateHash } from '../../sim/analysis/state-hash.ts';
 import { type EventId, EventMark, type Run, type SimEvent } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
 import { forkWorld, type World } from '../../sim/state/world.ts';
 import { type Checkpoint, thinCheckpoints } from './checkpoint.ts';
 import { updateLeases } from './lease-record.ts';
 import { createSegmentCache, type SegmentCache } from './segment-cache.ts';
-import { emptyTally, type RuleNumbers, type Tally, extendTally } from './tally.ts';
+import { addToTally, continueTally, emptyTally, type RuleNumbers, type Tally } from './tally.ts';
 import { addToTimeline, createTimelineRecord, type TimelineRecord } from './timeline-record.ts';
 import type { LinearizabilityConflict } from '../client-verdict.ts';
 
@@ -32,6 +31,8 @@ export interface History {
   readonly ruleNumbers: RuleNumbers;
   /** The events of the newest segment, which is still growing. */
   openSegment: SimEvent[];
+  /** The counts of all events so far. Each event is added right away, while it is still in the processor's cache. */
+  openTally: Tally;
   readonly segmentCache: SegmentCache;
   /** Recently described events. */
   readonly rowCache: Map<EventId, EventRow>;
@@ -62,6 +63,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     tallies: [emptyTally()],
     ruleNumbers: new Map(),
     openSegment: [],
+    openTally: emptyTally(),
     segmentCache: createSegmentCache(),
     rowCache: new Map(),
     timeline: createTimelineRecord(world),
@@ -78,6 +80,7 @@ export function recordEvent(history: History): void {
   const { end, openSegment, timeline, commandEvents } = history;
   const { currentEvent: event } = end;
   openSegment.push(event);
+  addToTally(history.openTally, event, history.ruleNumbers);
   if (event.marks !== 0) addToTimeline(timeline, end, event);
   if (end.options.leases === true || event.command !== null) updateLeases(timeline.leases, end);
   if (event.command !== null) commandEvents.push(event.id);
@@ -94,8 +97,8 @@ function isSlowToReplay({ before, after }: SimEvent): boolean {
  * Closes the open segment. Its events are not cached, because short-lived objects are the cheapest to garbage collect.
  */
 function closeSegment(history: History): void {
-  const { end, tallies, openSegment, ruleNumbers } = history;
-  tallies.push(extendTally(tallies[tallies.length - 1]!, openSegment, end.nodes.length, ruleNumbers));
+  history.tallies.push(history.openTally);
+  history.openTally = continueTally(history.openTally);
   history.openSegment = [];
   addCheckpoint(history);
 }
@@ -105,6 +108,6 @@ function addCheckpoint(history: History): void {
   const world = forkWorld(end);
   // A replay attaches the current run. Keeping the old command list here would only waste memory.
   world.run = { ...end.run, commands: [] };
-  history.checkpoints.push({ world, hash: stateHash(end) });
+  history.checkpoints.push(world);
   history.checkpoints = thinCheckpoints(history.checkpoints, history.segmentSize);
 }

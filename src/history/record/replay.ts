@@ -62,9 +62,9 @@ export function worldAtTime(history: History, at: Micros): World {
     checkpoints[
       Math.max(
         1,
-        countWhile(checkpoints, ({ world }) => world.now <= time),
+        countWhile(checkpoints, ({ now }) => now <= time),
       ) - 1
-    ]!.world;
+    ]!;
   // Replay from the present if it is closer than the checkpoint.
   const canUsePresent = present !== end && present.now <= time && present.events > checkpoint.events;
   const world = attachRun(history, forkWorld(canUsePresent ? present : checkpoint));
@@ -90,7 +90,7 @@ export function isAtOrPastEnd({ end }: History, { events, now }: Moment): boolea
 
 /** Returns the latest available world that is not after the moment: the present or a checkpoint. Do not modify it. */
 export function nearestWorld({ world, end, checkpoints }: History, { events, now }: Moment): World {
-  const checkpoint = checkpointBefore(checkpoints, events).world;
+  const checkpoint = checkpointBefore(checkpoints, events);
   const canUsePresent = world !== end && world.events <= events && world.now <= now;
   return canUsePresent && world.events >= checkpoint.events ? world : checkpoint;
 }
@@ -99,7 +99,7 @@ function checkpointBefore(checkpoints: readonly Checkpoint[], id: EventId): Chec
   return checkpoints[
     Math.max(
       1,
-      countWhile(checkpoints, ({ world }) => world.events <= id),
+      countWhile(checkpoints, ({ events }) => events <= id),
     ) - 1
   ]!;
 }
@@ -111,7 +111,7 @@ function attachRun({ end }: History, world: World): World {
 }
 
 function replayEvents(history: History, from: EventId, before: EventId): SimEvent[] {
-  const world = attachRun(history, forkWorld(checkpointBefore(history.checkpoints, from).world));
+  const world = attachRun(history, forkWorld(checkpointBefore(history.checkpoints, from)));
   const events: SimEvent[] = [];
   while (world.events < before && processNextEventDueBy(world, Infinity))
     if (world.currentEvent.id >= from) events.push(world.currentEvent);

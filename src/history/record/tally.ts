@@ -17,9 +17,9 @@ export interface Tally {
    * One row for each server id, with row 0 for all servers. A row has the cumulative event count for each filter,
    * followed by the bitwise OR of the marks in the segment that ends here.
    */
-  readonly servers: Int32Array;
+  readonly servers: number[];
   /** Two counts for each rule, `acted` and `refused`, in the order in which the rules first fired. */
-  readonly rules: Int32Array;
+  readonly rules: number[];
 }
 /** Each rule's position in the order in which the rules first fired. */
 export type RuleNumbers = Map<RuleId, number>;
@@ -27,40 +27,39 @@ export type RuleNumbers = Map<RuleId, number>;
 const ROW_WIDTH = FILTERS.length + 1;
 const MARKS_COLUMN = FILTERS.length;
 
-export const emptyTally = (): Tally => ({ servers: new Int32Array(ROW_WIDTH), rules: new Int32Array() });
+export const emptyTally = (): Tally => ({ servers: [], rules: [] });
 
-/** Returns the tally that results from adding `events` to `previousTally`. */
-export function extendTally(
-  previousTally: Tally,
-  events: readonly SimEvent[],
-  serverCount: number,
-  ruleNumbers: RuleNumbers,
-): Tally {
-  for (const { firedRules } of events) {
-    for (const { rule } of firedRules) if (!ruleNumbers.has(rule)) ruleNumbers.set(rule, ruleNumbers.size);
+/** Returns the tally for the segment after `previousTally`, which has the same counts but no marks yet. */
+export const continueTally = ({ servers, rules }: Tally): Tally => ({
+  servers: servers.map((count, position) => (position % ROW_WIDTH === MARKS_COLUMN ? 0 : count)),
+  rules: rules.slice(),
+});
+
+export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbers: RuleNumbers): void {
+  const { marks, firedRules, server, envelope } = event;
+  countEvent(servers, 0, marks);
+  // Row 0 counts every event. An event at no server counts for both ends of the message that it delivers or loses.
+  if (server !== CLIENT) countEvent(servers, server, marks);
+  else if (envelope !== null && endsMessage(event)) {
+    if (envelope.from !== CLIENT) countEvent(servers, envelope.from, marks);
+    if (envelope.to !== CLIENT && envelope.to !== envelope.from) countEvent(servers, envelope.to, marks);
   }
-  const counts = new Int32Array(ROW_WIDTH * (serverCount + 1));
-  counts.set(previousTally.servers);
-  for (let server = 0; server <= serverCount; server++) counts[ROW_WIDTH * server + MARKS_COLUMN] = 0;
-  const rules = new Int32Array(2 * ruleNumbers.size);
-  rules.set(previousTally.rules);
-  for (const event of events) {
-    const { marks, firedRules } = event;
-    const { envelope } = event;
-    countEvent(counts, 0, marks);
-    // Row 0 counts every event. An event at no server counts for both ends of the message that it delivers or loses.
-    if (event.server !== CLIENT) countEvent(counts, event.server, marks);
-    else if (envelope !== null && endsMessage(event)) {
-      if (envelope.from !== CLIENT) countEvent(counts, envelope.from, marks);
-      if (envelope.to !== CLIENT && envelope.to !== envelope.from) countEvent(counts, envelope.to, marks);
-    }
-    for (const { rule, verdict } of firedRules) rules[2 * ruleNumbers.get(rule)! + (verdict === 'acted' ? 0 : 1)]!++;
+  for (let i = 0; i < firedRules.length; i++) {
+    const { rule, verdict } = firedRules[i]!;
+    const position = 2 * (ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule)) + (verdict === 'acted' ? 0 : 1);
+    while (rules.length <= position) rules.push(0);
+    rules[position]!++;
   }
-  return { servers: counts, rules };
 }
 
-function countEvent(counts: Int32Array, server: ServerId, marks: number): void {
+function numberRule(ruleNumbers: RuleNumbers, rule: RuleId): number {
+  ruleNumbers.set(rule, ruleNumbers.size);
+  return ruleNumbers.size - 1;
+}
+
+function countEvent(counts: number[], server: ServerId, marks: number): void {
   const offset = ROW_WIDTH * server;
+  while (counts.length < offset + ROW_WIDTH) counts.push(0);
   counts[offset]!++;
   if (marks === 0) return;
   // The columns are in the order of `FILTERS`.

@@ -113,10 +113,7 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
 /** Adds an event that has at least one `EventMark` flag in `marks`. These flags differ from the timeline's marks. */
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
   const { marks, at, id, kind, command, rejection } = event;
-  const addedNodes = world.nodes.slice(timeline.tracks.length);
-  for (const node of addedNodes) timeline.tracks.push(createTrack(world, node, id));
-  // A new server joins one side of any existing partition.
-  if (addedNodes.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
+  if (world.nodes.length > timeline.tracks.length) addNewServers(timeline, world, event);
   if (event.server !== 0 && (marks & (EventMark.roleChange | EventMark.termChange | EventMark.userAction)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
@@ -132,13 +129,12 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
       args,
     });
   }
-  if (command !== null) {
+  if (command !== null && !isClientCommand(command.name)) {
     const { name } = command;
     const args = name === 'compact' ? { ...command.args, upTo: compactedUpTo } : command.args;
     const { server, envelope } = event;
     const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
-    if (!isClientCommand(command.name))
-      pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
+    pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
     if (rejection === null && changesLinks(name))
       addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   } else if (kind === 'timeout' && (marks & EventMark.termChange) !== 0) addMark(timeline, event, 'timeout');
@@ -147,6 +143,12 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
   if ((marks & EventMark.roleChange) !== 0 && event.after?.volatile.role.name === 'leader')
     addMark(timeline, event, 'leader');
   if ((marks & EventMark.violation) !== 0) addMark(timeline, event, 'violation');
+}
+
+function addNewServers(timeline: TimelineRecord, world: World, { at, id }: SimEvent): void {
+  for (const node of world.nodes.slice(timeline.tracks.length)) timeline.tracks.push(createTrack(world, node, id));
+  // A new server joins one side of any existing partition.
+  addPartition(timeline, { at, event: id, sides: partitionSides(world) });
 }
 
 /**

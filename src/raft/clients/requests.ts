@@ -6,6 +6,7 @@ import { changeLog } from '../core/durability.ts';
 import { actedReport, rejectedReport } from '../core/reports.ts';
 import { append, lastIndex } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
+import { joinLists } from '../core/short-lists.ts';
 import { createLeaderRole } from '../core/state.ts';
 import { changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
 import { type Command, NOBODY, type Options, type RequestId } from '../core/types.ts';
@@ -35,7 +36,7 @@ export function handleClientRequest(
   // `rules.logged` returns the part of the command that goes into the log, which is all of it unless a rule is
   // disabled.
   changeLog(context, append(log, currentTerm, { kind: 'command', command: options.rules.logged(command) }));
-  const pendingRequests = role.pending.concat({ index: oldLastIndex + 1, request });
+  const pendingRequests = joinLists(role.pending, [{ index: oldLastIndex + 1, request }]);
   changeRole(context, createLeaderRole(role.nextIndex, role.matchIndex, role.sentIndex, pendingRequests, role.extras));
   replicate(context, oldLastIndex, options);
   // These calls have an effect only if a rule is disabled, because the new entry is not yet on disk or applied.

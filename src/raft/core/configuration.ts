@@ -110,6 +110,11 @@ export function replicationTargetsOf(server: Server, leader: Leader, options: Op
   return union(members, leaderExtrasOf(leader).catchUp?.servers ?? NO_SERVERS);
 }
 
+export function isReplicationTarget(server: Server, leader: Leader, id: ServerId, options: Options): boolean {
+  if (isInitialVoter(server, options) && options.voters[id - 1] === id) return true;
+  return replicationTargetsOf(server, leader, options).includes(id);
+}
+
 /** Returns a leader's voters and learners. With `membersAtApply`, includes servers that are being added or removed. */
 export function membersOf(server: Server, options: Options): readonly ServerId[] {
   const latestMembers = membersIn(latestConfiguration(server.persistent.log, options));

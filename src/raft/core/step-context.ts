@@ -3,6 +3,7 @@
  * again. If an input changes nothing, `server` stays the same object.
  */
 import type { Fired } from './reports.ts';
+import { withItem } from './short-lists.ts';
 import { createServerState, createVolatileState } from './state.ts';
 import type { Clock, Effect, Index, Role, Server, ServerId, Step, Volatile, WaitingRead, WriteId } from './types.ts';
 
@@ -36,8 +37,12 @@ export function emitEffect(context: StepContext, effect: Effect): void {
  * report is added only once, even if its rule acts for several servers.
  */
 export function addReport(context: StepContext, fired: readonly Fired[]): void {
-  if (context.fired.length === 0) context.fired = fired;
-  else if (!context.fired.includes(fired[0]!)) context.fired = withItem(context.fired, fired[0]!);
+  context.fired = context.fired.length === 0 ? fired : withReport(context.fired, fired[0]!);
+}
+
+function withReport(reports: readonly Fired[], report: Fired): readonly Fired[] {
+  for (let i = 0; i < reports.length; i++) if (reports[i] === report) return reports;
+  return withItem(reports, report);
 }
 
 export function changeVolatile(context: StepContext, volatile: Volatile): void {
@@ -64,22 +69,4 @@ export function changeReads(context: StepContext, waitingReads: readonly Waiting
   const { commitIndex, lastApplied, leaderId, role, writes } = context.server.volatile;
   const reads = waitingReads.length === 0 ? undefined : waitingReads;
   changeVolatile(context, createVolatileState(commitIndex, lastApplied, leaderId, role, writes, reads));
-}
-
-/**
- * Appends an item. Short lists are copied at their exact length, because `push` reserves space for 17 items and the
- * history keeps thousands of these lists. A list of three or more belongs to this step and grows in place.
- */
-function withItem<T>(list: readonly T[], item: T): readonly T[] {
-  switch (list.length) {
-    case 0:
-      return [item];
-    case 1:
-      return [list[0]!, item];
-    case 2:
-      return [list[0]!, list[1]!, item];
-    default:
-      (list as T[]).push(item);
-      return list;
-  }
 }

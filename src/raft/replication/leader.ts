@@ -2,7 +2,7 @@
 import { recordResponse } from '../roles/check-quorum.ts';
 import { sendSnapshotChunk, withoutObsoleteSnapshot } from './snapshot-chunks.ts';
 import { advanceCommitIndex } from './commitment.ts';
-import { replicationTargetsOf } from '../core/configuration.ts';
+import { isReplicationTarget, replicationTargetsOf } from '../core/configuration.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { actedReport, rejectedReport } from '../core/reports.ts';
 import { sendTimeoutNow } from './timeout-now.ts';
@@ -66,9 +66,9 @@ export function replicate(context: StepContext, sentBefore: Index, options: Opti
   }
   if (newSentIndex !== null)
     changeRole(context, createLeaderRole(nextIndex, matchIndex, newSentIndex, pending, extras));
-  snapshotReceivers?.forEach((server) =>
-    sendSnapshotChunk(context, context.server.volatile.role as Leader, server, options),
-  );
+  if (snapshotReceivers === null) return;
+  for (const server of snapshotReceivers)
+    sendSnapshotChunk(context, context.server.volatile.role as Leader, server, options);
 }
 
 /** Sends one follower an AppendEntries from its nextIndex, or a snapshot chunk if that entry is compacted (SN-3). */
@@ -121,7 +121,7 @@ export function acceptResponse(context: StepContext, from: ServerId, term: Term,
     dropStaleResponse(context, term);
     return null;
   }
-  if (!replicationTargetsOf(context.server, volatile.role, options).includes(from)) {
+  if (!isReplicationTarget(context.server, volatile.role, from, options)) {
     addReport(context, rejectedReport('MC-8', { server: from }));
     return null;
   }

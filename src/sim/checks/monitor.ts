@@ -7,6 +7,7 @@ import { entryAt, lastIndex, type Log, sameEntry, snapshotOf, termAt } from '../
 import { highestMajorityIndex } from '../../raft/core/quorum.ts';
 import { configurationOf, majorityOf } from '../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../raft/core/messages.ts';
+import { NO_ITEMS, withItem } from '../../raft/core/short-lists.ts';
 import type { Index, Server, ServerId } from '../../raft/core/types.ts';
 import type { SimNode } from '../state/node.ts';
 import { appendItem } from '../util/append-only-list.ts';
@@ -72,17 +73,29 @@ export function recordAcknowledgment(
 ): void {
   const leader = findLeaderRecord(ghostState, to, term);
   if (leader !== undefined && matchIndex > leader.examinedIndex[id]!)
-    ghostState.uncheckedAcks.push(to, term, matchIndex);
+    ghostState.uncheckedAcks = withItem(ghostState.uncheckedAcks, { leaderId: to, term, matchIndex });
 }
 
 /**
- * Checks the changes at `node` since the last call in this event, or since the event began. It runs at the end of every
- * event, and also within an event before entries are compacted or when the configuration may change.
+ * Checks the changes at `node` since the last call in this event, or since the event began. Call it within an event
+ * before entries are compacted or when the configuration may change.
  */
 export function checkServer(world: World, ghostState: GhostState, node: SimNode): void {
-  const before = ghostState.lastCheckedState ?? world.currentEvent.before!;
+  finishChecks(world, ghostState, node);
   ghostState.lastCheckedState = node.server;
-  checkChangeSince(world, ghostState, node, before);
+}
+
+/** Checks the changes at `node` that are still unchecked at the end of an event. */
+export function finishChecks(world: World, ghostState: GhostState, node: SimNode): void {
+  const before = ghostState.lastCheckedState ?? world.currentEvent.before!;
+  ghostState.lastCheckedState = null;
+  if (
+    (before !== node.server && !isIrrelevantChange(before, node.server)) ||
+    node.durable !== ghostState.durable[node.id] ||
+    ghostState.uncheckedAcks.length > 0 ||
+    ghostState.uncheckedApplications.length > 0
+  )
+    checkChangeSince(world, ghostState, node, before);
 }
 
 function checkChangeSince(world: World, ghostState: GhostState, node: SimNode, before: Server): void {
@@ -91,13 +104,6 @@ function checkChangeSince(world: World, ghostState: GhostState, node: SimNode, b
   const hasAcknowledgments = ghostState.uncheckedAcks.length > 0;
   // During a membership change, the server is checked before its effects run, so it applies entries after that check.
   const hasAppliedEntries = ghostState.uncheckedApplications.length > 0;
-  if (
-    !durableChanged &&
-    !hasAcknowledgments &&
-    !hasAppliedEntries &&
-    (before === after || isIrrelevantChange(before, after))
-  )
-    return;
   const change = changeOf(world, ghostState, node.id, before, after);
   if (before !== after) {
     checkRole(change, world);
@@ -213,15 +219,14 @@ function countOwnReplica(change: ServerChange, { id, durable }: SimNode): void {
 
 function countAcknowledgments(change: ServerChange, { id, durable }: SimNode): void {
   const { ghostState } = change;
-  // Each acknowledgment is three numbers: the leader, its term and matchIndex.
-  for (let i = 0; i < ghostState.uncheckedAcks.length; i += 3) {
-    const leader = findLeaderRecord(ghostState, ghostState.uncheckedAcks[i]!, ghostState.uncheckedAcks[i + 1]!)!;
-    const acknowledgedIndex = Math.min(ghostState.uncheckedAcks[i + 2]!, lastIndex(durable.log));
+  for (const { leaderId, term, matchIndex } of ghostState.uncheckedAcks) {
+    const leader = findLeaderRecord(ghostState, leaderId, term)!;
+    const acknowledgedIndex = Math.min(matchIndex, lastIndex(durable.log));
     const examinedIndex = leader.examinedIndex[id]!;
     leader.examinedIndex[id] = Math.max(examinedIndex, acknowledgedIndex);
     countReplica(change, leader, id, examinedIndex, acknowledgedIndex, durable.log);
   }
-  ghostState.uncheckedAcks = [];
+  ghostState.uncheckedAcks = NO_ITEMS;
 }
 
 /**
@@ -345,5 +350,5 @@ function checkAppliedEntries(change: ServerChange): void {
       ghostState.firstApplications = appendItem(ghostState.firstApplications, { entry, stateHash, server, event });
     }
   }
-  ghostState.uncheckedApplications = [];
+  ghostState.uncheckedApplications = NO_ITEMS;
 }

@@ -204,9 +204,8 @@ export function startRequestTimer(world: World, { client, request }: SimOperatio
 
 /** Makes all waiting retries due now, because clients don't wait between attempts under the manual clock. */
 export function retryAllNow(world: World): void {
-  const { kind, data } = world.queue;
   const requests: RequestId[] = [];
-  removeWhere(world.queue, (slot) => kind[slot] === ScheduledKind.clientRetry && requests.push(data[slot]!) > 0);
+  removeWhere(world.queue, ({ kind, data }) => kind === ScheduledKind.clientRetry && requests.push(data) > 0);
   for (const request of requests.sort((a, b) => a - b)) {
     enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.clientRetry, request, null);
   }

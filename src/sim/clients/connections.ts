@@ -1,4 +1,5 @@
 /** The server side of client connections. Raft sees only request ids, so the requests themselves are stored here. */
+import { withItem } from '../../raft/core/short-lists.ts';
 import type { Answer, Input, RequestId } from '../../raft/core/types.ts';
 import type { ClientResponse, ClientRequest } from '../state/envelope.ts';
 import { type ApplyResult, readKey } from '../state/state-machine.ts';
@@ -29,7 +30,7 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   const body: ClientResponse = { type: 'ClientAnswer', client, request, answer, result: reply.result };
   // A remark marks a duplicate command, an expired session, or a read of a key without a value.
   const response = reply.remark === '' ? body : { ...body, remark: reply.remark };
-  world.currentEvent.servedRequests = [...world.currentEvent.servedRequests, { request: clientRequest, response }];
+  world.currentEvent.servedRequests = withItem(world.currentEvent.servedRequests, { request: clientRequest, response });
   if (answer.status === 'read') world.currentEvent.marks |= EventMark.client;
   return response;
 }

@@ -7,7 +7,7 @@ import type { Fired } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
 import { lacksMajority } from '../../raft/replication/commitment.ts';
-import { checkServer } from '../checks/monitor.ts';
+import { finishChecks } from '../checks/monitor.ts';
 import { entryAtEvenIfCompacted } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
 import { mixBits } from '../util/random.ts';
@@ -25,10 +25,7 @@ export function finishEvent(world: World, kind: EventKind): void {
     currentEvent.after = node.server;
     currentEvent.previousAtServer = node.lastEventId;
     node.lastEventId = currentEvent.id;
-    if (world.ghostState !== null) {
-      checkServer(world, world.ghostState, node);
-      world.ghostState.lastCheckedState = null;
-    }
+    if (world.ghostState !== null) finishChecks(world, world.ghostState, node);
   }
   currentEvent.marks |= marksOf(world, currentEvent);
   const messageId = currentEvent.envelope === null ? 0 : currentEvent.envelope.id;
@@ -40,7 +37,7 @@ export function finishEvent(world: World, kind: EventKind): void {
 }
 
 function marksOf(world: World, { firedRules, before, beforeCompaction, after }: EventDraft): number {
-  const marks = firedRules.length > 0 && hasNotableRejection(firedRules) ? EventMark.ruleRejection : 0;
+  const marks = hasNotableRejection(firedRules) ? EventMark.ruleRejection : 0;
   if (before === after || before === null || after === null) return marks;
   // Compare with the state before compaction, so that taking a snapshot is not marked as a log change.
   return marks | changeMarks(world, before, beforeCompaction ?? after);
@@ -93,17 +90,18 @@ function volatileChangeMarks(before: Volatile, after: Volatile): number {
  * skipped.
  */
 function hasNotableRejection(fired: readonly Fired[]): boolean {
-  for (const report of fired) {
-    const { rule, verdict } = report;
-    if (verdict !== 'refused') continue;
-    // The rules for stale replies, counting votes, never lowering commitIndex, and lowering nextIndex.
-    if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') continue;
-    // A follower read nearly always has to wait briefly for its readIndex.
-    if (rule === 'RI-4') continue;
-    // The commit rule (CM-1) routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
-    // noteworthy.
-    if (lacksMajority(report)) continue;
-    return true;
-  }
+  for (let i = 0; i < fired.length; i++)
+    if (fired[i]!.verdict === 'refused' && !isRoutineRejection(fired[i]!)) return true;
   return false;
+}
+
+function isRoutineRejection(report: Fired): boolean {
+  const { rule } = report;
+  // The rules for stale replies, counting votes, never lowering commitIndex, and lowering nextIndex.
+  if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') return true;
+  // A follower read nearly always has to wait briefly for its readIndex.
+  if (rule === 'RI-4') return true;
+  // The commit rule (CM-1) routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
+  // noteworthy.
+  return lacksMajority(report);
 }

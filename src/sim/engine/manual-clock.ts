@@ -28,7 +28,7 @@ const AUTOMATIC_KINDS: readonly number[] = [
 export function switchToManualClock(world: World): void {
   world.isClockManual = true;
   holdAllMessages(world);
-  removeWhere(world.queue, (slot) => AUTOMATIC_KINDS.includes(world.queue.kind[slot]!));
+  removeWhere(world.queue, ({ kind }) => AUTOMATIC_KINDS.includes(kind));
   // The timers no longer have queue entries.
   for (const node of world.nodes) for (const kind of TIMERS) timerOf(node, kind).queuedSeq = -1;
   retryAllNow(world);

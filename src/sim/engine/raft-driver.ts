@@ -4,7 +4,10 @@
  */
 import type { Fired } from '../../raft/core/reports.ts';
 import { step } from '../../raft/index.ts';
-import type { Effect, Input } from '../../raft/core/types.ts';
+import type { Entry } from '../../raft/core/log.ts';
+import type { Message } from '../../raft/core/messages.ts';
+import { joinLists, withItem } from '../../raft/core/short-lists.ts';
+import type { Effect, Index, Input, ServerId, WriteId } from '../../raft/core/types.ts';
 import { checkServer } from '../checks/monitor.ts';
 import { closeRequest } from '../clients/connections.ts';
 import { issueWrite, sendMessage } from './disk.ts';
@@ -30,9 +33,30 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   reportFiredRules(world, fired);
   const { lastApplied: appliedBefore } = node.stateMachine;
   let completedWrite: DiskWrite | null = null;
-  for (const effect of effects) {
-    if (effect.type === 'persist') completedWrite = issueWrite(world, node, effect);
-    else performEffect(world, node, effect);
+  for (let i = 0; i < effects.length; i++) {
+    const effect = effects[i]!;
+    switch (effect.type) {
+      case 'send':
+        send(world, node, effect);
+        break;
+      case 'setTimer':
+        setTimer(world, node, effect.timer);
+        break;
+      case 'apply':
+        apply(world, node, effect.index, effect.entry);
+        break;
+      case 'persist':
+        completedWrite = issueWrite(world, node, effect);
+        break;
+      case 'answer':
+        respond(world, node, effect);
+        break;
+      case 'clearTimer':
+        clearTimer(node, effect.timer);
+        break;
+      case 'restore':
+        node.stateMachine = restoreStateMachine(effect.snapshot);
+    }
   }
   // Without disk latency, the write is already durable, so Raft is notified within the same event.
   if (completedWrite !== null)
@@ -42,8 +66,7 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
 }
 
 function reportFiredRules({ currentEvent }: World, fired: readonly Fired[]): void {
-  if (fired.length > 0)
-    currentEvent.firedRules = currentEvent.firedRules.length === 0 ? fired : [...currentEvent.firedRules, ...fired];
+  currentEvent.firedRules = joinLists(currentEvent.firedRules, fired);
 }
 
 /** Whether the server has applied `compactAfter` entries since its last snapshot (dissertation §5.1.2). */
@@ -61,46 +84,40 @@ export function compactServerLog(world: World, node: SimNode, machine: StateMach
   stepServer(world, node, { type: 'compact', index: machine.lastApplied, data: serializeStateMachine(machine) });
 }
 
-/** Performs any effect except `persist`, which `stepServer` handles itself. */
-function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { type: 'persist' }>): void {
-  switch (effect.type) {
-    case 'send': {
-      const { to, message, after: requiredWrite } = effect;
-      if (requiredWrite <= node.lastDurableWriteId) return sendMessage(world, node, to, message);
-      // With `askWithin`, RequestVote is sent within that time instead of waiting for the new term to be on disk.
-      const { askWithin } = world.run.options;
-      if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
-        transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));
-      else node.sendsAwaitingDisk.push({ requiredWriteId: requiredWrite, to, message, response: null });
-      return;
-    }
-    case 'setTimer':
-      return setTimer(world, node, effect.timer);
-    case 'clearTimer':
-      return clearTimer(node, effect.timer);
-    case 'apply': {
-      const expectedIndex = node.stateMachine.lastApplied + 1;
-      node.stateMachine = applyCached(world.applyCache, node.stateMachine, effect.entry);
-      world.ghostState?.uncheckedApplications.push({
-        entry: effect.entry,
-        stateHash: node.stateMachine.contentHash,
-        expectedIndex,
-      });
-      if (world.applyResults.length === 0) world.firstResultIndex = effect.index;
-      world.applyResults.push(node.stateMachine);
-      // A restarted server applies its whole log in one event.
-      if (world.applyResults.length <= MAX_SESSION_REPORTS) reportFiredRules(world, node.stateMachine.firedRules);
-      return;
-    }
-    case 'restore':
-      node.stateMachine = restoreStateMachine(effect.snapshot);
-      return;
-    case 'answer': {
-      const response = closeRequest(world, node, effect.request, effect.answer);
-      if (effect.after <= node.lastDurableWriteId) transmit(world, node.id, CLIENT, response);
-      else node.sendsAwaitingDisk.push({ requiredWriteId: effect.after, to: CLIENT, message: null, response });
-    }
+type EffectOf<Type extends Effect['type']> = Extract<Effect, { type: Type }>;
+
+function send(world: World, node: SimNode, { to, message, after: requiredWrite }: EffectOf<'send'>): void {
+  if (requiredWrite <= node.lastDurableWriteId) sendMessage(world, node, to, message);
+  else sendAfterWrite(world, node, to, message, requiredWrite);
+}
+
+function sendAfterWrite(world: World, node: SimNode, to: ServerId, message: Message, requiredWriteId: WriteId): void {
+  // With `askWithin`, RequestVote is sent within that time instead of waiting for the new term to be on disk.
+  const { askWithin } = world.run.options;
+  if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
+    transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));
+  else node.sendsAwaitingDisk.push({ requiredWriteId, to, message, response: null });
+}
+
+function apply(world: World, node: SimNode, index: Index, entry: Entry): void {
+  const { ghostState } = world;
+  const expectedIndex = node.stateMachine.lastApplied + 1;
+  const machine = applyCached(world.applyCache, node.stateMachine, entry);
+  node.stateMachine = machine;
+  if (ghostState !== null) {
+    const application = { entry, stateHash: machine.contentHash, expectedIndex };
+    ghostState.uncheckedApplications = withItem(ghostState.uncheckedApplications, application);
   }
+  if (world.applyResults.length === 0) world.firstResultIndex = index;
+  world.applyResults = withItem(world.applyResults, machine);
+  // A restarted server applies its whole log in one event.
+  if (world.applyResults.length <= MAX_SESSION_REPORTS) reportFiredRules(world, machine.firedRules);
+}
+
+function respond(world: World, node: SimNode, { request, answer, after: requiredWriteId }: EffectOf<'answer'>): void {
+  const response = closeRequest(world, node, request, answer);
+  if (requiredWriteId <= node.lastDurableWriteId) transmit(world, node.id, CLIENT, response);
+  else node.sendsAwaitingDisk.push({ requiredWriteId, to: CLIENT, message: null, response });
 }
 
 /**

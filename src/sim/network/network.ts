@@ -4,7 +4,14 @@ import type { SimClient } from '../state/clients.ts';
 import { clientOfEnvelope, type Envelope, type MessageFate } from '../state/envelope.ts';
 import type { SimNode } from '../state/node.ts';
 import { degradeLink, findDegradedLink } from './degraded-links.ts';
-import { ScheduledKind, FROM_INBOX, enqueue, type EventQueue, removeWhere } from '../state/event-queue.ts';
+import {
+  ScheduledKind,
+  FROM_INBOX,
+  enqueue,
+  type QueueEntry,
+  queuedEntries,
+  removeWhere,
+} from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import { CLIENT, type MessageId, type Micros } from '../state/types.ts';
 import { linkIndex, type World } from '../state/world.ts';
@@ -85,14 +92,13 @@ export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: M
 
 /** Holds all messages in flight for the manual clock, including those that would have been lost. */
 export function holdAllMessages(world: World): void {
-  const { queue } = world;
   world.heldMessages = messagesInFlight(world).map((envelope) => ({ ...envelope, deliverAt: Infinity, fate: 'held' }));
-  removeWhere(queue, (slot) => isInFlight(queue, slot));
+  removeWhere(world.queue, isInFlight);
 }
 
 /** Sends all held messages after a switch to the automatic clock. Each gets a new latency, and none is lost. */
 export function sendAllHeld(world: World): void {
-  const held = world.heldMessages.sort((a, b) => a.id - b.id);
+  const held = world.heldMessages.sort(byId);
   world.heldMessages = [];
   for (const envelope of held) {
     const { from, to } = envelope;
@@ -147,25 +153,16 @@ export function restoreLink(world: World, from: ServerId, to: ServerId): void {
  * Returns the traveling and held messages, sorted by id. Messages queued at a paused server have arrived and are not
  * included.
  */
-export function messagesInFlight(world: World): Envelope[] {
-  const { queue } = world;
-  const envelopes = world.heldMessages.slice();
-  for (let i = 0; i < queue.size; i++) {
-    const slot = queue.heap[i]!;
-    if (isInFlight(queue, slot)) envelopes.push(queue.envelope[slot]!);
-  }
-  return envelopes.sort((a, b) => a.id - b.id);
+export function messagesInFlight({ queue, heldMessages }: World): Envelope[] {
+  return [...heldMessages, ...envelopesOf(queuedEntries(queue).filter(isInFlight))].sort(byId);
 }
 
 /** Returns the messages that arrived while the server was paused and that it has not handled yet. */
 export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envelope[] {
-  const envelopes = inbox.flatMap(({ envelope }) => envelope ?? []);
-  for (let i = 0; i < queue.size; i++) {
-    const slot = queue.heap[i]!;
-    const isRequeued = queue.kind[slot] === ScheduledKind.message && queue.data[slot] === FROM_INBOX;
-    if (isRequeued && queue.envelope[slot]!.to === id) envelopes.push(queue.envelope[slot]!);
-  }
-  return envelopes;
+  const requeuedEntries = queuedEntries(queue)
+    .filter(({ kind, data, envelope }) => kind === ScheduledKind.message && data === FROM_INBOX && envelope!.to === id)
+    .sort((a, b) => a.seq - b.seq);
+  return envelopesOf([...inbox, ...requeuedEntries]);
 }
 
 /** Messages that wait for their sender's disk, are in the network, or wait at a paused server. */
@@ -177,36 +174,32 @@ export const pendingMessages = (world: World): readonly Pick<Envelope, 'to' | 'b
   ...world.nodes.flatMap((node) => messagesWaiting(world, node)),
 ];
 
-/** Returns the held and scheduled messages in no particular order, including those about to be lost on a cut link. */
+/** Returns the held and scheduled messages sorted by id, including those about to be lost on a cut link. */
 export function scheduledMessages({ queue, heldMessages }: World): Envelope[] {
-  const envelopes = heldMessages.slice();
-  for (let i = 0; i < queue.size; i++) {
-    const envelope = queue.envelope[queue.heap[i]!];
-    if (envelope) envelopes.push(envelope);
-  }
-  return envelopes;
+  return [...heldMessages, ...envelopesOf(queuedEntries(queue))].sort(byId);
 }
 
 export function messageInFlight({ queue, heldMessages }: World, id: MessageId): Envelope | null {
-  for (let i = 0; i < queue.size; i++) {
-    const slot = queue.heap[i]!;
-    if (isInFlight(queue, slot) && queue.envelope[slot]!.id === id) return queue.envelope[slot]!;
-  }
-  return heldMessages.find((envelope) => envelope.id === id) ?? null;
+  const scheduledEntry = queuedEntries(queue).find((entry) => isInFlight(entry) && entry.envelope!.id === id);
+  return scheduledEntry?.envelope ?? heldMessages.find((envelope) => envelope.id === id) ?? null;
 }
 
+const byId = (a: Envelope, b: Envelope): number => a.id - b.id;
+
+const envelopesOf = (items: readonly Pick<QueueEntry, 'envelope'>[]): Envelope[] =>
+  items.map(({ envelope }) => envelope).filter((envelope) => envelope !== null);
+
 /**
- * Whether a queue slot holds a message that has not arrived. Messages requeued from an inbox on resume have already
+ * Whether a queue entry holds a message that has not arrived. Messages requeued from an inbox on resume have already
  * arrived.
  */
-function isInFlight({ kind, data }: EventQueue, slot: number): boolean {
-  return kind[slot] === ScheduledKind.message && data[slot] !== FROM_INBOX;
+function isInFlight({ kind, data }: QueueEntry): boolean {
+  return kind === ScheduledKind.message && data !== FROM_INBOX;
 }
 
 export function removeFromFlight(world: World, id: MessageId): void {
-  const { queue } = world;
   world.heldMessages = world.heldMessages.filter((envelope) => envelope.id !== id);
-  removeWhere(queue, (slot) => isInFlight(queue, slot) && queue.envelope[slot]!.id === id);
+  removeWhere(world.queue, (entry) => isInFlight(entry) && entry.envelope!.id === id);
 }
 
 function createEnvelope(

@@ -2,6 +2,7 @@
  * The mutable form of the event in progress, which its handlers fill in. Each event gets a new object, because
  * allocating short-lived objects is cheaper for the garbage collector than writing to a long-lived one.
  */
+import { NO_ITEMS } from '../../raft/core/short-lists.ts';
 import type { Options } from '../../raft/core/types.ts';
 import type { SimNode } from './node.ts';
 import { CLIENT, NO_EVENT, type SimEvent } from './types.ts';
@@ -9,11 +10,9 @@ import type { World } from './world.ts';
 
 export type EventDraft = { -readonly [Field in keyof SimEvent]: SimEvent[Field] };
 
-const NONE: readonly never[] = [];
-
 /** Starts the next event. `finishEvent` fills in the fields that are known only at its end. */
 export function beginEvent(world: World): EventDraft {
-  if (world.applyResults.length > 0) world.applyResults = [];
+  if (world.applyResults !== NO_ITEMS) world.applyResults = NO_ITEMS;
   return (world.currentEvent = createEventDraft(world.events, world.now, world.nextMessageId, world.options));
 }
 
@@ -33,12 +32,12 @@ export function createEventDraft(id: number, at: number, firstSentMessageId: num
     rejection: null,
     lossReason: null,
     operation: null,
-    servedRequests: NONE,
+    servedRequests: NO_ITEMS,
     writtenIndex: 0,
     before: null,
     beforeCompaction: null,
     after: null,
-    firedRules: NONE,
+    firedRules: NO_ITEMS,
     options,
     firstSentMessageId,
     sentMessageCount: 0,

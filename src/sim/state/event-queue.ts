@@ -1,7 +1,6 @@
 /**
- * The queue of scheduled events, ordered by time and then by sequence number. It is a binary heap of slot numbers, with
- * one array per field. The heap array is a permutation of all slots: the first `size` are in use, and the rest are
- * free.
+ * The queue of scheduled events, ordered by time and then by sequence number. It is a pairing heap, in which timers that
+ * are due much later settle at the bottom and add almost nothing to the cost of the messages that pass them.
  */
 import type { Envelope } from './envelope.ts';
 import type { Micros } from './types.ts';
@@ -34,51 +33,29 @@ export type ScheduledKind = (typeof ScheduledKind)[keyof typeof ScheduledKind];
 /** Marks a message that has already left the network. */
 export const FROM_INBOX = 1;
 
+export interface QueueEntry {
+  readonly time: Micros;
+  readonly seq: number;
+  readonly kind: ScheduledKind;
+  /** Depending on `kind`, the id of a server, client, request or event. */
+  readonly data: number;
+  readonly envelope: Envelope | null;
+  /** The entry's children in the heap form a linked list. None of them is due before the entry. */
+  firstChild: QueueEntry | null;
+  nextSibling: QueueEntry | null;
+}
+
 export interface EventQueue {
-  size: number;
-  heap: Int32Array;
-  /** The time of the slot at each heap position, cached so that most comparisons avoid an indirection. */
-  heapTimes: Float64Array;
-  time: Float64Array;
-  seq: Float64Array;
-  kind: Uint8Array;
-  data: Int32Array;
-  envelope: (Envelope | null)[];
+  /** The entry that is due first, or null if the queue is empty. */
+  first: QueueEntry | null;
 }
 
-export function createQueue(capacity = 64): EventQueue {
-  return {
-    size: 0,
-    heap: Int32Array.from({ length: capacity }, (_, slot) => slot),
-    heapTimes: new Float64Array(capacity),
-    time: new Float64Array(capacity),
-    seq: new Float64Array(capacity),
-    kind: new Uint8Array(capacity),
-    data: new Int32Array(capacity),
-    envelope: new Array<Envelope | null>(capacity).fill(null),
-  };
+export function createQueue(): EventQueue {
+  return { first: null };
 }
 
-/**
- * Returns a compact copy, because a checkpoint may be kept for hours. Entries keep their order but not their slot
- * numbers.
- */
 export function forkQueue(queue: EventQueue): EventQueue {
-  const { size, heap } = queue;
-  let capacity = 16;
-  while (capacity <= size) capacity *= 2;
-  const copy = createQueue(capacity);
-  copy.size = size;
-  for (let i = 0; i < size; i++) {
-    const slot = heap[i]!;
-    copy.heapTimes[i] = queue.heapTimes[i]!;
-    copy.time[i] = queue.time[slot]!;
-    copy.seq[i] = queue.seq[slot]!;
-    copy.kind[i] = queue.kind[slot]!;
-    copy.data[i] = queue.data[slot]!;
-    copy.envelope[i] = queue.envelope[slot]!;
-  }
-  return copy;
+  return queueOf(queuedEntries(queue));
 }
 
 export function enqueue(
@@ -89,106 +66,67 @@ export function enqueue(
   data: number,
   envelope: Envelope | null,
 ): void {
-  if (queue.size === queue.heap.length) grow(queue);
-  const slot = queue.heap[queue.size]!;
-  queue.time[slot] = time;
-  queue.seq[slot] = seq;
-  queue.kind[slot] = kind;
-  queue.data[slot] = data;
-  queue.envelope[slot] = envelope;
-  siftUp(queue, queue.size++, slot);
+  const entry: QueueEntry = { time, seq, kind, data, envelope, firstChild: null, nextSibling: null };
+  const { first } = queue;
+  if (first === null || merge(first, entry) === entry) queue.first = entry;
 }
 
-/** Returns the slot that is due first. The queue must not be empty. */
-export function firstSlot(queue: EventQueue): number {
-  return queue.heap[0]!;
-}
-
-/** Removes the first slot. Read its fields before calling this. */
+/** Removes the first entry. The queue must not be empty. */
 export function dequeue(queue: EventQueue): void {
-  const { heap } = queue;
-  const removedSlot = heap[0]!;
-  const lastSlot = heap[--queue.size]!;
-  heap[queue.size] = removedSlot;
-  queue.envelope[removedSlot] = null;
-  if (queue.size > 0) siftDown(queue, 0, lastSlot);
+  const removedEntry = queue.first!;
+  queue.first = mergeSiblings(removedEntry.firstChild);
+  // Otherwise, a removed entry in the garbage collector's old generation would keep its successors alive.
+  removedEntry.firstChild = null;
 }
 
-/**
- * Removes every slot that `matches`, visiting them in no particular order. Takes linear time, so avoid it in the hot
- * path.
- */
-export function removeWhere(queue: EventQueue, matches: (slot: number) => boolean): void {
-  const { heap } = queue;
-  let keptCount = 0;
-  for (let i = 0; i < queue.size; i++) {
-    const slot = heap[i]!;
-    if (matches(slot)) {
-      queue.envelope[slot] = null;
-      continue;
-    }
-    heap[i] = heap[keptCount]!;
-    heap[keptCount++] = slot;
+/** Returns all entries in no particular order. */
+export function queuedEntries({ first }: EventQueue): QueueEntry[] {
+  const entries = first === null ? [] : [first];
+  for (const { firstChild } of entries) {
+    for (let child = firstChild; child !== null; child = child.nextSibling) entries.push(child);
   }
-  queue.size = keptCount;
-  for (let i = 0; i < keptCount; i++) queue.heapTimes[i] = queue.time[heap[i]!]!;
-  for (let i = (keptCount >> 1) - 1; i >= 0; i--) siftDown(queue, i, heap[i]!);
+  return entries;
 }
 
-function siftUp(queue: EventQueue, startPosition: number, slot: number): void {
-  const { heap, heapTimes, time, seq } = queue;
-  const key = time[slot]!;
-  let position = startPosition;
-  while (position > 0) {
-    const parent = (position - 1) >> 1;
-    const parentKey = heapTimes[parent]!;
-    if (parentKey < key || (parentKey === key && seq[heap[parent]!]! < seq[slot]!)) break;
-    heap[position] = heap[parent]!;
-    heapTimes[position] = parentKey;
-    position = parent;
+/** Removes every entry that `matches`. Takes linear time, so avoid it in the hot path. */
+export function removeWhere(queue: EventQueue, matches: (entry: QueueEntry) => boolean): void {
+  queue.first = queueOf(queuedEntries(queue).filter((entry) => !matches(entry))).first;
+}
+
+function queueOf(entries: readonly QueueEntry[]): EventQueue {
+  const queue = createQueue();
+  for (const { time, seq, kind, data, envelope } of entries) enqueue(queue, time, seq, kind, data, envelope);
+  return queue;
+}
+
+/** Makes the later of two entries a child of the earlier one, and returns the earlier one. */
+function merge(a: QueueEntry, b: QueueEntry): QueueEntry {
+  const isAFirst = a.time < b.time || (a.time === b.time && a.seq < b.seq);
+  const parent = isAFirst ? a : b;
+  const child = isAFirst ? b : a;
+  child.nextSibling = parent.firstChild;
+  parent.firstChild = child;
+  return parent;
+}
+
+/** Merges a list of siblings into one heap: first in pairs, and then those pairs from the last to the first. */
+function mergeSiblings(firstSibling: QueueEntry | null): QueueEntry | null {
+  let pairs: QueueEntry | null = null;
+  let rest = firstSibling;
+  while (rest !== null && rest.nextSibling !== null) {
+    const left = rest;
+    const right = rest.nextSibling;
+    rest = right.nextSibling;
+    const pair = merge(left, right);
+    pair.nextSibling = pairs;
+    pairs = pair;
   }
-  heap[position] = slot;
-  heapTimes[position] = key;
-}
-
-function siftDown(queue: EventQueue, startPosition: number, slot: number): void {
-  const { heap, heapTimes, time, seq, size } = queue;
-  const key = time[slot]!;
-  let position = startPosition;
-  for (;;) {
-    let child = 2 * position + 1;
-    if (child >= size) break;
-    let childKey = heapTimes[child]!;
-    if (child + 1 < size) {
-      const rightKey = heapTimes[child + 1]!;
-      if (rightKey < childKey || (rightKey === childKey && seq[heap[child + 1]!]! < seq[heap[child]!]!)) {
-        child++;
-        childKey = rightKey;
-      }
-    }
-    if (key < childKey || (key === childKey && seq[slot]! < seq[heap[child]!]!)) break;
-    heap[position] = heap[child]!;
-    heapTimes[position] = childKey;
-    position = child;
+  let root = rest;
+  while (pairs !== null) {
+    const pair: QueueEntry = pairs;
+    pairs = pair.nextSibling;
+    pair.nextSibling = null;
+    root = root === null ? pair : merge(root, pair);
   }
-  heap[position] = slot;
-  heapTimes[position] = key;
-}
-
-function grow(queue: EventQueue): void {
-  const largerQueue = createQueue(queue.heap.length * 2);
-  largerQueue.heap.set(queue.heap);
-  largerQueue.heapTimes.set(queue.heapTimes);
-  largerQueue.time.set(queue.time);
-  largerQueue.seq.set(queue.seq);
-  largerQueue.kind.set(queue.kind);
-  largerQueue.data.set(queue.data);
-  queue.envelope.forEach((envelope, slot) => (largerQueue.envelope[slot] = envelope));
-  queue.heap = largerQueue.heap;
-  queue.heapTimes = largerQueue.heapTimes;
-  queue.time = largerQueue.time;
-  queue.seq = largerQueue.seq;
-  queue.kind = largerQueue.kind;
-  queue.data = largerQueue.data;
-  queue.envelope = largerQueue.envelope;
+  return root;
 }

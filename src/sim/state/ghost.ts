@@ -24,10 +24,10 @@ export interface GhostState {
   readonly durable: (Persistent | null)[];
   /** The server's state when it was last checked during the current event; null if it has not been checked yet. */
   lastCheckedState: Server | null;
-  /** The acknowledgments sent in the current event, as flattened triples of leader, term and matchIndex. */
-  uncheckedAcks: number[];
+  /** The acknowledgments sent in the current event. */
+  uncheckedAcks: readonly Acknowledgment[];
   /** The entries applied in the current event. */
-  uncheckedApplications: AppliedEntry[];
+  uncheckedApplications: readonly AppliedEntry[];
 }
 
 export interface TermRecord {
@@ -79,6 +79,12 @@ export interface CommittedRecord {
    * Set if the entry is not actually committed, but a server treated it as committed and may have told a client so.
    */
   readonly isOnlyTreatedAsCommitted: boolean;
+}
+
+interface Acknowledgment {
+  readonly leaderId: ServerId;
+  readonly term: Term;
+  readonly matchIndex: Index;
 }
 
 interface AppliedEntry {

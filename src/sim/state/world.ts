@@ -64,7 +64,7 @@ export interface World {
   currentEvent: EventDraft;
   /** The log index of the first of `applyResults`, the results of the entries applied in the current event. */
   firstResultIndex: number;
-  applyResults: ApplyResult[];
+  applyResults: readonly ApplyResult[];
 }
 
 export function nodeOf(world: World, server: ServerId): SimNode {

@@ -4,7 +4,7 @@
  */
 import { type Entry, type Log, snapshotOf } from '../../raft/core/log.ts';
 import type { CheckId, Envelope, SimEvent, World } from '../index.ts';
-import { ScheduledKind } from '../state/event-queue.ts';
+import { scheduledMessages } from '../network/network.ts';
 import {
   applyEntry,
   EMPTY_STATE_MACHINE,
@@ -278,11 +278,8 @@ export function logsMatch(a: Log, b: Log): boolean {
 }
 
 /** Returns every message that was sent in this event, including lost and held ones. */
-function sentIn({ queue, heldMessages }: World, { firstSentMessageId, sentMessageCount }: SimEvent): Envelope[] {
-  const queuedMessages = [...queue.heap.subarray(0, queue.size)]
-    .filter((slot) => queue.kind[slot] === ScheduledKind.message || queue.kind[slot] === ScheduledKind.lossOnCutLink)
-    .map((slot) => queue.envelope[slot]!);
-  return [...queuedMessages, ...heldMessages].filter(
+function sentIn(world: World, { firstSentMessageId, sentMessageCount }: SimEvent): Envelope[] {
+  return scheduledMessages(world).filter(
     ({ id }) => id >= firstSentMessageId && id < firstSentMessageId + sentMessageCount,
   );
 }

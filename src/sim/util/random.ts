@@ -39,8 +39,6 @@ export function streamOf(purpose: RandomPurpose, from: number, to: number): numb
   return (purpose * ID_RANGE + from) * ID_RANGE + to;
 }
 
-const TWO_TO_32 = 0x1_0000_0000;
-
 /** A uniform 32-bit unsigned integer. */
 export function drawRandom(seed: number, stream: number, counter: number): number {
   return mixBits(mixBits(seed ^ Math.imul(stream, 0x9e3779b1)) ^ Math.imul(counter, 0x85ebca6b)) >>> 0;
@@ -48,7 +46,7 @@ export function drawRandom(seed: number, stream: number, counter: number): numbe
 
 /** Maps `bits`, an unsigned 32-bit integer, uniformly to an integer from 0 to `max`. */
 export function scaleRandom(bits: number, max: number): number {
-  return Math.floor((bits / TWO_TO_32) * (max + 1));
+  return Math.floor((bits / 0x1_0000_0000) * (max + 1));
 }
 
 /** A bijection on 32-bit integers in which every input bit affects every output bit (MurmurHash3's finalizer). */

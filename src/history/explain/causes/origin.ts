@@ -188,9 +188,9 @@ export function originOfMessage(history: History, message: MessageId): SimEvent 
   const { world } = history;
   const inFlight = messageInFlight(world, message);
   if (inFlight !== null) return eventOf(history, inFlight.sendEventId);
-  const earlierCheckpoints = countWhile(history.checkpoints, (checkpoint) => checkpoint.world.nextMessageId <= message);
-  let low: EventId = history.checkpoints[earlierCheckpoints - 1]?.world.events ?? 0;
-  let high: EventId = Math.min(history.checkpoints[earlierCheckpoints]?.world.events ?? Infinity, world.events) - 1;
+  const earlierCheckpoints = countWhile(history.checkpoints, (checkpoint) => checkpoint.nextMessageId <= message);
+  let low: EventId = history.checkpoints[earlierCheckpoints - 1]?.events ?? 0;
+  let high: EventId = Math.min(history.checkpoints[earlierCheckpoints]?.events ?? Infinity, world.events) - 1;
   while (low < high) {
     const middle = (low + high + 1) >>> 1;
     const event = eventOf(history, middle);

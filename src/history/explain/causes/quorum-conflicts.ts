@@ -166,7 +166,7 @@ function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
 }
 
 function everHadEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {
-  const initialNode = history.checkpoints[0]!.world.nodes[server - 1];
+  const initialNode = history.checkpoints[0]!.nodes[server - 1];
   if (initialNode !== undefined && hasEntry(initialNode.server.persistent, index, term)) return true;
   const storesEntry = (event: SimEvent) => event.after !== null && hasEntry(event.after.persistent, index, term);
   return lastEventWhere(history, before, EventMark.append, server, storesEntry) !== null;

@@ -11,7 +11,7 @@ import type { History } from '../../record/history.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
-import { ScheduledKind } from '../../../sim/state/event-queue.ts';
+import { queuedEntries, ScheduledKind } from '../../../sim/state/event-queue.ts';
 import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { missingReplicas } from './progress.ts';
@@ -47,12 +47,11 @@ const arrivalOf = (history: History, { contactedServer, request }: SimOperation)
     isAboutRequest(envelope, request),
   );
 
-function timeoutOf({ queue: { heap, size, kind, data, time } }: World, { request }: SimOperation): Micros {
-  // The event queue is a heap of slots, which index the parallel arrays `kind`, `data` and `time`.
-  const slot = heap
-    .slice(0, size)
-    .find((candidate) => kind[candidate] === ScheduledKind.clientTimeout && data[candidate] === request);
-  return slot === undefined ? Infinity : time[slot]!;
+function timeoutOf({ queue }: World, { request }: SimOperation): Micros {
+  const timeout = queuedEntries(queue).find(
+    ({ kind, data }) => kind === ScheduledKind.clientTimeout && data === request,
+  );
+  return timeout?.time ?? Infinity;
 }
 
 // Returns what the operation is waiting for (`for`), and at which server. For example, 'round' is a heartbeat round,

@@ -83,9 +83,7 @@ function findEndOfWait(
   isEnd: (event: SimEvent) => boolean,
 ): SimEvent | null {
   const presentEvents = history.world.events;
-  const worlds = history.checkpoints
-    .map(({ world }) => world)
-    .filter(({ events }) => events > start && events <= presentEvents);
+  const worlds = history.checkpoints.filter(({ events }) => events > start && events <= presentEvents);
   const waitingCount = partitionPoint(0, worlds.length, (i) => isWaiting(worlds[i]!));
   const limit = Math.min(presentEvents, (worlds[waitingCount]?.events ?? Infinity) + MAX_LOOKAHEAD);
   for (const event of eventsFrom(history, worlds[waitingCount - 1]?.events ?? start + 1)) {
