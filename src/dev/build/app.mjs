@@ -6,6 +6,6 @@ import { repositoryRoot } from '../setup/install.mjs';
 let buildPromise;
 
 export function buildApp() {
-  buildPromise ??= build({ root: repositoryRoot, logLevel: 'warn' });
+  buildPromise ??= build({ root: repositoryRoot, logLevel: 'error' });
   return buildPromise;
 }

@@ -1,76 +1,65 @@
 /** @module-tag slow */
-import { beforeEach, expect, test, vi } from 'vitest';
-import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
+import { expect, test, vi } from 'vitest';
+import { LAST_SEED } from '../../options.ts';
 import { startFakeThread } from '../../testing/fake-thread.ts';
-import { callCli } from '../../testing/session.ts';
-import type { StartThread } from '../../threads/threads.ts';
-import { checkSeeds } from './seed-results.ts';
+import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
+import { startSeedPool } from './seed-pool.ts';
+import { checkSeeds, workerThreadCount } from './seed-results.ts';
 import { checkSeed, createSwarmService, type SeedResult, type SwarmApi, type SwarmPlan } from './service.ts';
 
-const plan: SwarmPlan = { firstSeed: 3, lastSeed: 8, onlyKind: 'basic', hasClients: false, options: { servers: 3 } };
-const expectedResults = () => [3, 4, 5, 6, 7, 8].map((seed) => checkSeed(plan, seed));
+const plan: SwarmPlan = { firstSeed: 1, lastSeed: 4, onlyKind: 'basic', hasClients: false, options: {} };
 
-/** The fake clock advances by this much whenever it is read, which makes the seeds seem slow or fast. */
-let clockStepMs: number;
-beforeEach(() => {
-  let now = 0;
-  clockStepMs = 10_000;
-  vi.spyOn(performance, 'now').mockImplementation(() => (now += clockStepMs));
+test('adds threads only for jobs that have enough work', () => {
+  expect(workerThreadCount(4, 100_000, 30, 970)).toBe(3);
+  expect(workerThreadCount(1, 100_000, 30, 970)).toBe(0);
+  expect(workerThreadCount(4, 100_000, 30, 200)).toBe(0);
+  expect(workerThreadCount(4, 9000, 3, 997)).toBe(0);
+  expect(workerThreadCount(4, 2_000_000, 1, 2)).toBe(1);
 });
 
-async function collectResults(jobs: number, startThread: StartThread): Promise<SeedResult[]> {
-  const results: SeedResult[] = [];
-  for await (const result of checkSeeds(plan, jobs, startThread)) results.push(result);
-  return results;
-}
+test('threads return the same results as the main thread, including failed runs', async () => {
+  const unsafePlan: SwarmPlan = { ...plan, options: { extraDisabledRules: ['votesTwice'] } };
+  const pool = startSeedPool(unsafePlan, 2, startFakeThread);
+  const expected = [1, 2, 3, 4].map((seed) => checkSeed(unsafePlan, seed));
+  expect(expected.flatMap(({ failedRuns }) => failedRuns)).not.toEqual([]);
+  for (const result of expected) expect(await pool.resultOf(result.seed)).toEqual(result);
+  pool.close();
+});
 
-/** A thread that takes one seed, and calls `finish` after the main thread has checked all the others. */
-function slowThread(finish: (thread: FakeWorker<SwarmApi>, result: SeedResult) => void): FakeWorker<SwarmApi> {
+test.each<[string, boolean, (thread: FakeWorker<SwarmApi>, result: SeedResult) => void]>([
+  ['replies', true, (thread, value) => thread.reply({ ok: true, value }, 0)],
+  ['crashes', false, (thread) => thread.crash()],
+  ['reports an exception', false, (thread) => thread.reply({ ok: false, error: { kind: 'crashed', message: '' } }, 0)],
+])('waits for the seed of a slow thread until that thread %s', async (_, hasResult, finish) => {
   const thread = new FakeWorker<SwarmApi>();
-  thread.serve = async (request) => {
-    thread.serve = null;
-    const { value } = await createSwarmService()(request);
-    await vi.waitUntil(() => request.takenSeedCount[0]! > plan.lastSeed - request.plan.firstSeed + 1, 60_000);
-    finish(thread, value!);
-    return new Promise(() => {});
-  };
-  return thread;
-}
-
-test('starts a thread for each job except the first', async () => {
-  const startThread = vi.fn(startFakeThread);
-  expect(await collectResults(3, startThread)).toEqual(expectedResults());
-  expect(startThread).toHaveBeenCalledTimes(2);
+  const pool = startSeedPool(plan, 1, () => thread);
+  const request = thread.requests[0]!;
+  const { value } = await createSwarmService()(request);
+  const pendingResult = pool.resultOf(1);
+  await vi.waitUntil(() => request.takenSeedCount[0]! > plan.lastSeed, 60_000);
+  finish(thread, value!);
+  expect(await pendingResult).toEqual(hasResult ? value : null);
+  expect(thread.terminated).toBe(!hasResult);
+  expect((await pool.resultOf(4))?.seed).toBe(4);
 });
 
-test('starts no thread for one job, or for little work', async () => {
-  const startThread = vi.fn(startFakeThread);
-  await collectResults(1, startThread);
-  clockStepMs = 500;
-  await collectResults(8, startThread);
-  expect(startThread).not.toHaveBeenCalled();
-});
-
-test.each<[string, Parameters<typeof slowThread>[0]]>([
-  ['replies last', (thread, value) => thread.reply({ ok: true, value }, 0)],
-  ['crashes', (thread) => thread.crash()],
-  ['reports an exception', (thread) => thread.reply({ ok: false, error: { kind: 'crashed', message: '' } }, 0)],
-])('yields every seed in order if a thread %s', async (_, finish) => {
-  const thread = slowThread(finish);
-  expect(await collectResults(2, () => thread)).toEqual(expectedResults());
-  expect(thread.terminated).toBe(true);
-});
-
-test('terminates the threads if the caller stops early', async () => {
-  const thread = new FakeWorker<SwarmApi>();
-  for await (const { seed } of checkSeeds(plan, 2, () => thread)) if (seed === 5) break;
-  expect(thread.terminated).toBe(true);
-});
-
-test('prints the same five failures for any number of jobs', async () => {
-  const swarm = (jobs: string) =>
-    callCli('swarm', '--seeds', '1-20', '--unsafe', 'votesTwice', '--no-shrink', '--jobs', jobs);
-  const expected = await swarm('1');
-  expect(expected.out).toContain('5 failures');
-  expect(await swarm('3')).toEqual(expected);
+test('skips no seed when a thread crashes, and terminates the other threads', async () => {
+  const threads: FakeWorker<SwarmApi>[] = [];
+  function startThread() {
+    const thread = new FakeWorker<SwarmApi>();
+    threads.push(thread);
+    thread.serve = async (request) => {
+      thread.serve = null;
+      await createSwarmService()(request);
+      threads[0]!.crash();
+      return { ok: true, value: null };
+    };
+    return thread;
+  }
+  let [expectedSeed, seedsAfterCrash] = [1, 0];
+  for await (const { seed } of checkSeeds({ ...plan, lastSeed: LAST_SEED }, 3, startThread)) {
+    expect(seed).toBe(expectedSeed++);
+    if (threads.length > 0 && ++seedsAfterCrash === 4) break;
+  }
+  expect(threads.map(({ terminated }) => terminated)).toEqual([true, true]);
 });

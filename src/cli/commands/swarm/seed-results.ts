@@ -3,30 +3,34 @@ import type { StartThread } from '../../threads/threads.ts';
 import { type SeedPool, startSeedPool } from './seed-pool.ts';
 import { checkSeed, type SeedResult, type SwarmPlan } from './service.ts';
 
-/** The main thread works by itself for this long, to estimate how much work remains. */
-const ESTIMATE_AFTER_MS = 1000;
-/** A new thread has to load and optimize its code first, so it slows down a command with less work than this. */
-const MIN_WORK_PER_THREAD_MS = 10_000;
+/** The main thread simulates this many events by itself, to estimate how many remain. */
+const SAMPLE_EVENTS = 100_000;
+/** Each thread takes seconds to optimize its code, so sharing less work than this would slow the command down. */
+const MIN_EVENTS_PER_THREAD = 500_000;
 
 /** Yields the results in the order of their seeds, so they don't depend on `jobs`. */
 export async function* checkSeeds(plan: SwarmPlan, jobs: number, startThread: StartThread): AsyncGenerator<SeedResult> {
   let pool: SeedPool | undefined;
-  let workMs = 0;
+  let events = 0;
   try {
     for (let seed = plan.firstSeed; seed <= plan.lastSeed; seed++) {
-      if (pool === undefined && workMs >= ESTIMATE_AFTER_MS) {
-        const remainingSeeds = plan.lastSeed - seed + 1;
-        const remainingMs = (workMs / (seed - plan.firstSeed)) * remainingSeeds;
-        const threadCount = Math.min(jobs - 1, remainingSeeds - 1, Math.floor(remainingMs / MIN_WORK_PER_THREAD_MS));
+      if (pool === undefined) {
+        const threadCount = workerThreadCount(jobs, events, seed - plan.firstSeed, plan.lastSeed - seed + 1);
         if (threadCount > 0) pool = startSeedPool({ ...plan, firstSeed: seed }, threadCount, startThread);
       }
-      const startTime = performance.now();
       // After a crash, the main thread continues by itself. A run that threw an exception then throws it again here.
       const result = (await pool?.resultOf(seed)) ?? checkSeed(plan, seed);
-      workMs += performance.now() - startTime;
+      events += result.events;
       yield result;
     }
   } finally {
     pool?.close();
   }
+}
+
+/** The number of threads that are worth adding to the main thread, which has simulated `events` so far. */
+export function workerThreadCount(jobs: number, events: number, checkedSeeds: number, remainingSeeds: number): number {
+  if (events < SAMPLE_EVENTS) return 0;
+  const remainingEvents = (events / checkedSeeds) * remainingSeeds;
+  return Math.max(0, Math.min(jobs, remainingSeeds, Math.floor(remainingEvents / MIN_EVENTS_PER_THREAD)) - 1);
 }

@@ -9,7 +9,7 @@ export async function buildBench() {
   await build({
     configFile: false,
     root: fileURLToPath(new URL('..', import.meta.url)),
-    logLevel: 'warn',
+    logLevel: 'error',
     base: './',
     worker: { format: 'es' },
     build: { outDir, emptyOutDir: true, target: 'es2022' },
