@@ -3,7 +3,7 @@
  * and loads the app. The first paint waits for this file and its static imports, so keep them small.
  */
 import { browserEnvironment } from '../store/browser-environment.ts';
-import { holdPlayback } from '../store/playback-hold.ts';
+import { beginFirstRender } from '../store/first-render.ts';
 import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
 import { recordPendingInput } from './first-screen/pending-input.ts';
 import { revealFirstScreen } from './first-screen/reveal.ts';
@@ -42,6 +42,6 @@ Promise.all([isApp && startStore(), import('react-dom/client'), import('./main.t
 
 async function startStore(): Promise<void> {
   const { appStore } = await import('../store/instance.ts');
-  holdPlayback('page');
+  beginFirstRender('page');
   appStore.start();
 }

@@ -5,9 +5,9 @@ import './first-screen/first-screen.css';
 import { type ReactNode, startTransition, useEffect } from 'react';
 import type { Root } from 'react-dom/client';
 import { isEmptyHash } from '../../formats/link/empty-hash.ts';
-import { afterFirstPaint } from '../components/loading/first-paint.ts';
+import { whenState } from '../components/loading/state-condition.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
-import { releasePlayback } from '../store/playback-hold.ts';
+import { finishFirstRender } from '../store/first-render.ts';
 import { App, ErrorBoundary } from './App.tsx';
 import { startBackgroundLoading } from './background-loading.ts';
 import { replayPendingInput } from './first-screen/pending-input.ts';
@@ -27,13 +27,13 @@ async function preparePage(): Promise<ReactNode> {
   if (presentationName !== undefined)
     return (await import('../views/notes-window/NotesWindow.tsx')).connectNotesWindow(presentationName);
   // The first screen stays until the default run can replace it in one step. A link may need long downloads first.
-  if (isEmptyHash(window.location.hash)) await afterFirstPaint();
+  if (isEmptyHash(window.location.hash)) await whenState(({ phase }) => phase !== 'loading');
   return <StartingApp />;
 }
 
 function StartingApp() {
   useEffect(() => {
-    releasePlayback('page');
+    finishFirstRender('page');
     startBackgroundLoading();
     replayPendingInput();
   }, []);

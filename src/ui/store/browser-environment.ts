@@ -1,5 +1,6 @@
 /** The real browser's implementation of `StoreEnvironment`. */
-import { requestPlaybackFrame } from './playback-hold.ts';
+import { beforeNextDrawing } from '../kit/animation-loop.ts';
+import { afterFirstRender } from './first-render.ts';
 import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
@@ -10,7 +11,7 @@ const RETURNING_VISITOR_KEYS = [WELCOME_CLOSED_KEY, 'raftarium.progress', 'rafta
 export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
-  onAnimationFrame: requestPlaybackFrame,
+  onAnimationFrame: (callback) => afterFirstRender(() => beforeNextDrawing(callback)),
   setTimer(milliseconds, callback) {
     const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);

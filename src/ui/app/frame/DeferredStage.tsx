@@ -1,6 +1,6 @@
 import { startTransition, useEffect, useRef, useState } from 'react';
 import type { ElementSize } from '../../hooks/use-size.ts';
-import { holdPlayback, isPlaybackHeld, releasePlayback } from '../../store/playback-hold.ts';
+import { beginFirstRender, finishFirstRender, isFirstRenderPending } from '../../store/first-render.ts';
 import { Stage } from '../../views/stage/Stage.tsx';
 
 /**
@@ -8,18 +8,18 @@ import { Stage } from '../../views/stage/Stage.tsx';
  * at the same time would block a slow phone for a long time.
  */
 export function DeferredStage() {
-  const [isDeferred] = useState(isPlaybackHeld);
+  const [isDeferred] = useState(isFirstRenderPending);
   const [size, setSize] = useState<ElementSize>();
-  return isDeferred && size === undefined ? <Placeholder onMeasure={setSize} /> : <Stage />;
+  return isDeferred && size === undefined ? <Placeholder onMeasure={setSize} /> : <Stage initialSize={size} />;
 }
 
 function Placeholder({ onMeasure }: { readonly onMeasure: (size: ElementSize) => void }) {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    holdPlayback('cluster');
+    beginFirstRender('cluster');
     const { clientWidth: width, clientHeight: height } = element.current!;
     startTransition(() => onMeasure({ width, height }));
-    return () => releasePlayback('cluster');
+    return () => finishFirstRender('cluster');
   }, [onMeasure]);
   return <div ref={element} />;
 }
