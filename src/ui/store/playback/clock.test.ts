@@ -52,7 +52,7 @@ describe('the playback clock', () => {
     expect(requestedTimes.every(Number.isInteger)).toBe(true);
   });
 
-  test('between events, moves the playhead on every animation frame but requests few frames', async () => {
+  test('between events, moves the playhead on every animation frame without requesting frames', async () => {
     const { clock, live, requestedTimes, advanceRealTime } = setUp({ needsEveryFrame: false });
     clock.start();
     await advanceRealTime(20, 255_000);
@@ -61,7 +61,7 @@ describe('the playback clock', () => {
       // A reply moves the playhead to the time that the next animation frame would draw.
       expect([expectedTime, expectedTime + 10_000]).toContain(live.playhead);
     }
-    expect(requestedTimes).toEqual([0, 90_000, 180_000, 260_000]);
+    expect(requestedTimes).toEqual([0, 260_000]);
   });
 
   test.each(['stop', 'catchUp'] as const)('%s advances the worker to the playhead', async (method) => {

@@ -19,8 +19,8 @@ interface ClockDependencies {
   getMinFrameInterval(): number;
   /** Whether playback is lingering on the last event, so that no frame should be requested. */
   isDwelling(realTime: number): boolean;
-  /** Whether a frame at the time `to` is needed even if no event happens until then. */
-  needsFrameAt(to: number): boolean;
+  /** Whether a frame at the simulated time `to` is needed even if no event happens until then. */
+  needsFrameAt(to: number, realTime: number): boolean;
   /** Called on each animation frame during playback. */
   onTick(realTime: number): void;
 }
@@ -47,8 +47,6 @@ export interface PlaybackClock {
 
 /** A longer gap between frames, in real time, counts as only this long, so that playback doesn't jump ahead. */
 const MAX_FRAME_MS = 100;
-/** Without events, a frame is requested after this much real time, which keeps the displayed clock moving. */
-const QUIET_FRAME_INTERVAL_MS = 90;
 
 export function createPlaybackClock(dependencies: ClockDependencies): PlaybackClock {
   const { environment, live } = dependencies;
@@ -61,15 +59,15 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
   let suspendCount = 0;
   let lastTickAt = NaN;
   let lastAdvanceAt = NaN;
-  /** Until this real time, the playhead may move toward the next event without a frame. */
-  let quietUntil = -Infinity;
+  /** Whether the last frame reached the time that the clock requested, and nothing has changed since. */
+  let isInStep = false;
   let isAheadOfWorker = false;
 
   function startLoop(): void {
     if (isLoopRunning || !live.playing || environment.isPageHidden()) return;
     isLoopRunning = true;
     lastTickAt = lastAdvanceAt = NaN;
-    quietUntil = -Infinity;
+    isInStep = false;
     environment.onAnimationFrame(tick);
   }
 
@@ -100,11 +98,9 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     live.speed = dependencies.getSpeed(realElapsed(realTime, lastAdvanceAt), realTime);
     targetTime += simulatedElapsed(realTime, lastAdvanceAt);
     lastAdvanceAt = realTime;
-    const isQuiet = minInterval === 0 && targetTime < nextEventAt && !dependencies.needsFrameAt(targetTime);
-    isAheadOfWorker = isQuiet && realTime < quietUntil;
-    if (isAheadOfWorker) return;
-    quietUntil = realTime + QUIET_FRAME_INTERVAL_MS;
-    sendRequest();
+    isAheadOfWorker =
+      isInStep && minInterval === 0 && targetTime < nextEventAt && !dependencies.needsFrameAt(targetTime, realTime);
+    if (!isAheadOfWorker) sendRequest();
   }
   function sendRequest(): void {
     isAheadOfWorker = false;
@@ -115,7 +111,7 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     if (isAheadOfWorker) sendRequest();
   }
   function refresh(): void {
-    quietUntil = -Infinity;
+    isInStep = false;
     if (live.playing) return;
     needsRefresh = requestedTo !== null || suspendCount > 0;
     if (!needsRefresh) sendRequest();
@@ -142,11 +138,9 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     refresh,
     catchUp,
     receiveFrame(frame, isClockFrame) {
-      if (!isClockFrame || frame.now !== requestedTo) {
-        targetTime = frame.now;
-        quietUntil = -Infinity;
-        isAheadOfWorker = false;
-      }
+      isInStep = isClockFrame && frame.now === requestedTo;
+      isAheadOfWorker = false;
+      if (!isInStep) targetTime = frame.now;
       if (isClockFrame) requestedTo = null;
       nextEventAt = frame.nextEventAt;
       live.playhead = Math.max(targetTime, frame.now);

@@ -139,7 +139,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     isDwelling: (realTime) =>
       remainingDwell(realTime) > 0 &&
       (manualStepMs > 0 || store.getState().reducedMotion || nextEventAt <= live.playhead),
-    needsFrameAt(to) {
+    needsFrameAt(to, realTime) {
+      if (frames.isDue(realTime)) return true;
       const { playbackLimit, servers } = store.getState();
       const stop = guidedPlayback?.stopAt ?? findQuestionToStopAt();
       // The timer of a paused server moves along with the time, which only the worker computes.

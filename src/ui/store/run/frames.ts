@@ -18,7 +18,9 @@ import type { FrameListener, WorkerSession } from './session.ts';
 import type { HeadlineText, RunState } from './state.ts';
 
 export interface FramePublisher {
-  /** Called on each animation frame: publishes whatever is due. */
+  /** Whether the next frame to arrive during playback will be published. */
+  isDue(realTime: number): boolean;
+  /** Called on each animation frame: publishes a frame that arrived too early, if no other has followed it. */
   tick(realTime: number): void;
   /** Publishes everything now, regardless of the rate limits. */
   publishNow(realTime: number): void;
@@ -32,15 +34,17 @@ export interface FramePublisher {
   onPublish(listener: (mergedFrame: MergedFrame) => void): void;
 }
 
-const PUBLISH_INTERVAL_MS = 90;
+const PUBLISH_INTERVAL_MS = 85;
 /** With the manual clock, playback can take events in quicker succession, and each of them should be shown. */
 const MANUAL_CLOCK_INTERVAL_MS = 50;
+/** Fitting a new headline forces a layout, so during playback it gets an animation frame of its own. */
+const HEADLINE_DELAY_MS = 35;
 
 type State = ViewState & RunState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
-  readonly environment: Pick<StoreEnvironment, 'realTime'>;
+  readonly environment: Pick<StoreEnvironment, 'realTime' | 'setTimer'>;
   readonly live: WritableLiveState;
   readonly notices: Notices;
   readonly session: Pick<WorkerSession, 'request' | 'onFrame'>;
@@ -52,6 +56,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   let publishedFrame: MergedFrame | null = null;
   let publishedAt = -Infinity;
   let jumpCount = 0;
+  let cancelDelayedHeadline = () => {};
 
   const beforeFrame = createSliceEvent<Parameters<FrameListener>>();
   const afterFrame = createSliceEvent<[Frame]>();
@@ -88,12 +93,16 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     live.messages = mergedFrame.messagesInFlight;
     // A frame with the full state follows a jump such as a seek or an undo.
     if (frame.isFullState) jumpCount++;
-    if (frame.isFullState || !live.playing) publish(realTime);
-    else tick(realTime);
+    const hasNewVerdict =
+      mergedFrame.violations !== publishedFrame?.violations ||
+      mergedFrame.clientVerdict !== publishedFrame.clientVerdict;
+    if (frame.isFullState || !live.playing || hasNewVerdict) publish(realTime);
+    // Rendering in the reply's own task uses the idle time between two animation frames.
+    else if (isDue(realTime)) publish(realTime, { delaysHeadline: true });
     if (getState().phase !== 'ready') setState({ phase: 'ready' });
   }
 
-  function publish(realTime: number): void {
+  function publish(realTime: number, { delaysHeadline = false } = {}): void {
     // No frame has arrived yet.
     if (mergedFrame === emptyMergedFrame) return;
     publishedAt = realTime;
@@ -112,23 +121,24 @@ export function createFramePublisher({ store, environment, live, notices, sessio
       clock: live.playing ? Math.floor(live.playhead) : mergedFrame.now,
       speed: live.reportedSpeed,
     };
-    setState({
-      ...changes,
-      headline: reuseIfEqual(state.headline, headlineOf(toClusterView({ ...changes, playing: state.playing }))),
-    });
+    const headline = reuseIfEqual(state.headline, headlineOf(toClusterView({ ...changes, playing: state.playing })));
+    cancelDelayedHeadline();
+    if (delaysHeadline && headline !== state.headline) {
+      cancelDelayedHeadline = environment.setTimer(HEADLINE_DELAY_MS, () => setState({ headline }));
+      setState(changes);
+    } else setState({ ...changes, headline });
     publication.emit(mergedFrame);
   }
 
+  const getInterval = () => (mergedFrame.isManualClock ? MANUAL_CLOCK_INTERVAL_MS : PUBLISH_INTERVAL_MS);
+  const isDue = (realTime: number) => realTime - publishedAt >= getInterval();
+
   function tick(realTime: number): void {
-    const isUrgent =
-      !live.playing ||
-      mergedFrame.violations !== publishedFrame?.violations ||
-      mergedFrame.clientVerdict !== publishedFrame.clientVerdict;
-    const interval = mergedFrame.isManualClock ? MANUAL_CLOCK_INTERVAL_MS : PUBLISH_INTERVAL_MS;
-    if (mergedFrame !== publishedFrame && (isUrgent || realTime - publishedAt >= interval)) publish(realTime);
+    if (mergedFrame !== publishedFrame && realTime - publishedAt >= 2 * getInterval()) publish(realTime);
   }
 
   return {
+    isDue,
     tick,
     publishNow: publish,
     onBeforeFrame: beforeFrame.subscribe,
