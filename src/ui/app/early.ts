@@ -43,5 +43,5 @@ Promise.all([isApp && startStore(), import('react-dom/client'), import('./main.t
 async function startStore(): Promise<void> {
   const { appStore } = await import('../store/instance.ts');
   beginFirstRender('page');
-  appStore.start();
+  await appStore.start();
 }

@@ -4,7 +4,7 @@ import { createGame } from '../store/model-checker/game.ts';
 import { browserEnvironment } from '../store/browser-environment.ts';
 import { browserPresentationEnvironment } from '../store/presentation/environment.ts';
 import { parseTalkTimer } from '../store/presentation/messages.ts';
-import { readStoredRun } from '../store/run/stored-run.ts';
+import { readStoredRun } from '../store/run/stored-run-reader.ts';
 import { FakeStorage } from '../store/testing/environment.ts';
 import { type TestStore, startTestStore } from '../store/testing/test-store.ts';
 import { createFakeModelCheckerWorkers } from '../store/testing/model-checker-workers.ts';

@@ -70,7 +70,7 @@ export interface AppStore {
   readonly live: WritableLiveState;
   readonly actions: Actions;
   /** Call once: reads the stored data, starts the worker and opens the run in the URL. */
-  start(): void;
+  start(): Promise<void>;
   /** Loads the slices that the first screen doesn't need, so that their actions won't have to wait. */
   loadDeferredSlices(): Promise<unknown>;
 
@@ -215,18 +215,18 @@ export function createAppStore(
     ...presentation.actions,
   };
 
-  function start(): void {
+  async function start(): Promise<void> {
     store.setState({ reducedMotion: environment.prefersReducedMotion(), embedded: environment.isEmbeddedPage() });
     persistPreferences(store, storage);
     loadCompletedScenarios({ store, storage });
     progress.load();
-    previousRun.load();
     environment.onPageHide(autosave.save);
     environment.onVisibilityChange(() => {
       progress.load();
       if (environment.isPageHidden()) autosave.save();
       else player.resumeAfterHidden();
     });
+    await previousRun.load();
     presentation.restore();
     welcome.openOnFirstVisit();
     urlSync.start();

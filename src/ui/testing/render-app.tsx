@@ -64,7 +64,7 @@ export async function renderApp(link: string, options: AppOptions = {}): Promise
   const { App } = await import('../app/App.tsx');
   const { start } = await import('../store/index.ts');
   render(<App />);
-  act(start);
+  await act(start);
   await settle();
 }
 

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
-import { readStoredRun, type StoredRun } from '../run/stored-run.ts';
+import { readStoredRun } from '../run/stored-run-reader.ts';
+import type { StoredRun } from '../run/stored-run.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 
 /** Each kind of assignment uses one of `choices`, `answers` and `run`. */

@@ -9,7 +9,7 @@ function openTab(store: FakeStorage | null) {
   const environment = new FakeEnvironment();
   environment.localStorage = store;
   const appStore = createAppStore(environment);
-  appStore.start();
+  void appStore.start();
   return {
     environment,
     progress: createProgressTracker(appStore),

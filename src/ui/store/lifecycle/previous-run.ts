@@ -2,7 +2,7 @@
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import { withoutDemoWrites } from '../run/demo-run.ts';
-import { readStoredRun, type StoredRun } from '../run/stored-run.ts';
+import type { StoredRun } from '../run/stored-run.ts';
 import { countUserCommands } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
@@ -10,7 +10,7 @@ import type { LifecycleState } from './state.ts';
 
 export interface PreviousRun {
   /** Call once, at startup. */
-  load(): void;
+  load(): Promise<void>;
   /** Offers to continue the run if it contains the user's work. `load` does this for a URL without a link. */
   offer(): void;
   /** The run that `load` found; null if there was none or it has been discarded. */
@@ -31,7 +31,10 @@ interface Dependencies {
 export function createPreviousRun({ store, environment, storage }: Dependencies): PreviousRun {
   let savedRun: StoredRun | null = null;
 
-  function load(): void {
+  async function load(): Promise<void> {
+    // A first visit doesn't download the code that validates a run.
+    if (!storage.has(KEY)) return;
+    const { readStoredRun } = await import('../run/stored-run-reader.ts');
     savedRun = storage.load(KEY, readStoredRun);
     // A user who follows a link to a run wants that run, so there is no offer.
     if (isEmptyHash(environment.getHash())) offer();

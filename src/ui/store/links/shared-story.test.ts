@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { readLink, type SharedRun } from '../../../formats/link/index.ts';
-import { readStoredRun } from '../run/stored-run.ts';
+import { readStoredRun } from '../run/stored-run-reader.ts';
 import type { State } from '../state.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';

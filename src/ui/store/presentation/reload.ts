@@ -4,7 +4,7 @@ import { readPlanJson, toPlanJson } from '../../../formats/plan/schema.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
-import { readStoredRun } from '../run/stored-run.ts';
+import { readStoredRun } from '../run/stored-run-reader.ts';
 import type { SliceStore } from '../slice.ts';
 import { tryParseJson } from '../storage/device-storage.ts';
 import { slidePosition } from './slide-positions.ts';

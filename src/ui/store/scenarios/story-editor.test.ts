@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readStoredRun } from '../run/stored-run.ts';
+import { readStoredRun } from '../run/stored-run-reader.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { getCurrentStoryStepIndex, countEventsSharedWithScenario } from '../run/story.ts';
 import { toCompleteQuestion, whyQuestionIncomplete } from './story-editor.ts';

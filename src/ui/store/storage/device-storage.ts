@@ -4,6 +4,7 @@ import type { Notices } from '../notices/notices.ts';
 import { storeText } from '../text.ts';
 
 export interface DeviceStorage {
+  has(key: string): boolean;
   /** Returns the value, or null if there is none. If `read` returns null, the stored text is moved to a backup key. */
   load<T>(key: string, read: (value: unknown) => T | null): T | null;
   /** Returns false on failure. An array is merged with the stored one, so that items from other tabs are kept. */
@@ -35,6 +36,7 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
   }
 
   return {
+    has: (key) => tryStorage((storage) => storage.getItem(PREFIX + key) !== null, false),
     load: (key, read) =>
       tryStorage((storage) => {
         const text = storage.getItem(PREFIX + key);

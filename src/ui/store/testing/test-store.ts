@@ -22,7 +22,7 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
   environment.createRequestHandler = () => createSimulationService(() => environment.now);
   prepare(environment);
   const appStore = createAppStore(environment, environment.presentation);
-  appStore.start();
+  await appStore.start();
   await appStore.loadDeferredSlices();
   // Preload the module that the worker imports on demand to restore branches.
   await import('../../../workers/simulation/session/saved-branches.ts');
