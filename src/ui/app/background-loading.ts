@@ -15,6 +15,7 @@ export function startBackgroundLoading(): void {
 
   void firstInput.then(preloadControls);
   void firstInput.then(loadDeferredSlices).catch(() => undefined);
+  void firstInput.then(loadMonospaceLetters).catch(() => undefined);
 
   // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page. Only the
   // welcome has nothing worth a handout.
@@ -49,3 +50,6 @@ function isOpeningOver({ playing, servers, isWelcomeOpen }: State): boolean {
   const lastOpeningIndex = isWelcomeOpen ? DEMO_WRITES.length + 1 : 0;
   return !playing || servers.some((server) => server?.role === 'leader' && server.commitIndex >= lastOpeningIndex);
 }
+
+/** The first screen has loaded only this font's digits. Without its letters, the side panel would open in a fallback font. */
+const loadMonospaceLetters = (): Promise<unknown> => document.fonts.load("1em 'Atkinson Hyperlegible Mono'", 'a');
