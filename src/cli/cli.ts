@@ -9,7 +9,7 @@ import { searchCommand, searchHelp } from './commands/search/search.ts';
 import { swarmCommand, swarmHelp } from './commands/swarm/swarm.ts';
 import { testCommand, testHelp } from './commands/test/test.ts';
 import { escapingTerminal, type Terminal } from './terminal.ts';
-import type { StartThread } from './threads/threads.ts';
+import type { StartThread } from './threads.ts';
 
 interface Command {
   run(args: readonly string[], terminal: Terminal, startThread: StartThread): Promise<number>;

@@ -6,8 +6,8 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { MessagePortLike } from '../workers/rpc/port.ts';
 import { runCli } from './cli.ts';
 import { processTerminal } from './terminal.ts';
-import { serveThread } from './threads/services.ts';
-import { type StartThread, startWorkerThread, type ThreadService } from './threads/threads.ts';
+import { serveThread } from './thread-services.ts';
+import { type StartThread, startWorkerThread, type ThreadService } from './threads.ts';
 
 if (parentPort === null) {
   exitOnOutputError();

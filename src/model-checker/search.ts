@@ -1,16 +1,14 @@
 /** Runs a query from a simulator world, either as a search or one user-chosen step at a time. */
-import { BreadthFirstSearch } from './engine/breadth-first-search.ts';
-import { followScript, type ScriptResult, reachesGoal, successors } from './engine/scripted-steps.ts';
-import { StateSpace } from './engine/state-space.ts';
-import type { SearchGoal, ModelStep } from './engine/types.ts';
+import { BreadthFirstSearch, type SearchOutcome } from './engine/search/breadth-first-search.ts';
+import { followStepCodes, reachesGoal, successors } from './engine/scripted-steps.ts';
+import type { ModelStep } from './engine/types.ts';
 import type { ParseResult, World } from '../sim/index.ts';
 import { boundsProblem } from './bounds.ts';
 import { prepareWorld, type PreparedWorld } from './replay/manual-world.ts';
 import { requireServer, UnsupportedQueryError } from './search-target.ts';
-import { targetForQuery } from './goals/index.ts';
-import { MAX_SEARCH_BYTES, sizeProblem } from './limits.ts';
+import { type BoundedExpander, buildSearchModel, createBoundedExpander, type SearchModel } from './search-setup.ts';
+import { MAX_CACHE_BYTES, MAX_SEARCH_STATES, sizeProblem } from './limits.ts';
 import { executePlan } from './log-planner/execution.ts';
-import { modelFromWorld } from './model.ts';
 import { replaySteps } from './replay/replay.ts';
 import { type ResolvedQuery, resolveQuery } from './query-resolution.ts';
 import { describeStep } from './replay/step-text.ts';
@@ -20,13 +18,15 @@ import type {
   ModelCheckResult,
   ModelCheckQuery,
   ModelCheck,
+  ModelCheckProgress,
   ManualWalk,
+  SearchDefinition,
 } from './types.ts';
 
 export interface ModelCheckOptions {
   /** Steps that have already been taken. A found run starts with them, and they don't count toward `bounds.steps`. */
   readonly takenSteps?: readonly ModelChoice[];
-  /** The search ends as `unfinished` after this many states, or earlier if it reaches its memory limit. */
+  /** The search ends as `unfinished` after this many states, or after `MAX_SEARCH_STATES` if that is fewer. */
   readonly maxStates?: number;
 }
 
@@ -44,34 +44,52 @@ export function startModelCheck(
 ): ParseResult<{ search: ModelCheck }> {
   const setup = setUpSearch(world, query, bounds, takenSteps);
   if (!setup.ok) return setup;
-  const { preparedWorld, space, goal, run, state } = setup;
-  const search = new BreadthFirstSearch(space, goal, bounds.steps, state);
+  const { preparedWorld, definition, space, run, state } = setup;
   const plannedRun = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
-  const foundResult = (remainingSteps: readonly ModelStep[], isShortest: boolean): ModelCheckResult => {
-    return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...remainingSteps]), isShortest };
-  };
+  const createExpander = () => createBoundedExpander(definition, MAX_CACHE_BYTES, preparedWorld.world);
+  let expander: BoundedExpander | null = createExpander();
+  const { root } = expander;
+  const search = new BreadthFirstSearch(root, {
+    maxSteps: bounds.steps,
+    maxStates: Math.min(maxStates, plannedRun === null ? MAX_SEARCH_STATES : MAX_STATES_FOR_SHORTER_RUN),
+  });
 
-  function exploreStates(states: number): ModelCheckResult | null {
-    for (let remainingStates = states; remainingStates > 0; remainingStates -= STATES_PER_LIMIT_CHECK) {
-      const outcome = search.advance(Math.min(remainingStates, STATES_PER_LIMIT_CHECK));
-      if (outcome !== null) return outcome.kind === 'found' ? foundResult(outcome.run, true) : outcome;
-      if (plannedRun !== null && search.stateCount >= Math.min(MAX_STATES_FOR_SHORTER_RUN, maxStates))
-        return foundResult(plannedRun, false);
-      if (search.stateCount >= maxStates || search.estimatedBytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
-    }
-    return null;
+  function resultOf(outcome: SearchOutcome): ModelCheckResult {
+    const found = (steps: readonly ModelStep[], isShortest: boolean): ModelCheckResult => {
+      return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...steps]), isShortest };
+    };
+    if (outcome.kind === 'found') return found(followStepCodes(space, outcome.steps, state).run, true);
+    return outcome.kind === 'unfinished' && plannedRun !== null ? found(plannedRun, false) : outcome;
   }
 
   let result: ModelCheckResult | null = null;
-  const advance: ModelCheck['advance'] = (stateCount) => {
-    result ??= exploreStates(stateCount);
-    const { stateCount: states, depth, depthFraction } = search;
-    return { stateCount: states, depth, depthFraction, result };
-  };
-  return { ok: true, search: { ...setup.resolvedQuery, assumptions: preparedWorld.assumptions, advance } };
-}
+  function currentProgress(): ModelCheckProgress {
+    const { stateCount, depth, depthFraction, outcome } = search;
+    result ??= outcome && resultOf(outcome);
+    return { stateCount, depth, depthFraction, result };
+  }
 
-const STATES_PER_LIMIT_CHECK = 100;
+  const check: ModelCheck = {
+    ...setup.resolvedQuery,
+    assumptions: preparedWorld.assumptions,
+    definition,
+    root,
+    advance(states) {
+      search.advance((expander ??= createExpander()), states);
+      return currentProgress();
+    },
+    takeBatch() {
+      // Other threads have taken over, and they need the memory of this thread's caches.
+      expander = null;
+      return search.takeBatch();
+    },
+    merge(batch) {
+      search.merge(batch);
+      return currentProgress();
+    },
+  };
+  return { ok: true, search: check };
+}
 
 /** Replays the chosen steps and lists the possible next ones. The caller must enforce `bounds.steps`. */
 export function walkSteps(
@@ -94,11 +112,10 @@ export function walkSteps(
   };
 }
 
-interface SearchSetup extends ScriptResult<unknown> {
+interface SearchSetup extends SearchModel {
   readonly resolvedQuery: ResolvedQuery;
   readonly preparedWorld: PreparedWorld;
-  readonly space: StateSpace<unknown>;
-  readonly goal: SearchGoal<unknown>;
+  readonly definition: SearchDefinition;
 }
 
 function setUpSearch(
@@ -114,21 +131,11 @@ function setUpSearch(
     for (const server of downServers) requireServer(world, server);
     const preparedWorld = prepareWorld(world, downServers);
     const resolvedQuery = resolveQuery(preparedWorld.world, query);
-    const target = targetForQuery(preparedWorld.world, resolvedQuery.query, bounds);
-    const space = new StateSpace(modelFromWorld(preparedWorld.world, bounds, target));
-    const { run, state } = followScript(space, choices);
-    if (run.length < choices.length)
-      return { ok: false, problem: `Step ${run.length + 1} is not possible within these bounds.` };
-    const assumptions = [...preparedWorld.assumptions, ...(target.assumptions ?? [])];
-    return {
-      ok: true,
-      resolvedQuery,
-      preparedWorld: { ...preparedWorld, assumptions },
-      space,
-      goal: target.goal,
-      run,
-      state,
-    };
+    const { run, events: eventCount } = preparedWorld.world;
+    const definition = { run, eventCount, query: resolvedQuery.query, bounds, takenSteps: choices };
+    const model = buildSearchModel(preparedWorld.world, definition);
+    const assumptions = [...preparedWorld.assumptions, ...model.assumptions];
+    return { ok: true, ...model, resolvedQuery, preparedWorld: { ...preparedWorld, assumptions }, definition };
   } catch (error) {
     if (error instanceof UnsupportedQueryError) return { ok: false, problem: error.message };
     throw error;

@@ -1,4 +1,6 @@
 /** The model checker's queries and results. Everything but `ModelCheck` is plain data that a worker can send. */
+import type { Batch, ExpandedBatch } from './engine/search/batch.ts';
+import type { SearchRoot } from './engine/search/expander.ts';
 import type { ModelChoice } from './engine/choice.ts';
 import type { ClaimId } from './claims/index.ts';
 import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
@@ -106,6 +108,24 @@ export interface ModelCheck {
   readonly assumptions: readonly string[];
   /** Expands up to `states` more states. The search only runs during this call, so there is nothing to cancel. */
   advance(states: number): ModelCheckProgress;
+
+  // With the remaining members, other threads can do the work of `advance`.
+  readonly definition: SearchDefinition;
+  readonly root: SearchRoot;
+  /** Returns null if there is nothing to expand until earlier batches have been merged. */
+  takeBatch(): Batch | null;
+  /** Batches must be merged in the order in which they were taken. `advance` takes back those that haven't been. */
+  merge(batch: ExpandedBatch): ModelCheckProgress;
+}
+
+/** The plain data from which another thread can build the same search. */
+export interface SearchDefinition {
+  /** The search starts after the first `eventCount` events of this run, followed by `takenSteps`. */
+  readonly run: Run;
+  readonly eventCount: number;
+  readonly takenSteps: readonly ModelChoice[];
+  readonly query: ModelCheckQuery;
+  readonly bounds: ModelCheckBounds;
 }
 
 export interface ModelCheckProgress {
@@ -124,7 +144,7 @@ export type ModelCheckResult =
   | { readonly kind: 'found'; readonly witness: WitnessRun; readonly isShortest: boolean }
   /** `isExhaustive` is true if a higher step bound would not reach any new state. */
   | { readonly kind: 'none'; readonly isExhaustive: boolean }
-  /** The search reached its limit on states or memory. */
+  /** The search reached its limit on states, which also bounds its memory. */
   | { readonly kind: 'unfinished' };
 
 /** The steps of a search, replayed in the simulator under the manual clock. */

@@ -76,6 +76,14 @@ test('Escape stops a search, which can be continued, and a second Escape leaves 
   await expect(answer).toHaveText('Inconclusive.');
   await checker.getByRole('button', { name: 'Continue' }).click();
   await expect(answer).toHaveText(/^Searching: step/);
+  await test.step('a long search starts a worker for each core', async () => {
+    const cores = await page.evaluate(() => navigator.hardwareConcurrency);
+    const countExpanders = async () => {
+      const names = await Promise.all(page.workers().map((worker) => worker.evaluate('self.name')));
+      return names.filter((name) => name === 'expander').length;
+    };
+    await expect.poll(countExpanders).toBe(cores > 1 ? Math.min(cores, 8) : 0);
+  });
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await expect(checker).toBeHidden();

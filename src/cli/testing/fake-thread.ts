@@ -1,7 +1,7 @@
 import { MessageChannel } from 'node:worker_threads';
 import type { MessagePortLike, WorkerLike } from '../../workers/rpc/port.ts';
-import { serveThread } from '../threads/services.ts';
-import type { StartThread } from '../threads/threads.ts';
+import { serveThread } from '../thread-services.ts';
+import type { StartThread } from '../threads.ts';
 
 /** Runs a service in the test's own thread, because a real thread needs the bundled CLI. Messages are still cloned. */
 export const startFakeThread: StartThread = (service) => {

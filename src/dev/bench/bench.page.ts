@@ -1,15 +1,18 @@
 /** The benchmark page. It exposes functions that Playwright calls to run each benchmark in a worker. */
+import type { ModelCheckerApi } from '../../workers/model-checker/protocol.ts';
 import { connectWorker } from '../../workers/rpc/client.ts';
 import type { SimulationApi, SimulationErrorKind } from '../../workers/simulation/protocol.ts';
 import { type NavigationTimes, measureNavigation } from './history/navigation.ts';
 import { PAGE_TO_WORKER_WORKLOADS, MEMORY_RUN_HOURS } from './harness/workloads.ts';
 import { simulateHours, type LongSession } from './history/memory.ts';
+import type { ModelCheckerTiming } from './model-checker/model-checker.node.ts';
 
 declare global {
   interface Window {
     runEngineBenchmark(): Promise<unknown>;
     runLinearizabilityBenchmark(): Promise<unknown>;
     runHistoryBenchmark(): Promise<unknown>;
+    runModelCheckerBenchmark(): Promise<ModelCheckerTiming>;
     /** Runs the history benchmark from the page, so the times include messaging and structured cloning. */
     runChannelBenchmark(): Promise<readonly NavigationTimes[]>;
     /** Simulates a long run on the main thread, where the heap size can be measured. */
@@ -41,6 +44,19 @@ window.runChannelBenchmark = async () => {
     client.close();
   }
   return results;
+};
+window.runModelCheckerBenchmark = async () => {
+  const worker = new Worker(new URL('../../workers/model-checker/entry.ts', import.meta.url), { type: 'module' });
+  const { request } = connectWorker<ModelCheckerApi>(worker);
+  const start = { kind: 'smallCluster' } as const;
+  const { question, bounds } = (await request({ type: 'proposeCheck', start, question: null }))!.value!;
+  const startedAt = performance.now();
+  await request({ type: 'startCheck', start, question, bounds });
+  for (;;) {
+    const { progress } = (await request({ type: 'continueCheck', budgetMs: 500 }))!.value!;
+    if (progress.result !== null)
+      return { states: progress.stateCount, seconds: (performance.now() - startedAt) / 1000 };
+  }
 };
 window.simulateLongRun = () => {
   window.longSession = simulateHours(5, MEMORY_RUN_HOURS);

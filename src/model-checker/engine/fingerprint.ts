@@ -5,6 +5,13 @@
  * fingerprints. That costs time but never skips a state.
  */
 import { type HashShape, mixHigh, mixLow } from './shape.ts';
+import { doubled } from './storage/integer-list.ts';
+
+/** Each part caches its hash for this many orders of the servers, which is enough for all orders of three. */
+const CACHED_ORDERS = 8;
+/** A cache entry holds the number of an order, and the two halves of the part's hash in that order. */
+const ENTRY_LENGTH = 3;
+const INITIAL_PARTS = 256;
 
 export class Fingerprints {
   /** The two 32-bit halves of the most recent fingerprint. */
@@ -12,19 +19,25 @@ export class Fingerprints {
   high = 0;
   /** For each part and server, the two halves of the part's hash for that server. Part 0 represents an empty slot. */
   private hashes: Int32Array;
+  private cache: Int32Array = new Int32Array(INITIAL_PARTS * CACHED_ORDERS * ENTRY_LENGTH);
   private partCount = 1;
   private readonly serverCount: number;
-  private readonly symmetryPartId: number;
+  private readonly symmetryClasses: HashShape;
   private readonly sortKeys: Int32Array;
+  /** Each server's position among the servers with lower ids. */
+  private readonly ranks: Int32Array;
+  /** The sorted servers of the order with the number `orderNumber`. */
   private readonly order: Int32Array;
+  private orderNumber = 0;
 
-  /** Two servers are interchangeable only if they have the same hash in `fixed`. */
-  constructor(servers: number, fixed: HashShape) {
+  /** Two servers are interchangeable only if they have the same hash in `symmetryClasses`. */
+  constructor(servers: number, symmetryClasses: HashShape) {
     this.serverCount = servers;
-    this.hashes = new Int32Array(2 * servers * 256);
+    this.symmetryClasses = symmetryClasses;
+    this.hashes = new Int32Array(INITIAL_PARTS * 2 * servers);
     this.sortKeys = new Int32Array(servers);
+    this.ranks = new Int32Array(servers);
     this.order = new Int32Array(servers);
-    this.symmetryPartId = this.register(fixed);
   }
 
   /**
@@ -32,60 +45,98 @@ export class Fingerprints {
    * hashes of the part: first one that is independent of server ids, and then one for each server.
    */
   register(shape: HashShape): number {
+    const { symmetryClasses: classes } = this;
     const width = 2 * this.serverCount;
     const start = this.partCount * width;
     if (start === this.hashes.length) {
-      const largerHashes = new Int32Array(2 * start);
-      largerHashes.set(this.hashes);
-      this.hashes = largerHashes;
+      this.hashes = doubled(this.hashes);
+      this.cache = doubled(this.cache);
     }
     for (let offset = 0; offset < width; offset += 2) {
-      this.hashes[start + offset] = mixLow(shape[0]!, shape[offset + 2] ?? 0);
-      this.hashes[start + offset + 1] = mixHigh(shape[1]!, shape[offset + 3] ?? 0);
+      this.hashes[start + offset] = mixLow(mixLow(shape[0]!, shape[offset + 2] ?? 0), classes[offset + 2] ?? 0);
+      this.hashes[start + offset + 1] = mixHigh(mixHigh(shape[1]!, shape[offset + 3] ?? 0), classes[offset + 3] ?? 0);
     }
     return this.partCount++;
   }
 
   /**
-   * Computes `low` and `high` for a row of part numbers. The parts' hashes are summed, so the order of messages in
-   * flight doesn't matter.
+   * Computes `low` and `high` for a row of part numbers that starts with the nodes. The parts' hashes are summed, so the
+   * order of messages in flight doesn't matter.
    */
   compute(state: Int32Array): void {
-    this.sort(state);
-    this.low = this.high = 0;
-    this.add(this.symmetryPartId);
-    for (let i = state.length - 1; i >= 0; i--) if (state[i] !== 0) this.add(state[i]!);
-  }
-
-  private sort(state: Int32Array): void {
-    const { hashes, serverCount, sortKeys, order } = this;
-    const width = 2 * serverCount;
-    for (let server = 0; server < serverCount; server++) {
-      let key = hashes[this.symmetryPartId * width + 2 * server]!;
-      for (let i = state.length - 1; i >= 0; i--) key = (key + hashes[state[i]! * width + 2 * server]!) | 0;
-      let rank = server;
-      for (; rank > 0 && sortKeys[rank - 1]! > key; rank--) {
-        sortKeys[rank] = sortKeys[rank - 1]!;
-        order[rank] = order[rank - 1]!;
-      }
-      sortKeys[rank] = key;
-      order[rank] = 2 * server;
+    const { cache } = this;
+    const orderNumber = this.rankServers(state);
+    let low = 0;
+    let high = 0;
+    for (let slot = state.length - 1; slot >= 0; slot--) {
+      const part = state[slot]!;
+      if (part === 0) continue;
+      const entry = (part * CACHED_ORDERS + (orderNumber & (CACHED_ORDERS - 1))) * ENTRY_LENGTH;
+      if (cache[entry] !== orderNumber) this.cacheHash(entry, part, orderNumber);
+      low = (low + cache[entry + 1]!) | 0;
+      high = (high + cache[entry + 2]!) | 0;
     }
+    this.low = low;
+    this.high = high;
   }
 
-  private add(part: number): void {
-    const { hashes, serverCount, order } = this;
+  /**
+   * Orders the servers by the hashes of their own nodes, and looks at the rest of the state only to break ties. Returns
+   * a positive number that identifies the order.
+   */
+  private rankServers(state: Int32Array): number {
+    const { hashes, serverCount, sortKeys, ranks } = this;
+    let orderNumber = 0;
+    for (let server = 0; server < serverCount; server++) {
+      const key = (sortKeys[server] = hashes[2 * (state[server]! * serverCount + server)]!);
+      let rank = 0;
+      for (let other = 0; other < server; other++) {
+        const otherKey = sortKeys[other]!;
+        if (otherKey < key || (otherKey === key && this.staysBefore(state, other, server))) rank++;
+      }
+      ranks[server] = rank;
+      orderNumber = orderNumber * (server + 1) + rank;
+    }
+    return orderNumber + 1;
+  }
+
+  private staysBefore(state: Int32Array, first: number, second: number): boolean {
+    const { hashes, serverCount } = this;
+    let firstKey = 0;
+    let secondKey = 0;
+    for (let slot = state.length - 1; slot >= 0; slot--) {
+      const start = state[slot]! * serverCount;
+      firstKey = (firstKey + hashes[2 * (start + first)]!) | 0;
+      secondKey = (secondKey + hashes[2 * (start + second)]!) | 0;
+    }
+    return firstKey <= secondKey;
+  }
+
+  private sort(orderNumber: number): void {
+    const { order, ranks } = this;
+    for (let server = 0; server < order.length; server++) {
+      let position = server;
+      for (; position > ranks[server]!; position--) order[position] = order[position - 1]!;
+      order[position] = server;
+    }
+    this.orderNumber = orderNumber;
+  }
+
+  private cacheHash(entry: number, part: number, orderNumber: number): void {
+    const { hashes, serverCount, order, cache } = this;
+    if (this.orderNumber !== orderNumber) this.sort(orderNumber);
     let low = 0;
     let high = 0;
     for (let rank = 0; rank < serverCount; rank++) {
-      const offset = part * 2 * serverCount + order[rank]!;
+      const offset = 2 * (part * serverCount + order[rank]!);
       // The hashes are already well mixed, so one multiplication is enough to make the result depend on their order.
       low = Math.imul(low ^ hashes[offset]!, 0x9e3779b1);
       high = Math.imul(high ^ hashes[offset + 1]!, 0xc2b2ae35);
       low ^= low >>> 15;
       high ^= high >>> 16;
     }
-    this.low = (this.low + low) | 0;
-    this.high = (this.high + high) | 0;
+    cache[entry] = orderNumber;
+    cache[entry + 1] = low;
+    cache[entry + 2] = high;
   }
 }

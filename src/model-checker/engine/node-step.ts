@@ -45,7 +45,10 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
     after: {
       server,
       isDown,
-      outbox: [...outbox.values()],
+      // Step codes refer to positions in the outbox, so equal nodes must list their requests in the same order.
+      outbox: [...outbox]
+        .sort(([keyA, a], [keyB, b]) => a.to - b.to || (keyA < keyB ? -1 : 1))
+        .map(([, message]) => message),
       diskState: diskState === persistent ? undefined : diskState,
     },
     response,

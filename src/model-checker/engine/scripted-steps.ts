@@ -1,7 +1,8 @@
 /** Follows a script by matching each of its steps against the steps that the model allows. */
 import type { ResponseFate, ModelChoice, ModelMessage } from './choice.ts';
 import type { StateSpace, StateRow } from './state-space.ts';
-import type { SearchGoal, ModelStep } from './types.ts';
+import type { StepCode } from './step-code.ts';
+import type { ModelCluster, SearchGoal, ModelStep } from './types.ts';
 
 /**
  * A full choice, or a request identified only by its sender and receiver. A choice is one step of the model. A
@@ -20,12 +21,15 @@ export interface ScriptResult<Ghost> {
 
 export interface SuccessorState<Ghost> {
   readonly step: ModelStep<Ghost>;
+  readonly code: StepCode;
   readonly state: StateRow;
 }
 
 export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
   const results: SuccessorState<Ghost>[] = [];
-  space.forEachStep(state, () => results.push({ step: space.currentStep(), state: space.nextState.slice() }));
+  space.forEachStep(state, () =>
+    results.push({ step: space.currentStep(), code: space.stepCode, state: space.step.after.slice() }),
+  );
   return results;
 }
 
@@ -45,6 +49,22 @@ export function followScript<Ghost>(
   return { run, state };
 }
 
+/** Rebuilds a run that a search has found. States keep the server ids with which they were reached, so it is a real run. */
+export function followStepCodes<Ghost>(
+  space: StateSpace<Ghost>,
+  codes: readonly StepCode[],
+  startState: StateRow = space.initialState,
+): ScriptResult<Ghost> {
+  const run: ModelStep<Ghost>[] = [];
+  let state = startState;
+  for (const code of codes) {
+    const successor = successors(space, state).find((candidate) => candidate.code === code)!;
+    run.push(successor.step);
+    state = successor.state;
+  }
+  return { run, state };
+}
+
 /** Like `followScript`, but throws if a step is not possible. Use it for scripts that are written in code. */
 export function followWholeScript<Ghost>(
   space: StateSpace<Ghost>,
@@ -56,11 +76,12 @@ export function followWholeScript<Ghost>(
   return result;
 }
 
-export const reachesGoal = <Ghost>(
-  { matchesState, matchesEvent, matchesStep }: SearchGoal<Ghost>,
-  step: ModelStep<Ghost>,
-): boolean =>
-  Boolean(matchesState?.(step.after) || matchesStep?.(step) || (matchesEvent && step.events.some(matchesEvent)));
+export const matchesCluster = <Ghost>(goal: SearchGoal<Ghost>, cluster: ModelCluster<Ghost>): boolean =>
+  Boolean(goal.matchesGhostState?.(cluster.ghostState) || goal.matchesState?.(cluster));
+
+export const reachesGoal = <Ghost>(goal: SearchGoal<Ghost>, step: ModelStep<Ghost>): boolean =>
+  matchesCluster(goal, step.after) ||
+  Boolean(goal.matchesStep?.(step) || (goal.matchesEvent && step.events.some(goal.matchesEvent)));
 
 /** Whether every field in `pattern` has the same value in `actual`. */
 function matchesPartially(pattern: unknown, actual: unknown): boolean {

@@ -79,13 +79,19 @@ export function memoizeShape<Value extends object>(
   };
 }
 
-/** Returns a map key for the shape. Unlike a fingerprint, the key depends on server ids. */
-export function shapeKey(shape: HashShape): string {
+/** Returns the two 32-bit halves of a hash of the whole shape. Unlike a fingerprint, it depends on server ids. */
+export function shapeHash(shape: HashShape): readonly [number, number] {
   let [low, high] = [0, 0];
   for (const half of shape) {
     low = mixLow(low, half);
     high = mixHigh(high, half);
   }
+  return [low, high];
+}
+
+/** Returns the shape's hash as a map key. */
+export function shapeKey(shape: HashShape): string {
+  const [low, high] = shapeHash(shape);
   return String.fromCharCode(low, low >>> 16, high, high >>> 16);
 }
 

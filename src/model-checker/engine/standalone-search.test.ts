@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { rules } from '../../raft/index.ts';
 import { exchangeRpc } from '../claims/claim.ts';
-import { BreadthFirstSearch } from './breadth-first-search.ts';
+import { BreadthFirstSearch } from './search/breadth-first-search.ts';
+import { Expander } from './search/expander.ts';
 import { isLeading } from './predicates.ts';
 import type { CommitGhostState } from './commit-ghost.ts';
 import { runStandaloneSearch } from './standalone-search.ts';
 import { StateSpace } from './state-space.ts';
 import { createPlainModel, initialOptions } from './initial-cluster.ts';
-import { sampleSymmetricDifference, statesOf } from './testing/states.ts';
+import { successors } from './scripted-steps.ts';
+import { rowsOf, sampleSymmetricDifference, statesOf } from './testing/states.ts';
 import { runText } from './testing/run-text.ts';
 import type { ModelCluster, RaftModel, ModelStep } from './types.ts';
 
@@ -33,7 +35,7 @@ const plainModel = createPlainModel({ servers: 3, noop: true }, { term: 2, write
 const withBounds = (bounds: object) => ({ bounds: { ...plainModel.bounds, ...bounds } });
 const voteRequest = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
 
-test.each<[string, Partial<RaftModel<unknown>>]>([
+const variants: [string, Partial<RaftModel<unknown>>][] = [
   ['a server that the query names', { namedServers: [2] }],
   ['a server that does not participate', withBounds({ participants: [2, 3] })],
   ['a message from before the start', { preexistingMessages: [{ from: 3, to: 2, message: voteRequest }] }],
@@ -44,7 +46,29 @@ test.each<[string, Partial<RaftModel<unknown>>]>([
   ['membership changes', withBounds({ changes: 1, steps: 6 })],
   ['snapshots and transfers', withBounds({ snapshots: 1, transfers: 1, steps: 6 })],
   ['follower reads', { readMode: 'follower', ...withBounds({ reads: 1, term: 1 }) }],
-])('symmetry reduction loses no state with %s', (_, overrides) => {
+];
+
+test.for(variants)(
+  'repeating a step from its code gives the same state with %s',
+  { tags: ['slow'] },
+  ([, overrides]) => {
+    const model = { ...plainModel, ...overrides };
+    const space = new StateSpace({
+      ...model,
+      bounds: { ...model.bounds, writes: 1, crashes: 1, messagesInFlight: 2, steps: 5 },
+    });
+    const result = space.initialState.slice();
+    const steps = rowsOf(space).flatMap((row) =>
+      successors(space, row).map(({ code, state }) => ({ row, code, state })),
+    );
+    expect(steps.length).toBeGreaterThan(1000);
+    expect(
+      steps.filter(({ row, code, state }) => (space.takeStep(row, code, result), result.join() !== state.join())),
+    ).toEqual([]);
+  },
+);
+
+test.each(variants)('symmetry reduction loses no state with %s', (_, overrides) => {
   const model = { ...plainModel, ...overrides };
   const summarize = ({ servers }: ModelCluster) =>
     servers
@@ -68,16 +92,16 @@ test.each<[string, Partial<RaftModel<unknown>>]>([
 });
 
 test('a search gives the same result in slices, and distinguishes reaching the step bound from exhausting all states', () => {
-  const createSearch = (steps?: number) =>
-    new BreadthFirstSearch(new StateSpace(createPlainModel(initialCluster, { term: 2, maxLogLength: 1 })), {}, steps);
+  function createSearch(maxSteps?: number) {
+    const expander = new Expander(new StateSpace(createPlainModel(initialCluster, { term: 2, maxLogLength: 1 })), {});
+    const search = new BreadthFirstSearch(expander.root, { maxSteps });
+    return Object.assign(search, { expand: (states: number) => search.advance(expander, states) });
+  }
   const [unslicedSearch, slicedSearch, threeStepSearch] = [createSearch(), createSearch(), createSearch(3)];
-  expect(unslicedSearch.advance(Infinity)).toEqual({ kind: 'none', isExhaustive: true });
-  while (slicedSearch.advance(7) === null) expect(slicedSearch.depthFraction).toBeLessThan(1);
+  expect(unslicedSearch.expand(Infinity)).toEqual({ kind: 'none', isExhaustive: true });
+  while (slicedSearch.expand(7) === null) expect(slicedSearch.depthFraction).toBeLessThan(1);
   expect([slicedSearch.stateCount, slicedSearch.depth]).toEqual([unslicedSearch.stateCount, unslicedSearch.depth]);
-  expect([threeStepSearch.advance(Infinity), threeStepSearch.depth]).toEqual([
-    { kind: 'none', isExhaustive: false },
-    3,
-  ]);
+  expect([threeStepSearch.expand(Infinity), threeStepSearch.depth]).toEqual([{ kind: 'none', isExhaustive: false }, 3]);
 });
 
 test('a disabled rule lets the search find a violation that the correct rules prevent', () => {

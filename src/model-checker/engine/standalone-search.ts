@@ -1,6 +1,7 @@
 /** Runs a whole search in one call, without the simulator. Claims and tests use it. */
-import { BreadthFirstSearch } from './breadth-first-search.ts';
-import { type ScriptedStep, followWholeScript } from './scripted-steps.ts';
+import { BreadthFirstSearch } from './search/breadth-first-search.ts';
+import { Expander } from './search/expander.ts';
+import { type ScriptedStep, followStepCodes, followWholeScript } from './scripted-steps.ts';
 import { commitObserver, type CommitGhostState } from './commit-ghost.ts';
 import { StateSpace } from './state-space.ts';
 import { createInitialCluster, initialOptions, type InitialCluster } from './initial-cluster.ts';
@@ -25,9 +26,13 @@ export interface StandaloneResult {
 
 export function runStandaloneSearch(query: StandaloneQuery): StandaloneResult {
   const space = new StateSpace(modelOf(query, clusterAfterScript(query)));
-  const bfs = new BreadthFirstSearch(space, query, query.bounds.steps);
-  const outcome = bfs.advance(Infinity);
-  return { run: outcome?.kind === 'found' ? outcome.run : null, stateCount: bfs.stateCount };
+  const expander = new Expander(space, query);
+  const search = new BreadthFirstSearch(expander.root, { maxSteps: query.bounds.steps });
+  const outcome = search.advance(expander);
+  return {
+    run: outcome?.kind === 'found' ? followStepCodes(space, outcome.steps).run : null,
+    stateCount: search.stateCount,
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Millions of states share a few thousand parts: nodes, messages, ghost states and budgets. Each distinct part is
- * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the node caches the
- * result.
+ * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the result is
+ * cached.
  *
  * A node is a server with its disk and its outbox of requests. A budget counts the writes, crashes and other bounded
  * actions that are still allowed. A shape is a value's hash, which serves as its key. The model's observer updates the
@@ -10,7 +10,7 @@
 import type { Log, Server } from '../../raft/index.ts';
 import { createPersistentState, createServerState } from '../../raft/core/state.ts';
 import { enabledActions, type EnabledAction } from './actions.ts';
-import { type ActionBudget, costKey, spendBudget } from './budget.ts';
+import { type ActionBudget, costKey, initialBudget, spendBudget } from './budget.ts';
 import type { ModelMessage } from './choice.ts';
 import { messageShape, logShape, nodeShape } from './value-shapes.ts';
 import { stepServer } from './server-step.ts';
@@ -18,39 +18,42 @@ import { Fingerprints } from './fingerprint.ts';
 import { createStateReducer } from './state-reduction.ts';
 import { stepNode } from './node-step.ts';
 import { HEARTBEAT, isInFirstRound } from './heartbeat-rounds.ts';
-import { emptyShape, shapeKey, addValue, type HashShape } from './shape.ts';
+import { emptyShape, shapeHash, shapeKey, addValue, type HashShape } from './shape.ts';
+import { IdTable, MISSING } from './storage/id-table.ts';
+import type { ExactHash } from './storage/recent-hashes.ts';
 import { symmetryClasses } from './symmetry.ts';
 import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
 export interface NodePart extends ModelNode {
   readonly id: number;
   cachedSteps: EnabledSteps | null;
-  /** Caches the effect of each message on this node, by message id. */
-  transitionByMessageId: Map<number, NodeTransition> | null;
 }
-export interface MessagePart {
+export interface MessagePart extends ExactHash {
   readonly id: number;
   readonly modelMessage: ModelMessage;
   readonly input: ModelEvent['input'];
   /** The indexes of the sender and the receiver in a state row. */
   readonly senderSlot: number;
   readonly receiverSlot: number;
+  /** The most recent result of `delivery`. Neighboring states share most of their nodes, so it often applies again. */
+  lastReceiverId: number;
+  lastDelivery: NodeTransition | null;
 }
 export interface GhostPart<Ghost> {
   readonly id: number;
   readonly ghost: Ghost;
-  /** Maps an event key to the id of the ghost state after that event. */
-  readonly nextIdByEventKey: Map<number, number>;
 }
 export interface BudgetPart {
   readonly id: number;
   readonly budget: ActionBudget;
-  /** Maps an action's cost key, which says what it spends, to the remaining budget's id, or to 0 if not allowed. */
-  readonly nextIdByCostKey: Map<string, number>;
 }
 
-export interface NodeTransition extends ModelEvent {
+/** `low` and `high` are the exclusive or of the node's hashes before and after the event. */
+export interface NodeTransition extends ModelEvent, ExactHash {
   readonly after: NodePart;
+  /** Copies of the nodes' ids, which save the search from loading the nodes. */
+  readonly beforeId: number;
+  readonly afterId: number;
   /** The index of the node in a state row. */
   readonly slot: number;
   readonly response: MessagePart | null;
@@ -64,32 +67,53 @@ export interface NodeTransition extends ModelEvent {
 /** The steps that a node can initiate. */
 export interface EnabledSteps {
   readonly actions: readonly EnabledStep[];
-  /** `heartbeat` is the transition that sends the request, or null if the request is already in the outbox. */
-  readonly requests: readonly { readonly request: MessagePart; readonly heartbeat: NodeTransition | null }[];
+  readonly requests: readonly EnabledRequest[];
+}
+export interface EnabledRequest {
+  readonly message: MessagePart;
+  /** The transition that sends the request, or null if the request is already in the outbox. */
+  readonly heartbeat: NodeTransition | null;
 }
 export interface EnabledStep extends EnabledAction {
-  readonly costKey: string;
+  /** Actions with the same number have the same effect on any budget. */
+  readonly costId: number;
   readonly transition: NodeTransition;
 }
 
 type Part<Ghost> = NodePart | MessagePart | GhostPart<Ghost> | BudgetPart;
 
+const UNDELIVERABLE = -2;
+
 export class StateParts<Ghost> {
   readonly fingerprints: Fingerprints;
-  /** An estimate of the memory that the parts and caches use. */
-  estimatedBytes = 0;
+  /** Indexed by part id. */
+  readonly hashes: ExactHash[] = [{ low: 0, high: 0 }];
+  /** Indexed by their own ids. */
+  readonly transitions: NodeTransition[] = [];
+  private readonly initialBudget: ActionBudget;
   private readonly model: RaftModel<Ghost>;
   private readonly reduce: (server: Server) => Server;
-  private readonly byId: (Part<Ghost> | null)[] = [null, null];
+  private readonly byId: (Part<Ghost> | null)[] = [null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
   private readonly eventKeys = new Map<string | number, number>();
-  private eventCount = 0;
+  private readonly costIds = new Map<string, number>();
+  /** From a node and a message to the id of the transition. */
+  private readonly deliveries = new IdTable();
+  /** From a ghost state and an event key, or from a budget and a cost, to the id of the part that follows. */
+  private readonly nextParts = new IdTable();
+  private objectBytes = 0;
 
   constructor(model: RaftModel<Ghost>) {
     this.model = model;
     this.reduce = createStateReducer(model);
     this.fingerprints = new Fingerprints(model.nodes.length, symmetryClasses(model));
+    this.initialBudget = initialBudget(model);
+  }
+
+  /** An estimate of the memory that the parts and caches use. */
+  get estimatedBytes(): number {
+    return this.objectBytes + this.deliveries.bytes + this.nextParts.bytes;
   }
 
   /** Looks up a part by id. The caller knows the kind of part from the id's position in the state row. */
@@ -107,7 +131,6 @@ export class StateParts<Ghost> {
         diskState,
         outbox,
         cachedSteps: null,
-        transitionByMessageId: null,
       };
     });
   }
@@ -116,10 +139,14 @@ export class StateParts<Ghost> {
     const { from, to, message } = modelMessage;
     return this.intern<MessagePart>(messageShape(modelMessage), (id) => ({
       id,
+      low: this.hashes[id]!.low,
+      high: this.hashes[id]!.high,
       modelMessage,
       input: { type: 'message', from, message },
       senderSlot: from - 1,
       receiverSlot: to - 1,
+      lastReceiverId: 0,
+      lastDelivery: null,
     }));
   }
 
@@ -127,65 +154,90 @@ export class StateParts<Ghost> {
     const shape = emptyShape();
     addValue(shape, 'ghost');
     this.model.observer.addToShape(shape, ghost);
-    return this.intern(shape, (id) => ({ id, ghost, nextIdByEventKey: new Map() }));
+    return this.intern(shape, (id) => ({ id, ghost }));
   }
 
   internBudget(budget: ActionBudget): BudgetPart {
     const shape = emptyShape();
     addValue(shape, Object.values(budget).join());
-    return this.intern(shape, (id) => ({ id, budget, nextIdByCostKey: new Map() }));
+    return this.intern(shape, (id) => ({ id, budget }));
   }
 
-  enabledSteps(node: NodePart): EnabledSteps {
-    if (node.cachedSteps !== null) return node.cachedSteps;
-    const actions = enabledActions(node, this.model).map((action): EnabledStep => {
-      const { choice, input, budgetKind } = action;
-      return { choice, input, budgetKind, costKey: costKey(action), transition: this.transition(node, input) };
-    });
+  // The search calls the next four methods for every step, so each leaves its rare cache misses to another method.
+
+  enabledSteps(nodeId: number): EnabledSteps {
+    const node = this.partById<NodePart>(nodeId);
+    return (node.cachedSteps ??= this.listEnabledSteps(node));
+  }
+
+  /** Returns the effect of the message on the node, or null if the node is down or the effect exceeds the bounds. */
+  delivery(nodeId: number, message: MessagePart): NodeTransition | null {
+    return message.lastReceiverId === nodeId ? message.lastDelivery : this.lookUpDelivery(nodeId, message);
+  }
+
+  ghostAfter(ghostId: number, event: NodeTransition): number {
+    const id = this.nextParts.get(ghostId, event.eventKey);
+    return id === MISSING ? this.cacheGhostAfter(this.partById(ghostId), event) : id;
+  }
+
+  /** Returns the id of the remaining budget, or 0 if the budget doesn't allow the action. */
+  budgetAfter(budgetId: number, action: EnabledStep): number {
+    if (action.budgetKind === null) return budgetId;
+    const id = this.nextParts.get(budgetId, action.costId);
+    return id === MISSING ? this.cacheBudgetAfter(this.partById(budgetId), action) : id;
+  }
+
+  private listEnabledSteps(node: NodePart): EnabledSteps {
+    const actions = enabledActions(node, this.model)
+      .filter(({ budgetKind }) => budgetKind === null || this.initialBudget[budgetKind] > 0)
+      .map((action): EnabledStep => {
+        const { choice, input, budgetKind } = action;
+        return { choice, input, budgetKind, costId: this.costIdOf(action), transition: this.transition(node, input) };
+      });
     const sendsHeartbeats = !node.isDown && node.server.volatile.role.name === 'leader';
     const heartbeat = sendsHeartbeats ? this.transition(node, HEARTBEAT) : null;
     const heartbeatRequests = sendsHeartbeats
       ? stepServer(node.server, HEARTBEAT, this.model.options).sentMessages
       : [];
     const requests = [
-      ...node.outbox.map((modelMessage) => ({ request: this.internMessage(modelMessage), heartbeat: null })),
-      ...heartbeatRequests.map((modelMessage) => ({ request: this.internMessage(modelMessage), heartbeat })),
+      ...node.outbox.map((modelMessage) => ({ message: this.internMessage(modelMessage), heartbeat: null })),
+      ...heartbeatRequests.map((modelMessage) => ({ message: this.internMessage(modelMessage), heartbeat })),
     ];
-    return (node.cachedSteps = { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests });
+    return { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests };
   }
 
-  deliveryTransition(node: NodePart, { id, input }: MessagePart): NodeTransition {
-    let transition = (node.transitionByMessageId ??= new Map<number, NodeTransition>()).get(id);
-    if (transition === undefined) node.transitionByMessageId.set(id, (transition = this.transition(node, input)));
-    return transition;
+  private costIdOf(action: EnabledAction): number {
+    const key = costKey(action);
+    if (!this.costIds.has(key)) this.costIds.set(key, this.costIds.size);
+    return this.costIds.get(key)!;
   }
 
-  ghostAfter(id: number, event: NodeTransition): number {
-    const { ghost, nextIdByEventKey } = this.partById<GhostPart<Ghost>>(id);
-    let nextGhostId = nextIdByEventKey.get(event.eventKey);
-    if (nextGhostId === undefined) {
-      const nextGhost = this.model.observer.nextState(ghost, event);
-      nextIdByEventKey.set(
-        event.eventKey,
-        (nextGhostId = nextGhost === ghost ? id : this.internGhostState(nextGhost).id),
-      );
-      this.estimatedBytes += OBJECT_BYTES.cacheEntry;
-    }
-    return nextGhostId;
+  private lookUpDelivery(nodeId: number, message: MessagePart): NodeTransition | null {
+    let id = this.deliveries.get(nodeId, message.id);
+    if (id === MISSING) id = this.cacheDelivery(this.partById(nodeId), message);
+    message.lastReceiverId = nodeId;
+    return (message.lastDelivery = id === UNDELIVERABLE ? null : this.transitions[id]!);
   }
 
-  /** Returns the id of the remaining budget, or 0 if the budget doesn't allow the action. */
-  budgetAfter({ id, budget, nextIdByCostKey }: BudgetPart, action: EnabledStep): number {
-    if (action.budgetKind === null) return id;
-    let nextBudgetId = nextIdByCostKey.get(action.costKey);
-    if (nextBudgetId === undefined) {
-      const remainingBudget = spendBudget(budget, action);
-      nextIdByCostKey.set(
-        action.costKey,
-        (nextBudgetId = remainingBudget === null ? 0 : this.internBudget(remainingBudget).id),
-      );
-    }
-    return nextBudgetId;
+  private cacheDelivery(node: NodePart, message: MessagePart): number {
+    const transition = node.isDown ? null : this.transition(node, message.input);
+    const id = transition?.isWithinBounds ? transition.id : UNDELIVERABLE;
+    this.deliveries.add(node.id, message.id, id);
+    return id;
+  }
+
+  private cacheGhostAfter({ id, ghost }: GhostPart<Ghost>, event: NodeTransition): number {
+    const nextGhost = this.model.observer.nextState(ghost, event);
+    const nextId = nextGhost === ghost ? id : this.internGhostState(nextGhost).id;
+    this.nextParts.add(id, event.eventKey, nextId);
+    return nextId;
+  }
+
+  private cacheBudgetAfter({ id, budget }: BudgetPart, action: EnabledStep): number {
+    const remainingBudget = spendBudget(budget, action);
+    const nextId = remainingBudget === null ? 0 : this.internBudget(remainingBudget).id;
+    this.nextParts.add(id, action.costId, nextId);
+    return nextId;
   }
 
   private transition(before: NodePart, input: ModelEvent['input']): NodeTransition {
@@ -193,15 +245,31 @@ export class StateParts<Ghost> {
     const result = stepNode(before, input, options);
     const nextNode = result.after === before ? before : this.internNode(result.after);
     const response = result.response === undefined ? null : this.internMessage(result.response);
-    const id = this.eventCount++;
+    const id = this.transitions.length;
     const eventKey = this.eventKeyOf({ id, input, before, after: nextNode, response });
     const { server } = nextNode;
     const { currentTerm, votedFor } = server.persistent;
     const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
     // `isInFirstRound` limits a server to one ReadIndex heartbeat round and one read.
     const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && isInFirstRound(server);
-    this.estimatedBytes += OBJECT_BYTES.transition;
-    return { id, input, before, after: nextNode, slot: server.id - 1, response, eventKey, isWithinBounds };
+    this.objectBytes += OBJECT_BYTES.transition;
+    const [hashBefore, hashAfter] = [this.hashes[before.id]!, this.hashes[nextNode.id]!];
+    const transition = {
+      id,
+      slot: server.id - 1,
+      beforeId: before.id,
+      afterId: nextNode.id,
+      low: hashBefore.low ^ hashAfter.low,
+      high: hashBefore.high ^ hashAfter.high,
+      eventKey,
+      response,
+      input,
+      before,
+      after: nextNode,
+      isWithinBounds,
+    };
+    this.transitions.push(transition);
+    return transition;
   }
 
   private eventKeyOf(event: ModelEvent): number {
@@ -216,7 +284,7 @@ export class StateParts<Ghost> {
     const key = shapeKey(logShape(log));
     if (!this.logs.has(key)) {
       this.logs.set(key, log);
-      this.estimatedBytes += log.length * OBJECT_BYTES.entry;
+      this.objectBytes += log.length * OBJECT_BYTES.entry;
     }
     return createServerState(id, createPersistentState(currentTerm, votedFor, this.logs.get(key)!), volatile);
   }
@@ -225,14 +293,16 @@ export class StateParts<Ghost> {
     const key = shapeKey(shape);
     let part = this.byKey.get(key);
     if (part === undefined) {
+      const [low, high] = shapeHash(shape);
+      this.hashes.push({ low: low >> 1, high: high >> 1 });
       part = createPart(this.fingerprints.register(shape));
       this.byKey.set(key, part);
       this.byId[part.id] = part;
-      this.estimatedBytes += OBJECT_BYTES.part;
+      this.objectBytes += OBJECT_BYTES.part;
     }
     return part as Kind;
   }
 }
 
 /** Estimated object sizes in V8. */
-const OBJECT_BYTES = { part: 2000, transition: 250, cacheEntry: 40, entry: 12 } as const;
+const OBJECT_BYTES = { part: 2000, transition: 250, entry: 12 } as const;

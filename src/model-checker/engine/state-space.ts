@@ -1,288 +1,279 @@
 /**
- * The states of a model and the steps between them. A state is a row of part ids: the nodes, the ghost state, the
- * budget, and one slot for each message that may be in flight. Visiting steps allocates no memory. Call `currentStep`
- * during
- * a visit to get the step as an object.
+ * The states of a model and the steps between them. Visiting steps allocates no memory. Call `currentStep` during a
+ * visit to get the step as an object.
  *
- * The budget counts the bounded actions, such as writes and crashes, that a run may still take. A message slot of 0 is
- * empty. The choice `request` sends a request and delivers it in one step, while `send` leaves it in flight.
+ * A state's budget counts the bounded actions, such as writes and crashes, that a run may still take. The choice
+ * `request` sends a request and delivers it in one step, while `send` leaves it in flight.
  */
 import { initialBudget } from './budget.ts';
-import type { ResponseFate, ModelChoice } from './choice.ts';
+import type { ModelChoice, ResponseFate } from './choice.ts';
 import {
   type BudgetPart,
+  type EnabledRequest,
+  type EnabledStep,
   type MessagePart,
   type GhostPart,
   type NodePart,
   StateParts,
   type NodeTransition,
 } from './state-parts.ts';
-import { type ObsoleteMessageTest, obsoleteMessageTest } from './obsolete-messages.ts';
+import { copyRow, NO_SLOT, type StateRow, StepBuilder } from './step-builder.ts';
+import { Fate, fateOf, indexOf, kindOf, slotOf, type StepCode, stepCodeOf, StepKind } from './step-code.ts';
+import type { RecentHashes } from './storage/recent-hashes.ts';
 import type { ModelCluster, ModelEvent, RaftModel, ModelStep } from './types.ts';
 
-export type StateRow = Int32Array;
-type MessageChoiceKind = Extract<ModelChoice, { rpc: unknown }>['do'];
-const NO_SLOT = -1;
+export type { StateRow };
+
+const FATE_NAMES = Object.keys(Fate) as readonly ResponseFate[];
 
 export class StateSpace<Ghost> {
   readonly parts: StateParts<Ghost>;
+  readonly model: RaftModel<Ghost>;
   readonly initialState: StateRow;
-  /** The state after the step being visited. The next step overwrites it. */
-  readonly nextState: StateRow;
-  private readonly model: RaftModel<Ghost>;
+  /** The step being visited. The next step overwrites it. */
+  readonly step: StepBuilder<Ghost>;
+  stepCode: StepCode = 0;
   private readonly preexistingMessages: readonly MessagePart[];
   private readonly participates: readonly boolean[];
-  private readonly isObsolete: ObsoleteMessageTest | null;
-  /** Indexes into a state row. */
-  private readonly ghostSlot: number;
-  private readonly budgetSlot: number;
-  private readonly firstMessageSlot: number;
-
-  // These fields describe the step being visited.
-  private state: StateRow;
-  private before: ModelCluster<Ghost> | null = null;
+  private clusterBefore: ModelCluster<Ghost> | null = null;
   private visit: () => void = () => {};
-  private choice: ModelChoice | MessageChoiceKind = 'request';
-  private message: MessagePart | null = null;
-  private replyFate: ResponseFate = 'arrives';
-  private readonly events: NodeTransition[] = [];
-  private eventCount = 0;
+  private skippedStates: RecentHashes | null = null;
 
   constructor(model: RaftModel<Ghost>) {
     const { nodes, observer, bounds, messagesInFlight = [], preexistingMessages = [] } = model;
     const parts = (this.parts = new StateParts(model));
     this.model = model;
-    this.isObsolete = obsoleteMessageTest(model);
+    this.step = new StepBuilder(model, parts);
     this.preexistingMessages = [...new Set(preexistingMessages.map((flight) => parts.internMessage(flight)))];
     this.participates = nodes.map(({ server }) => bounds.participants?.includes(server.id) ?? true);
-    this.ghostSlot = nodes.length;
-    this.budgetSlot = nodes.length + 1;
-    this.firstMessageSlot = nodes.length + 2;
     const initialParts = [
       ...nodes.map((node) => parts.internNode(node)),
       parts.internGhostState(observer.initialState),
       parts.internBudget(initialBudget(model)),
       ...messagesInFlight.map((flight) => parts.internMessage(flight)),
     ];
-    this.state = this.initialState = new Int32Array(this.firstMessageSlot + (bounds.messagesInFlight ?? 0));
+    this.initialState = new Int32Array(this.step.after.length);
     this.initialState.set(initialParts.map(({ id }) => id));
-    this.nextState = this.initialState.slice();
   }
 
-  /** Visits every step from `state` within the bounds, always in the same order. Some steps don't change the state. */
-  forEachStep(state: StateRow, visit: () => void): void {
-    const { parts } = this;
-    this.state = state;
-    this.before = null;
+  /**
+   * Visits every step from `state` within the bounds, always in the same order. Some steps don't change the state. A
+   * step to one of `skippedStates` is not visited, and the state after any other step is added to them.
+   */
+  forEachStep(state: StateRow, visit: () => void, skippedStates: RecentHashes | null = null): void {
+    const { parts, step, participates, preexistingMessages } = this;
+    step.startFrom(state);
+    step.computeHash();
+    this.clusterBefore = null;
     this.visit = visit;
-    const budget = parts.partById<BudgetPart>(state[this.budgetSlot]!);
-    for (const messagePart of this.preexistingMessages) this.deliver('deliver', messagePart, null, NO_SLOT);
-    for (let slot = 0; slot < budget.budget.serverCount; slot++) {
-      if (this.participates[slot]) this.visitStepsFrom(parts.partById<NodePart>(state[slot]!), budget);
+    this.skippedStates = skippedStates;
+    skippedStates?.add(step.low, step.high);
+    for (let index = 0; index < preexistingMessages.length; index++)
+      this.visitDelivery(stepCodeOf(StepKind.earlierMessage, 0, index), preexistingMessages[index]!);
+    const { serverCount } = parts.partById<BudgetPart>(state[step.budgetSlot]!).budget;
+    for (let slot = 0; slot < serverCount; slot++) {
+      if (!participates[slot]) continue;
+      const { requests, actions } = parts.enabledSteps(state[slot]!);
+      for (let index = 0; index < requests.length; index++) this.visitRequest(slot, index, requests[index]!);
+      for (let index = 0; index < actions.length; index++)
+        this.visitAction(stepCodeOf(StepKind.action, slot, index), actions[index]!);
     }
-    for (let slot = this.firstMessageSlot; slot < state.length; slot++) {
+    for (let slot = step.firstMessageSlot; slot < state.length; slot++) {
       if (state[slot] === 0) continue;
-      const messagePart = parts.partById<MessagePart>(state[slot]!);
-      this.deliver('deliver', messagePart, null, slot);
-      this.deliver('duplicate', messagePart, null, NO_SLOT);
-      this.beginStep('drop', messagePart);
-      this.nextState[slot] = 0;
-      this.endStep();
+      const message = parts.partById<MessagePart>(state[slot]!);
+      step.toggleMessage(slot, message);
+      this.visitDelivery(stepCodeOf(StepKind.deliver, slot, 0), message);
+      step.toggleMessage(slot, message);
+      this.visitDelivery(stepCodeOf(StepKind.duplicate, slot, 0), message);
+      step.toggleMessage(slot, message);
+      this.visitStep(stepCodeOf(StepKind.drop, slot, 0));
+      step.toggleMessage(slot, message);
     }
   }
 
-  /** Whether the step that is being visited leads to another state. */
-  stepChangesState(): boolean {
-    const { state, nextState } = this;
-    for (let slot = 0; slot < state.length; slot++) if (state[slot] !== nextState[slot]) return true;
-    return false;
+  /** Repeats one of the steps that `forEachStep` visits from `state`, and writes the state after it to `result`. */
+  takeStep(state: StateRow, code: StepCode, result: StateRow): void {
+    const { parts, step } = this;
+    const kind = kindOf(code);
+    const slot = slotOf(code);
+    step.startFrom(state);
+    if (kind === StepKind.action) {
+      const action = parts.enabledSteps(state[slot]!).actions[indexOf(code)]!;
+      step.apply(action.transition);
+      this.spendBudget(parts.budgetAfter(state[step.budgetSlot]!, action));
+    } else {
+      const message = this.messageOf(code);
+      if (kind === StepKind.deliver || kind === StepKind.drop) step.toggleMessage(slot, message);
+      else if (kind === StepKind.request || kind === StepKind.send) {
+        const { heartbeat } = parts.enabledSteps(state[slot]!).requests[indexOf(code)]!;
+        if (heartbeat !== null) step.apply(heartbeat);
+      }
+      if (kind === StepKind.send) step.toggleMessage(step.findFreeSlot(message), message);
+      else if (kind !== StepKind.drop) this.deliver(message, fateOf(code));
+    }
+    copyRow(step.after, result);
+    for (let at = step.findObsoleteSlot(step.firstMessageSlot); at !== NO_SLOT; at = step.findObsoleteSlot(at + 1))
+      result[at] = 0;
   }
 
   /** Whether any event of the step being visited satisfies `predicate`. */
   someEvent(predicate: (event: ModelEvent) => boolean): boolean {
-    for (let i = 0; i < this.eventCount; i++) if (predicate(this.events[i]!)) return true;
+    const { eventIds, eventCount } = this.step;
+    for (let i = 0; i < eventCount; i++) if (predicate(this.parts.transitions[eventIds[i]!]!)) return true;
     return false;
   }
 
   /** Returns the step being visited. */
   currentStep(): ModelStep<Ghost> {
-    const before = (this.before ??= this.toCluster(this.state));
-    const after = this.stepChangesState() ? this.toCluster(this.nextState) : before;
-    return { before, choice: this.currentChoice(), events: this.events.slice(0, this.eventCount), after };
+    const { step } = this;
+    const before = (this.clusterBefore ??= this.toCluster(step.before));
+    const after = step.changesState() ? this.toCluster(step.after) : before;
+    const events = [];
+    for (let i = 0; i < step.eventCount; i++) events.push(this.parts.transitions[step.eventIds[i]!]!);
+    return { before, choice: this.currentChoice(), events, after };
   }
 
   toCluster(state: StateRow): ModelCluster<Ghost> {
-    const { parts } = this;
-    const { budget } = parts.partById<BudgetPart>(state[this.budgetSlot]!);
+    const { parts, step } = this;
+    const { budget } = parts.partById<BudgetPart>(state[step.budgetSlot]!);
     const nodes = [];
     for (let slot = 0; slot < budget.serverCount; slot++) nodes.push(parts.partById<NodePart>(state[slot]!));
     const messagesInFlight = [];
-    for (let slot = this.firstMessageSlot; slot < state.length; slot++) {
+    for (let slot = step.firstMessageSlot; slot < state.length; slot++) {
       if (state[slot] !== 0) messagesInFlight.push(parts.partById<MessagePart>(state[slot]!).modelMessage);
     }
-    const { ghost: ghostState } = parts.partById<GhostPart<Ghost>>(state[this.ghostSlot]!);
+    const { ghost: ghostState } = parts.partById<GhostPart<Ghost>>(state[step.ghostSlot]!);
     return { nodes, servers: nodes.map(({ server }) => server), messagesInFlight, ghostState };
   }
 
   private currentChoice(): ModelChoice {
-    const { choice, message, replyFate } = this;
-    if (typeof choice !== 'string') return choice;
-    const { modelMessage } = message!;
-    return choice === 'send' || choice === 'drop'
-      ? { do: choice, rpc: modelMessage }
-      : { do: choice, rpc: modelMessage, replyFate };
+    const { stepCode: code } = this;
+    const kind = kindOf(code);
+    if (kind === StepKind.action)
+      return this.parts.enabledSteps(this.step.before[slotOf(code)]!).actions[indexOf(code)]!.choice;
+    const rpc = this.messageOf(code).modelMessage;
+    if (kind === StepKind.send || kind === StepKind.drop) return { do: kind === StepKind.send ? 'send' : 'drop', rpc };
+    const name = kind === StepKind.request ? 'request' : kind === StepKind.duplicate ? 'duplicate' : 'deliver';
+    return { do: name, rpc, replyFate: FATE_NAMES[fateOf(code)]! };
   }
 
-  private visitStepsFrom(node: NodePart, budget: BudgetPart): void {
-    const { actions, requests } = this.parts.enabledSteps(node);
-    for (const { request, heartbeat } of requests) {
-      if (!this.participates[request.receiverSlot]) continue;
-      this.deliver('request', request, heartbeat, NO_SLOT);
-      const freeSlot = this.findFreeSlot(request, this.state);
-      if (freeSlot === NO_SLOT) continue;
-      this.beginStep('send', request);
-      if (heartbeat !== null) this.apply(heartbeat);
-      this.nextState[freeSlot] = request.id;
-      this.endStep();
-    }
-    for (const action of actions) {
-      // The id is 0 if the budget doesn't allow the action.
-      const remainingBudgetId = this.parts.budgetAfter(budget, action);
-      if (remainingBudgetId === 0 || (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice)))
-        continue;
-      this.beginStep(action.choice, null);
-      this.apply(action.transition);
-      // An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything
-      // new.
-      if (this.stepChangesState()) this.nextState[this.budgetSlot] = remainingBudgetId;
-      this.endStep();
-    }
+  /** Returns the message that a step sends, delivers or drops. */
+  private messageOf(code: StepCode): MessagePart {
+    const kind = kindOf(code);
+    if (kind === StepKind.earlierMessage) return this.preexistingMessages[indexOf(code)]!;
+    const id = this.step.before[slotOf(code)]!;
+    return kind === StepKind.request || kind === StepKind.send
+      ? this.parts.enabledSteps(id).requests[indexOf(code)]!.message
+      : this.parts.partById<MessagePart>(id);
+  }
+
+  /** Visits the steps that deliver the request, and the step that leaves it in flight. */
+  private visitRequest(slot: number, index: number, { message, heartbeat }: EnabledRequest): void {
+    if (!this.participates[message.receiverSlot]) return;
+    const ghostId = heartbeat === null ? 0 : this.step.apply(heartbeat);
+    this.visitDelivery(stepCodeOf(StepKind.request, slot, index), message);
+    this.visitWithMessage(stepCodeOf(StepKind.send, slot, index), message);
+    if (heartbeat !== null) this.step.undo(heartbeat, ghostId);
+  }
+
+  private visitAction(code: StepCode, action: EnabledStep): void {
+    const { step } = this;
+    const budgetId = step.before[step.budgetSlot]!;
+    // The id is 0 if the budget doesn't allow the action.
+    const remainingBudgetId = this.parts.budgetAfter(budgetId, action);
+    if (remainingBudgetId === 0 || (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice)))
+      return;
+    const ghostId = step.apply(action.transition);
+    this.spendBudget(remainingBudgetId);
+    this.visitStep(code);
+    step.replace(step.budgetSlot, budgetId);
+    step.undo(action.transition, ghostId);
+  }
+
+  /** An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything new. */
+  private spendBudget(remainingBudgetId: number): void {
+    if (this.step.changesState()) this.step.replace(this.step.budgetSlot, remainingBudgetId);
   }
 
   /** Whether the choice transfers leadership to a server that is down. The search skips such transfers. */
   private transfersToDownServer(choice: ModelChoice): boolean {
-    return choice.do === 'transfer' && this.parts.partById<NodePart>(this.state[choice.to - 1]!).isDown;
+    return choice.do === 'transfer' && this.parts.partById<NodePart>(this.step.before[choice.to - 1]!).isDown;
   }
 
-  /**
-   * Delivers a message and frees `slot`, unless that is `NO_SLOT`. Visits one step for each fate of the reply:
-   * delivered, lost or delayed.
-   */
-  private deliver(
-    choice: MessageChoiceKind,
-    messagePart: MessagePart,
-    heartbeat: NodeTransition | null,
-    slot: number,
-  ): void {
-    const { nextState } = this;
-    this.beginStep(choice, messagePart);
-    if (slot !== NO_SLOT) nextState[slot] = 0;
-    if (heartbeat !== null) this.apply(heartbeat);
-    const arrival = this.arrivalOf(messagePart);
-    if (arrival === null) return;
-    this.apply(arrival);
+  private deliver(message: MessagePart, replyFate: Fate): void {
+    const { step } = this;
+    const arrival = this.arrivalOf(message)!;
     const { response } = arrival;
-    if (response === null) return this.endStep();
-    const reply = this.arrivalOf(response);
-    const replyMatters = reply === null || this.visitWithReply(reply);
-    // A lost reply needs its own step if the reply has an effect, or if the query rules out some steps.
-    if (replyMatters || this.model.excludesStep !== undefined) this.endStep('lost');
-    const freeSlot = this.findFreeSlot(response, nextState);
-    if (freeSlot === NO_SLOT) return;
-    nextState[freeSlot] = response.id;
-    this.endStep('delayed');
+    step.apply(arrival);
+    if (response === null || replyFate === Fate.lost) return;
+    if (replyFate === Fate.delayed) step.toggleMessage(step.findFreeSlot(response), response);
+    else step.apply(this.arrivalOf(response)!);
   }
 
-  /**
-   * Visits the step with its reply delivered, and then undoes the reply. Returns whether the reply changed the state.
-   */
-  private visitWithReply(reply: NodeTransition): boolean {
-    const { nextState } = this;
-    const node = nextState[reply.slot]!;
-    const ghost = nextState[this.ghostSlot]!;
-    this.apply(reply);
-    this.endStep();
-    const replyMatters = nextState[reply.slot] !== node || nextState[this.ghostSlot] !== ghost;
-    nextState[reply.slot] = node;
-    nextState[this.ghostSlot] = ghost;
-    this.eventCount--;
+  /** Visits one step for each fate of the message's reply: delivered, lost or delayed. */
+  private visitDelivery(code: StepCode, message: MessagePart): void {
+    const arrival = this.arrivalOf(message);
+    if (arrival === null) return;
+    const ghostId = this.step.apply(arrival);
+    const { response } = arrival;
+    if (response === null) this.visitStep(code);
+    else {
+      const reply = this.arrivalOf(response);
+      const replyMatters = reply === null || this.visitWithReply(code, reply);
+      // A lost reply needs its own step if the reply has an effect, or if the query rules out some steps.
+      if (replyMatters || this.model.excludesStep !== undefined) this.visitStep(code + Fate.lost);
+      this.visitWithMessage(code + Fate.delayed, response);
+    }
+    this.step.undo(arrival, ghostId);
+  }
+
+  /** Visits the step with its reply delivered. Returns whether the reply changed the state. */
+  private visitWithReply(code: StepCode, reply: NodeTransition): boolean {
+    const { step } = this;
+    const ghostId = step.apply(reply);
+    this.visitStep(code);
+    const replyMatters = reply.afterId !== reply.beforeId || step.after[step.ghostSlot] !== ghostId;
+    step.undo(reply, ghostId);
     return replyMatters;
   }
 
+  /** Visits the step with one more message in flight, if there is room for it. */
+  private visitWithMessage(code: StepCode, message: MessagePart): void {
+    const { step } = this;
+    const freeSlot = step.findFreeSlot(message);
+    if (freeSlot === NO_SLOT) return;
+    step.toggleMessage(freeSlot, message);
+    this.visitStep(code);
+    step.toggleMessage(freeSlot, message);
+  }
+
   /** Returns the effect of delivering the message, or null if it cannot be delivered now. */
-  private arrivalOf(messagePart: MessagePart): NodeTransition | null {
-    const slot = messagePart.receiverSlot;
-    const node = this.parts.partById<NodePart>(this.nextState[slot]!);
-    if (node.isDown || !this.participates[slot]) return null;
-    const arrival = this.parts.deliveryTransition(node, messagePart);
-    return arrival.isWithinBounds ? arrival : null;
+  private arrivalOf(message: MessagePart): NodeTransition | null {
+    const slot = message.receiverSlot;
+    return this.participates[slot] ? this.parts.delivery(this.step.after[slot]!, message) : null;
+  }
+
+  private visitStep(code: StepCode): void {
+    const { step } = this;
+    if (this.skippedStates?.add(step.low, step.high) === false) return;
+    this.stepCode = code;
+    this.visitWithoutObsolete(step.firstMessageSlot);
   }
 
   /**
-   * Returns a free slot for the message, or `NO_SLOT`. A message never needs two slots, because it can be duplicated on
-   * delivery.
-   */
-  private findFreeSlot({ id }: MessagePart, state: StateRow): number {
-    let freeSlot = NO_SLOT;
-    for (let slot = state.length - 1; slot >= this.firstMessageSlot; slot--) {
-      if (state[slot] === id) return NO_SLOT;
-      if (state[slot] === 0) freeSlot = slot;
-    }
-    return freeSlot;
-  }
-
-  private beginStep(choice: ModelChoice | MessageChoiceKind, message: MessagePart | null): void {
-    const { state, nextState } = this;
-    for (let slot = 0; slot < state.length; slot++) nextState[slot] = state[slot]!;
-    this.choice = choice;
-    this.message = message;
-    this.eventCount = 0;
-  }
-
-  private apply(transition: NodeTransition): void {
-    const { nextState, ghostSlot } = this;
-    nextState[transition.slot] = transition.after.id;
-    // `eventKey` is -1 if the event never changes the ghost state.
-    if (transition.eventKey >= 0) nextState[ghostSlot] = this.parts.ghostAfter(nextState[ghostSlot]!, transition);
-    this.events[this.eventCount++] = transition;
-  }
-
-  private endStep(fate: ResponseFate = 'arrives'): void {
-    this.replyFate = fate;
-    this.visitWithoutObsolete(this.isObsolete === null ? this.nextState.length : this.firstMessageSlot);
-  }
-
-  /**
-   * Visits the step without the obsolete messages from `slot` on. They are restored afterward, because they may matter
+   * Visits the step without the obsolete messages from `start` on. They are restored afterward, because they may matter
    * if the reply has a different fate.
    */
-  private visitWithoutObsolete(slot: number): void {
-    const { nextState } = this;
-    for (; slot < nextState.length; slot++) {
-      const id = nextState[slot]!;
-      if (id === 0 || !this.becomesObsolete(slot)) continue;
-      nextState[slot] = 0;
-      this.visitWithoutObsolete(slot + 1);
-      nextState[slot] = id;
+  private visitWithoutObsolete(start: number): void {
+    const { step } = this;
+    const slot = step.findObsoleteSlot(start);
+    if (slot === NO_SLOT) {
+      if (!this.model.excludesStep?.(this.currentStep())) this.visit();
       return;
     }
-    if (!this.model.excludesStep?.(this.currentStep())) this.visit();
-  }
-
-  /** A message can only have become obsolete if it is new, or if the step changed its sender or receiver. */
-  private becomesObsolete(slot: number): boolean {
-    const { state, nextState, parts } = this;
-    const { modelMessage, senderSlot, receiverSlot } = parts.partById<MessagePart>(nextState[slot]!);
-    if (
-      nextState[slot] === state[slot] &&
-      nextState[senderSlot] === state[senderSlot] &&
-      nextState[receiverSlot] === state[receiverSlot]
-    )
-      return false;
-    return this.isObsolete!(
-      modelMessage,
-      parts.partById<NodePart>(nextState[senderSlot]!).server,
-      parts.partById<NodePart>(nextState[receiverSlot]!).server,
-    );
+    const message = this.parts.partById<MessagePart>(step.after[slot]!);
+    step.toggleMessage(slot, message);
+    if (this.skippedStates?.add(step.low, step.high) !== false) this.visitWithoutObsolete(slot + 1);
+    step.toggleMessage(slot, message);
   }
 }

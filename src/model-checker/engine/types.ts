@@ -127,10 +127,13 @@ export interface RaftModel<Ghost> {
 }
 
 /**
- * The goal of a search. `matchesState` runs once per state, and `matchesStep` once per step, about ten times as often.
+ * The goal of a search. `matchesState` runs about once per state, and must not depend on the messages in flight.
+ * `matchesStep` runs once per step, about ten times as often.
  */
 export interface SearchGoal<Ghost> {
   matchesState?(cluster: ModelCluster<Ghost>): boolean;
+  /** It is cheaper than `matchesState`, because it runs only when the ghost state changes. */
+  matchesGhostState?(ghost: Ghost): boolean;
   /**
    * Runs on each event of a step. It is cheaper than `matchesStep`, so prefer it if the goal involves only one server.
    */

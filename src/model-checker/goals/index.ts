@@ -118,7 +118,7 @@ function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
   return {
     observer: safetyObserver(world, properties),
-    goal: { matchesState: ({ ghostState }) => ghostState.violatedProperties.length > 0 },
+    goal: { matchesGhostState: ({ violatedProperties }) => violatedProperties.length > 0 },
   };
 }
 

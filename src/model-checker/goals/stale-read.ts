@@ -53,7 +53,7 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
       // A shape is the data that identifies a state, so states with different progress are not merged.
       addToShape: (shape, { write, readStatus }) => addValue(shape, write.index, write.term, readStatus),
     },
-    goal: { matchesState: ({ ghostState }) => ghostState.readStatus === 'stale' },
+    goal: { matchesGhostState: ({ readStatus }) => readStatus === 'stale' },
   };
 }
 

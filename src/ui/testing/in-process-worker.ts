@@ -8,7 +8,8 @@ const now = () => performance.now();
 
 function createService({ pathname }: URL, simulationOptions: HistoryOptions) {
   if (pathname.includes('/workers/simulation/')) return createSimulationService(now, simulationOptions);
-  if (pathname.includes('/workers/model-checker/')) return createModelCheckerService(now);
+  if (pathname.includes('/workers/model-checker/'))
+    return createModelCheckerService({ cores: 1, startThread: () => new FakeWorker(), wallClock: now });
   throw new Error(`No in-process worker for ${pathname}`);
 }
 

@@ -1,11 +1,21 @@
 /**
  * The entry point of the model checker worker. Each check has its own worker, so terminating it frees the check's
- * memory.
+ * memory. A long check starts more workers from this same file, and those end with it.
  */
 import { serveRpc } from '../rpc/server.ts';
+import { createExpanderService } from './expander-service.ts';
 import { createModelCheckerService } from './service.ts';
+
+const EXPANDER_NAME = 'expander';
 
 serveRpc(
   self,
-  createModelCheckerService(() => performance.now()),
+  self.name === EXPANDER_NAME
+    ? createExpanderService()
+    : createModelCheckerService({
+        // In the single-file build, a worker has a temporary URL that is revoked as soon as the worker has started.
+        cores: self.location.protocol === 'blob:' ? 1 : navigator.hardwareConcurrency,
+        startThread: () => new Worker(self.location.href, { type: 'module', name: EXPANDER_NAME }),
+        wallClock: () => performance.now(),
+      }),
 );

@@ -8,23 +8,21 @@ import {
   walkSteps,
   listNextOutcomes,
 } from '../../model-checker/index.ts';
-import type { ModelCheckQuery, ModelCheck } from '../../model-checker/types.ts';
+import type { ModelCheckQuery } from '../../model-checker/types.ts';
 import type { ParseResult } from '../../sim/util/validation.ts';
 import { buildDiagramCluster, buildRunDiagram } from './run-diagram.ts';
 import { createRpcHandler } from '../rpc/server.ts';
 import type { RpcCall } from '../rpc/types.ts';
+import { type ParallelSearch, runInParallel, type SearchEnvironment } from './parallel-search.ts';
 import type { GameLevel, ModelCheckerApi, ModelCheckStart } from './protocol.ts';
 import { createStartState, type StartState } from './start-states.ts';
 
-const STATES_PER_CLOCK_CHECK = 500;
-
-export function createModelCheckerService(wallClock: () => number): RpcCall<ModelCheckerApi> {
+export function createModelCheckerService(environment: SearchEnvironment): RpcCall<ModelCheckerApi> {
   let cachedStart: { readonly key: string; readonly state: StartState } | null = null;
   let activeCheck: {
-    readonly search: ModelCheck;
+    readonly search: ParallelSearch;
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery;
-    elapsedMs: number;
   } | null = null;
 
   /**
@@ -50,26 +48,22 @@ export function createModelCheckerService(wallClock: () => number): RpcCall<Mode
       const { search } = unwrap(
         startModelCheck(startStateFor(start).searchWorld, question, bounds, { takenSteps: priorSteps }),
       );
-      activeCheck = { search, start, question, elapsedMs: 0 };
+      activeCheck = { search: runInParallel(search, environment), start, question };
       // Only some rules can be shown to be necessary by a search. For those, a note describes the start state.
       const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
       const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.startDescription}.`] : [];
       return [...startNotes, ...search.notes, ...search.assumptions];
     },
-    continueCheck({ budgetMs }) {
+    async continueCheck({ budgetMs }) {
       if (activeCheck === null) throw new Error('No search is in progress.');
-      const startedAt = wallClock();
-      let progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
-      while (progress.result === null && wallClock() - startedAt < budgetMs)
-        progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
-      activeCheck.elapsedMs += wallClock() - startedAt;
+      const progress = await activeCheck.search.advance(budgetMs);
       const { result } = progress;
       const foundRun =
         result?.kind === 'found' ? buildRunDiagram(startStateFor(activeCheck.start).world, result.witness) : null;
       // When the goal is to reach given logs, no single step is the decisive one.
       const diagram =
         foundRun && activeCheck.question.kind === 'logs' ? { ...foundRun, decisiveEvent: null } : foundRun;
-      return { progress, elapsedMs: activeCheck.elapsedMs, foundRun: diagram };
+      return { progress, elapsedMs: activeCheck.search.elapsedMs, foundRun: diagram };
     },
     getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searchWorld)).outcomes,
     playChoices({ start, choices }) {

@@ -1,4 +1,5 @@
 /** Runs the model checker to completion and shows its progress on the terminal. */
+import { setImmediate } from 'node:timers/promises';
 import {
   type ModelCheckBounds,
   startModelCheck,
@@ -8,32 +9,44 @@ import {
 } from '../../../model-checker/index.ts';
 import { statesText } from '../../../model-checker/text.ts';
 import type { World } from '../../../sim/index.ts';
+import { runInParallel } from '../../../workers/model-checker/parallel-search.ts';
 import { UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
+import type { StartThread } from '../../threads.ts';
 
-export interface CompletedSearch extends Omit<ModelCheck, 'advance'> {
+export interface SearchContext {
+  readonly terminal: Terminal;
+  readonly jobs: number;
+  readonly startThread: StartThread;
+}
+
+export interface CompletedSearch extends Pick<ModelCheck, 'query' | 'notes' | 'assumptions'> {
   readonly progress: ModelCheckProgress;
-  /** CPU time, not wall-clock time. */
   readonly seconds: number;
 }
 
-const STATES_PER_PROGRESS_REPORT = 10_000;
+const MS_PER_PROGRESS_REPORT = 100;
 
-export function searchToEnd(
+export async function searchToEnd(
   world: World,
   query: ModelCheckQuery,
   bounds: ModelCheckBounds,
-  terminal: Terminal,
+  { terminal, jobs, startThread }: SearchContext,
   maxStates = Infinity,
-): CompletedSearch {
-  const cpuAtStart = process.cpuUsage();
+): Promise<CompletedSearch> {
   const startResult = startModelCheck(world, query, bounds, { maxStates });
   if (!startResult.ok) throw new UsageError(startResult.problem);
-  const { advance, ...details } = startResult.search;
-  let progress = advance(STATES_PER_PROGRESS_REPORT);
-  for (; progress.result === null; progress = advance(STATES_PER_PROGRESS_REPORT)) {
+  const search = runInParallel(startResult.search, {
+    cores: jobs,
+    startThread: () => startThread('expander'),
+    wallClock: () => performance.now(),
+  });
+  let progress = await search.advance(MS_PER_PROGRESS_REPORT);
+  while (progress.result === null) {
     terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.stateCount)}`);
+    await setImmediate();
+    progress = await search.advance(MS_PER_PROGRESS_REPORT);
   }
   terminal.progress('');
-  return { ...details, progress, seconds: process.cpuUsage(cpuAtStart).user / 1e6 };
+  return { ...startResult.search, progress, seconds: search.elapsedMs / 1000 };
 }

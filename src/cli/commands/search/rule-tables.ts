@@ -4,8 +4,7 @@ import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
 import { RULES } from '../../../raft/catalog/index.ts';
 import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';
-import { searchToEnd } from './progress.ts';
-import type { Terminal } from '../../terminal.ts';
+import { type SearchContext, searchToEnd } from './progress.ts';
 
 export const describeEvidence = ({
   exampleScenario,
@@ -27,7 +26,7 @@ const TITLES = {
   livenessOnly: 'Not needed for the five safety properties',
 } as const;
 
-export function* printRuleTables(terminal: Terminal): Generator<string> {
+export async function* printRuleTables(context: SearchContext): AsyncGenerator<string> {
   const necessities = MUTANT_IDS.map((id) => ({
     rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``,
     necessity: getRuleNecessity(id),
@@ -48,7 +47,7 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
     const {
       progress: { result, stateCount },
       seconds,
-    } = searchToEnd(worldAfterLastCommand(run), query, bounds, terminal);
+    } = await searchToEnd(worldAfterLastCommand(run), query, bounds, context);
     // The witness is the shortest run that violates the property.
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(

@@ -10,6 +10,7 @@ import {
   type ModelCheckQuery,
   worldAfterLastCommand,
 } from '../../../model-checker/index.ts';
+import { MAX_SEARCH_THREADS } from '../../../model-checker/limits.ts';
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
@@ -25,9 +26,10 @@ import {
 } from '../../options.ts';
 import { printRuleTables, describeEvidence } from './rule-tables.ts';
 import { impossibleReasons, readSearchStart } from './start.ts';
-import { searchToEnd } from './progress.ts';
+import { type SearchContext, searchToEnd } from './progress.ts';
 import { printStartingLogs, printTargetLogs, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
+import { readJobs, type StartThread } from '../../threads.ts';
 
 export const searchHelp = `Use the model checker to find out whether something can happen.
 
@@ -47,6 +49,7 @@ Options:
   --can <question>      Ask a question, and expect the answer to be yes
   --cannot <question>   Ask a question, and expect the answer to be no
   --rule <rule>         Show why a rule is needed. Use "all" for a table of every rule.
+  --jobs <n>            Use this many cores, up to ${MAX_SEARCH_THREADS} (default: all). The result is the same.
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help
 
@@ -130,20 +133,25 @@ const OPTIONS = [
   'page',
 ];
 
-export async function searchCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const parsedArgs = readOptions(args.map(withStandardFlag), OPTIONS, terminal);
+export async function searchCommand(
+  args: readonly string[],
+  terminal: Terminal,
+  startThread: StartThread,
+): Promise<number> {
+  const parsedArgs = readOptions(args.map(withStandardFlag), [...OPTIONS, 'jobs'], terminal);
+  const context = { terminal, startThread, jobs: readJobs(parsedArgs.values['jobs']) };
   const { can, cannot, rule, logs } = parsedArgs.values;
   if (can !== undefined && cannot !== undefined) throw new UsageError('Use either --can or --cannot, not both.');
-  if (rule !== undefined) return checkRuleNecessity(rule, parsedArgs, terminal);
+  if (rule !== undefined) return checkRuleNecessity(rule, parsedArgs, context);
   const text = can ?? cannot;
-  if (text === undefined && logs !== undefined) return searchForLogs(logs, parsedArgs, terminal);
+  if (text === undefined && logs !== undefined) return searchForLogs(logs, parsedArgs, context);
   if (text === undefined)
     throw new UsageError(
       'The search command requires a question, such as --can "Can entry 2 be lost?". Run “raftarium search --help” for more examples.',
     );
   const world = await readSearchStart(parsedArgs, terminal);
   const query = readQuery(text);
-  return runModelCheck(world, query, defaultBoundsFor(world, query), parsedArgs, terminal);
+  return runModelCheck(world, query, defaultBoundsFor(world, query), parsedArgs, context);
 }
 
 function readQuery(text: string): ModelCheckQuery {
@@ -155,14 +163,15 @@ function readQuery(text: string): ModelCheckQuery {
   throw new UsageError([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
 }
 
-function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal: Terminal): number | Promise<number> {
+async function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, context: SearchContext): Promise<number> {
+  const { terminal } = context;
   rejectOtherOptions(
     '--rule',
     parsedArgs,
     name === 'all' ? OPTIONS.filter((option) => option !== 'rule') : ['can', 'cannot', 'logs'],
   );
   if (name === 'all') {
-    for (const line of printRuleTables(terminal)) terminal.out(line);
+    for await (const line of printRuleTables(context)) terminal.out(line);
     return 0;
   }
   const [rule, ...extraRules] = readRules('--rule', name);
@@ -177,10 +186,11 @@ function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal:
   }
   terminal.out(`Starting state: ${necessity.startDescription}.`);
   const { run, query, bounds } = necessity.problem;
-  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, terminal);
+  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, context);
 }
 
-function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Terminal): number | Promise<number> {
+function searchForLogs(text: string, parsedArgs: ParsedArguments, context: SearchContext): number | Promise<number> {
+  const { terminal } = context;
   rejectOtherOptions('--logs without a question', parsedArgs, []);
   const logs = readLogs(text, terminal);
   printTargetLogs(logs, terminal);
@@ -191,7 +201,7 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Term
   }
   // This search starts from empty logs, and its goal is to reach the given ones.
   const { run, query, bounds } = problemForLogs(logs);
-  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, terminal);
+  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, context);
 }
 
 function rejectOtherOptions(
@@ -212,15 +222,16 @@ async function runModelCheck(
   requestedQuery: ModelCheckQuery,
   defaultBounds: ModelCheckBounds,
   { values }: ParsedArguments,
-  terminal: Terminal,
+  context: SearchContext,
 ): Promise<number> {
+  const { terminal } = context;
   const bounds = { ...defaultBounds, ...readBounds(values) };
   const maxStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
-  const { query, notes, progress, assumptions, seconds } = searchToEnd(
+  const { query, notes, progress, assumptions, seconds } = await searchToEnd(
     world,
     requestedQuery,
     bounds,
-    terminal,
+    context,
     maxStates,
   );
   const { result, stateCount } = progress;

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { connectWorker } from '../../../workers/rpc/client.ts';
 import type { RpcCall } from '../../../workers/rpc/types.ts';
-import type { StartThread } from '../../threads/threads.ts';
+import type { StartThread } from '../../threads.ts';
 import { createSwarmService, type SeedResult, type SwarmApi, type SwarmPlan } from './service.ts';
 
 /** The queued requests keep a thread busy while the main thread is in a long run and can't send more. */

@@ -1,5 +1,5 @@
 /** Checks the seeds of a plan, and adds threads once it is clear that there is enough work for them. */
-import type { StartThread } from '../../threads/threads.ts';
+import type { StartThread } from '../../threads.ts';
 import { type SeedPool, startSeedPool } from './seed-pool.ts';
 import { checkSeed, type SeedResult, type SwarmPlan } from './service.ts';
 

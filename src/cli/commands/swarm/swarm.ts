@@ -18,7 +18,7 @@ import {
   readProtocolOptions,
 } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
-import { readJobs, type StartThread } from '../../threads/threads.ts';
+import { readJobs, type StartThread } from '../../threads.ts';
 import { describeFailure } from './failure-report.ts';
 import { checkSeeds } from './seed-results.ts';
 import { RUN_KINDS } from './service.ts';

@@ -20,6 +20,7 @@ export const PARTS = {
   'history-browser': { file: 'history/history-browser.mjs', isDefault: false },
   linearizability: { file: 'linearizability/linearizability.mjs', isDefault: true },
   search: { file: 'model-checker/model-checker.mjs', isDefault: true },
+  'search-browser': { file: 'model-checker/model-checker-browser.mjs', isDefault: false },
   swarm: { file: 'swarm/swarm.mjs', isDefault: false },
   logs: { file: 'logs/logs.mjs', isDefault: false },
   classroom: { file: 'classroom/classroom.mjs', isDefault: false },

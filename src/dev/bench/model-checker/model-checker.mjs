@@ -1,39 +1,38 @@
-// Measures the model checker's speed, in distinct states per second on one core, and its memory use.
+// Measures the model checker in Node: the largest search on all cores, and two small ones on one core.
+import { measureCli } from '../harness/node-process.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
+import { showProgress } from '../harness/progress.mjs';
+import { FULL_SEARCH, formatTiming } from './rows.mjs';
 
 export const title = 'Model checker, Node';
 
-/** @param {import('./model-checker.node.ts').ModelCheckerTiming} timing */
-const formatTiming = ({ states, seconds }) =>
-  `${states} states, ${seconds.toFixed(1)} s = ${Math.round(states / seconds / 1000)} k/s`;
-
-/**
- * @param {string} metric
- * @param {import('./model-checker.node.ts').ModelCheckerTiming} timing
- */
-const rateRow = (metric, timing) => ({
-  metric,
-  value: formatTiming(timing),
-  target: '>= 100 k/s',
-  isTargetMet: timing.states / timing.seconds >= 100_000,
-});
+const FULL_SEARCH_ARGUMENTS = [
+  ...['search', '--servers', '3', '--cannot', 'Can a safety property be violated?'],
+  ...'--steps any --term 3 --writes 2 --crashes 0 --in-flight 2'.split(' '),
+];
 
 export async function measure() {
-  const { smallModelTiming, referenceTiming, fiveServerTiming, allChecksTiming, peakBytes } =
-    await runInNode('model-checker/model-checker');
+  const { smallModelTiming, referenceTiming, fiveServerTiming } = await runInNode('model-checker/model-checker');
+  showProgress('Building the CLI');
+  await measureCli('--help');
+  showProgress('Running the full search');
+  const { stdout, seconds, usage } = await measureCli(...FULL_SEARCH_ARGUMENTS);
+  const states = Number(/Explored ([\d,]+) states/.exec(stdout)?.[1]?.replaceAll(',', ''));
+  const megabytes = Math.round((usage.maxRSS * 1024) / 1e6);
   return [
+    { metric: FULL_SEARCH, value: formatTiming({ states, seconds }) },
+    {
+      metric: 'peak memory of that search',
+      value: `${megabytes} MB`,
+      target: '<= 1000 MB',
+      isTargetMet: megabytes <= 1000,
+    },
     {
       // The reference is an independent model of Figure 2 that packs its states into bits.
-      ...rateRow('3 servers, 4 terms, 2 entries, vs. the bit-packed reference', smallModelTiming),
+      metric: 'one core: 3 servers, 4 terms, 2 entries, vs. the bit-packed reference',
+      value: formatTiming(smallModelTiming),
       reference: formatTiming(referenceTiming),
     },
-    rateRow('default 5-server cluster, search for a lost committed entry', fiveServerTiming),
-    rateRow('3 servers, 3 terms, 2 entries, 2 messages in flight, all checks', allChecksTiming),
-    {
-      metric: 'peak memory of the previous search',
-      value: `${Math.round(peakBytes / 1e6)} MB`,
-      target: '<= 1000 MB',
-      isTargetMet: peakBytes <= 1e9,
-    },
+    { metric: 'one core: 5 servers, search for a lost committed entry', value: formatTiming(fiveServerTiming) },
   ];
 }

@@ -1,5 +1,6 @@
 /** Compares the model checker with a bit-packed reference model of the same protocol, and prints one line of JSON. */
-import { BreadthFirstSearch } from '../../../model-checker/engine/breadth-first-search.ts';
+import { BreadthFirstSearch } from '../../../model-checker/engine/search/breadth-first-search.ts';
+import { Expander } from '../../../model-checker/engine/search/expander.ts';
 import { referenceStates } from '../../../model-checker/engine/testing/reference-model.ts';
 import { StateSpace } from '../../../model-checker/engine/state-space.ts';
 import { createPlainModel } from '../../../model-checker/engine/initial-cluster.ts';
@@ -8,17 +9,15 @@ import {
   defaultBoundsFor,
   startModelCheck,
   type ModelCheckQuery,
-  SMALL_CLUSTER_PROBLEM,
-  worldAfterLastCommand,
 } from '../../../model-checker/index.ts';
 import { advanceTo, createWorld, defaultRun, type World } from '../../../sim/index.ts';
 
 export interface ModelCheckerTiming {
   readonly states: number;
-  /** CPU time, including the garbage collector's threads. */
   readonly seconds: number;
 }
 
+/** Measures CPU time, including the garbage collector's threads. */
 function timeSearch(countStates: () => number): ModelCheckerTiming {
   const startUsage = process.cpuUsage();
   const states = countStates();
@@ -35,11 +34,6 @@ function statesOf(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds
   return stateCount;
 }
 
-const allChecksTiming = timeSearch(() =>
-  statesOf(worldAfterLastCommand(SMALL_CLUSTER_PROBLEM.run), SMALL_CLUSTER_PROBLEM.query, SMALL_CLUSTER_PROBLEM.bounds),
-);
-const peakBytes = process.resourceUsage().maxRSS * 1024;
-
 const fiveServerTiming = timeSearch(() => {
   const world = createWorld(defaultRun(1));
   advanceTo(world, 1_000_000);
@@ -50,21 +44,11 @@ const fiveServerTiming = timeSearch(() => {
 // `term` is the highest term in which a server may start an election.
 const bounds = { term: 4, maxLogLength: 2, messagesInFlight: 0 };
 const smallModelTiming = timeSearch(() => {
-  const exploration = new BreadthFirstSearch(
-    new StateSpace(createPlainModel({ servers: 3, fastBacktrack: false }, bounds)),
-    {},
-  );
-  exploration.advance(Infinity);
-  return exploration.stateCount;
+  const expander = new Expander(new StateSpace(createPlainModel({ servers: 3, fastBacktrack: false }, bounds)), {});
+  const search = new BreadthFirstSearch(expander.root);
+  search.advance(expander);
+  return search.stateCount;
 });
 const referenceTiming = timeSearch(() => referenceStates(bounds).length);
 
-console.log(
-  JSON.stringify({
-    smallModelTiming,
-    referenceTiming,
-    fiveServerTiming,
-    allChecksTiming,
-    peakBytes,
-  }),
-);
+console.log(JSON.stringify({ smallModelTiming, referenceTiming, fiveServerTiming }));

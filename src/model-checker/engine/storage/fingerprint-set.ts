@@ -6,20 +6,23 @@ export class FingerprintSet {
   size = 0;
   /** Each slot holds the two halves of a fingerprint. A slot is empty if both are 0. */
   private slots = new Int32Array(1024);
-
-  /**
-   * The memory in use. Just before the set grows, this includes the new array, because both arrays exist while copying.
-   */
-  get bytes(): number {
-    const isNearlyFull = this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR * 0.99;
-    return this.slots.byteLength * (isNearlyFull ? 3 : 1);
-  }
+  /** Keeps the compiler from removing the loads in `prefetch`. */
+  private prefetched = 0;
 
   /** Adds the fingerprint, and returns whether it was new. */
   add(low: number, high: number): boolean {
     if (!put(this.slots, low, low === 0 && high === 0 ? 1 : high)) return false;
     if (++this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR) this.grow();
     return true;
+  }
+
+  /**
+   * Loads the slot of a fingerprint into the processor's cache. A loop of these calls waits for many slots at the same
+   * time, whereas a loop of `add` calls waits for one after the other.
+   */
+  prefetch(low: number): void {
+    const { slots } = this;
+    this.prefetched ^= slots[(low << 1) & (slots.length - 1)]! & 1;
   }
 
   private grow(): void {

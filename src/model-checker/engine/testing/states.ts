@@ -1,13 +1,25 @@
-import { BreadthFirstSearch } from '../breadth-first-search.ts';
-import { StateSpace } from '../state-space.ts';
+import { BreadthFirstSearch } from '../search/breadth-first-search.ts';
+import { Expander } from '../search/expander.ts';
+import { StateSpace, type StateRow } from '../state-space.ts';
 import type { ModelCluster, RaftModel } from '../types.ts';
 
-/** Runs a full search and returns the text of every state that it sees. */
+/** Runs a full search and returns every state that it sees. */
+export function rowsOf(space: StateSpace<unknown>): readonly StateRow[] {
+  const expander = new Expander(space, {});
+  const search = new BreadthFirstSearch(expander.root, { maxSteps: space.model.bounds.steps });
+  search.advance(expander);
+  const rows = [space.initialState];
+  for (let state = 1; state < search.stateCount; state++) {
+    rows.push(space.initialState.slice());
+    space.takeStep(rows[search.tree.parentOf(state)]!, search.tree.stepTo(state), rows[state]!);
+  }
+  return rows;
+}
+
+/** Returns the text of every state that a full search sees. */
 export function statesOf(model: RaftModel<unknown>, textOf: (cluster: ModelCluster) => string): readonly string[] {
-  const texts: string[] = [];
-  const matchesState = (cluster: ModelCluster) => (texts.push(textOf(cluster)), false);
-  new BreadthFirstSearch(new StateSpace(model), { matchesState }, model.bounds.steps).advance(Infinity);
-  return texts;
+  const space = new StateSpace(model);
+  return rowsOf(space).map((row) => textOf(space.toCluster(row)));
 }
 
 /** Returns up to three items that are in only one of the two lists. */

@@ -9,7 +9,7 @@ export function createFakeModelCheckerWorkers() {
     const worker = new FakeWorker<ModelCheckerApi>();
     // Each clock reading advances by a quarter of a slice, so slices are identical on every machine.
     let now = 0;
-    const handle = createModelCheckerService(() => (now += 125));
+    const handle = createModelCheckerService({ cores: 1, startThread: start, wallClock: () => (now += 125) });
     worker.serve = (request) => new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request)))));
     workers.push(worker);
     return worker;

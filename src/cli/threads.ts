@@ -1,11 +1,11 @@
 /** Worker threads, which let a command use every core. They serve requests in the same way as the page's Web Workers. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { WorkerLike } from '../../workers/rpc/port.ts';
-import { readNumber } from '../options.ts';
+import type { WorkerLike } from '../workers/rpc/port.ts';
+import { readNumber } from './options.ts';
 
-/** The services that a thread can run. `services.ts` has their code. */
-export type ThreadService = 'swarm';
+/** The services that a thread can run. `thread-services.ts` has their code. */
+export type ThreadService = 'swarm' | 'expander';
 
 /** Starts a thread for `connectWorker`. The thread keeps the process alive until it is terminated. */
 export type StartThread = (service: ThreadService) => WorkerLike;

@@ -1,11 +1,13 @@
 /** The code that worker threads run. */
-import type { MessagePortLike } from '../../workers/rpc/port.ts';
-import { serveRpc } from '../../workers/rpc/server.ts';
-import { createSwarmService } from '../commands/swarm/service.ts';
+import { createExpanderService } from '../workers/model-checker/expander-service.ts';
+import type { MessagePortLike } from '../workers/rpc/port.ts';
+import { serveRpc } from '../workers/rpc/server.ts';
+import { createSwarmService } from './commands/swarm/service.ts';
 import type { ThreadService } from './threads.ts';
 
 const SERVICES: Readonly<Record<ThreadService, () => (request: never) => Promise<unknown>>> = {
   swarm: createSwarmService,
+  expander: createExpanderService,
 };
 
 export function serveThread(port: MessagePortLike, service: ThreadService): void {

@@ -1,0 +1,27 @@
+/**
+ * The units of work of a search. They are plain integers that mean the same in every thread, because they identify a
+ * state by the steps that lead to it, and a successor by its fingerprint.
+ */
+
+/** Consecutive states of the search's queue, all at the same depth. */
+export interface Batch {
+  /** The number of steps that lead to each state. */
+  readonly depth: number;
+  /**
+   * For each state: the number of steps that its path shares with the previous state's path, and then the codes of its
+   * remaining steps. Neighbors in the queue are close relatives, so most states take only two or three integers.
+   */
+  readonly paths: Int32Array;
+}
+
+/** The successors of a batch's states, in order. Some successors that an earlier batch had are left out. */
+export interface ExpandedBatch {
+  /** For each successor: the two halves of its fingerprint, and the code of the step that leads to it. */
+  readonly successors: Int32Array;
+  /** For each state, the offset in `successors` at which its successors end. */
+  readonly ends: Int32Array;
+  /** The code of the first step that reaches the goal, or null. The expansion ends with that step. */
+  readonly goalStep: number | null;
+}
+
+export const SUCCESSOR_LENGTH = 3;

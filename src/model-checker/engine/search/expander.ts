@@ -1,0 +1,103 @@
+/**
+ * Computes the successors of batches, and checks them against the goal. This is most of a search's work. An expander
+ * has only caches, so any number of them can share a search, and one can be replaced at any time. Each must get its
+ * batches in the order of the queue.
+ */
+import { matchesCluster } from '../scripted-steps.ts';
+import type { GhostPart } from '../state-parts.ts';
+import type { StateRow, StateSpace } from '../state-space.ts';
+import type { StepCode } from '../step-code.ts';
+import { IntegerList } from '../storage/integer-list.ts';
+import { RecentHashes } from '../storage/recent-hashes.ts';
+import type { SearchGoal } from '../types.ts';
+import type { Batch, ExpandedBatch } from './batch.ts';
+
+/** What the search needs to know about the state in which it starts. */
+export interface SearchRoot {
+  /** The halves of the state's fingerprint. */
+  readonly low: number;
+  readonly high: number;
+  readonly matchesGoal: boolean;
+}
+
+export class Expander<Ghost> {
+  readonly root: SearchRoot;
+  private readonly space: StateSpace<Ghost>;
+  private readonly goal: SearchGoal<Ghost>;
+  /** The states on the current path, indexed by depth. */
+  private readonly path: StateRow[];
+  /**
+   * Steps at different servers can happen in either order, so most states are soon reached again. Recognizing them here
+   * is cheaper than computing a fingerprint and looking it up among millions.
+   */
+  private readonly recentStates = new RecentHashes();
+  /** States without their messages in flight, which `matchesState` can't see. */
+  private readonly recentClusters = new RecentHashes();
+  /** Whether a step can matter even if it leads to a known state. */
+  private readonly visitsEveryStep: boolean;
+  private readonly successors = new IntegerList();
+  private readonly ends = new IntegerList();
+  private goalStep: StepCode | null = null;
+
+  constructor(space: StateSpace<Ghost>, goal: SearchGoal<Ghost>, start: StateRow = space.initialState) {
+    this.space = space;
+    this.goal = goal;
+    this.path = [start];
+    this.visitsEveryStep = (goal.matchesEvent ?? goal.matchesStep ?? space.model.excludesStep) !== undefined;
+    const { fingerprints } = space.parts;
+    fingerprints.compute(start);
+    const matchesGoal = matchesCluster(goal, space.toCluster(start));
+    this.root = { low: fingerprints.low, high: fingerprints.high, matchesGoal };
+  }
+
+  /** An estimate of the memory that the caches use. */
+  get estimatedBytes(): number {
+    return this.space.parts.estimatedBytes;
+  }
+
+  expand({ depth, paths }: Batch): ExpandedBatch {
+    const { space, path, successors, ends } = this;
+    while (path.length <= depth) path.push(path[0]!.slice());
+    this.goalStep = null;
+    for (let offset = 0; offset < paths.length && this.goalStep === null;) {
+      for (let step = paths[offset++]!; step < depth; step++)
+        space.takeStep(path[step]!, paths[offset++]!, path[step + 1]!);
+      space.forEachStep(path[depth]!, this.visit, this.visitsEveryStep ? null : this.recentStates);
+      ends.push(successors.length);
+    }
+    return { successors: successors.drain(), ends: ends.drain(), goalStep: this.goalStep };
+  }
+
+  private readonly visit = (): void => {
+    if (this.goalStep !== null) return;
+    const { space, goal } = this;
+    const isRecent = this.visitsEveryStep && !this.recentStates.add(space.step.low, space.step.high);
+    if (!isRecent) {
+      const { fingerprints } = space.parts;
+      fingerprints.compute(space.step.after);
+      this.successors.pushThree(fingerprints.low, fingerprints.high, space.stepCode);
+    }
+    if (
+      (!isRecent && this.matchesState()) ||
+      (goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent)) ||
+      goal.matchesStep?.(space.currentStep())
+    )
+      this.goalStep = space.stepCode;
+  };
+
+  /** Whether the state after the step matches the goal. The state before it doesn't, or the search would have ended. */
+  private matchesState(): boolean {
+    const { space, goal } = this;
+    const { step, parts } = space;
+    const { before, after, ghostSlot } = step;
+    if (goal.matchesGhostState !== undefined && after[ghostSlot] !== before[ghostSlot])
+      if (goal.matchesGhostState(parts.partById<GhostPart<Ghost>>(after[ghostSlot]!).ghost)) return true;
+    if (goal.matchesState === undefined) return false;
+    let { low, high } = step;
+    for (let slot = step.firstMessageSlot; slot < after.length; slot++) {
+      low ^= parts.hashes[after[slot]!]!.low;
+      high ^= parts.hashes[after[slot]!]!.high;
+    }
+    return this.recentClusters.add(low, high) && goal.matchesState(space.toCluster(after));
+  }
+}

@@ -1,0 +1,34 @@
+/** A list of 32-bit integers that can be emptied and reused, so that filling it rarely allocates memory. */
+export class IntegerList {
+  length = 0;
+  private items: Int32Array = new Int32Array(256);
+
+  push(item: number): void {
+    if (this.length === this.items.length) this.items = doubled(this.items);
+    this.items[this.length++] = item;
+  }
+
+  pushThree(first: number, second: number, third: number): void {
+    const { length } = this;
+    if (length + 3 > this.items.length) this.items = doubled(this.items);
+    const { items } = this;
+    items[length] = first;
+    items[length + 1] = second;
+    items[length + 2] = third;
+    this.length = length + 3;
+  }
+
+  /** Returns the items and empties the list. */
+  drain(): Int32Array {
+    const items = this.items.slice(0, this.length);
+    this.length = 0;
+    return items;
+  }
+}
+
+/** Returns a copy of the array with twice the length. */
+export function doubled(items: Int32Array): Int32Array {
+  const largerItems = new Int32Array(2 * items.length);
+  largerItems.set(items);
+  return largerItems;
+}

@@ -1,0 +1,58 @@
+/** Builds the model that a query is checked against. Every thread of a search builds its own copy. */
+import { createWorld, processNextEvent, type World } from '../sim/index.ts';
+import type { Batch, ExpandedBatch } from './engine/search/batch.ts';
+import { Expander, type SearchRoot } from './engine/search/expander.ts';
+import { followScript, type ScriptResult } from './engine/scripted-steps.ts';
+import { StateSpace } from './engine/state-space.ts';
+import type { SearchGoal } from './engine/types.ts';
+import { targetForQuery } from './goals/index.ts';
+import { modelFromWorld } from './model.ts';
+import { UnsupportedQueryError } from './search-target.ts';
+import type { SearchDefinition } from './types.ts';
+
+export interface SearchModel extends ScriptResult<unknown> {
+  readonly space: StateSpace<unknown>;
+  readonly goal: SearchGoal<unknown>;
+  readonly assumptions: readonly string[];
+}
+
+/** `world` must be the one that the definition describes. Throws `UnsupportedQueryError`. */
+export function buildSearchModel(world: World, { query, bounds, takenSteps }: SearchDefinition): SearchModel {
+  const target = targetForQuery(world, query, bounds);
+  const space = new StateSpace(modelFromWorld(world, bounds, target));
+  const { run, state } = followScript(space, takenSteps);
+  if (run.length < takenSteps.length)
+    throw new UnsupportedQueryError(`Step ${run.length + 1} is not possible within these bounds.`);
+  return { space, goal: target.goal, assumptions: target.assumptions ?? [], run, state };
+}
+
+export interface BoundedExpander {
+  readonly root: SearchRoot;
+  expand(batch: Batch): ExpandedBatch;
+}
+
+/** Returns an expander that starts over with empty caches whenever they outgrow `maxCacheBytes`. */
+export function createBoundedExpander(
+  definition: SearchDefinition,
+  maxCacheBytes: number,
+  world: World = replayStart(definition),
+): BoundedExpander {
+  function createExpander(): Expander<unknown> {
+    const { space, goal, state } = buildSearchModel(world, definition);
+    return new Expander(space, goal, state);
+  }
+  let expander = createExpander();
+  return {
+    root: expander.root,
+    expand(batch) {
+      if (expander.estimatedBytes > maxCacheBytes) expander = createExpander();
+      return expander.expand(batch);
+    },
+  };
+}
+
+function replayStart({ run, eventCount }: SearchDefinition): World {
+  const world = createWorld(run);
+  while (world.events < eventCount && processNextEvent(world) !== null);
+  return world;
+}

@@ -1,0 +1,24 @@
+/** The methods of a thread that expands batches for a search that runs in another thread. */
+import type { Batch, ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
+import type { SearchRoot } from '../../model-checker/engine/search/expander.ts';
+import { type BoundedExpander, createBoundedExpander } from '../../model-checker/search-setup.ts';
+import type { SearchDefinition } from '../../model-checker/types.ts';
+import { createRpcHandler } from '../rpc/server.ts';
+import type { RpcCall } from '../rpc/types.ts';
+
+export interface ExpanderApi {
+  /** Must be the first request. */
+  setUpExpander(params: { readonly definition: SearchDefinition; readonly maxCacheBytes: number }): SearchRoot;
+  expandBatch(params: { readonly batch: Batch }): ExpandedBatch;
+}
+
+export function createExpanderService(): RpcCall<ExpanderApi> {
+  let expander: BoundedExpander | null = null;
+  return createRpcHandler<ExpanderApi>({
+    setUpExpander({ definition, maxCacheBytes }) {
+      expander = createBoundedExpander(definition, maxCacheBytes);
+      return expander.root;
+    },
+    expandBatch: ({ batch }) => expander!.expand(batch),
+  });
+}

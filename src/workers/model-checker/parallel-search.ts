@@ -1,0 +1,116 @@
+/**
+ * Runs a search on several cores. A short search finishes in the calling thread. A longer one starts a thread for each
+ * core, and from then on the calling thread only hands out batches and merges the results in order.
+ */
+import type { ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
+import { MAX_CACHE_BYTES, MAX_SEARCH_THREADS } from '../../model-checker/limits.ts';
+import type { ModelCheck, ModelCheckProgress } from '../../model-checker/types.ts';
+import { connectWorker, type RpcClient } from '../rpc/client.ts';
+import type { WorkerLike } from '../rpc/port.ts';
+import type { ExpanderApi } from './expander-service.ts';
+
+export interface SearchEnvironment {
+  readonly cores: number;
+  /** Starts a thread that serves `ExpanderApi`. */
+  readonly startThread: () => WorkerLike;
+  readonly wallClock: () => number;
+}
+
+export interface ParallelSearch {
+  /**
+   * Continues the search for about `budgetMs`. Let the event loop run between calls, so that new threads can report
+   * that they are ready. The threads end with the search.
+   */
+  advance(budgetMs: number): Promise<ModelCheckProgress>;
+  /** The wall time spent in `advance` so far. */
+  readonly elapsedMs: number;
+}
+
+interface Thread {
+  readonly client: RpcClient<ExpanderApi>;
+  isReady: boolean;
+  batchCount: number;
+}
+
+/** A new thread needs about this long to load, compile and fill its caches. */
+const MS_BEFORE_STARTING_THREADS = 500;
+const STATES_PER_CLOCK_CHECK = 500;
+/** A thread's next batches are already waiting for it when it finishes one. */
+const BATCHES_PER_THREAD = 3;
+
+export function runInParallel(check: ModelCheck, { cores, startThread, wallClock }: SearchEnvironment): ParallelSearch {
+  const threadCount = Math.min(cores, MAX_SEARCH_THREADS);
+  let threads: Thread[] | null = null;
+  /** In the order of the queue. A result is undefined if its thread failed. */
+  let pendingResults: Promise<ExpandedBatch | undefined>[] = [];
+  let elapsedMs = 0;
+
+  function startThreads(): void {
+    threads = [];
+    const maxCacheBytes = MAX_CACHE_BYTES / threadCount;
+    for (let i = 0; i < threadCount; i++) {
+      const thread = { client: connectWorker<ExpanderApi>(startThread()), isReady: false, batchCount: 0 };
+      threads.push(thread);
+      void thread.client
+        .request({ type: 'setUpExpander', definition: check.definition, maxCacheBytes })
+        .then((reply) => {
+          // A thread that couldn't load, or didn't arrive at the same starting state, never gets a batch.
+          thread.isReady = reply?.value?.low === check.root.low && reply.value.high === check.root.high;
+        });
+    }
+  }
+
+  function stopThreads(): void {
+    for (const { client } of threads ?? []) client.close();
+    threads = [];
+    pendingResults = [];
+  }
+
+  function handOutBatches(): void {
+    // The limit keeps fast threads from running far ahead of a slow one.
+    while (pendingResults.length < 2 * BATCHES_PER_THREAD * threadCount) {
+      const [thread] = (threads ?? []).filter(({ isReady }) => isReady).sort((a, b) => a.batchCount - b.batchCount);
+      const batch = thread !== undefined && thread.batchCount < BATCHES_PER_THREAD ? check.takeBatch() : null;
+      if (batch === null) return;
+      thread!.batchCount++;
+      pendingResults.push(
+        thread!.client.request({ type: 'expandBatch', batch }).then((reply) => {
+          thread!.batchCount--;
+          if (reply?.ok) handOutBatches();
+          return reply?.value;
+        }),
+      );
+    }
+  }
+
+  async function takeTurn(): Promise<ModelCheckProgress> {
+    handOutBatches();
+    const oldestResult = pendingResults.shift();
+    const result = oldestResult && (await oldestResult);
+    if (result !== undefined) return check.merge(result);
+    // If a thread has failed, the search continues in this one.
+    if (oldestResult !== undefined) stopThreads();
+    return check.advance(STATES_PER_CLOCK_CHECK);
+  }
+
+  return {
+    get elapsedMs() {
+      return elapsedMs;
+    },
+    async advance(budgetMs) {
+      if (threads === null && threadCount > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) startThreads();
+      const startedAt = wallClock();
+      try {
+        let progress = await takeTurn();
+        while (progress.result === null && wallClock() - startedAt < budgetMs) progress = await takeTurn();
+        if (progress.result !== null) stopThreads();
+        return progress;
+      } catch (error) {
+        stopThreads();
+        throw error;
+      } finally {
+        elapsedMs += wallClock() - startedAt;
+      }
+    },
+  };
+}
