@@ -31,15 +31,18 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'common',
     test: matching(
-      'ui/kit/controls/(Dialog|NumberField|NumberForm|Slider|Tabs|ToggleGroup)',
+      'ui/kit/(controls/(Dialog|NumberField|NumberForm|Slider|Tabs|ToggleGroup)|focus/initial-focus)',
       'ui/components/page/(PageLoadStatus|catalog-content|use-async-result)',
       'ui/components/question/(TickOrCross|answers|text)',
       'ui/components/text/as-sentence',
       'ui/geometry/picture/text',
-      'formats/link/payload/(base64url|deflate)',
+      'formats/(link/payload/(base64url|deflate)|scenario/file/limits)',
       'narration/(linearizability/operation-text|rules/disabled-rules)',
     ),
   },
+  { name: 'rules', test: matching('raft/catalog/index') },
+  { name: 'deferred-slices', test: matching('ui/store/deferred-slices') },
+  { name: 'links', test: matching('ui/store/links/link-target', 'formats/link/writer') },
   { name: 'picture', test: matching('ui/components/picture/Picture') },
   // Dialogs and handouts use these parts of the side panel.
   { name: 'panel-parts', test: matching('ui/views/side-panel/clients/OperationForm', 'ui/components/text/Prose') },
@@ -51,7 +54,7 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'ui/components/(question/OptionCards|selection-actions/SelectionActions)',
     ),
   },
-  { name: 'image-export', test: matching('ui/components/image-export/(composition|files)') },
+  { name: 'sharing', test: matching('ui/components/(image-export/(composition|files)|sharing/qr-code)') },
 ];
 
 /**
