@@ -39,7 +39,10 @@ const inlineWorker: Plugin = {
   },
 };
 
-/** Inlines the favicon, and removes the manifest and touch icon, because a local file can't be installed as an app. */
+/**
+ * Inlines the favicon. Removes the manifest and touch icon, because a local file can't be installed as an app, and the
+ * preloads, because the style sheet contains the fonts.
+ */
 const inlineIcon: Plugin = {
   name: 'single-icon',
   transformIndexHtml: {
@@ -47,7 +50,7 @@ const inlineIcon: Plugin = {
     handler(html) {
       const icon = readFileSync(join(import.meta.dirname, '../../../public/favicon.svg'), 'base64');
       return html
-        .replace(/\s*<link rel="(manifest|apple-touch-icon)"[^>]*>/g, '')
+        .replace(/\s*<link rel="(manifest|apple-touch-icon|preload)"[^>]*>/g, '')
         .replace('./favicon.svg', `data:image/svg+xml;base64,${icon}`);
     },
   },

@@ -1,24 +1,25 @@
-import { startTransition, useEffect, useRef, useState } from 'react';
-import type { ElementSize } from '../../hooks/use-size.ts';
+import { type ComponentProps, startTransition, useEffect, useRef, useState } from 'react';
 import { beginFirstRender, finishFirstRender, isFirstRenderPending } from '../../store/first-render.ts';
 import { Stage } from '../../views/stage/Stage.tsx';
 
+type StageProps = ComponentProps<typeof Stage>;
+
 /**
- * The cluster view. At startup it renders after the rest of the page, and at its measured size, because doing everything
- * at the same time would block a slow phone for a long time.
+ * The cluster view. At startup it renders after the rest of the page, and at its measured size, because rendering
+ * everything in one step would block a slow phone for a long time.
  */
 export function DeferredStage() {
-  const [isDeferred] = useState(isFirstRenderPending);
-  const [size, setSize] = useState<ElementSize>();
-  return isDeferred && size === undefined ? <Placeholder onMeasure={setSize} /> : <Stage initialSize={size} />;
+  const [props, setProps] = useState<StageProps | null>(isFirstRenderPending() ? null : {});
+  return props === null ? <Placeholder onMeasure={setProps} /> : <Stage {...props} />;
 }
 
-function Placeholder({ onMeasure }: { readonly onMeasure: (size: ElementSize) => void }) {
+function Placeholder({ onMeasure }: { readonly onMeasure: (props: StageProps) => void }) {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     beginFirstRender('cluster');
     const { clientWidth: width, clientHeight: height } = element.current!;
-    startTransition(() => onMeasure({ width, height }));
+    // A page in a hidden iframe has no size.
+    startTransition(() => onMeasure(width > 0 && height > 0 ? { initialSize: { width, height } } : {}));
     return () => finishFirstRender('cluster');
   }, [onMeasure]);
   return <div ref={element} />;
