@@ -92,6 +92,9 @@ export function segmentDistanceToBox(a: Point, b: Point, box: Box): number {
 export function segmentIntersectsBox(a: Point, b: Point, box: Box, margin = 0): boolean {
   const [left, top] = [box.left - margin, box.top - margin];
   const [right, bottom] = [box.right + margin, box.bottom + margin];
+  // Most boxes are entirely to one side of the segment, which is much cheaper to check.
+  if (Math.max(a.x, b.x) < left || Math.min(a.x, b.x) > right) return false;
+  if (Math.max(a.y, b.y) < top || Math.min(a.y, b.y) > bottom) return false;
   const isInside = (p: Point) => p.x >= left && p.x <= right && p.y >= top && p.y <= bottom;
   if (isInside(a) || isInside(b)) return true;
   const corners = [

@@ -2,7 +2,7 @@
  * The space for a server's label, next to its icon and outside the ring. A slot overlaps no icon, partition band,
  * caption or other slot. Slots are assigned before the text is known, so labels don't move when roles change.
  */
-import { cross, sort } from 'd3';
+import { cross } from 'd3';
 import {
   boxCenter,
   boxesOverlap,
@@ -84,24 +84,37 @@ const COST = {
   missingLineOfTallLabel: 160,
 };
 
+interface SlotSize {
+  /** The width at a font scale of 1. */
+  readonly nominalWidth: number;
+  readonly lineCount: 1 | 2 | 3;
+  readonly cost: number;
+}
+
+const SIZES: readonly SlotSize[] = cross(WIDTHS, [3, 2, 1] as const, (nominalWidth, lineCount) => ({
+  nominalWidth,
+  lineCount,
+  cost: COST.missingLine * (3 - lineCount) + COST.missingPixel * (WIDTHS[0]! - nominalWidth),
+})).filter(({ nominalWidth, lineCount }) => lineCount === 1 || nominalWidth >= MIN_STATUS_WIDTH);
+
 interface Candidate {
   readonly slot: LabelSlot;
-  readonly cost: number;
+  /** The cost of the slot's size and side. */
+  readonly baseCost: number;
+  /** The cost including the slot's surroundings, or null until it is needed. */
+  totalCost: number | null;
 }
 
 /** Returns the slots, indexed by server id. A server that needs no label or has no room gets a slot with 0 lines. */
 export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
   const slots = input.positions.map(() => NO_SLOT);
-  const candidates = new Map(input.ids.map((id) => [id, rankedSlots(input, id)]));
+  const finders = input.ids.map((id) => ({ id, findSlot: createSlotFinder(id, input) }));
   // All labels grow together, so that a large one doesn't crowd out its neighbor.
-  for (const maxWidth of WIDTHS.toReversed()) {
-    for (const id of input.ids) {
-      const fits = (slot: LabelSlot) =>
-        slot.right - slot.left < maxWidth * input.fontScale + 1 &&
-        slots.every((taken, other) => other === id || taken.lineCount === 0 || !boxesOverlap(slot, taken));
-      slots[id] = candidates.get(id)!.find(fits) ?? slots[id]!;
+  for (const maxWidth of WIDTHS.toReversed())
+    for (const { id, findSlot } of finders) {
+      const takenSlots = slots.filter(({ lineCount }, other) => other !== id && lineCount > 0);
+      slots[id] = findSlot(maxWidth, takenSlots) ?? slots[id]!;
     }
-  }
   return slots;
 }
 
@@ -112,24 +125,49 @@ export function closestLineOf({ left, right, top, bottom, side, lineCount }: Lab
   return { left, right, top: lineTop, bottom: lineTop + height };
 }
 
-/** Returns the slots that a server could have if there were no other labels, best first. */
-function rankedSlots(input: LabelPlacementInput, id: number): readonly LabelSlot[] {
-  const { positions, tallIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
+/**
+ * Returns a function that finds a server's best free slot up to a width. A server has about 300 candidates, and the
+ * search skips most of them, because their size or side already costs more than the best slot so far.
+ */
+function createSlotFinder(id: number, input: LabelPlacementInput) {
+  const candidatesBySize = new Map<SlotSize, readonly Candidate[]>();
+  return (maxWidth: number, takenSlots: readonly Box[]): LabelSlot | undefined => {
+    let best: LabelSlot | undefined;
+    let lowestCost = Infinity;
+    for (const size of SIZES) {
+      if (size.nominalWidth > maxWidth || size.cost >= lowestCost) continue;
+      if (!candidatesBySize.has(size)) candidatesBySize.set(size, candidatesAround(input.positions[id]!, size, input));
+      for (const candidate of candidatesBySize.get(size)!) {
+        const { slot, baseCost } = candidate;
+        if (baseCost >= lowestCost || takenSlots.some((taken) => boxesOverlap(slot, taken))) continue;
+        candidate.totalCost ??= totalCostOf(id, candidate, input);
+        if (candidate.totalCost >= lowestCost) continue;
+        best = slot;
+        lowestCost = candidate.totalCost;
+      }
+    }
+    return best;
+  };
+}
+
+/** Returns Infinity for a slot that the server couldn't have even if there were no other labels. */
+function totalCostOf(id: number, { slot, baseCost }: Candidate, input: LabelPlacementInput): number {
+  if (!isFree(slot, input)) return Infinity;
+  const { positions, center, serverRadius, tallIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
   const server = positions[id]!;
   const peers = positions.filter((_, other) => other !== 0 && other !== id);
-  const isNearLink = (slot: LabelSlot, gap: number) =>
-    peers.some((peer) => segmentIntersectsBox(server, peer, slot, gap));
-  const isOnOutline = (slot: LabelSlot) =>
-    outlineCenterlines.some(({ a, b }) => segmentDistanceToBox(a, b, slot) < outlineRadius);
-  return sort(
-    candidatesAround(server, input).filter(({ slot }) => isFree(slot, input) && looksAttached(slot, server, peers)),
-    ({ slot, cost }) =>
-      cost +
-      (isNearLink(slot, LINK_CLEARANCE) ? COST.nearLink : 0) +
-      (isNearLink(slot, 0) ? COST.onLink : 0) +
-      (isOnOutline(slot) ? COST.onOutline : 0) +
-      (tallIds.includes(id) ? COST.missingLineOfTallLabel * (3 - slot.lineCount) : 0),
-  ).map(({ slot }) => slot);
+  if (!looksAttached(slot, server, peers)) return Infinity;
+  const facesCenter = distance(boxCenter(slot), center) < distance(server, center) - serverRadius;
+  const isNearLink = (gap: number) => peers.some((peer) => segmentIntersectsBox(server, peer, slot, gap));
+  const isOnOutline = outlineCenterlines.some(({ a, b }) => segmentDistanceToBox(a, b, slot) < outlineRadius);
+  return (
+    baseCost +
+    (facesCenter ? COST.facingCenter : 0) +
+    (isNearLink(LINK_CLEARANCE) ? COST.nearLink : 0) +
+    (isNearLink(0) ? COST.onLink : 0) +
+    (isOnOutline ? COST.onOutline : 0) +
+    (tallIds.includes(id) ? COST.missingLineOfTallLabel * (3 - slot.lineCount) : 0)
+  );
 }
 
 function isFree(slot: LabelSlot, input: LabelPlacementInput): boolean {
@@ -154,42 +192,42 @@ function looksAttached({ left, right, top, bottom, anchor }: LabelSlot, server: 
   return peers.every((peer) => distanceToBox(peer, shortLabel) > ownDistance * 0.9);
 }
 
-function candidatesAround(server: Point, { serverRadius, center, fontScale }: LabelPlacementInput): Candidate[] {
-  const { x, y } = server;
+function candidatesAround(
+  { x, y }: Point,
+  size: SlotSize,
+  { serverRadius, fontScale }: LabelPlacementInput,
+): Candidate[] {
+  const { nominalWidth, lineCount } = size;
+  const [width, height] = [nominalWidth * fontScale, lineCount * LABEL_LINE_HEIGHT * fontScale];
   const horizontalGap = serverRadius * SERVER_CLEARANCE_RADII + 2 * GAP;
   const gapBelow = serverRadius * MIN_DISTANCE_RADII + 1;
   // A slot above or below the server reaches this far past its center, and extends to one side.
   const overhang = 0.25 * serverRadius;
-  const sizes = cross(WIDTHS, [1, 2, 3] as const).filter(([width, lines]) => lines === 1 || width >= MIN_STATUS_WIDTH);
-  return sizes.flatMap(([nominalWidth, lineCount]) => {
-    const [width, height] = [nominalWidth * fontScale, lineCount * LABEL_LINE_HEIGHT * fontScale];
-    const sizeCost = COST.missingLine * (3 - lineCount) + COST.missingPixel * (WIDTHS[0]! - nominalWidth);
-    const candidate = (
-      left: number,
-      top: number,
-      anchor: LabelSlot['anchor'],
-      side: LabelSlot['side'],
-      cost: number,
-    ) => {
-      const slot = { left, top, right: left + width, bottom: top + height, anchor, side, lineCount };
-      const facesCenter = distance(boxCenter(slot), center) < distance(server, center) - serverRadius;
-      return { slot, cost: cost + sizeCost + (facesCenter ? COST.facingCenter : 0) };
-    };
-    const beside = [0, -0.5, 0.5, -1, 1].flatMap((shift) => {
-      const [top, cost] = [y - height / 2 + shift * serverRadius, COST.shift * Math.abs(shift)];
-      return [
-        candidate(x + horizontalGap, top, 'start', 'beside', cost),
-        candidate(x - horizontalGap - width, top, 'end', 'beside', cost),
-      ];
-    });
-    const stacked = (['below', 'above'] as const).flatMap((side) => {
-      const top = side === 'below' ? y + gapBelow : y - serverRadius * SERVER_CLEARANCE_RADII - height;
-      return [
-        candidate(x - width / 2, top, 'middle', side, COST[side]),
-        candidate(x - overhang, top, 'start', side, COST[side]),
-        candidate(x + overhang - width, top, 'end', side, COST[side]),
-      ];
-    });
-    return [...beside, ...stacked];
+  const candidate = (
+    left: number,
+    top: number,
+    anchor: LabelSlot['anchor'],
+    side: LabelSlot['side'],
+    cost: number,
+  ) => ({
+    slot: { left, top, right: left + width, bottom: top + height, anchor, side, lineCount },
+    baseCost: cost + size.cost,
+    totalCost: null,
   });
+  const beside = [0, -0.5, 0.5, -1, 1].flatMap((shift) => {
+    const [top, cost] = [y - height / 2 + shift * serverRadius, COST.shift * Math.abs(shift)];
+    return [
+      candidate(x + horizontalGap, top, 'start', 'beside', cost),
+      candidate(x - horizontalGap - width, top, 'end', 'beside', cost),
+    ];
+  });
+  const stacked = (['below', 'above'] as const).flatMap((side) => {
+    const top = side === 'below' ? y + gapBelow : y - serverRadius * SERVER_CLEARANCE_RADII - height;
+    return [
+      candidate(x - width / 2, top, 'middle', side, COST[side]),
+      candidate(x - overhang, top, 'start', side, COST[side]),
+      candidate(x + overhang - width, top, 'end', side, COST[side]),
+    ];
+  });
+  return [...beside, ...stacked];
 }

@@ -288,6 +288,7 @@ function layOutCaptions(
   otherBoxes: readonly Box[],
 ): readonly (Box | null)[] {
   const { size, sides, showsDetails } = input;
+  if (sides.length === 0) return [];
   const { frame, ring, positions, partitionBand, compact } = drawing;
   const obstacles = [...otherBoxes];
   const linkedIds = size > MAX_LINKED_SERVERS ? [] : range(1, size + 1);
