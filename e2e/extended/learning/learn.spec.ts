@@ -62,6 +62,7 @@ test('the welcome does not return after a visit to Learn, even without storage',
   });
   const welcome = page.getByRole('complementary', { name: /^Welcome to/ });
   await page.goto('./');
+  await expect(new ClusterPage(page).server(1)).toBeVisible();
   await expect(welcome).toBeVisible();
   await page.keyboard.press('Shift+S');
   await expect(lessonCards(page).first()).toBeVisible();

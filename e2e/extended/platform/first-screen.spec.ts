@@ -1,10 +1,10 @@
 import type { Page } from 'playwright/test';
+import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
 // The app bar and the welcome are in the HTML, and appear before the app has loaded.
 
 const welcome = (page: Page) => page.getByRole('complementary', { name: 'Welcome to Raftarium' });
-const cluster = (page: Page) => page.getByRole('button', { name: /^S5, / });
 
 /** Keeps the app's code from loading, and returns a function that lets it load. */
 async function delayApp(page: Page): Promise<() => void> {
@@ -40,7 +40,7 @@ for (const [width, height] of [
     await page.getByRole('button', { name: 'Menu' }).click();
 
     loadApp();
-    await expect(cluster(page)).toBeVisible();
+    await expect(new ClusterPage(page).server(5)).toBeVisible();
     expect(await positionsOf(page)).toEqual(positions);
     await expect(page.getByRole('radio', { name: 'Dark' })).toBeAttached();
   });

@@ -9,6 +9,9 @@ import { recordPendingInput } from './first-screen/pending-input.ts';
 import { revealFirstScreen } from './first-screen/reveal.ts';
 import { getNotesPresentation, isJoinLink } from './page-kind.ts';
 
+/** A tab in the background doesn't paint, and must load anyway. */
+const MAX_PAINT_WAIT_MS = 500;
+
 if (!('popover' in HTMLElement.prototype && 'canParse' in URL)) {
   document.getElementById('too-old')!.removeAttribute('popover');
   throw new Error('This browser is too old to run Raftarium.');
@@ -28,17 +31,33 @@ const firstScreen = document.getElementById('first-screen');
 if (firstScreen && isApp && !browserEnvironment.isEmbeddedPage()) {
   revealFirstScreen(firstScreen);
   recordPendingInput(firstScreen);
-}
-if (isApp) prestartSimulationWorker();
+  // Compiling the app and the worker would compete with the first paint.
+  void afterNextPaint().then(loadPage);
+} else void loadPage();
 
-// Each import runs in its own task, so that a slow phone stays responsive, and the worker opens the run in the meantime.
-Promise.all([isApp && startStore(), import('react-dom/client'), import('./main.tsx')])
-  .then(([, { createRoot }, { showPage }]) => showPage(createRoot(document.getElementById('root')!)))
-  .catch((error: unknown) => {
+function afterNextPaint(): Promise<void> {
+  return new Promise((resolve) => {
+    requestAnimationFrame(() => setTimeout(resolve));
+    setTimeout(resolve, MAX_PAINT_WAIT_MS);
+  });
+}
+
+async function loadPage(): Promise<void> {
+  try {
+    if (isApp) prestartSimulationWorker();
+    // Each import runs in its own task, so that a slow phone stays responsive. The worker opens the run in the meantime.
+    const [, { createRoot }, { showPage }] = await Promise.all([
+      isApp && startStore(),
+      import('react-dom/client'),
+      import('./main.tsx'),
+    ]);
+    await showPage(createRoot(document.getElementById('root')!));
+  } catch (error) {
     firstScreen?.remove();
     document.getElementById('load-failed')!.hidden = false;
     reportError(error);
-  });
+  }
+}
 
 async function startStore(): Promise<void> {
   const { appStore } = await import('../store/instance.ts');

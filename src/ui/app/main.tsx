@@ -5,12 +5,13 @@ import './first-screen/first-screen.css';
 import { type ReactNode, startTransition, useEffect } from 'react';
 import type { Root } from 'react-dom/client';
 import { isEmptyHash } from '../../formats/link/empty-hash.ts';
+import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { whenState } from '../components/loading/state-condition.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { finishFirstRender } from '../store/first-render.ts';
 import { App, ErrorBoundary } from './App.tsx';
 import { startBackgroundLoading } from './background-loading.ts';
-import { replayPendingInput } from './first-screen/pending-input.ts';
+import { replayPendingClick, restorePendingFocus } from './first-screen/pending-input.ts';
 import { getNotesPresentation, isJoinLink } from './page-kind.ts';
 
 const JoinPage = lazyComponent(async () => (await import('../views/join/JoinPage.tsx')).JoinPage);
@@ -35,7 +36,9 @@ function StartingApp() {
   useEffect(() => {
     finishFirstRender('page');
     startBackgroundLoading();
-    replayPendingInput();
+    restorePendingFocus();
+    // The click waits for the URL's target, which would otherwise replace the page that the click opens.
+    void afterFirstPaint().then(replayPendingClick);
   }, []);
   return <App />;
 }

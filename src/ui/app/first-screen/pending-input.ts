@@ -1,4 +1,4 @@
-/** The first screen's controls have no code, so the app receives the last click and the focus when it replaces them. */
+/** The first screen's controls have no code, so the app receives the focus and the last click after it replaces them. */
 
 const CONTROLS = 'a, button';
 
@@ -6,18 +6,22 @@ let clickedControl: Element | null = null;
 let focusedControl: Element | null = null;
 
 export function recordPendingInput(firstScreen: HTMLElement): void {
+  // Any later click replaces the pending one, also a click in the app.
+  window.addEventListener('click', () => (clickedControl = null), { capture: true });
   firstScreen.addEventListener('click', (event) => {
     // With a modifier key, the browser opens a link in a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    clickedControl = (event.target as Element).closest(CONTROLS) ?? clickedControl;
+    clickedControl = (event.target as Element).closest(CONTROLS);
   });
   firstScreen.addEventListener('focusin', ({ target }) => (focusedControl = target as Element));
 }
 
-/** Call once the app is on the screen. */
-export function replayPendingInput(): void {
+export function restorePendingFocus(): void {
   findReplacement(focusedControl)?.focus();
+}
+
+export function replayPendingClick(): void {
   findReplacement(clickedControl)?.click();
 }
 
