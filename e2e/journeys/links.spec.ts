@@ -79,7 +79,7 @@ test('a link restores the state, time, branches and view in another browser', as
   await expect(notices(recipientPage)).toContainText(/^Shared run with \d actions?, paused at [\d.]+ s\./);
   expect(await recipient.serverStates()).toBe(await cluster.serverStates());
   expect(await recipient.eventCount()).toBe(await cluster.eventCount());
-  expect(await visibleState(recipient)).toEqual(await visibleState(cluster));
+  await expect.poll(() => visibleState(recipient)).toEqual(await visibleState(cluster));
   expect(await readShareDialog(recipientPage)).toEqual({ link, hash });
   await recipientPage.context().close();
 });

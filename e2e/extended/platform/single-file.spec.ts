@@ -37,8 +37,9 @@ test('the single-file build runs, writes, shows Learn and exports a scenario wit
   const cluster = new ClusterPage(page);
   await expect(cluster.button('Play')).toBeFocused();
   // The fonts are embedded in the file.
-  await page.evaluate(() => document.fonts.ready);
-  expect(await page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded'))).toBe(true);
+  await expect
+    .poll(() => page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded')))
+    .toBe(true);
 
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await page.keyboard.press('w');
