@@ -1,7 +1,6 @@
 /**
- * The page's single animation loop. Anything that moves on every frame registers a callback here. Callbacks may write
- * only `transform` or a timer ring's dash offset, and must not read layout. The loop stops when every callback returns
- * false.
+ * The page's single animation loop. Anything that moves on every frame registers a callback here. Callbacks may only
+ * move or hide elements and change dashes, and must not read layout. The loop stops when every callback returns false.
  */
 type FrameCallback = (now: DOMHighResTimeStamp) => boolean;
 

@@ -117,7 +117,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
             ))
           : routedMessages.map((message) => <MessageLine key={message.id} {...routeProps(message)} />)}
       </svg>
-      <div aria-hidden="true">
+      <div className={stageStyles.layer} aria-hidden="true">
         {showsGlyphs &&
           drawOrder.map((message) => {
             const { id } = message;
