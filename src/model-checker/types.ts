@@ -114,7 +114,7 @@ export interface ModelCheck {
   readonly root: SearchRoot;
   /** Returns null if there is nothing to expand until earlier batches have been merged. */
   takeBatch(): Batch | null;
-  /** Batches must be merged in the order in which they were taken. `advance` takes back those that haven't been. */
+  /** Batches must be merged in the order in which they were taken. `advance` redoes those that haven't been. */
   merge(batch: ExpandedBatch): ModelCheckProgress;
 }
 

@@ -1,6 +1,6 @@
 /**
  * The units of work of a search. They are plain integers that mean the same in every thread, because they identify a
- * state by the steps that lead to it, and a successor by its fingerprint.
+ * state by the steps that lead to it, and its successors by their fingerprints.
  */
 
 /** Consecutive states of the search's queue, all at the same depth. */
@@ -16,7 +16,7 @@ export interface Batch {
 
 /** The successors of a batch's states, in order. Some successors that an earlier batch had are left out. */
 export interface ExpandedBatch {
-  /** For each successor: the two halves of its fingerprint, and the code of the step that leads to it. */
+  /** For each of the successors: the two halves of its fingerprint, and the code of the step that leads to it. */
   readonly successors: Int32Array;
   /** For each state, the offset in `successors` at which its successors end. */
   readonly ends: Int32Array;
