@@ -200,7 +200,7 @@ test('a fork continues exactly like a fresh run with the same commands', () => {
     expect(keyEventsOf(fork)).toEqual(keyEventsOf(freshHistory));
     expect([fork.commandEvents, fork.timeline]).toEqual([freshHistory.commandEvents, freshHistory.timeline]);
     // `tallies` holds the cumulative event counts at each segment boundary.
-    expect(fork.tallies.length).toBe(freshHistory.tallies.length);
+    expect([fork.tallies, fork.openTally]).toEqual([freshHistory.tallies, freshHistory.openTally]);
   }
 });
 

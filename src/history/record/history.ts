@@ -79,7 +79,8 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
 export function recordEvent(history: History): void {
   const { end, openSegment, timeline, commandEvents } = history;
   const { currentEvent: event } = end;
-  openSegment.push(event);
+  // V8 doesn't inline `push` here, because each segment starts as an empty array, which it treats as one of integers.
+  openSegment[openSegment.length] = event;
   addToTally(history.openTally, event, history.ruleNumbers);
   if (event.marks !== 0) addToTimeline(timeline, end, event);
   if (end.options.leases === true || event.command !== null) updateLeases(timeline.leases, end);

@@ -1,7 +1,8 @@
 /** Records the periods in which each leader may serve lease reads. A renewal extends a period instead of adding one. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { leaseEndOf } from '../../sim/engine/lease.ts';
-import type { EventId, Micros } from '../../sim/state/types.ts';
+import type { SimNode } from '../../sim/state/node.ts';
+import { CLIENT, type EventId, type Micros } from '../../sim/state/types.ts';
 import { nodeOf, type World } from '../../sim/state/world.ts';
 import { type BoundedList, pushBounded } from './bounded-list.ts';
 
@@ -27,21 +28,32 @@ const MAX_OPEN_PERIODS = 64;
 
 /** Updates the periods after the world's latest event. A command, such as turning leases off, can affect every server. */
 export function updateLeases(leases: BoundedList<RecordedLease>, world: World): void {
-  const { now, currentEvent } = world;
-  const { id, server, command, before, after } = currentEvent;
+  const { server, command, before, after } = world.currentEvent;
   if (world.options.leases !== true && leases.items.length === 0) return;
-  if (command === null && before?.volatile.role.name === 'follower' && after?.volatile.role.name === 'follower') return;
-  for (const node of command === null ? world.nodes.slice(server - 1, server) : world.nodes) {
-    const until = Math.max(now, leaseEndOf(world, node) ?? now);
-    const latest = leases.items.slice(-MAX_OPEN_PERIODS).findLast(({ period }) => period.server === node.id);
-    if (latest !== undefined && latest.period.until > now) {
-      if (latest.period.until !== until)
-        leases.items[leases.items.lastIndexOf(latest)] = { period: { ...latest.period, until }, lastEvent: id };
-    } else if (until > now) {
-      const term = node.server.persistent.currentTerm;
-      pushBounded(leases, { period: { server: node.id, term, at: now, until, event: id }, lastEvent: id });
-    }
+  if (command !== null) for (const node of world.nodes) updateLease(leases, world, node);
+  else if (server !== CLIENT && (before?.volatile.role.name !== 'follower' || after?.volatile.role.name !== 'follower'))
+    updateLease(leases, world, nodeOf(world, server));
+}
+
+function updateLease(leases: BoundedList<RecordedLease>, world: World, node: SimNode): void {
+  const { now } = world;
+  const { id } = world.currentEvent;
+  const until = Math.max(now, leaseEndOf(world, node) ?? now);
+  const position = latestPosition(leases.items, node.id);
+  const latest = position < 0 ? null : leases.items[position]!.period;
+  if (latest !== null && latest.until > now) {
+    if (latest.until !== until) leases.items[position] = { period: { ...latest, until }, lastEvent: id };
+  } else if (until > now) {
+    const term = node.server.persistent.currentTerm;
+    pushBounded(leases, { period: { server: node.id, term, at: now, until, event: id }, lastEvent: id });
   }
+}
+
+/** Returns the position of the server's latest period, or -1 if it has no recent one. */
+function latestPosition(leases: readonly RecordedLease[], server: ServerId): number {
+  const firstPosition = Math.max(0, leases.length - MAX_OPEN_PERIODS);
+  for (let i = leases.length - 1; i >= firstPosition; i--) if (leases[i]!.period.server === server) return i;
+  return -1;
 }
 
 /** Returns the leases as they were in an earlier world of the same history. */

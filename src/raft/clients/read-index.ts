@@ -59,7 +59,7 @@ export function continueReads(context: StepContext, options: Options): void {
 
 function advanceAllReads(context: StepContext, options: Options): void {
   const oldReads = waitingReadsOf(context.server);
-  const newReads = oldReads.flatMap((read) => advanceRead(context, read, options) ?? []);
+  const newReads = oldReads.map((read) => advanceRead(context, read, options)).filter((read) => read !== null);
   if (oldReads.some((read, i) => read !== newReads[i])) changeReads(context, newReads);
 }
 

@@ -110,6 +110,7 @@ export function replicationTargetsOf(server: Server, leader: Leader, options: Op
   return union(members, leaderExtrasOf(leader).catchUp?.servers ?? NO_SERVERS);
 }
 
+/** Whether `id` is among `replicationTargetsOf`. A leader checks this for every reply, hence the fast path. */
 export function isReplicationTarget(server: Server, leader: Leader, id: ServerId, options: Options): boolean {
   if (isInitialVoter(server, options) && options.voters[id - 1] === id) return true;
   return replicationTargetsOf(server, leader, options).includes(id);
@@ -143,8 +144,8 @@ export const finalConfiguration = ({ voters, learners }: Configuration): Configu
   learners,
 });
 
-/** Merges two lists in ascending order without duplicates. In the common case that `b` is empty, returns `a` as is. */
+/** Merges two lists in ascending order without duplicates. In the common case that `b` adds nothing, returns `a`. */
 export function union(a: readonly ServerId[], b: readonly ServerId[]): readonly ServerId[] {
-  if (b.length === 0) return a;
+  if (b.length === 0 || b === a) return a;
   return [...new Set([...a, ...b])].sort((left, right) => left - right);
 }

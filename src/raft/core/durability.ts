@@ -5,6 +5,7 @@
  */
 import { actedReport } from './reports.ts';
 import { lastIndex, type Log } from './log.ts';
+import { joinLists } from './short-lists.ts';
 import { createPersistentState, createServerState, createVolatileState, createWriteProgress } from './state.ts';
 import { emitEffect, addReport, type StepContext } from './step-context.ts';
 import type { Message } from './messages.ts';
@@ -56,7 +57,7 @@ export function finishStep(context: StepContext): Step {
   if (context.write !== 0) {
     const { persistent } = context.server;
     const persist: Effect = { type: 'persist', write: context.write, persistent, lastIndex: lastIndex(persistent.log) };
-    context.effects = [persist, ...context.effects];
+    context.effects = joinLists([persist], context.effects);
   }
   return context;
 }

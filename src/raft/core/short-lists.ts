@@ -1,6 +1,6 @@
 /**
- * Builds the short lists of a step at their exact length. `push` and the spread syntax reserve space for 17 items, which
- * costs more than most steps do, and the history keeps thousands of these lists.
+ * Builds the short lists of a step at their exact length. `push` and the spread syntax reserve space for 17 items, and
+ * the history keeps thousands of these lists.
  */
 
 export const NO_ITEMS: readonly never[] = [];
@@ -24,5 +24,7 @@ export function withItem<T>(list: readonly T[], item: T): readonly T[] {
 export function joinLists<T>(first: readonly T[], second: readonly T[]): readonly T[] {
   if (first.length === 0) return second;
   if (second.length === 0) return first;
-  return [...first, ...second];
+  let joined = first.length < 3 ? first : first.slice();
+  for (let i = 0; i < second.length; i++) joined = withItem(joined, second[i]!);
+  return joined;
 }

@@ -3,7 +3,7 @@
  * again. If an input changes nothing, `server` stays the same object.
  */
 import type { Fired } from './reports.ts';
-import { withItem } from './short-lists.ts';
+import { NO_ITEMS, withItem } from './short-lists.ts';
 import { createServerState, createVolatileState } from './state.ts';
 import type { Clock, Effect, Index, Role, Server, ServerId, Step, Volatile, WaitingRead, WriteId } from './types.ts';
 
@@ -17,13 +17,10 @@ export interface StepContext extends Step {
   readonly clock: Clock | undefined;
 }
 
-const NO_EFFECTS: readonly Effect[] = [];
-const NO_REPORTS: readonly Fired[] = [];
-
 export const createStepContext = (server: Server, clock?: Clock): StepContext => ({
   server,
-  effects: NO_EFFECTS,
-  fired: NO_REPORTS,
+  effects: NO_ITEMS,
+  fired: NO_ITEMS,
   write: 0,
   clock,
 });
@@ -40,6 +37,7 @@ export function addReport(context: StepContext, fired: readonly Fired[]): void {
   context.fired = context.fired.length === 0 ? fired : withReport(context.fired, fired[0]!);
 }
 
+/** The loop is faster than `includes` on lists this short. */
 function withReport(reports: readonly Fired[], report: Fired): readonly Fired[] {
   for (let i = 0; i < reports.length; i++) if (reports[i] === report) return reports;
   return withItem(reports, report);

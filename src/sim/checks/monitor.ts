@@ -81,12 +81,12 @@ export function recordAcknowledgment(
  * before entries are compacted or when the configuration may change.
  */
 export function checkServer(world: World, ghostState: GhostState, node: SimNode): void {
-  finishChecks(world, ghostState, node);
+  checkRemainingChanges(world, ghostState, node);
   ghostState.lastCheckedState = node.server;
 }
 
-/** Checks the changes at `node` that are still unchecked at the end of an event. */
-export function finishChecks(world: World, ghostState: GhostState, node: SimNode): void {
+/** Like `checkServer`, but for the end of an event, after which the next check starts from the next event's state. */
+export function checkRemainingChanges(world: World, ghostState: GhostState, node: SimNode): void {
   const before = ghostState.lastCheckedState ?? world.currentEvent.before!;
   ghostState.lastCheckedState = null;
   if (

@@ -7,7 +7,7 @@ import type { Fired } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
 import { lacksMajority } from '../../raft/replication/commitment.ts';
-import { finishChecks } from '../checks/monitor.ts';
+import { checkRemainingChanges } from '../checks/monitor.ts';
 import { entryAtEvenIfCompacted } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
 import { mixBits } from '../util/random.ts';
@@ -25,7 +25,7 @@ export function finishEvent(world: World, kind: EventKind): void {
     currentEvent.after = node.server;
     currentEvent.previousAtServer = node.lastEventId;
     node.lastEventId = currentEvent.id;
-    if (world.ghostState !== null) finishChecks(world, world.ghostState, node);
+    if (world.ghostState !== null) checkRemainingChanges(world, world.ghostState, node);
   }
   currentEvent.marks |= marksOf(world, currentEvent);
   const messageId = currentEvent.envelope === null ? 0 : currentEvent.envelope.id;

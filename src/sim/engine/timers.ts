@@ -14,11 +14,10 @@ import type { World } from '../state/world.ts';
 /** Timers are restarted in this order after a pause. `silence` measures the minimum election timeout. */
 export const TIMERS: readonly TimerKind[] = ['election', 'heartbeat', 'silence'];
 
-const DUE_KIND_BY_TIMER = {
-  election: ScheduledKind.electionTimer,
-  heartbeat: ScheduledKind.heartbeatTimer,
-  silence: ScheduledKind.minElectionTimer,
-} as const;
+function scheduledKindOf(kind: TimerKind): ScheduledKind {
+  if (kind === 'election') return ScheduledKind.electionTimer;
+  return kind === 'heartbeat' ? ScheduledKind.heartbeatTimer : ScheduledKind.minElectionTimer;
+}
 
 export function timerOf(node: SimNode, kind: TimerKind): ServerTimer {
   if (kind === 'election') return node.electionTimer;
@@ -123,7 +122,7 @@ function startTimer(world: World, node: SimNode, kind: TimerKind, deadline: Micr
 function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerTimer): void {
   timer.queuedSeq = timer.seq;
   timer.queuedTime = timer.deadline;
-  enqueue(world.queue, timer.deadline, timer.seq, DUE_KIND_BY_TIMER[kind], node.id, null);
+  enqueue(world.queue, timer.deadline, timer.seq, scheduledKindOf(kind), node.id, null);
 }
 
 /**

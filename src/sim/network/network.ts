@@ -133,7 +133,7 @@ export function cutClientFrom(world: World, client: SimClient, servers: readonly
 }
 
 function stopMessages(world: World, isStopped: (envelope: Envelope) => boolean): void {
-  for (const envelope of messagesInFlight(world).filter(isStopped)) {
+  for (const envelope of unsortedMessagesInFlight(world).filter(isStopped).sort(byId)) {
     removeFromFlight(world, envelope.id);
     enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.lossOnCutLink, world.events, envelope);
   }
@@ -153,8 +153,12 @@ export function restoreLink(world: World, from: ServerId, to: ServerId): void {
  * Returns the traveling and held messages, sorted by id. Messages queued at a paused server have arrived and are not
  * included.
  */
-export function messagesInFlight({ queue, heldMessages }: World): Envelope[] {
-  return [...heldMessages, ...envelopesOf(queuedEntries(queue).filter(isInFlight))].sort(byId);
+export function messagesInFlight(world: World): Envelope[] {
+  return unsortedMessagesInFlight(world).sort(byId);
+}
+
+function unsortedMessagesInFlight({ queue, heldMessages }: World): Envelope[] {
+  return heldMessages.concat(envelopesOf(queuedEntries(queue).filter(isInFlight)));
 }
 
 /** Returns the messages that arrived while the server was paused and that it has not handled yet. */
@@ -179,9 +183,8 @@ export function scheduledMessages({ queue, heldMessages }: World): Envelope[] {
   return [...heldMessages, ...envelopesOf(queuedEntries(queue))].sort(byId);
 }
 
-export function messageInFlight({ queue, heldMessages }: World, id: MessageId): Envelope | null {
-  const scheduledEntry = queuedEntries(queue).find((entry) => isInFlight(entry) && entry.envelope!.id === id);
-  return scheduledEntry?.envelope ?? heldMessages.find((envelope) => envelope.id === id) ?? null;
+export function messageInFlight(world: World, id: MessageId): Envelope | null {
+  return unsortedMessagesInFlight(world).find((envelope) => envelope.id === id) ?? null;
 }
 
 const byId = (a: Envelope, b: Envelope): number => a.id - b.id;

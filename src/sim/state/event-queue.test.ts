@@ -4,11 +4,12 @@ import { createQueue, ScheduledKind, forkQueue, dequeue, enqueue, queuedEntries,
 
 const actions = fc.array(
   fc.oneof(
-    fc.record({ push: fc.integer({ min: 0, max: 20 }) }),
-    fc.constant('pop' as const),
+    { arbitrary: fc.record({ push: fc.integer({ min: 0, max: 20 }) }), weight: 40 },
+    { arbitrary: fc.constant('pop' as const), weight: 15 },
     fc.record({ remove: fc.integer({ min: 2, max: 5 }) }),
   ),
-  { maxLength: 300 },
+  // The queue must often grow beyond the depth to which insertions descend.
+  { maxLength: 300, size: 'max' },
 );
 
 test('dequeues by time and then by sequence number, after any mix of insertions and removals', () => {
@@ -37,5 +38,6 @@ test('dequeues by time and then by sequence number, after any mix of insertions 
       expect(remainingSeqs).toEqual(expectedQueue.map((item) => item.seq));
       expect(queuedEntries(queue)).toHaveLength(expectedQueue.length);
     }),
+    { numRuns: 30 },
   );
 });

@@ -1,6 +1,7 @@
 /**
- * The queue of scheduled events, ordered by time and then by sequence number. It is a pairing heap, in which timers that
- * are due much later settle at the bottom and add almost nothing to the cost of the messages that pass them.
+ * The queue of scheduled events, ordered by time and then by sequence number. It is a pairing heap whose insertions
+ * descend a few levels. A short queue therefore stays a sorted chain, from which the first entry is removed without any
+ * comparison, and a long queue still takes logarithmic time.
  */
 import type { Envelope } from './envelope.ts';
 import type { Micros } from './types.ts';
@@ -50,6 +51,9 @@ export interface EventQueue {
   first: QueueEntry | null;
 }
 
+/** Five servers rarely have more entries than this. In a large cluster, it limits the cost of an insertion. */
+const MAX_INSERTION_DEPTH = 24;
+
 export function createQueue(): EventQueue {
   return { first: null };
 }
@@ -68,18 +72,43 @@ export function enqueue(
 ): void {
   const entry: QueueEntry = { time, seq, kind, data, envelope, firstChild: null, nextSibling: null };
   const { first } = queue;
-  if (first === null || merge(first, entry) === entry) queue.first = entry;
+  if (first !== null && isBefore(first, entry)) insertBelow(first, entry);
+  else {
+    entry.firstChild = first;
+    queue.first = entry;
+  }
+}
+
+/** Inserts the entry at its place in the chain of first children, or at depth `MAX_INSERTION_DEPTH` at the most. */
+function insertBelow(root: QueueEntry, entry: QueueEntry): void {
+  let parent = root;
+  let child = root.firstChild;
+  for (let depth = 1; child !== null && isBefore(child, entry); depth++) {
+    if (depth === MAX_INSERTION_DEPTH) {
+      entry.nextSibling = child.nextSibling;
+      child.nextSibling = entry;
+      return;
+    }
+    parent = child;
+    child = child.firstChild;
+  }
+  parent.firstChild = entry;
+  if (child === null) return;
+  entry.firstChild = child;
+  entry.nextSibling = child.nextSibling;
+  child.nextSibling = null;
 }
 
 /** Removes the first entry. The queue must not be empty. */
 export function dequeue(queue: EventQueue): void {
   const removedEntry = queue.first!;
-  queue.first = mergeSiblings(removedEntry.firstChild);
+  const { firstChild } = removedEntry;
+  queue.first = firstChild === null || firstChild.nextSibling === null ? firstChild : mergeSiblings(firstChild);
   // Otherwise, a removed entry in the garbage collector's old generation would keep its successors alive.
   removedEntry.firstChild = null;
 }
 
-/** Returns all entries in no particular order. */
+/** Returns all entries, each before its children but otherwise in no particular order. */
 export function queuedEntries({ first }: EventQueue): QueueEntry[] {
   const entries = first === null ? [] : [first];
   for (const { firstChild } of entries) {
@@ -95,13 +124,19 @@ export function removeWhere(queue: EventQueue, matches: (entry: QueueEntry) => b
 
 function queueOf(entries: readonly QueueEntry[]): EventQueue {
   const queue = createQueue();
-  for (const { time, seq, kind, data, envelope } of entries) enqueue(queue, time, seq, kind, data, envelope);
+  // Later entries tend to be at the end of the list, and inserting them first is the cheapest order.
+  for (const { time, seq, kind, data, envelope } of entries.toReversed())
+    enqueue(queue, time, seq, kind, data, envelope);
   return queue;
+}
+
+function isBefore(a: QueueEntry, b: QueueEntry): boolean {
+  return a.time < b.time || (a.time === b.time && a.seq < b.seq);
 }
 
 /** Makes the later of two entries a child of the earlier one, and returns the earlier one. */
 function merge(a: QueueEntry, b: QueueEntry): QueueEntry {
-  const isAFirst = a.time < b.time || (a.time === b.time && a.seq < b.seq);
+  const isAFirst = isBefore(a, b);
   const parent = isAFirst ? a : b;
   const child = isAFirst ? b : a;
   child.nextSibling = parent.firstChild;
@@ -110,12 +145,12 @@ function merge(a: QueueEntry, b: QueueEntry): QueueEntry {
 }
 
 /** Merges a list of siblings into one heap: first in pairs, and then those pairs from the last to the first. */
-function mergeSiblings(firstSibling: QueueEntry | null): QueueEntry | null {
+function mergeSiblings(firstSibling: QueueEntry): QueueEntry | null {
   let pairs: QueueEntry | null = null;
-  let rest = firstSibling;
+  let rest: QueueEntry | null = firstSibling;
   while (rest !== null && rest.nextSibling !== null) {
-    const left = rest;
-    const right = rest.nextSibling;
+    const left: QueueEntry = rest;
+    const right: QueueEntry = rest.nextSibling;
     rest = right.nextSibling;
     const pair = merge(left, right);
     pair.nextSibling = pairs;
