@@ -31,7 +31,7 @@ export interface History {
   readonly ruleNumbers: RuleNumbers;
   /** The events of the newest segment, which is still growing. */
   openSegment: SimEvent[];
-  /** The counts of all events so far. Each event is added right away, while it is still in the processor's cache. */
+  /** The counts of all events so far. Each event is added immediately, while it is still in the processor's cache. */
   openTally: Tally;
   readonly segmentCache: SegmentCache;
   /** Recently described events. */

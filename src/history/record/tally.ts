@@ -44,6 +44,7 @@ export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbe
     if (envelope.from !== CLIENT) countEvent(servers, envelope.from, marks);
     if (envelope.to !== CLIENT && envelope.to !== envelope.from) countEvent(servers, envelope.to, marks);
   }
+  // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
   for (let i = 0; i < firedRules.length; i++) {
     const { rule, verdict } = firedRules[i]!;
     const position = 2 * (ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule)) + (verdict === 'acted' ? 0 : 1);

@@ -21,8 +21,8 @@ export function highestMajorityIndex(
   for (;;) {
     let replicaCount = 0;
     let lowestMatch = Infinity;
-    for (let i = 0; i < voters.length; i++) {
-      const match = matchIndex[voters[i]!]!;
+    for (const voter of voters) {
+      const match = matchIndex[voter]!;
       if (match > majorityIndex) {
         replicaCount++;
         if (match < lowestMatch) lowestMatch = match;

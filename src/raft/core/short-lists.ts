@@ -25,6 +25,6 @@ export function joinLists<T>(first: readonly T[], second: readonly T[]): readonl
   if (first.length === 0) return second;
   if (second.length === 0) return first;
   let joined = first.length < 3 ? first : first.slice();
-  for (let i = 0; i < second.length; i++) joined = withItem(joined, second[i]!);
+  for (const item of second) joined = withItem(joined, item);
   return joined;
 }

@@ -39,7 +39,7 @@ export function addReport(context: StepContext, fired: readonly Fired[]): void {
 
 /** The loop is faster than `includes` on lists this short. */
 function withReport(reports: readonly Fired[], report: Fired): readonly Fired[] {
-  for (let i = 0; i < reports.length; i++) if (reports[i] === report) return reports;
+  for (const other of reports) if (other === report) return reports;
   return withItem(reports, report);
 }
 

@@ -90,6 +90,7 @@ function volatileChangeMarks(before: Volatile, after: Volatile): number {
  * skipped.
  */
 function hasNotableRejection(fired: readonly Fired[]): boolean {
+  // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
   for (let i = 0; i < fired.length; i++)
     if (fired[i]!.verdict === 'refused' && !isRoutineRejection(fired[i]!)) return true;
   return false;

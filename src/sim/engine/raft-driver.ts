@@ -33,6 +33,7 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   reportFiredRules(world, fired);
   const { lastApplied: appliedBefore } = node.stateMachine;
   let completedWrite: DiskWrite | null = null;
+  // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
   for (let i = 0; i < effects.length; i++) {
     const effect = effects[i]!;
     switch (effect.type) {

@@ -183,10 +183,7 @@ export function* allTerms({ activeTerms, pastTerms }: GhostState): Generator<Ter
 
 /** Returns the record of `server` as leader of `term`, or undefined if it didn't lead that term. */
 export function findLeaderRecord(ghostState: GhostState, server: ServerId, term: Term): LeaderRecord | undefined {
-  const leaders = findTermRecord(ghostState, term)?.leaders;
-  if (leaders === undefined) return undefined;
-  for (let i = 0; i < leaders.length; i++) if (leaders[i]!.server === server) return leaders[i];
-  return undefined;
+  return findTermRecord(ghostState, term)?.leaders.find((leader) => leader.server === server);
 }
 
 /** Every leader of every term, in no particular order. */
