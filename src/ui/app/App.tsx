@@ -15,7 +15,6 @@ import { Frame, LoadingPlaceholder } from './frame/Frame.tsx';
 import { LiveRegions } from './frame/Notices.tsx';
 import { OpenDialog } from './OpenDialog.tsx';
 import { OpenPage } from './pages/OpenPage.tsx';
-import { loadAssignmentViews } from './pages/registry.ts';
 import { RunLayout } from './run/RunLayout.tsx';
 import { appText } from './text.ts';
 import { useAppearance } from './use-appearance.ts';
@@ -32,7 +31,10 @@ const ProjectorLayout = lazyComponent(async () => (await import('./projector/Pro
 const DetourBar = lazyComponent(async () => (await import('./detour/DetourBar.tsx')).DetourBar);
 
 /** Shows the goals of the assignment that the run belongs to. */
-const TaskBar = lazyComponent(async () => (await loadAssignmentViews()).TaskBar);
+const TaskBar = lazyComponent(async () => {
+  const { loadAssignmentViews } = await import('./pages/PageContent.tsx');
+  return (await loadAssignmentViews()).TaskBar;
+});
 
 /** During a presentation, a lesson that was built from a scenario appears only in the projector view. */
 const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.isFromScenario);

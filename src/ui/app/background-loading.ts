@@ -8,6 +8,7 @@ import { loadDeferredSlices, type State, useStore } from '../store/index.ts';
 import { DEMO_WRITES } from '../store/run/demo-run.ts';
 import { Logs, SidePanel } from './frame/deferred-views.ts';
 import { Dialogs } from './OpenDialog.tsx';
+import { PageContent } from './pages/OpenPage.tsx';
 
 export function startBackgroundLoading(): void {
   const firstInput = afterFirstInput().then(afterFirstPaint);
@@ -37,7 +38,7 @@ export function startBackgroundLoading(): void {
 
 /** Loads whatever one click or key can open. The likeliest comes first, and has the network to itself. */
 async function preloadControls(): Promise<void> {
-  const components = useStore.getState().embedded ? [LazyMenu] : [SidePanel, Logs, Dialogs, LazyMenu];
+  const components = useStore.getState().embedded ? [LazyMenu] : [SidePanel, PageContent, Logs, Dialogs, LazyMenu];
   for (const component of components) {
     await component.preload();
     await whenIdle();

@@ -1,19 +1,18 @@
-import { type State, useStore } from '../../store/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { Notices } from '../frame/Notices.tsx';
 import { usePageShortcuts } from '../keyboard/use-keyboard.ts';
 import styles from './OpenPage.module.css';
-import { pages } from './registry.ts';
+import type { OtherPage } from './PageContent.tsx';
+
+/** The table of pages loads on demand too, because the build adds the names of all the files that each page needs. */
+export const PageContent = lazyComponent(async () => (await import('./PageContent.tsx')).PageContent);
 
 /** Shows any page but the Playground, with the notices and the keyboard shortcuts that all pages share. */
-export function OpenPage({ page }: { readonly page: Exclude<State['page'], 'run'> }) {
+export function OpenPage({ page }: { readonly page: OtherPage }) {
   usePageShortcuts();
-  // Pages read the current run and use its worker, so they wait for it.
-  const isLoading = useStore((state) => state.phase === 'loading');
-  const pageLinkCount = useStore((state) => state.pageLinkCount);
-  const PageContent = pages[page];
   return (
     <div className={styles.page}>
-      {!isLoading && <PageContent key={pageLinkCount} />}
+      <PageContent page={page} />
       <Notices />
     </div>
   );

@@ -1,5 +1,7 @@
 import { lazyComponent, type LazyComponent } from '../../kit/lazy-component.tsx';
-import type { State } from '../../store/index.ts';
+import { type State, useStore } from '../../store/index.ts';
+
+export type OtherPage = Exclude<State['page'], 'run'>;
 
 const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.tsx')).Learn);
 
@@ -7,7 +9,7 @@ const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.t
 export const loadAssignmentViews = () => import('../../views/assignments/index.ts');
 
 /** The component of every page but the Playground. Each one loads when its page is first opened. */
-export const pages: Readonly<Record<Exclude<State['page'], 'run'>, LazyComponent<object>>> = {
+const pages: Readonly<Record<OtherPage, LazyComponent<object>>> = {
   learn: Learn,
   savedScenarios: Learn,
   teach: lazyComponent(async () => (await import('../../views/teach/Teach.tsx')).Teach),
@@ -26,3 +28,11 @@ export const pages: Readonly<Record<Exclude<State['page'], 'run'>, LazyComponent
   ),
   game: lazyComponent(async () => (await import('../../views/model-checker/game/Game.tsx')).Game),
 };
+
+export function PageContent({ page }: { readonly page: OtherPage }) {
+  // Pages read the current run and use its worker, so they wait for it.
+  const isLoading = useStore((state) => state.phase === 'loading');
+  const pageLinkCount = useStore((state) => state.pageLinkCount);
+  const Page = pages[page];
+  return !isLoading && <Page key={pageLinkCount} />;
+}
