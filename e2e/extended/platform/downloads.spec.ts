@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { ClusterPage } from '../../support/cluster.ts';
+import { speedUpClock } from '../../support/fast-clock.ts';
+import { expect, test } from '../../support/test.ts';
+
+const MAX_REQUESTS = 25;
+const MAX_BYTES = 350_000;
+
+function gzippedSize(path: string): number {
+  const file = new URL(`../../../dist${path === '/' ? '/index.html' : path}`, import.meta.url);
+  return gzipSync(readFileSync(file)).length;
+}
+
+// A large window shows the most views, so it downloads the most.
+test('watching the whole welcome takes at most 25 requests and 350 kB', async ({ page, context }) => {
+  const paths = new Set<string>();
+  context.on('request', (request) => paths.add(new URL(request.url()).pathname));
+  await speedUpClock(page);
+  await page.goto('./');
+  await expect(page.getByRole('region', { name: /^Timeline/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
+  await expect(new ClusterPage(page).server(5)).toHaveAccessibleName(/commitIndex 5/);
+
+  const sizes = [...paths].map((path) => [path, gzippedSize(path)] as const);
+  const report = sizes.join('\n');
+  expect(sizes.length, report).toBeLessThanOrEqual(MAX_REQUESTS);
+  expect(
+    sizes.reduce((total, [, size]) => total + size, 0),
+    report,
+  ).toBeLessThanOrEqual(MAX_BYTES);
+
+  await test.step('moving the pointer preloads the dialogs', async () => {
+    const request = page.waitForRequest(/Dialogs-.*\.js/);
+    await page.mouse.move(10, 10);
+    await request;
+  });
+});
+
+test('keys that are typed while a dialog is loading reach the dialog, and not the page', async ({ page }) => {
+  let releaseScript = () => {};
+  const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve));
+  await page.route(/Dialogs-.*\.js/, (route) => scriptReleased.then(() => route.continue()));
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.button('Play').focus();
+
+  // Escape cancels the first dialog. The space would press Play, and a space in a key is rejected.
+  const keys = ['g', '7', 'Escape', 'w', 'Tab', '4', '3', 'Backspace', '2', 'Shift+Tab', 'a', 'Space', 'b', 'Enter'];
+  for (const key of keys) await page.keyboard.press(key);
+  releaseScript();
+
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('textbox', { name: 'Key' })).toHaveValue('a b');
+  await expect(dialog.getByRole('textbox', { name: 'Key' })).toHaveAttribute('aria-invalid', 'true');
+  await expect(dialog.getByRole('textbox', { name: 'Value' })).toHaveValue('42');
+  await expect(cluster.clock).toHaveText('0.000 s');
+});
