@@ -77,7 +77,7 @@ const MAX_LABEL_LAG = 24;
 const MAX_TRAIL_LAG = 8;
 /** A timer ring that moves by at most this many percent in a frame looks smooth at half the frame rate. */
 const MAX_RING_LAG = 1;
-/** With more messages than this, a layer for each one costs more than repainting them all. */
+/** With more messages than this, all share one layer, so that a large election does not create hundreds of layers. */
 const MAX_LAYERED_MESSAGES = 24;
 
 export function createStageAnimator(): StageAnimator {
