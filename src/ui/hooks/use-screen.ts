@@ -26,13 +26,14 @@ function subscribe(onChange: () => void): () => void {
 }
 
 let windowSize: WindowSize | null = null;
+const forgetWindowSize = (): void => void (windowSize = null);
 
 /** The size is cached until the next resize, because reading it forces a layout on a phone. */
 function getWindowSize(): WindowSize {
   if (windowSize === null) {
     windowSize = { width: window.innerWidth, height: window.innerHeight };
-    // The capture phase comes before the listeners that read the new size.
-    window.addEventListener('resize', () => (windowSize = null), { capture: true, once: true });
+    // Only the first call adds the listener. That happens before any subscription, so this listener runs first.
+    window.addEventListener('resize', forgetWindowSize);
   }
   return windowSize;
 }
