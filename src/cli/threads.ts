@@ -12,9 +12,9 @@ export type StartThread = (service: ThreadService) => WorkerLike;
 
 const MAX_JOBS = 256;
 
-/** Parses `--jobs`, the number of cores that a command may use. */
-export function readJobs(text: string | undefined): number {
-  return text === undefined ? availableParallelism() : readNumber('--jobs', text, 1, MAX_JOBS);
+/** Parses `--jobs`, the number of cores that a command may use. The default is all cores, up to `maxDefault`. */
+export function readJobs(text: string | undefined, maxDefault = Infinity): number {
+  return text === undefined ? Math.min(availableParallelism(), maxDefault) : readNumber('--jobs', text, 1, MAX_JOBS);
 }
 
 /** Starts a thread that runs `script`, and gives it the interface of a Web Worker. */

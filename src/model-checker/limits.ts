@@ -1,13 +1,14 @@
 /** The size limits of a search. */
 import { messagesInFlight, type World } from '../sim/index.ts';
 
-// Together, these three limits keep a search within 1 GB of memory.
+// Together, these three limits keep a search within about 1 GB of memory.
 
 /** The states take up to 500 MB. With slightly more, the set of fingerprints would double in size. */
 export const MAX_SEARCH_STATES = 25_000_000;
 /** For the caches of all threads together. Discarded caches take memory too, until the garbage collector has run. */
 export const MAX_CACHE_BYTES = 200_000_000;
-export const MAX_SEARCH_THREADS = 8;
+/** Each thread takes 100 to 200 MB. Only the CLI's `--jobs` can ask for more threads. */
+export const MAX_DEFAULT_THREADS = 4;
 
 export const MAX_SEARCH_SERVERS = 9;
 const MAX_ENTRIES = 2000;

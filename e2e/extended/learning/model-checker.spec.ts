@@ -82,7 +82,7 @@ test('Escape stops a search, which can be continued, and a second Escape leaves 
       const names = await Promise.all(page.workers().map((worker) => worker.evaluate('self.name')));
       return names.filter((name) => name === 'expander').length;
     };
-    await expect.poll(countExpanders).toBe(cores > 1 ? Math.min(cores, 8) : 0);
+    await expect.poll(countExpanders).toBe(cores > 1 ? Math.min(cores, 4) : 0);
   });
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');

@@ -3,13 +3,14 @@
  * core, and from then on the calling thread only hands out batches and merges the results in order.
  */
 import type { ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
-import { MAX_CACHE_BYTES, MAX_SEARCH_THREADS } from '../../model-checker/limits.ts';
+import { MAX_CACHE_BYTES, MAX_DEFAULT_THREADS } from '../../model-checker/limits.ts';
 import type { ModelCheck, ModelCheckProgress } from '../../model-checker/types.ts';
 import { connectWorker, type RpcClient } from '../rpc/client.ts';
 import type { WorkerLike } from '../rpc/port.ts';
 import type { ExpanderApi } from './expander-service.ts';
 
 export interface SearchEnvironment {
+  /** The number of cores that the search may use. */
   readonly cores: number;
   /** Starts a thread that serves `ExpanderApi`. */
   readonly startThread: () => WorkerLike;
@@ -39,7 +40,6 @@ const STATES_PER_CLOCK_CHECK = 500;
 const BATCHES_PER_THREAD = 3;
 
 export function runInParallel(check: ModelCheck, { cores, startThread, wallClock }: SearchEnvironment): ParallelSearch {
-  const threadCount = Math.min(cores, MAX_SEARCH_THREADS);
   let threads: Thread[] | null = null;
   /** In the order of the queue. A result is undefined if its thread failed. */
   let pendingResults: Promise<ExpandedBatch | undefined>[] = [];
@@ -47,8 +47,8 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
 
   function startThreads(): void {
     threads = [];
-    const maxCacheBytes = MAX_CACHE_BYTES / threadCount;
-    for (let i = 0; i < threadCount; i++) {
+    const maxCacheBytes = MAX_CACHE_BYTES / Math.min(cores, MAX_DEFAULT_THREADS);
+    for (let i = 0; i < cores; i++) {
       const thread = { client: connectWorker<ExpanderApi>(startThread()), isReady: false, batchCount: 0 };
       threads.push(thread);
       void thread.client
@@ -68,7 +68,7 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
 
   function handOutBatches(): void {
     // The limit keeps fast threads from running far ahead of a slow one.
-    while (pendingResults.length < 2 * BATCHES_PER_THREAD * threadCount) {
+    while (pendingResults.length < 2 * BATCHES_PER_THREAD * cores) {
       const [thread] = (threads ?? []).filter(({ isReady }) => isReady).sort((a, b) => a.batchCount - b.batchCount);
       const batch = thread !== undefined && thread.batchCount < BATCHES_PER_THREAD ? check.takeBatch() : null;
       if (batch === null) return;
@@ -98,7 +98,7 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       return elapsedMs;
     },
     async advance(budgetMs) {
-      if (threads === null && threadCount > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) startThreads();
+      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) startThreads();
       const startedAt = wallClock();
       try {
         let progress = await takeTurn();

@@ -10,7 +10,7 @@ import {
   type ModelCheckQuery,
   worldAfterLastCommand,
 } from '../../../model-checker/index.ts';
-import { MAX_SEARCH_THREADS } from '../../../model-checker/limits.ts';
+import { MAX_DEFAULT_THREADS } from '../../../model-checker/limits.ts';
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
@@ -49,7 +49,8 @@ Options:
   --can <question>      Ask a question, and expect the answer to be yes
   --cannot <question>   Ask a question, and expect the answer to be no
   --rule <rule>         Show why a rule is needed. Use "all" for a table of every rule.
-  --jobs <n>            Use this many cores, up to ${MAX_SEARCH_THREADS} (default: all). The result is the same.
+  --jobs <n>            Use this many cores (default: all, up to ${MAX_DEFAULT_THREADS}). The result is the same
+                        for any number, but each core takes 100 to 200 MB of memory.
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help
 
@@ -77,8 +78,8 @@ Bounds (the defaults depend on the question):
   --snapshots <n>       Maximum number of snapshots
   --changes <n>         Maximum number of membership changes
   --transfers <n>       Maximum number of leadership transfers
-  --states <n>          Give up after this many states. The search always stops before it
-                        uses 1 GB of memory.
+  --states <n>          Give up after this many states. The search always stops at 25 million
+                        states, which take up to about 1 GB of memory.
 
 Questions:
   Can entry 2 be lost?                     Can a committed entry be lost?
@@ -139,7 +140,7 @@ export async function searchCommand(
   startThread: StartThread,
 ): Promise<number> {
   const parsedArgs = readOptions(args.map(withStandardFlag), [...OPTIONS, 'jobs'], terminal);
-  const context = { terminal, startThread, jobs: readJobs(parsedArgs.values['jobs']) };
+  const context = { terminal, startThread, jobs: readJobs(parsedArgs.values['jobs'], MAX_DEFAULT_THREADS) };
   const { can, cannot, rule, logs } = parsedArgs.values;
   if (can !== undefined && cannot !== undefined) throw new UsageError('Use either --can or --cannot, not both.');
   if (rule !== undefined) return checkRuleNecessity(rule, parsedArgs, context);
