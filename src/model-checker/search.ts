@@ -36,6 +36,9 @@ export interface ModelCheckOptions {
  */
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
+/** With membership changes, nearly every state adds to the caches, whose size is checked only between batches. */
+const STATES_PER_MEMBERSHIP_BATCH = 200;
+
 export function startModelCheck(
   world: World,
   query: ModelCheckQuery,
@@ -81,7 +84,7 @@ export function startModelCheck(
     takeBatch() {
       // Other threads have taken over, and they need the memory of this thread's caches.
       expander = null;
-      return search.takeBatch();
+      return search.takeBatch(bounds.changes > 0 ? STATES_PER_MEMBERSHIP_BATCH : Infinity);
     },
     merge(batch) {
       search.merge(batch);

@@ -127,6 +127,13 @@ test('a thread gets no work if it fails to load or builds another starting state
   expect(threads.map((thread) => batchCountOf(thread) > 0)).toEqual([false, false, true]);
 });
 
+test('the search continues in the calling thread if threads are not allowed', async () => {
+  // Without an element at index 1, starting the second thread throws.
+  const threads = Object.assign([createThread(0)], { length: 2 });
+  expect(await searchWith(smallCluster(), threads)).toEqual(start(smallCluster()).advance(Infinity));
+  expect(threads[0]!.terminated).toBe(true);
+});
+
 test.each([
   ['on one core', 1, 1000],
   ['for a short search', 8, 1],

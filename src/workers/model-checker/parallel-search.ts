@@ -19,8 +19,8 @@ export interface SearchEnvironment {
 
 export interface ParallelSearch {
   /**
-   * Continues the search for about `budgetMs`. Let the event loop run between calls, so that new threads can report
-   * that they are ready. The threads end with the search.
+   * Continues the search for about `budgetMs`. Calls must not overlap. Let the event loop run between them, so
+   * that new threads can report that they are ready. The threads end with the search.
    */
   advance(budgetMs: number): Promise<ModelCheckProgress>;
   /** The wall time spent in `advance` so far. */
@@ -98,7 +98,14 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       return elapsedMs;
     },
     async advance(budgetMs) {
-      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) startThreads();
+      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) {
+        try {
+          startThreads();
+        } catch {
+          // Where threads are not allowed, the search continues in this one.
+          stopThreads();
+        }
+      }
       const startedAt = wallClock();
       try {
         let progress = await takeTurn();

@@ -44,7 +44,7 @@ export interface ModelCheckerApi {
   getRuleNecessity(params: { readonly rule: MutantId }): RuleNecessity;
   /** Starts this worker's check and returns its assumptions. */
   startCheck(params: ModelCheckRequest): readonly string[];
-  /** Continues the check for about `budgetMs` of wall time and returns its progress. */
+  /** Continues the check for about `budgetMs` of wall time and returns its progress. Wait for each reply. */
   continueCheck(params: { readonly budgetMs: number }): ModelCheckUpdate;
   getNextOutcomes(params: { readonly start: ModelCheckStart }): readonly NextOutcome[];
   playChoices(params: { readonly start: ModelCheckStart; readonly choices: readonly ModelChoice[] }): RunDiagram;

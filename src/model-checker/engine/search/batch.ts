@@ -9,7 +9,7 @@ export interface Batch {
   readonly depth: number;
   /**
    * For each state: the number of steps that its path shares with the previous state's path, and then the codes of its
-   * remaining steps. Neighbors in the queue are close relatives, so most states take only two or three integers.
+   * remaining steps. Consecutive states share most of their path, so most take only a few integers.
    */
   readonly paths: Int32Array;
 }

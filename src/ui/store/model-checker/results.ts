@@ -21,7 +21,7 @@ export interface ModelCheckResults {
 }
 
 const MAX_RESULTS = 10;
-/** Each worker can use a full core and several hundred megabytes. */
+/** Each search can use several cores and up to a gigabyte. */
 const MAX_WORKERS = 2;
 
 export function createModelCheckResults(startWorker: () => WorkerLike): ModelCheckResults {

@@ -107,7 +107,7 @@ export function describeOutcome({ phase, progress, query, problem, foundRun }: M
   if (result === null) return inconclusiveOutcome(`The search was stopped at ${step}.`);
   switch (result.kind) {
     case 'unfinished':
-      return inconclusiveOutcome(`The search ran out of memory at ${step}.`);
+      return inconclusiveOutcome(`The search reached its limit on states at ${step}.`);
     case 'none': {
       const detail = result.isExhaustive
         ? 'The model checker explored every state that is reachable within the bounds. The answer could be different with larger bounds.'
