@@ -22,7 +22,7 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     ),
   },
 
-  // The first screen, as far as the window has room for it.
+  // The views that a large window shows at startup.
   { name: 'narration', test: matching('ui/store/commentary/announcement-text') },
   { name: 'overview', test: matching('ui/views/transport/timeline-controls') },
   { name: 'logs', test: matching('ui/views/logs/Logs') },

@@ -12,15 +12,15 @@ import { PageContent } from './pages/OpenPage.tsx';
 
 export function startBackgroundLoading(): void {
   const firstInput = afterFirstInput().then(afterFirstPaint);
-  const openingOver = afterFirstPaint().then(() => whenState(isOpeningOver));
+  const settled = afterFirstPaint().then(() => whenState(hasSettled));
 
   void firstInput.then(preloadControls);
   void firstInput.then(loadDeferredSlices).catch(() => undefined);
   void firstInput.then(loadMonospaceLetters).catch(() => undefined);
 
-  // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page. Only the
-  // welcome has nothing worth a handout.
-  void Promise.race([firstInput, openingOver.then(() => whenState((state) => !state.isWelcomeOpen))])
+  // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page. So the print
+  // code also loads without input, unless the welcome is open.
+  void Promise.race([firstInput, settled.then(() => whenState((state) => !state.isWelcomeOpen))])
     .then(whenIdle)
     .then(() => import('../views/print/print-job.tsx'))
     .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
@@ -29,14 +29,14 @@ export function startBackgroundLoading(): void {
   // Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
   // cache.
   if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
-    void openingOver
+    void settled
       .then(whenIdle)
       .then(() => import('./offline.ts'))
       .then(({ registerServiceWorker }) => registerServiceWorker())
       .catch(() => undefined);
 }
 
-/** Loads whatever one click or key can open. The likeliest comes first, and has the network to itself. */
+/** Loads whatever one click or key can open. The likeliest comes first. */
 async function preloadControls(): Promise<void> {
   const components = useStore.getState().embedded ? [LazyMenu] : [SidePanel, PageContent, Logs, Dialogs, LazyMenu];
   for (const component of components) {
@@ -45,12 +45,13 @@ async function preloadControls(): Promise<void> {
   }
 }
 
-/** Whether the run is paused, or has shown what a visit begins with: the welcome's writes, or otherwise an election. */
-function isOpeningOver({ playing, servers, isWelcomeOpen }: State): boolean {
+/** Whether the run is paused or hidden, or has elected a leader and committed the welcome's writes, if there are any. */
+function hasSettled({ playing, servers, isWelcomeOpen }: State): boolean {
+  if (!playing || document.hidden) return true;
   // The leader's no-op takes the first index.
-  const lastOpeningIndex = isWelcomeOpen ? DEMO_WRITES.length + 1 : 0;
-  return !playing || servers.some((server) => server?.role === 'leader' && server.commitIndex >= lastOpeningIndex);
+  const lastDemoIndex = isWelcomeOpen ? DEMO_WRITES.length + 1 : 0;
+  return servers.some((server) => server?.role === 'leader' && server.commitIndex >= lastDemoIndex);
 }
 
-/** The first screen has loaded only this font's digits. Without its letters, the side panel would open in a fallback font. */
+/** The first screen has loaded only the clock's characters. Without the others, the side panel would open in a fallback font. */
 const loadMonospaceLetters = (): Promise<unknown> => document.fonts.load("1em 'Atkinson Hyperlegible Mono'", 'a');

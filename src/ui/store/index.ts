@@ -96,6 +96,4 @@ export const useStore = createSelectorHook(appStore.store);
 /** Read by the animation loop only, never by a component while rendering. */
 export const live = appStore.live;
 export const actions = appStore.actions;
-/** Call once, at startup: reads the stored data, starts the worker and opens the run. */
-export const start = appStore.start;
 export const loadDeferredSlices = appStore.loadDeferredSlices;

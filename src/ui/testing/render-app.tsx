@@ -62,9 +62,9 @@ export async function renderApp(link: string, options: AppOptions = {}): Promise
   // The store and other modules keep state for the lifetime of a page, so each page needs its own copies.
   vi.resetModules();
   const { App } = await import('../app/App.tsx');
-  const { start } = await import('../store/index.ts');
+  const { appStore } = await import('../store/instance.ts');
   render(<App />);
-  await act(start);
+  await act(appStore.start);
   await settle();
 }
 

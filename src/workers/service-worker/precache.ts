@@ -30,7 +30,7 @@ export interface Precache {
 export const RELAY_FILE = 'relay.json';
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
 const ASSETS_FOLDER = 'assets/';
-/** Browsers open six connections to a host. The rest stay free for the code that the page is waiting for. */
+/** Browsers open six connections to a host. The cache leaves three of them free for the code that the page is waiting for. */
 const PARALLEL_DOWNLOADS = 3;
 /**
  * Whether a file is required. Some servers won't serve fonts or the web manifest, and the page works without those.

@@ -3,23 +3,28 @@ import { useEffect } from 'react';
 type TypedKey = Pick<KeyboardEvent, 'key' | 'shiftKey'>;
 
 const EDITING_KEYS: ReadonlySet<string> = new Set(['Backspace', 'Enter', 'Tab']);
+const MODIFIER_KEYS: ReadonlySet<string> = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock']);
 const TAB_STOPS = 'button, select, input:not([type=radio]), input:checked';
 
 /**
- * Stands in for a dialog whose code is still loading. It keeps the keys that the user types from the page, and types
- * them into the dialog once that has opened. Escape cancels.
+ * Stands in for a dialog whose code is still loading. It intercepts the keys that the user types, and types them into
+ * the dialog once that has opened. Escape cancels. After a key that it can't repeat, such as a paste, it ignores Enter.
  */
 export function TypeAhead({ onCancel }: { readonly onCancel: () => void }): null {
   useEffect(() => {
     const keys: TypedKey[] = [];
+    let hasLostKey = false;
     const onKeyDown = (event: KeyboardEvent) => {
       const { key, shiftKey } = event;
-      const isBrowserShortcut = (event.ctrlKey || event.metaKey) && !event.getModifierState('AltGraph');
-      if (isBrowserShortcut || !(key.length === 1 || key === 'Escape' || EDITING_KEYS.has(key))) return;
+      const isBrowserShortcut = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState('AltGraph');
+      if (isBrowserShortcut || !(key.length === 1 || key === 'Escape' || EDITING_KEYS.has(key))) {
+        hasLostKey ||= !MODIFIER_KEYS.has(key);
+        return;
+      }
       event.preventDefault();
       event.stopPropagation();
       if (key === 'Escape') onCancel();
-      else keys.push({ key, shiftKey });
+      else if (key !== 'Enter' || !hasLostKey) keys.push({ key, shiftKey });
     };
     window.addEventListener('keydown', onKeyDown, { capture: true });
     return () => {

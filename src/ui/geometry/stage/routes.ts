@@ -37,7 +37,7 @@ export const shortenRoute = (route: MessageRoute, startTrim: number, endTrim: nu
 });
 
 /** Returns how far a route is to the right of the straight line, at the given distance from its start. */
-export const routeOffsetAt = ({ curve }: MessageRoute, routeDistance: number): number =>
+const routeOffsetAt = ({ curve }: MessageRoute, routeDistance: number): number =>
   curve ? 4 * curve.height * (routeDistance / curve.span) * (1 - routeDistance / curve.span) : 0;
 
 export function pointOnRoute(route: MessageRoute, routeDistance: number): Point {

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
 import { toStoredRun } from '../run/stored-run.ts';
 import { flushPromises } from '../testing/environment.ts';
@@ -63,6 +63,9 @@ test('impossible logs open with a warning, which is dismissed when another run o
       addHistoryEntry: true,
     }),
   ).toBe('');
+  // The code for the warning loads on demand.
+  await vi.dynamicImportSettled();
+  await flushPromises();
   const warnings = () => state().notices.map(({ text }) => text);
   expect(warnings()).toEqual([
     'Raft can’t produce these starting logs and terms. Term 2 would need two leaders, because its first entry is at index 2 on S1 but at index 1 on S2.',

@@ -113,7 +113,7 @@ export function createRuns({
     // An embed plays only if its `autoplay` parameter says so.
     const staysPaused = reducedMotion || embedded || isManualClockIdle(getState());
     if (playing && openId === lastOpenId && !staysPaused) player.play();
-    if (run.initial !== undefined) await warnIfImpossible(run, openId);
+    if (run.initial !== undefined) void warnIfImpossible(run, openId);
     return '';
   }
 

@@ -1,4 +1,4 @@
-/** What the URL sync needs immediately, while the rest of link writing (`link-writer.ts`) loads on demand. */
+/** The parts of link writing that the URL sync needs immediately. The rest, in `link-writer.ts`, loads on demand. */
 import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import type { SharedRun } from '../../../formats/link/types.ts';
 import type { LessonState } from '../lessons/state.ts';

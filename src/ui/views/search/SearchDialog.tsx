@@ -92,7 +92,8 @@ export function SearchDialog({
     const lastIndex = choices.length - 1;
     if (event.key === 'ArrowDown') setActiveIndex(activeIndex >= lastIndex ? 0 : activeIndex + 1);
     else if (event.key === 'ArrowUp') setActiveIndex(activeIndex <= 0 ? lastIndex : activeIndex - 1);
-    else if (event.key === 'Enter' && activeOption) choose(activeOption);
+    // Until the content has loaded, the options are topics that have nothing to do with the query.
+    else if (event.key === 'Enter' && activeOption && (query === '' || runSearch)) choose(activeOption);
     else if (event.key === 'Escape' && expandedKind) {
       setExpandedKind(null);
       setActiveIndex(0);

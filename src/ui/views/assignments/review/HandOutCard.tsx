@@ -17,8 +17,9 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
   const id = useId();
   const link = useStudentLink(assignment);
   const [isEditing, setIsEditing] = useState(false);
-  // The base URL is not in the state, but the selector runs again when the dialog that changes it closes.
-  const baseUrl = useStore(() => actions.getShareBaseUrl());
+  // The base URL is not in the state, so the card renders again when the dialog that changes it closes.
+  useStore((state) => state.dialog);
+  const baseUrl = actions.getShareBaseUrl();
   const remove = () => {
     actions.setPage('teach');
     removeAssignment(saved.id);

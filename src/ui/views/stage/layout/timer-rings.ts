@@ -1,4 +1,4 @@
-/** Drains the servers' timer rings as the playhead advances. */
+/** Shortens the servers' timer rings as the playhead advances. */
 import { timerFractionLeft } from '../../../geometry/stage/routes.ts';
 import { live } from '../../../store/index.ts';
 
