@@ -28,6 +28,8 @@ export function buildSearchModel(world: World, { query, bounds, takenSteps }: Se
 
 export interface BoundedExpander {
   readonly root: SearchRoot;
+  /** The size of all caches so far, including discarded ones. */
+  readonly builtBytes: number;
   expand(batch: Batch): ExpandedBatch;
 }
 
@@ -42,10 +44,17 @@ export function createBoundedExpander(
     return new Expander(space, goal, state);
   }
   let expander = createExpander();
+  let discardedBytes = 0;
   return {
     root: expander.root,
+    get builtBytes() {
+      return discardedBytes + expander.estimatedBytes;
+    },
     expand(batch) {
-      if (expander.estimatedBytes > maxCacheBytes) expander = createExpander();
+      if (expander.estimatedBytes > maxCacheBytes) {
+        discardedBytes += expander.estimatedBytes;
+        expander = createExpander();
+      }
       return expander.expand(batch);
     },
   };

@@ -36,8 +36,8 @@ export interface ModelCheckOptions {
  */
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
-/** With membership changes, nearly every state adds to the caches, whose size is checked only between batches. */
-const STATES_PER_MEMBERSHIP_BATCH = 200;
+/** A search that builds more than this spends most of its time on its caches. */
+const MAX_CACHE_BYTES_PER_SHARED_STATE = 55;
 
 export function startModelCheck(
   world: World,
@@ -81,10 +81,11 @@ export function startModelCheck(
       search.advance((expander ??= createExpander()), states);
       return currentProgress();
     },
+    isWorthSharing: () => (expander?.builtBytes ?? 0) <= MAX_CACHE_BYTES_PER_SHARED_STATE * search.stateCount,
     takeBatch() {
       // Other threads have taken over, and they need the memory of this thread's caches.
       expander = null;
-      return search.takeBatch(bounds.changes > 0 ? STATES_PER_MEMBERSHIP_BATCH : Infinity);
+      return search.takeBatch();
     },
     merge(batch) {
       search.merge(batch);

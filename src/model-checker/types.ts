@@ -112,6 +112,8 @@ export interface ModelCheck {
   // With the remaining members, other threads can do the work of `advance`.
   readonly definition: SearchDefinition;
   readonly root: SearchRoot;
+  /** False while the search mostly meets new server states, because every thread would have to compute those again. */
+  isWorthSharing(): boolean;
   /** Returns null if there is nothing to expand until earlier batches have been merged. */
   takeBatch(): Batch | null;
   /** Batches must be merged in the order in which they were taken. `advance` redoes those that haven't been. */

@@ -76,18 +76,27 @@ test('Escape stops a search, which can be continued, and a second Escape leaves 
   await expect(answer).toHaveText('Inconclusive.');
   await checker.getByRole('button', { name: 'Continue' }).click();
   await expect(answer).toHaveText(/^Searching: step/);
-  await test.step('a long search starts a worker for each core', async () => {
-    const cores = await page.evaluate(() => navigator.hardwareConcurrency);
-    const countExpanders = async () => {
-      const names = await Promise.all(page.workers().map((worker) => worker.evaluate('self.name')));
-      return names.filter((name) => name === 'expander').length;
-    };
-    await expect.poll(countExpanders).toBe(cores > 1 ? Math.min(cores, 4) : 0);
-  });
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await expect(checker).toBeHidden();
   // Only the simulation worker remains.
+  await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('a long search starts a worker for each core, and they end with it', async ({ page }) => {
+  await new ClusterPage(page).open();
+  await page.keyboard.press('Shift+Q');
+  const checker = page.getByRole('main', { name: 'Model checker' });
+  await checker.getByRole('button', { name: 'Check the safety of a three-server cluster' }).click();
+  const cores = await page.evaluate(() => navigator.hardwareConcurrency);
+  const countExpanders = async () => {
+    const names = await Promise.all(page.workers().map((worker) => worker.evaluate('self.name').catch(() => '')));
+    return names.filter((name) => name === 'expander').length;
+  };
+  await expect.poll(countExpanders).toBe(cores > 1 ? Math.min(cores, 4) : 0);
+  await expect(checker.getByRole('heading', { level: 2 })).toHaveText(/^Searching: step 1\d/);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
   await expect.poll(() => page.workers().length).toBe(1);
 });
 

@@ -1,6 +1,6 @@
 /**
- * Runs a search on several cores. A short search finishes in the calling thread. A longer one starts a thread for each
- * core, and from then on the calling thread only hands out batches and merges the results in order.
+ * Runs a search on several cores. A short search finishes in the calling thread. A longer one can start a thread for
+ * each core, and from then on the calling thread only hands out batches and merges the results in order.
  */
 import type { ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
 import { MAX_CACHE_BYTES, MAX_DEFAULT_THREADS } from '../../model-checker/limits.ts';
@@ -98,7 +98,7 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       return elapsedMs;
     },
     async advance(budgetMs) {
-      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) {
+      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS && check.isWorthSharing()) {
         try {
           startThreads();
         } catch {
