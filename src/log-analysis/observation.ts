@@ -5,8 +5,11 @@
 import type { RecordedFailure } from '../formats/lockstep/recording.ts';
 import type { Index, RoleName, Term } from '../raft/core/types.ts';
 
-/** `recording` is a failed run that `raftarium test` saved. */
-export type LogFormat = 'stateLines' | 'etcd' | 'etcdTrace' | 'hashicorp' | 'recording';
+/**
+ * `recording` is a failed run that `raftarium test` saved. `eventLines` are state lines together with RPCs, saves and
+ * faults, as `raftarium record` writes them.
+ */
+export type LogFormat = 'stateLines' | 'eventLines' | 'etcd' | 'etcdTrace' | 'hashicorp' | 'recording';
 
 /** A server's identity within one run, such as "0" or "5c9be694fa999dec". */
 export type ServerKey = string;
@@ -33,6 +36,9 @@ export interface Observation extends LinePosition {
   readonly log?: ObservedLog | undefined;
   /** The end of the log, for formats that don't list its entries. */
   readonly lastIndex?: Index | undefined;
+  /** A leader's values for each server, in the order of the run's servers. Other roles have none. */
+  readonly nextIndex?: readonly Index[] | undefined;
+  readonly matchIndex?: readonly Index[] | undefined;
   /** Set if the term, the vote or the log may not be on disk yet, so that a crash can legally undo them. */
   readonly mayBeUnsaved?: boolean | undefined;
   readonly event?: ObservedEvent | undefined;
@@ -65,9 +71,9 @@ export type ObservedEvent =
   | { readonly type: 'start'; readonly isForced?: boolean }
   /** The server itself logged that it is stopping. Silence is never a stop. */
   | { readonly type: 'stop' }
-  /** The simulator crashed the server. Only recordings show crashes. */
+  /** The simulator or the test crashed the server. */
   | { readonly type: 'crash' }
-  /** The simulator changed the network. `sides` is the partition afterward, and is empty if there is none. */
+  /** The network changed. `sides` is the partition afterward, and is empty if there is none. */
   | { readonly type: 'network'; readonly text: string; readonly sides: readonly (readonly ServerKey[])[] }
   | { readonly type: 'panic'; readonly text: string }
   | VoteEvent
@@ -84,7 +90,13 @@ export type ObservedEvent =
   | { readonly type: 'conflict'; readonly index: Index }
   | { readonly type: 'configuration'; readonly voters: readonly ServerKey[]; readonly learners: readonly ServerKey[] }
   | { readonly type: 'snapshot'; readonly index: Index; readonly isFromLeader: boolean }
-  /** Only traces and recordings show messages. */
+  /** The server wrote its persistent state to stable storage. */
+  | { readonly type: 'save' }
+  /** The server gave an entry's command, or a snapshot through `index`, to its state machine. */
+  | { readonly type: 'apply'; readonly index: Index; readonly command: string | null; readonly isSnapshot: boolean }
+  /** The server has held its lock for a long time. `text` is a sentence that says where. */
+  | { readonly type: 'blocked'; readonly text: string }
+  /** Only traces, recordings and event lines show messages. */
   | {
       readonly type: 'messages';
       readonly received: ObservedMessage | null;
@@ -126,6 +138,15 @@ export interface ObservedServer {
   readonly name: string;
 }
 
+/** What a test runner said about a test. The position is that of the message, or otherwise of the verdict. */
+export interface TestResult extends LinePosition {
+  readonly name: string;
+  /** A test is `unfinished` if it started and the output ends without a verdict or a fatal error. */
+  readonly verdict: 'passed' | 'failed' | 'unfinished';
+  /** The first lines of the failure's message, such as "config.go:594: one(102) failed to reach agreement". */
+  readonly message: readonly string[];
+}
+
 /** The life of one cluster. A file with several tests, or with a rebuilt cluster, has several runs. */
 export interface ObservedRun {
   readonly format: LogFormat;
@@ -135,6 +156,10 @@ export interface ObservedRun {
   readonly servers: readonly ObservedServer[];
   /** Each server's observations are in the order in which they happened. The order between servers proves nothing. */
   readonly observations: readonly Observation[];
+  /** The test that the run belongs to, if the log has a test runner's output. */
+  readonly test?: TestResult;
+  /** Each way in which the state lines contradict the RPCs. The run lacks the fields that are affected. */
+  readonly stateProblems?: readonly (LinePosition & { readonly text: string })[];
   /** In a recording, the check that failed in the simulator. */
   readonly failure?: RecordedFailure;
   /** In a recording, the faults and client requests that lead to the failure, as sentences that start with their times. */

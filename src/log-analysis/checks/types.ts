@@ -42,6 +42,8 @@ export interface Finding {
   readonly statement: string;
   /** False for a warning: the lines are suspicious, but a correct implementation can print them too. */
   readonly isProven: boolean;
+  /** Set if the finding explains why the cluster makes no progress at the end of the run. A stall is never proven. */
+  readonly isStall?: true;
   /** For example, "Two leaders in term 3: S0 and S4". */
   readonly headline: string;
   readonly servers: readonly ServerKey[];
@@ -67,7 +69,7 @@ export interface CheckVerdict {
 
 export interface CheckResults {
   readonly verdicts: readonly CheckVerdict[];
-  /** Violated safety properties come first, then broken rules, then warnings. Each group is in the run's order. */
+  /** Violated safety properties come first, then broken rules, stalls and warnings. Each group is in the run's order. */
   readonly findings: readonly Finding[];
   /** The number of further findings that the list leaves out. */
   readonly omittedFindings: number;

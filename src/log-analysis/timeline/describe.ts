@@ -30,7 +30,7 @@ export function createObservationDescriber({ servers, observations }: ObservedRu
     }
     const name = label(now.server);
     const { event } = now;
-    if (event?.type === 'note' || event?.type === 'network') return event.text;
+    if (event?.type === 'note' || event?.type === 'network' || event?.type === 'blocked') return event.text;
     if (event?.type === 'vote' && event.voter !== event.candidate) return describeVote(event, label);
     if (event?.type === 'start') return `${name} ${describeEvent(event, now, label)}.`;
     const changes = [...describeRoleChange(now, before, label), ...describeLogChange(now, before)];
@@ -122,7 +122,7 @@ function describeSentMessages(sent: readonly ObservedMessage[], label: Labeler):
 }
 
 function describeEvent(
-  event: Exclude<ObservedEvent, { type: 'note' | 'network' | 'vote' | 'messages' }>,
+  event: Exclude<ObservedEvent, { type: 'note' | 'network' | 'blocked' | 'vote' | 'messages' }>,
   { server, term }: Observation,
   label: Labeler,
 ): string {
@@ -154,6 +154,11 @@ function describeEvent(
       return `deletes conflicting entries from index ${event.index} on`;
     case 'configuration':
       return `uses configuration ${set(event.voters)}${event.learners.length > 0 ? ` with learners ${set(event.learners)}` : ''}`;
+    case 'save':
+      return 'saves its persistent state';
+    case 'apply':
+      if (event.isSnapshot) return `applies a snapshot through index ${event.index}`;
+      return `applies entry ${event.index}${event.command === null ? '' : ` (${event.command})`}`;
     case 'snapshot':
       return `${event.isFromLeader ? 'installs the leader’s' : 'takes a'} snapshot through index ${event.index}`;
   }

@@ -7,6 +7,7 @@ import { countOf, printRun } from './run-report.ts';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: 'state lines',
+  eventLines: 'state lines and events',
   etcd: 'etcd',
   etcdTrace: 'etcd trace',
   hashicorp: 'hashicorp/raft',

@@ -11,6 +11,7 @@ import resultStyles from './ResultView.module.css';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: '',
+  eventLines: 'State lines and events',
   etcd: 'etcd',
   etcdTrace: 'etcd trace',
   hashicorp: 'hashicorp/raft',
