@@ -4,6 +4,7 @@
  */
 import type { RecordedFailure } from '../formats/lockstep/recording.ts';
 import type { Index, RoleName, Term } from '../raft/core/types.ts';
+import type { ObservedRpc } from './observed-rpc.ts';
 
 /**
  * `recording` is a failed run that `raftarium test` saved. `eventLines` are state lines together with RPCs, saves and
@@ -42,6 +43,8 @@ export interface Observation extends LinePosition {
   /** Set if the term, the vote or the log may not be on disk yet, so that a crash can legally undo them. */
   readonly mayBeUnsaved?: boolean | undefined;
   readonly event?: ObservedEvent | undefined;
+  /** The RPC whose request or reply the server was handling when its state changed. */
+  readonly rpc?: ObservedRpc | undefined;
 }
 
 /**
@@ -64,6 +67,12 @@ export interface ObservedLog {
 export interface LogEnd {
   readonly index: Index;
   readonly term: Term;
+}
+
+export interface SavedState {
+  readonly term: Term;
+  readonly votedFor: ServerKey | null | undefined;
+  readonly logEnd: LogEnd | undefined;
 }
 
 export type ObservedEvent =
@@ -91,7 +100,7 @@ export type ObservedEvent =
   | { readonly type: 'configuration'; readonly voters: readonly ServerKey[]; readonly learners: readonly ServerKey[] }
   | { readonly type: 'snapshot'; readonly index: Index; readonly isFromLeader: boolean }
   /** The server wrote its persistent state to stable storage. */
-  | { readonly type: 'save' }
+  | { readonly type: 'save'; readonly state?: SavedState | undefined }
   /** The server gave an entry's command, or a snapshot through `index`, to its state machine. */
   | { readonly type: 'apply'; readonly index: Index; readonly command: string | null; readonly isSnapshot: boolean }
   /** The server has held its lock for a long time. `text` is a sentence that says where. */
@@ -156,6 +165,8 @@ export interface ObservedRun {
   readonly servers: readonly ObservedServer[];
   /** Each server's observations are in the order in which they happened. The order between servers proves nothing. */
   readonly observations: readonly Observation[];
+  /** In the order in which they were sent. Only event lines have them, and their observations are in the true order. */
+  readonly rpcs?: readonly ObservedRpc[];
   /** The test that the run belongs to, if the log has a test runner's output. */
   readonly test?: TestResult;
   /** Each way in which the state lines contradict the RPCs. The run lacks the fields that are affected. */

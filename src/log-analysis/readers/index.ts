@@ -1,6 +1,7 @@
 import type { FormatReader } from '../observation.ts';
 import { createEtcdReader } from './etcd/reader.ts';
 import { createEtcdTraceReader } from './etcd-trace/reader.ts';
+import { createEventLineReader } from './event-lines/reader.ts';
 import { createHashicorpReader } from './hashicorp/reader.ts';
 import { createRecordingReader } from './recording/reader.ts';
 import { createStateLineReader } from './state-lines/reader.ts';
@@ -9,6 +10,7 @@ import { createStateLineReader } from './state-lines/reader.ts';
 export const READER_FACTORIES: readonly ((fileNames: readonly string[]) => FormatReader)[] = [
   createRecordingReader,
   createEtcdTraceReader,
+  createEventLineReader,
   createStateLineReader,
   createEtcdReader,
   createHashicorpReader,

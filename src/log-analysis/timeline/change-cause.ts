@@ -150,7 +150,7 @@ function explainChange(
     return toCause(run, type, `${label(previous.server)} ${text}.`, clues.departure, timeout);
   }
   // etcd and hashicorp/raft use term 1 for the initial configuration.
-  const firstElectionTerm = run.format === 'stateLines' || run.format === 'recording' ? 1 : 2;
+  const firstElectionTerm = ['stateLines', 'eventLines', 'recording'].includes(run.format) ? 1 : 2;
   const isFromStart = Math.min(next.term ?? Infinity, clues.firstTerm ?? Infinity) <= firstElectionTerm;
   if (previous === null && clues.lostLeader === undefined && isFromStart)
     return toCause(run, 'firstElection', 'First election.');

@@ -59,6 +59,7 @@ const isOneFileInLineOrder = (observations: readonly Observation[]): boolean =>
 
 const hasOneFileInTimeOrder = ({ format, observations }: ObservedRun): boolean =>
   format === 'recording' ||
+  format === 'eventLines' ||
   (isOneFileInLineOrder(observations) &&
     observations.every(({ time }, index) => time !== null && (index === 0 || time >= observations[index - 1]!.time!)));
 

@@ -1,0 +1,84 @@
+/** Runs the instrumented tests once or repeatedly, and keeps the output of the run that matters. */
+import { copyFileSync, createWriteStream, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { removeTerminalCodes } from '../../../log-analysis/input/terminal-codes.ts';
+import { pluralize } from '../../../sim/util/english.ts';
+import type { Terminal } from '../../terminal.ts';
+import { type GoTestRun, runGoTest } from './go-process.ts';
+
+export interface AttemptOptions {
+  readonly count: number;
+  readonly jobs: number;
+  /** The recording is compressed if its name ends with `.gz`. */
+  readonly outPath: string;
+}
+
+const RECORDER_LINE = /RAFT \{"time":[\d.]+,"(?:server|event)":.*$/;
+const BLOCKED_EVENT = /"event":"blocked","text":"(.*)"\}$/;
+const BATCH_LENGTH = 65_536;
+
+/** Shows what the tests print, without the recorder's lines. */
+function echo(line: string, terminal: Terminal): void {
+  const ownText = line.replace(RECORDER_LINE, '');
+  if (ownText !== '' || line === '') terminal.out(removeTerminalCodes(ownText).replaceAll('\t', '    '));
+  const blocked = BLOCKED_EVENT.exec(line)?.[1];
+  if (blocked !== undefined) terminal.err(`${blocked} If the test hangs, press Ctrl+C to see the report.`);
+}
+
+async function recordTo(path: string, isCompressed: boolean, run: GoTestRun, onLine: (line: string) => void): Promise<boolean> {
+  const stream = isCompressed ? createGzip() : new PassThrough();
+  let batch = '';
+  const passes = runGoTest(run, (line) => {
+    onLine(line);
+    batch += `${line}\n`;
+    if (batch.length < BATCH_LENGTH) return;
+    stream.write(batch);
+    batch = '';
+  }).finally(() => stream.end(batch));
+  const [hasPassed] = await Promise.all([passes, pipeline(stream, createWriteStream(path))]);
+  return hasPassed;
+}
+
+/**
+ * Returns whether every run passed. It keeps the first failure, and otherwise the last run. After an interruption, it
+ * keeps the run that had started first, which is the one that hangs if any does.
+ */
+export async function recordAttempts(run: GoTestRun, options: AttemptOptions, terminal: Terminal): Promise<boolean> {
+  const { count, jobs, outPath } = options;
+  const stopOthers = new AbortController();
+  const stop = AbortSignal.any([run.stop, stopOthers.signal]);
+  const pathOf = (attempt: number): string => join(run.tempFolder, `attempt-${attempt}`);
+  const stopped: number[] = [];
+  let [started, passed] = [0, 0];
+  let failure: number | undefined;
+  let lastPass: number | undefined;
+  const showProgress = (): void => terminal.progress(`${passed} of ${count} runs passed, ${started - passed} running`);
+
+  async function work(): Promise<void> {
+    while (started < count && !stop.aborted) {
+      const attempt = ++started;
+      if (count > 1) showProgress();
+      const onLine = count === 1 ? (line: string) => echo(line, terminal) : () => {};
+      if (await recordTo(pathOf(attempt), outPath.endsWith('.gz'), { ...run, stop }, onLine)) {
+        if (lastPass !== undefined) rmSync(pathOf(lastPass));
+        lastPass = attempt;
+        passed++;
+      } else if (stop.aborted) stopped.push(attempt);
+      else {
+        failure = attempt;
+        stopOthers.abort();
+      }
+    }
+  }
+  await Promise.all(Array.from({ length: jobs }, work));
+  terminal.progress('');
+  if (count > 1) {
+    const passes = `${pluralize(passed, 'run', 'runs')} passed.`;
+    terminal.out(failure === undefined ? passes : `Run ${failure} of ${count} failed, and ${passes}`);
+  }
+  copyFileSync(pathOf(failure ?? (stopped.length > 0 ? Math.min(...stopped) : lastPass!)), outPath);
+  return passed === count;
+}

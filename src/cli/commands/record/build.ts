@@ -1,0 +1,40 @@
+/** Compiles the tests with the recorder once, so that a compile error is reported as what it is. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../../options.ts';
+import { type GoTestRun, runGoTest } from './go-process.ts';
+
+/** Writes the files for `-overlay`, and returns the flags that use them. */
+export function writeOverlay(files: ReadonlyMap<string, string>, tempFolder: string): string[] {
+  const replacements = [...files].map(([path, text], number) => {
+    const copy = join(tempFolder, `${number}.go`);
+    writeFileSync(copy, text);
+    return [path, copy];
+  });
+  const overlay = join(tempFolder, 'overlay.json');
+  writeFileSync(overlay, JSON.stringify({ Replace: Object.fromEntries(replacements) }));
+  // go vet cannot read the files that exist only in the overlay.
+  return [`-overlay=${overlay}`, '-vet=off'];
+}
+
+/** Returns the compiler's output if it fails. */
+async function compile(run: GoTestRun, flags: readonly string[]): Promise<string[] | null> {
+  const lines: string[] = [];
+  const args = ['-c', '-o', join(run.tempFolder, 'raft.test'), ...flags, ...run.args];
+  const hasPassed = await runGoTest({ ...run, args }, (line) => lines.push(line.replaceAll('\t', '    ')));
+  return hasPassed || run.stop.aborted ? null : lines;
+}
+
+/** Throws `UsageError` unless the tests compile. `stateFileName` is the name to show. */
+export async function requireBuild(run: GoTestRun, overlayFlags: readonly string[], stateFileName: string): Promise<void> {
+  const errors = await compile(run, overlayFlags);
+  if (errors === null) return;
+  const ownErrors = await compile(run, ['-vet=off']);
+  if (ownErrors !== null) throw new UsageError([...ownErrors, 'Go cannot build the tests, even without the recorder.']);
+  throw new UsageError([
+    ...errors,
+    errors.some((line) => /_raftarium[\\/]state\.go|raftariumState/.test(line))
+      ? `The state function doesn’t compile. Correct ${stateFileName}, or delete it to get a new guess.`
+      : 'Your code compiles, but not with the recorder’s changes. --no-state leaves the Raft struct alone, and records the rest.',
+  ]);
+}

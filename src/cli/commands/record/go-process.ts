@@ -1,0 +1,45 @@
+/** Runs `go test` so that it can be stopped together with the test that it starts. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+
+export interface GoTestRun {
+  readonly go: string;
+  readonly args: readonly string[];
+  readonly folder: string;
+  /** Go cannot delete its temporary files if it is killed, so the caller provides their folder. */
+  readonly tempFolder: string;
+  readonly stop: AbortSignal;
+}
+
+const isWindows = process.platform === 'win32';
+
+/** Returns whether the command succeeded. */
+export async function runGoTest(run: GoTestRun, onLine: (line: string) => void): Promise<boolean> {
+  const { go, args, folder, tempFolder, stop } = run;
+  if (stop.aborted) return false;
+  const child = spawn(go, ['test', ...args], {
+    cwd: folder,
+    env: { ...process.env, GOTMPDIR: tempFolder },
+    detached: !isWindows,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  function kill(): void {
+    try {
+      if (isWindows) spawnSync('taskkill', ['/pid', String(child.pid), '/t', '/f']);
+      else process.kill(-child.pid!, 'SIGKILL');
+    } catch {
+      // The processes have already exited.
+    }
+  }
+  stop.addEventListener('abort', kill);
+  process.on('exit', kill);
+  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
+  try {
+    const [exitCode] = (await once(child, 'close')) as [number | null];
+    return exitCode === 0;
+  } finally {
+    stop.removeEventListener('abort', kill);
+    process.off('exit', kill);
+  }
+}

@@ -1,0 +1,37 @@
+/** Takes apart the `go test` command that the user gave. */
+import { basename } from 'node:path';
+import { UsageError } from '../../options.ts';
+
+export interface GoTestCommand {
+  /** The program, as the user named it. */
+  readonly go: string;
+  readonly packageName: string;
+  readonly flags: readonly string[];
+}
+
+/** Every other flag takes the next argument as its value, unless it contains `=`. */
+const FLAGS_WITHOUT_VALUE = /^(?:a|asan|benchmem|cover|failfast|fullpath|msan|race|short|trimpath|work|x)$/;
+/** The recorder needs plain, verbose output. */
+const REPLACED_FLAGS = /^(?:json|v)$/;
+const UNSUPPORTED_FLAGS = /^(?:C|c|list|n|o|overlay)$/;
+
+export function parseGoTestCommand([go = '', subcommand, ...args]: readonly string[]): GoTestCommand {
+  if (!/^go(?:[\d.]+|\.exe)?$/i.test(basename(go)) || subcommand !== 'test')
+    throw new UsageError('The record command runs “go test”, as in “raftarium record -- go test -run 3A”.');
+  const packages: string[] = [];
+  const flags: string[] = [];
+  for (let position = 0; position < args.length; position++) {
+    const arg = args[position]!;
+    const [, name, value] = /^--?(?:test\.)?([^=]+)(=.*)?$/s.exec(arg) ?? [];
+    if (name === undefined) packages.push(arg);
+    else if (name === 'args') flags.push(...args.splice(position));
+    else if (UNSUPPORTED_FLAGS.test(name)) throw new UsageError(`A test cannot be recorded with “go test -${name}”.`);
+    else if (REPLACED_FLAGS.test(name)) continue;
+    else if (value !== undefined || FLAGS_WITHOUT_VALUE.test(name)) flags.push(arg);
+    else if (++position < args.length) flags.push(arg, args[position]!);
+    else throw new UsageError(`${arg} requires a value.`);
+  }
+  if (packages.length > 1 || packages[0]?.endsWith('...') === true)
+    throw new UsageError(`Only one package can be recorded, not “${packages.join(' ')}”. Name the one that has raft.go.`);
+  return { go, packageName: packages[0] ?? '.', flags };
+}

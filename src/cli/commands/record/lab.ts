@@ -1,0 +1,91 @@
+/** Finds the parts of a course lab that the recorder needs. */
+import { spawnSync } from 'node:child_process';
+import { errorLine } from '../../escape-controls.mjs';
+import { resolveUserPath } from '../../input.ts';
+import { UsageError } from '../../options.ts';
+import { findStruct, type GoFile, readGoFiles } from './go-source.ts';
+import type { GoTestCommand } from './go-test-command.ts';
+
+export interface Lab {
+  readonly folder: string;
+  readonly packageName: string;
+  /** The files of the Raft package without its tests, and those among them that belong to the tester. */
+  readonly raftFiles: readonly GoFile[];
+  readonly testerFiles: readonly GoFile[];
+  readonly persisterFiles: readonly GoFile[];
+  readonly rpcFiles: readonly GoFile[];
+  readonly rpcImportPath: string;
+}
+
+export const unknownEditionError = (reason: string): UsageError =>
+  new UsageError([
+    `This edition of the lab cannot be recorded: ${reason}.`,
+    'The recorder knows the 2021 to 2025 editions of MIT 6.5840. For any other, print state lines: see “raftarium log --help”.',
+  ]);
+
+/** The first version with `-overlay` is 1.16. */
+const MIN_GO_VERSION = 16;
+
+function runGo(go: string, args: readonly string[]): string {
+  const { error, status, stdout, stderr } = spawnSync(go, args, { cwd: resolveUserPath('.'), encoding: 'utf8' });
+  if (error !== undefined) {
+    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
+    throw new UsageError(
+      isMissing
+        ? `“${go}” was not found. Install Go from https://go.dev/dl/, and open a new terminal.`
+        : `Cannot run ${go}: ${errorLine(error)}`,
+    );
+  }
+  if (status === 0) return stdout;
+  throw new UsageError([
+    ...stderr.trimEnd().split('\n'),
+    'Go cannot load the package. Run the command in the folder that has raft.go, where “go test” works.',
+  ]);
+}
+
+interface GoPackage {
+  readonly importPath: string;
+  readonly name: string;
+  readonly folder: string;
+  readonly fileNames: readonly string[];
+}
+
+const PACKAGE_TEMPLATE = '{{.ImportPath}}\t{{.Name}}\t{{.Dir}}{{range .GoFiles}}\t{{.}}{{end}}';
+
+/** The named package comes last, after everything that it imports. */
+function listPackages({ go, packageName }: GoTestCommand): GoPackage[] {
+  const lines = runGo(go, ['list', '-deps', '-f', PACKAGE_TEMPLATE, packageName]).trimEnd().split(/\r?\n/);
+  return lines.map((line) => {
+    const [importPath = '', name = '', folder = '', ...fileNames] = line.split('\t');
+    return { importPath, name, folder, fileNames };
+  });
+}
+
+export function findLab(command: GoTestCommand): Lab {
+  const [version, minor] = /go1\.(\d+)/.exec(runGo(command.go, ['version'])) ?? [];
+  if (Number(minor) < MIN_GO_VERSION)
+    throw new UsageError(`Recording needs Go 1.${MIN_GO_VERSION} or later, but this is ${version}.`);
+
+  const packages = listPackages(command);
+  const filesOf = (wanted: RegExp): GoFile[] =>
+    packages.filter(({ name }) => wanted.test(name)).flatMap(({ folder, fileNames }) => readGoFiles(folder, fileNames));
+  const { folder, name, fileNames } = packages.at(-1)!;
+  const raftFiles = readGoFiles(folder, fileNames);
+  if (findStruct(raftFiles, 'Raft') === undefined)
+    throw new UsageError(
+      `The package ${name} has no struct named Raft. Run the command in the folder that has raft.go. The labs that build on Raft cannot be recorded.`,
+    );
+  const rpcPackage = packages.find((candidate) => candidate.name === 'labrpc');
+  if (rpcPackage === undefined) throw unknownEditionError('it doesn’t use the package labrpc');
+  if (packages.some((candidate) => candidate.name === 'sockrpc'))
+    throw unknownEditionError('its tester runs each server in a separate process, as the 2026 edition does');
+  return {
+    folder,
+    packageName: name,
+    raftFiles,
+    testerFiles: raftFiles.filter(({ code }) => /^func \(\w+ \*(?:config|rfsrv)\)/m.test(code)),
+    persisterFiles: [...raftFiles, ...filesOf(/^tester$/)],
+    rpcFiles: filesOf(/^labrpc$/),
+    rpcImportPath: rpcPackage.importPath,
+  };
+}

@@ -1,0 +1,119 @@
+/** `record`: runs the tests of a course lab, records what the servers do, and explains a failure. */
+import { accessSync, constants, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { errorLine } from '../../escape-controls.mjs';
+import { resolveUserPath, statUserPath } from '../../input.ts';
+import { DEFAULT_PAGE_URL, readNumber, readOptions, UsageError } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { type AttemptOptions, recordAttempts } from './attempts.ts';
+import { requireBuild, writeOverlay } from './build.ts';
+import { parseGoTestCommand } from './go-test-command.ts';
+import { findMutex, instrument } from './instrumentation.ts';
+import { findLab, type Lab } from './lab.ts';
+import { updateStateFile } from './state-file.ts';
+import { guessStateFunction } from './state-function.ts';
+
+/** Go ignores a folder whose name starts with an underscore. */
+const OWN_FOLDER = '_raftarium';
+const RECORDING_NAME = 'recording.log.gz';
+const MAX_REPEATS = 100_000;
+const MAX_JOBS = 200;
+const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const INTERRUPTED = 130;
+
+export const recordHelp = `Run the tests of a Raft lab, record what the servers do, and explain a failure.
+
+Usage: raftarium record [options] -- go test [flags]
+
+Run it in the folder that has raft.go. It works with the 2021 to 2025 editions of MIT 6.5840
+(6.824), and changes none of your files. The first run writes ${OWN_FOLDER}/state.go, a short
+function that reads your Raft struct. Edit it if it is wrong.
+
+Options:
+  --repeat <number>   Run the tests up to this many times, and keep the first failure
+  --jobs <number>     With --repeat, run this many at the same time (default: one for each core)
+  --out <file>        Write the recording to this file, compressed if it ends with .gz
+                      (default: ${OWN_FOLDER}/${RECORDING_NAME})
+  --no-state          Don’t read the Raft struct. Record only RPCs, faults and applied entries
+  --page <url>        Set the base URL of links to the web app (default: ${DEFAULT_PAGE_URL})
+  -h, --help          Print help
+
+Examples:
+  raftarium record -- go test -run 3C
+  raftarium record --repeat 50 -- go test -race -run TestFigure8Unreliable
+
+Exit codes:
+  0     The tests passed, and no violation was found
+  1     A test failed, or a safety property or a rule is violated
+  2     The tests could not be built or recorded
+  ${INTERRUPTED}   Stopped with Ctrl+C`;
+
+const shownPath = (path: string): string => relative(resolveUserPath('.'), path);
+
+export async function recordCommand(args: readonly string[], terminal: Terminal): Promise<number> {
+  const separator = args.includes('--') ? args.indexOf('--') : args.indexOf('go');
+  const ownArgs = separator < 0 ? args : args.slice(0, separator);
+  const { positionals, values, flags } = readOptions(ownArgs, ['repeat', 'jobs', 'out', 'page'], terminal, ['no-state']);
+  const command = parseGoTestCommand([...positionals, ...args.slice(ownArgs.length).filter((arg) => arg !== '--')]);
+  const count = readNumber('--repeat', values['repeat'] ?? '1', 1, MAX_REPEATS);
+  const jobs = readNumber('--jobs', values['jobs'] ?? String(Math.min(availableParallelism(), MAX_JOBS)), 1, MAX_JOBS);
+  const lab = findLab(command);
+  const outPath = resolveUserPath(values['out'] ?? join(lab.folder, OWN_FOLDER, RECORDING_NAME));
+  const statePath = join(lab.folder, OWN_FOLDER, 'state.go');
+  prepareFolders(dirname(statePath), outPath);
+  const stateText = flags.has('no-state') ? null : await prepareStateFunction(lab, statePath, terminal);
+  const files = instrument(lab, stateText === null ? null : { path: statePath, text: stateText });
+
+  const interruption = new AbortController();
+  const interrupt = (): void => interruption.abort();
+  const tempFolder = mkdtempSync(join(tmpdir(), 'raftarium-record-'));
+  for (const signal of STOP_SIGNALS) process.on(signal, interrupt);
+  let hasPassed: boolean;
+  try {
+    const run = { go: command.go, args: command.flags, folder: lab.folder, tempFolder, stop: interruption.signal };
+    const overlayFlags = writeOverlay(files, tempFolder);
+    terminal.progress('Building the tests');
+    await requireBuild(run, overlayFlags, shownPath(statePath));
+    terminal.progress('');
+    if (run.stop.aborted) return INTERRUPTED;
+    const options: AttemptOptions = { count, jobs, outPath };
+    hasPassed = await recordAttempts({ ...run, args: [...overlayFlags, '-v', ...run.args] }, options, terminal);
+  } finally {
+    for (const signal of STOP_SIGNALS) process.off(signal, interrupt);
+    rmSync(tempFolder, { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  terminal.out('');
+  const hasViolation = false; // REPORT
+  if (interruption.signal.aborted) return INTERRUPTED;
+  return hasPassed && !hasViolation ? 0 : 1;
+}
+
+/** Fails before the tests run, rather than minutes later. */
+function prepareFolders(ownFolder: string, outPath: string): void {
+  if (statUserPath(outPath)?.isDirectory() === true || outPath.endsWith('.go'))
+    throw new UsageError(`--out needs the name of a file for the recording, not “${shownPath(outPath) || '.'}”.`);
+  try {
+    if (mkdirSync(ownFolder, { recursive: true }) !== undefined) writeFileSync(join(ownFolder, '.gitignore'), '*\n');
+    accessSync(dirname(outPath), constants.W_OK);
+  } catch (error) {
+    throw new UsageError(`Cannot write ${shownPath(outPath)}: ${errorLine(error)}`);
+  }
+}
+
+/** Returns the text of the state file, or null if there is no moment at which the state is known to be consistent. */
+async function prepareStateFunction(lab: Lab, path: string, terminal: Terminal): Promise<string | null> {
+  if (findMutex(lab.raftFiles) === undefined) {
+    terminal.err('The Raft struct has no sync.Mutex field, so only RPCs, faults and applied entries are recorded.');
+    return null;
+  }
+  const guess = guessStateFunction(lab.raftFiles.filter((file) => !lab.testerFiles.includes(file)));
+  const { text, isNew } = await updateStateFile(path, lab.packageName, guess);
+  if (isNew) {
+    const lines = guess.split('\n').map((line) => `  ${line.replaceAll('\t', '    ')}`);
+    terminal.err(`The recorder reads your Raft struct with this function. If it is wrong, edit ${shownPath(path)}.`);
+    for (const line of ['', ...lines, '']) terminal.err(line);
+  }
+  return text;
+}

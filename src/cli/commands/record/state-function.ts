@@ -1,0 +1,163 @@
+/** Guesses from a lab's Raft struct where it keeps the state of Figure 2, and writes the function that reads it. */
+import { findStruct, type GoField, type GoFile, listGlobalValues, resolveType } from './go-source.ts';
+
+/** A field of the Raft struct, or of a struct inside it. */
+interface Variable extends GoField {
+  /** Such as `rf.log.entries`. */
+  readonly expression: string;
+}
+
+/** Each pattern is matched against an expression in lowercase, without underscores. The first that matches counts. */
+const PATTERNS = {
+  term: [/\.cur\w*term$/, /^rf\.(?:\w*state\.)?term$/],
+  votedFor: [/\.voted?(?:for|to)\w*$/, /\.vote$/],
+  role: [/\.(?:role|state|status)$/, /\.\w*(?:role|state|status|identity|mode|type)$/],
+  isLeader: [/\.(?:is|am)?leader$/],
+  commitIndex: [/\.commit(?:t?ed)?(?:index|idx)$/, /\.(?:last)?commit\w*$/],
+  snapshotIndex: [
+    /\.lastinclu\w*(?:index|idx)$/,
+    /\.(?!pending|waiting)\w*(?:snap|sspoint|compact)\w*\.?\w*(?:index|idx)$/,
+    /\.(?:log)?(?:offset|index0|base(?:index)?|startindex)$/,
+  ],
+  snapshotTerm: [/\.lastinclu\w*term$/, /\.(?!pending|waiting)\w*(?:snap|sspoint|compact|base)\w*\.?\w*term$/],
+  nextIndex: [/\.next\w*$/],
+  matchIndex: [/\.match\w*$/],
+  entryTerm: [/\.term$/, /\.(?!snap)\w*term\w*$/],
+  entryIndex: [/\.(?:log)?(?:index|idx)$/, /\.(?:command|entry)index$/],
+  entryCommand: [/\.(?:command|cmd|data|op|value)$/],
+};
+
+const MAX_NESTING = 2;
+const isInteger = (type: string): boolean => /^(?:u?int\d*|atomic\.U?[Ii]nt\d+)$/.test(type);
+const isList = (type: string): boolean => /^(?:map)?\[/.test(type);
+
+function listVariables(files: readonly GoFile[], typeName: string, prefix: string, depth = 0): Variable[] {
+  const own = (findStruct(files, typeName.replace('*', ''))?.fields ?? []).map(({ name, type }) => ({
+    name,
+    type: resolveType(files, type),
+    expression: `${prefix}.${name}`,
+  }));
+  const nested = own
+    .filter(({ type }) => depth < MAX_NESTING && !/^\*?(?:Raft|Persister)$/.test(type))
+    .flatMap(({ type, expression }) => listVariables(files, type, expression, depth + 1));
+  return [...own, ...nested];
+}
+
+function findVariable(
+  variables: readonly Variable[],
+  meaning: keyof typeof PATTERNS,
+  hasType: (type: string) => boolean = isInteger,
+): Variable | undefined {
+  const candidates = variables.filter(({ type }) => hasType(type));
+  return PATTERNS[meaning]
+    .map((pattern) => candidates.find(({ expression }) => pattern.test(expression.toLowerCase().replaceAll('_', ''))))
+    .find((variable) => variable !== undefined);
+}
+
+const valueOf = ({ expression, type }: Variable): string =>
+  type.startsWith('atomic.') ? `${expression}.Load()` : expression;
+
+const toInt = (variable: Variable): string => `int(${valueOf(variable)})`;
+
+const itemVariables = (files: readonly GoFile[], list: Variable, prefix: string): Variable[] =>
+  list.type.startsWith('[]') ? listVariables(files, list.type.slice(2), prefix, MAX_NESTING - 1) : [];
+
+/** A value that wasn't found becomes a comment, so that the function compiles and shows what is missing. */
+const assign = (field: string, value: string | undefined): string =>
+  value === undefined ? `// s.${field} = ... (not found in the struct)` : `s.${field} = ${value}`;
+
+function roleLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
+  const role = findVariable(variables, 'role', (type) => isInteger(type) || type === 'string' || type === 'byte');
+  const globals = listGlobalValues(files);
+  function comparison(word: string): string | undefined {
+    if (role === undefined) return undefined;
+    const name = new RegExp(`^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${word}s?_?(?:role|state)?$`, 'i');
+    const constant = globals.find((global) => name.test(global));
+    if (constant === undefined) {
+      const literal = new RegExp(`\\.${role.name}\\s*=\\s*("${word}"|"${word[0]}")`, 'i');
+      const value = files.map(({ text }) => literal.exec(text)?.[1]).find((found) => found !== undefined);
+      return value && `${role.expression} == ${value}`;
+    }
+    return role.type === 'string' ? `${role.expression} == ${constant}` : `${toInt(role)} == int(${constant})`;
+  }
+  const flag = findVariable(variables, 'isLeader', (type) => type === 'bool');
+  return [assign('IsLeader', comparison('leader') ?? flag?.expression), assign('IsCandidate', comparison('candidate'))];
+}
+
+function logLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
+  const lists = variables
+    .map((list) => ({ list, fields: itemVariables(files, list, 'entry') }))
+    .filter(({ fields }) => findVariable(fields, 'entryTerm') !== undefined);
+  const { list, fields } = lists.find((found) => /log|entries/i.test(found.list.name)) ?? lists[0] ?? {};
+  if (list === undefined || fields === undefined)
+    return ['// The log was not found in the struct. For each entry, call s.AddEntry(term, command).'];
+
+  const term = findVariable(fields, 'entryTerm')!;
+  const index = findVariable(fields, 'entryIndex');
+  const command =
+    findVariable(fields, 'entryCommand', () => true) ?? fields.find(({ type }) => /^(?:any|interface)\b/.test(type));
+  const addEntry = `s.AddEntry(${toInt(term)}, ${command?.expression ?? 'nil'})`;
+  const loop = (body: readonly string[]): string[] => [
+    `for _, entry := range ${list.expression} {`,
+    ...body.map((line) => `\t${line}`),
+    '}',
+  ];
+  const snapshotIndex = findVariable(variables, 'snapshotIndex');
+  const snapshotTerm = findVariable(variables, 'snapshotTerm');
+  const snapshotLines = [
+    ...(snapshotIndex ? [`s.SnapshotIndex = ${toInt(snapshotIndex)}`] : []),
+    ...(snapshotTerm ? [`s.SnapshotTerm = ${toInt(snapshotTerm)}`] : []),
+  ];
+  const hasSnapshots = files.some(({ code }) => /\bfunc\s*\([^)]*\)\s*\w*(?<!Cond)InstallSnap/i.test(code));
+  if (index === undefined || (snapshotIndex === undefined && !hasSnapshots))
+    return [...snapshotLines, 's.MayHavePlaceholder = true // Skips a first entry that is a dummy.', ...loop([addEntry])];
+  const takeSnapshot = `s.SnapshotIndex, s.SnapshotTerm = ${toInt(index)}, ${toInt(term)}`;
+  if (snapshotIndex !== undefined)
+    return [...snapshotLines, ...loop([`if ${toInt(index)} > s.SnapshotIndex && ${toInt(term)} > 0 {`, `\t${addEntry}`, '}'])];
+  return [
+    `for i, entry := range ${list.expression} {`,
+    '\tif i == 0 { // The first entry stands for the snapshot.',
+    `\t\t${takeSnapshot}`,
+    '\t} else {',
+    `\t\t${addEntry}`,
+    '\t}',
+    '}',
+  ];
+}
+
+function peerLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
+  const isIntegerList = (type: string): boolean => isList(type) && /\]u?int\d*$/.test(type);
+  const forEachPeer = (lists: readonly string[], next: string, match: string): string[] => [
+    `for i := 0; s.IsLeader && ${lists.map((list) => `i < len(${list})`).join(' && ')}; i++ {`,
+    `\ts.AddPeer(${next}, ${match})`,
+    '}',
+  ];
+  const next = findVariable(variables, 'nextIndex', isIntegerList)?.expression;
+  const match = findVariable(variables, 'matchIndex', isIntegerList)?.expression;
+  if (next !== undefined && match !== undefined) return forEachPeer([next, match], `int(${next}[i])`, `int(${match}[i])`);
+  // A list of pointers may have nil for the leader itself.
+  for (const list of variables.filter(({ type }) => !type.includes('*'))) {
+    const fields = itemVariables(files, list, `${list.expression}[i]`);
+    const [nextField, matchField] = [findVariable(fields, 'nextIndex'), findVariable(fields, 'matchIndex')];
+    if (nextField && matchField) return forEachPeer([list.expression], toInt(nextField), toInt(matchField));
+  }
+  return ['// nextIndex was not found in the struct. For each server, call s.AddPeer(nextIndex, matchIndex).'];
+}
+
+/** Returns the Go code of the function. `files` are the student's own. */
+export function guessStateFunction(files: readonly GoFile[]): string {
+  const variables = listVariables(files, 'Raft', 'rf');
+  const integerLine = (field: string, meaning: keyof typeof PATTERNS): string => {
+    const variable = findVariable(variables, meaning);
+    return assign(field, variable && toInt(variable));
+  };
+  const body = [
+    integerLine('Term', 'term'),
+    integerLine('VotedFor', 'votedFor'),
+    ...roleLines(files, variables),
+    integerLine('CommitIndex', 'commitIndex'),
+    ...logLines(files, variables),
+    ...peerLines(files, variables),
+  ];
+  return ['func (rf *Raft) raftariumState(s *raftariumState) {', ...body.map((line) => `\t${line}`), '}'].join('\n');
+}

@@ -1,0 +1,42 @@
+/** An RPC with the fields of Figure 2, whatever an implementation calls them. A field that wasn't recognized is undefined. */
+import type { Index, Term } from '../raft/core/types.ts';
+
+export interface EntryRun {
+  readonly term: Term;
+  readonly count: number;
+}
+
+export interface ObservedRpc {
+  readonly from: string;
+  readonly to: string;
+  /** A pre-vote is `other`. */
+  readonly kind: 'RequestVote' | 'AppendEntries' | 'InstallSnapshot' | 'other';
+  readonly term: Term | undefined;
+  /** lastLogIndex in RequestVote, prevLogIndex in AppendEntries, and lastIncludedIndex in InstallSnapshot. */
+  readonly logIndex: Index | undefined;
+  readonly logTerm: Term | undefined;
+  readonly entries: readonly EntryRun[] | undefined;
+  readonly leaderCommit: Index | undefined;
+  readonly replyTerm: Term | undefined;
+  /** voteGranted or success. */
+  readonly isAccepted: boolean | undefined;
+  /** Positions in the run's observations, or null if the RPC didn't get that far. */
+  readonly sentAt: number;
+  readonly receivedAt: number | null;
+  readonly repliedAt: number | null;
+  readonly returnedAt: number | null;
+}
+
+export const entryCountOf = ({ entries = [] }: ObservedRpc): number =>
+  entries.reduce((sum, { count }) => sum + count, 0);
+
+/** The index up to which the receiver's log matches the leader's if it accepts the request. */
+export const coveredIndexOf = (rpc: ObservedRpc): Index => (rpc.logIndex ?? 0) + entryCountOf(rpc);
+
+/** Returns the term that an AppendEntries gives for an index, from prevLogIndex to its last entry. */
+export function termInRequest({ logIndex, logTerm, entries = [] }: ObservedRpc, index: Index): Term | undefined {
+  if (logIndex === undefined || index < logIndex) return undefined;
+  if (index === logIndex) return logTerm;
+  let end = logIndex;
+  return entries.find(({ count }) => index <= (end += count))?.term;
+}

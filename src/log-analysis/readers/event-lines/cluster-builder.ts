@@ -1,0 +1,201 @@
+/** Turns the lines of one cluster into observations and RPCs. The lines are in the order in which things happened. */
+import { formatList } from '../../../sim/util/english.ts';
+import type {
+  LinePosition,
+  Observation,
+  ObservedEvent,
+  ObservedLog,
+  ObservedMessage,
+  SavedState,
+  ServerKey,
+} from '../../observation.ts';
+import { endOf } from '../../observed-log.ts';
+import type { ObservedRpc } from '../../observed-rpc.ts';
+import { createServerLabeler } from '../../server-label.ts';
+
+export type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
+
+/** What every line has. */
+export type LineSource = Pick<Observation, 'file' | 'line' | 'time' | 'server'>;
+
+export interface Cluster {
+  readonly servers: readonly ServerKey[];
+  readonly observations: Mutable<Observation>[];
+  readonly rpcs: Mutable<ObservedRpc>[];
+  /** The first line that says that the state could not be read. */
+  readonly stateError: (LinePosition & { readonly text: string }) | null;
+}
+
+type Stage = 'sentAt' | 'receivedAt' | 'repliedAt' | 'returnedAt';
+
+interface Call {
+  readonly rpc: Mutable<ObservedRpc>;
+  readonly request: Mutable<ObservedMessage>;
+  reply?: Mutable<ObservedMessage>;
+  readonly stages: { [Name in Stage]?: Mutable<Observation> };
+}
+
+interface ServerLines {
+  isRunning: boolean;
+  log: ObservedLog | undefined;
+  saved: SavedState | undefined;
+  /** The states since the last save. */
+  unsaved: Mutable<Observation>[];
+  /** Set if the server's last line, apart from saves, is the arrival of a request or a reply. */
+  arrival: { readonly call: Call; readonly stage: Stage } | null;
+}
+
+export class ClusterBuilder {
+  stateError: Cluster['stateError'] = null;
+  readonly servers: readonly ServerKey[];
+  readonly #lines: Map<ServerKey, ServerLines>;
+  readonly #observations: Mutable<Observation>[] = [];
+  /** The arrivals that a later line shows together with their effect. */
+  readonly #mergedArrivals = new Set<Observation>();
+  readonly #callsById = new Map<string, Call>();
+  readonly #calls: Call[] = [];
+  #sides: readonly (readonly ServerKey[])[] = [];
+
+  constructor(servers: readonly ServerKey[]) {
+    this.servers = servers;
+    this.#lines = new Map(
+      servers.map((key) => [key, { isRunning: true, log: undefined, saved: undefined, unsaved: [], arrival: null }]),
+    );
+  }
+
+  logOf(server: ServerKey): ObservedLog | undefined {
+    return this.#lines.get(server)!.log;
+  }
+
+  kindOf(rpcId: string): ObservedRpc['kind'] | undefined {
+    return this.#callsById.get(rpcId)?.rpc.kind;
+  }
+
+  addState(state: Mutable<Observation>, rpcId: string | undefined): void {
+    const lines = this.#lines.get(state.server)!;
+    const call = rpcId === undefined ? undefined : this.#callsById.get(rpcId);
+    if (call !== undefined) {
+      state.rpc = call.rpc;
+      this.#takeOverArrival(call, state, []);
+    }
+    lines.log = state.log;
+    lines.unsaved.push(state);
+    this.#add(state);
+  }
+
+  addEvent(source: LineSource, event: ObservedEvent): void {
+    const lines = this.#lines.get(source.server)!;
+    if (event.type === 'save') Object.assign(lines, { saved: event.state, unsaved: [] });
+    if (event.type === 'crash' || event.type === 'start') {
+      for (const state of lines.unsaved) if (!isSaved(state, lines.saved)) state.mayBeUnsaved = true;
+      Object.assign(lines, { isRunning: event.type === 'start', log: undefined, unsaved: [] });
+    }
+    this.#add({ ...source, event });
+  }
+
+  setSides(source: LineSource, sides: readonly (readonly ServerKey[])[]): void {
+    const label = createServerLabeler(this.servers.map((key) => ({ key, name: key })));
+    this.#sides = sides.length > 1 ? sides : [];
+    const groups = this.#sides.map((side) => `{${side.map(label).join(', ')}}`);
+    const text =
+      groups.length === 0
+        ? 'All running servers are connected.'
+        : `The network is partitioned into ${formatList(groups, 'and')}.`;
+    this.#observations.push({ ...source, event: { type: 'network', text, sides: this.#sides } });
+  }
+
+  send(
+    source: LineSource,
+    rpcId: string,
+    rpc: Mutable<ObservedRpc>,
+    type: string,
+    fields: ObservedMessage['fields'],
+  ): void {
+    const { from, to } = rpc;
+    const request = { id: 2 * this.#calls.length, from, to, type, fields, loss: this.#findObstacle(from, to) };
+    const sentAt = { ...source, event: { type: 'messages', received: null, sent: [request] } } as const;
+    const call = { rpc, request, stages: { sentAt } };
+    this.#calls.push(call);
+    this.#callsById.set(rpcId, call);
+    this.#add(sentAt);
+  }
+
+  /** Like the next two methods, this returns false if the RPC has not come that far. */
+  receive(source: LineSource, rpcId: string, stage: 'receivedAt' | 'returnedAt'): boolean {
+    const call = this.#callsById.get(rpcId);
+    const message = stage === 'receivedAt' ? call?.request : call?.reply;
+    if (call === undefined || message?.to !== source.server) return false;
+    message.loss = undefined;
+    this.#add((call.stages[stage] = { ...source, event: { type: 'messages', received: message, sent: [] } }));
+    this.#lines.get(source.server)!.arrival = { call, stage };
+    return true;
+  }
+
+  reply(source: LineSource, rpcId: string, reply: Partial<ObservedRpc>, fields: ObservedMessage['fields']): boolean {
+    const call = this.#callsById.get(rpcId);
+    if (call?.stages.receivedAt === undefined || call.rpc.to !== source.server) return false;
+    const { id, from, to, type } = call.request;
+    Object.assign(call.rpc, reply);
+    call.reply = { id: id + 1, from: to, to: from, type: `${type} reply`, fields, loss: this.#findObstacle(to, from) };
+    const sent = [call.reply];
+    call.stages.repliedAt = { ...source, event: { type: 'messages', received: null, sent } };
+    this.#takeOverArrival(call, call.stages.repliedAt, sent);
+    this.#add(call.stages.repliedAt);
+    return true;
+  }
+
+  /** The caller has stopped waiting for the reply. */
+  lose(rpcId: string): boolean {
+    const call = this.#callsById.get(rpcId);
+    const message = call?.stages.receivedAt === undefined ? call?.request : call.reply;
+    if (message !== undefined)
+      message.loss ??= this.#findObstacle(message.from, message.to) ?? 'dropped by the network';
+    return call !== undefined;
+  }
+
+  finish(): Cluster {
+    const observations = this.#observations.filter((observation) => !this.#mergedArrivals.has(observation));
+    const positions = new Map<Observation, number>(
+      observations.map((observation, position) => [observation, position]),
+    );
+    for (const { rpc, stages } of this.#calls)
+      for (const [stage, observation] of Object.entries(stages)) rpc[stage as Stage] = positions.get(observation)!;
+    return {
+      servers: this.servers,
+      observations,
+      rpcs: this.#calls.map(({ rpc }) => rpc),
+      stateError: this.stateError,
+    };
+  }
+
+  #add(observation: Mutable<Observation>): void {
+    this.#observations.push(observation);
+    if (observation.event?.type !== 'save') this.#lines.get(observation.server)!.arrival = null;
+  }
+
+  /** Shows a message's arrival in the same observation as its effect, if the server did nothing else in between. */
+  #takeOverArrival(call: Call, effect: Mutable<Observation>, sent: readonly ObservedMessage[]): void {
+    const { arrival } = this.#lines.get(effect.server)!;
+    if (arrival?.call !== call) return;
+    this.#mergedArrivals.add(call.stages[arrival.stage]!);
+    call.stages[arrival.stage] = effect;
+    effect.event = { type: 'messages', received: arrival.stage === 'receivedAt' ? call.request : call.reply!, sent };
+  }
+
+  #findObstacle(from: ServerKey, to: ServerKey): string | undefined {
+    if (!this.#lines.get(to)!.isRunning) return 'the receiver was down';
+    const areSeparated = this.#sides.some((side) => side.includes(from) !== side.includes(to));
+    return areSeparated ? 'blocked by a partition' : undefined;
+  }
+}
+
+function isSaved({ term, votedFor, log }: Observation, saved: SavedState | undefined): boolean {
+  if (saved === undefined) return false;
+  const end = (log && endOf(log)) ?? saved.logEnd;
+  return (
+    term === saved.term &&
+    votedFor === saved.votedFor &&
+    end?.index === saved.logEnd?.index &&
+    end?.term === saved.logEnd?.term
+  );
+}

@@ -1,0 +1,38 @@
+/** Converts an implementation's indexes to the paper's, in which the first entry has index 1 and 0 means none. */
+import type { Index } from '../../../raft/core/types.ts';
+import type { ObservedLog } from '../../observation.ts';
+import type { Cluster, Mutable } from './cluster-builder.ts';
+
+/** Logs and applied entries need no conversion, unless there is a snapshot: both count from 1 in every lab. */
+export function convertIndexes(clusters: readonly Cluster[]): void {
+  const startsAtZero = clusters.some(({ rpcs }) =>
+    rpcs.some(({ logIndex, entries }) => logIndex === -1 && (entries?.[0]?.term ?? 0) > 0),
+  );
+  const convert = (index: Index): Index => Math.max(0, startsAtZero ? index + 1 : index);
+  for (const { observations, rpcs } of clusters) {
+    for (const rpc of rpcs) {
+      if (rpc.logIndex !== undefined) rpc.logIndex = convert(rpc.logIndex);
+      if (rpc.leaderCommit !== undefined) rpc.leaderCommit = convert(rpc.leaderCommit);
+    }
+    for (const observation of observations) {
+      const { commitIndex, nextIndex, matchIndex } = observation;
+      if (commitIndex !== undefined) observation.commitIndex = convert(commitIndex);
+      if (nextIndex !== undefined) observation.nextIndex = nextIndex.map(convert);
+      if (matchIndex !== undefined) observation.matchIndex = matchIndex.map(convert);
+    }
+    if (startsAtZero) shiftSnapshots(observations);
+  }
+}
+
+function shiftSnapshots(observations: Cluster['observations']): void {
+  const compactedLogs = new Set<Mutable<ObservedLog>>();
+  for (const { log } of observations) if (log !== undefined && log.snapshotIndex > 0) compactedLogs.add(log);
+  for (const log of compactedLogs) log.snapshotIndex++;
+  if (compactedLogs.size === 0) return;
+  // A save doesn't say whether its log had a snapshot, so the end of that log is unknown.
+  for (const observation of observations) {
+    const { event } = observation;
+    if (event?.type === 'save' && event.state)
+      observation.event = { ...event, state: { ...event.state, logEnd: undefined } };
+  }
+}

@@ -1,0 +1,246 @@
+/** Reads state lines together with event lines, which show RPCs, saves, applied entries and faults. docs/labs.md has the format. */
+import type {
+  FormatReader,
+  InputNote,
+  ObservedLog,
+  ObservedMessage,
+  ObservedRun,
+  ServerKey,
+} from '../../observation.ts';
+import { createInterner } from '../interner.ts';
+import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from '../state-lines/fields.ts';
+import { createLogReader } from '../state-lines/printed-log.ts';
+import { parsePrintedObject, PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
+import { type Cluster, ClusterBuilder, type LineSource } from './cluster-builder.ts';
+import { convertIndexes } from './indexes.ts';
+import { fieldText, readReply, readRequest } from './rpc-fields.ts';
+import { removeUntrustedState } from './untrusted-state.ts';
+
+const LINE_START = 'RAFT {';
+const MAX_SERVERS = 100;
+
+const NOTES = {
+  malformed: 'This line is truncated, mixed with other output, or not one JSON object on one line. It was skipped.',
+  badServers: `This cluster was skipped. Its "servers" must be a number or a list of names, from 1 to ${MAX_SERVERS}.`,
+  noTime: 'This line has no "time", so it was skipped.',
+  unknownServer: 'This line was skipped, because it names no server, or one that is not in the "cluster" event.',
+  unknownEvent: 'This line has no "role" and no known "event", so it was skipped.',
+  unknownRpc: 'This line was skipped, because the earlier lines of its "rpc" are missing or name other servers.',
+  incomplete: 'This line lacks a field that its event requires, so it was skipped.',
+  malformedLog:
+    'The "log" of this state line was ignored. It must list terms, and "logKept" cannot exceed the previous log.',
+};
+
+/** One parsed line. */
+interface Line {
+  readonly source: LineSource;
+  readonly fields: Fields;
+  get(key: string): PrintedValue | undefined;
+}
+
+export function createEventLineReader(): FormatReader {
+  const intern = createInterner();
+  const readFields = createFieldReader();
+  const logReader = createLogReader(intern);
+  const notes = new Map<string, InputNote>();
+  const clustersByFile = new Map<number, ClusterBuilder[]>();
+
+  const toKey = (value: PrintedValue | undefined): ServerKey | null | undefined => {
+    const name = toServerName(value);
+    return typeof name === 'string' ? intern(name) : name;
+  };
+  const toText = (value: PrintedValue | undefined): string => intern(fieldText('', value ?? ''));
+  const toFields = ({ keys, values }: PrintedObject): ObservedMessage['fields'] =>
+    keys.map((key, i) => [intern(key), intern(fieldText(key, values[i]!))]);
+
+  function toVote(cluster: ClusterBuilder, { term, votedFor }: Fields): ServerKey | null | undefined {
+    const key = toKey(votedFor);
+    return key === undefined || (key !== null && toInteger(term)! > 0 && cluster.servers.includes(key)) ? key : null;
+  }
+
+  /** A line without a log keeps the previous one. */
+  function readLog(previous: ObservedLog | undefined, { fields, get }: Line): ObservedLog | undefined {
+    if (fields.log === undefined) return previous;
+    const kept = toInteger(get('logKept')) ?? 0;
+    if (kept <= 0) return logReader.read(fields, previous);
+    const added = logReader.read({ ...fields, snapshotIndex: undefined }, undefined);
+    if (previous === undefined || added === undefined || kept > previous.length) return undefined;
+    // The arrays can grow in place, unless an earlier log has entries there.
+    const extend = <Item>(items: readonly Item[], more: readonly Item[]): Item[] => {
+      const result = items.length === kept ? (items as Item[]) : items.slice(0, kept);
+      for (const item of more) result.push(item);
+      return result;
+    };
+    const commands = previous.commands && added.commands && extend(previous.commands, added.commands);
+    return { ...previous, length: kept + added.length, terms: extend(previous.terms, added.terms), commands };
+  }
+
+  function addState(cluster: ClusterBuilder, line: Line): string | null {
+    const { source, fields, get } = line;
+    const log = readLog(cluster.logOf(source.server), line);
+    const indexes = (key: string): number[] | undefined => {
+      const list = get(key);
+      const values = Array.isArray(list) && list.length === cluster.servers.length ? list.map(toInteger) : [undefined];
+      return values.every((value) => value !== undefined) ? values : undefined;
+    };
+    const state = {
+      ...source,
+      role: toRole(fields.role),
+      term: toInteger(fields.term),
+      votedFor: toVote(cluster, fields),
+      commitIndex: toInteger(fields.commitIndex),
+      log,
+      nextIndex: indexes('nextIndex'),
+      matchIndex: indexes('matchIndex'),
+    };
+    cluster.addState(state, get('rpc') === undefined ? undefined : toText(get('rpc')));
+    return fields.log !== undefined && log === undefined ? NOTES.malformedLog : null;
+  }
+
+  function addRpcEvent(cluster: ClusterBuilder, event: string, { source, get }: Line): string | null {
+    const id = toText(get('rpc'));
+    const body = get(event === 'send' ? 'args' : 'reply');
+    if (id === '') return NOTES.incomplete;
+    if (event === 'lost') return cluster.lose(id) ? null : NOTES.unknownRpc;
+    if (event === 'receive' || event === 'return')
+      return cluster.receive(source, id, event === 'receive' ? 'receivedAt' : 'returnedAt') ? null : NOTES.unknownRpc;
+    if (!(body instanceof PrintedObject)) return NOTES.incomplete;
+    if (event === 'reply') {
+      const kind = cluster.kindOf(id);
+      return kind && cluster.reply(source, id, readReply(kind, body), toFields(body)) ? null : NOTES.unknownRpc;
+    }
+    const [to, method] = [toKey(get('to')), toText(get('method'))];
+    if (typeof to !== 'string' || !cluster.servers.includes(to)) return NOTES.unknownServer;
+    if (method === '') return NOTES.incomplete;
+    const rpc = { from: source.server, to, ...readRequest(method, body), ...NO_REPLY };
+    cluster.send(source, id, rpc, method, toFields(body));
+    return null;
+  }
+
+  /** Returns a note if the line can't be used. */
+  function addEvent(cluster: ClusterBuilder, event: PrintedValue | undefined, line: Line): string | null {
+    const { source, fields, get } = line;
+    switch (event) {
+      case 'send':
+      case 'receive':
+      case 'reply':
+      case 'return':
+      case 'lost':
+        return addRpcEvent(cluster, event, line);
+      case 'start':
+      case 'crash':
+        cluster.addEvent(source, { type: event });
+        return null;
+      case 'save': {
+        const [term, index, lastTerm] = [fields.term, get('lastLogIndex'), get('lastLogTerm')].map(toInteger);
+        const logEnd = index === undefined || lastTerm === undefined ? undefined : { index, term: lastTerm };
+        const state = term === undefined ? undefined : { term, votedFor: toVote(cluster, fields), logEnd };
+        cluster.addEvent(source, { type: 'save', state });
+        return null;
+      }
+      case 'apply': {
+        const isSnapshot = fields.index === undefined;
+        const index = toInteger(isSnapshot ? fields.snapshotIndex : fields.index);
+        if (index === undefined) return NOTES.incomplete;
+        const command = fields.command === undefined ? null : toText(fields.command);
+        cluster.addEvent(source, { type: 'apply', index, command, isSnapshot });
+        return null;
+      }
+      case 'network': {
+        const list = get('sides');
+        if (!Array.isArray(list) || !list.every(Array.isArray)) return NOTES.incomplete;
+        const sides = list.map((side: PrintedValue[]) => side.map((server) => toKey(server) ?? ''));
+        if (!sides.flat().every((server) => cluster.servers.includes(server))) return NOTES.unknownServer;
+        cluster.setSides(source, sides);
+        return null;
+      }
+      case 'blocked':
+        cluster.addEvent(source, { type: 'blocked', text: toText(get('text')) });
+        return null;
+      case 'end':
+        cluster.addEvent(source, { type: 'note', text: 'The test ends.' });
+        return null;
+      case 'stateError':
+        cluster.stateError ??= { file: source.file, line: source.line, text: toText(get('text')) };
+        return null;
+      default:
+        return NOTES.unknownEvent;
+    }
+  }
+
+  function startCluster(list: PrintedValue | undefined, file: number): string | null {
+    const count = toInteger(list) ?? 0;
+    const keys = Array.isArray(list)
+      ? list.map(toKey)
+      : Array.from({ length: count > MAX_SERVERS ? 0 : count }, (_, id) => String(id));
+    const isValid = keys.length > 0 && keys.length <= MAX_SERVERS && keys.every((key) => typeof key === 'string');
+    clustersByFile.set(file, clustersByFile.get(file) ?? []);
+    clustersByFile.get(file)!.push(new ClusterBuilder(isValid ? [...new Set(keys)] : []));
+    return isValid ? null : NOTES.badServers;
+  }
+
+  function addLine(object: PrintedObject | undefined, file: number, line: number): string | null {
+    const fields = object && readFields(object);
+    if (object === undefined || !fields) return NOTES.malformed;
+    const get = (key: string): PrintedValue | undefined => object.values[object.keys.indexOf(key)];
+    const event = get('event');
+    if (event === 'cluster') return startCluster(get('servers'), file);
+    const cluster = clustersByFile.get(file)!.at(-1)!;
+    const time = toTime(fields.time);
+    if (time === null) return NOTES.noTime;
+    // An observation needs a server, although these events belong to none.
+    const server = event === 'network' || event === 'end' ? cluster.servers[0] : toKey(fields.server);
+    if (typeof server !== 'string' || !cluster.servers.includes(server)) return NOTES.unknownServer;
+    const parsed = { source: { file, line, time, server }, fields, get };
+    return toRole(fields.role) === undefined ? addEvent(cluster, event, parsed) : addState(cluster, parsed);
+  }
+
+  return {
+    readLine(text, file, line) {
+      const start = text.indexOf(LINE_START);
+      if (start < 0) return false;
+      const hasCluster = clustersByFile.has(file);
+      if (!hasCluster && !text.includes('cluster')) return false;
+      const object = parsePrintedObject(text, start + LINE_START.length - 1)?.object;
+      if (
+        !hasCluster &&
+        (object?.values[object.keys.indexOf('event')] !== 'cluster' || !object.keys.includes('servers'))
+      )
+        return false;
+      const note = addLine(object, file, line);
+      if (note !== null)
+        notes.set(note, { file, line, text: note, ...notes.get(note), count: (notes.get(note)?.count ?? 0) + 1 });
+      return true;
+    },
+    finish() {
+      const runs = [...clustersByFile.values()].flatMap((builders) =>
+        toRuns(builders.map((builder) => builder.finish())),
+      );
+      return { runs, notes: [...notes.values()] };
+    },
+  };
+}
+
+const NO_REPLY = {
+  replyTerm: undefined,
+  isAccepted: undefined,
+  sentAt: 0,
+  receivedAt: null,
+  repliedAt: null,
+  returnedAt: null,
+};
+
+/** The clusters of one file come from the same code. */
+function toRuns(allClusters: readonly Cluster[]): ObservedRun[] {
+  const clusters = allClusters.filter(({ observations }) => observations.length > 0);
+  convertIndexes(clusters);
+  const stateProblems = removeUntrustedState(clusters);
+  return clusters.map(({ servers, observations, rpcs }) => ({
+    format: 'eventLines',
+    title: null,
+    servers: servers.map((key) => ({ key, name: key })),
+    observations,
+    rpcs,
+    stateProblems,
+  }));
+}

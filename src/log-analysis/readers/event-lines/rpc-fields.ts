@@ -1,0 +1,78 @@
+/** Finds the fields of Figure 2 in a request or a reply, under the names that implementations give them. */
+import type { EntryRun, ObservedRpc } from '../../observed-rpc.ts';
+import { toInteger } from '../state-lines/fields.ts';
+import { PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
+
+type Request = Pick<ObservedRpc, 'kind' | 'term' | 'logIndex' | 'logTerm' | 'entries' | 'leaderCommit'>;
+type Reply = Pick<ObservedRpc, 'replyTerm' | 'isAccepted'>;
+
+const TERM = /^(?:cur\w*|leaders?|candidates?|followers?|my|reply|sender|node)?_?term(?:_?id)?$/i;
+const LOG_INDEX = {
+  RequestVote: /last\w*(?:index|idx)$/i,
+  AppendEntries: /^pre\w*(?:index|idx)$/i,
+  InstallSnapshot: /(?:last|snap)\w*(?:index|idx)$/i,
+};
+const LOG_TERM = {
+  RequestVote: /last\w*term$/i,
+  AppendEntries: /^pre\w*term$/i,
+  InstallSnapshot: /(?:last|snap)\w*term$/i,
+};
+const ENTRIES = /entries|^(?:logs?|entry|entrys)$/i;
+const LEADER_COMMIT = /^(?:leaders?_?)?commit/i;
+const VOTE_GRANTED = /grant|^(?:is_?)?(?:voted?|agree\w*|accept\w*|success|ok)$/i;
+const SUCCESS = /^(?:is_?)?(?:succ\w*|accept\w*|ok)$/i;
+const PRE_VOTE = /pre_?vote/i;
+
+const valueOf = ({ keys, values }: PrintedObject, name: RegExp): PrintedValue | undefined =>
+  values[keys.findIndex((key) => name.test(key))];
+
+function kindOf(method: string, args: PrintedObject): ObservedRpc['kind'] {
+  if (PRE_VOTE.test(method) || valueOf(args, PRE_VOTE) === true) return 'other';
+  if (/vote/i.test(method)) return 'RequestVote';
+  if (/snap/i.test(method)) return 'InstallSnapshot';
+  return /append/i.test(method) ? 'AppendEntries' : 'other';
+}
+
+/** An item is a term, an object with a term, or "3x120" for 120 entries of term 3. */
+function toEntryRun(item: PrintedValue): EntryRun | undefined {
+  const [, term, count] = (typeof item === 'string' && /^(\d+)x(\d+)$/.exec(item)) || [];
+  if (count !== undefined) return { term: Number(term), count: Number(count) };
+  const singleTerm = toInteger(item instanceof PrintedObject ? valueOf(item, TERM) : item);
+  return singleTerm === undefined ? undefined : { term: singleTerm, count: 1 };
+}
+
+function toEntryRuns(value: PrintedValue | undefined): EntryRun[] | undefined {
+  if (value === null) return [];
+  const runs = Array.isArray(value) ? value.map(toEntryRun) : [undefined];
+  return runs.every((run) => run !== undefined) ? runs : undefined;
+}
+
+export function readRequest(method: string, args: PrintedObject): Request {
+  const kind = kindOf(method, args);
+  const integer = (name: RegExp | false): number | undefined => (name ? toInteger(valueOf(args, name)) : undefined);
+  return {
+    kind,
+    term: integer(TERM),
+    logIndex: integer(kind !== 'other' && LOG_INDEX[kind]),
+    logTerm: integer(kind !== 'other' && LOG_TERM[kind]),
+    entries: kind === 'AppendEntries' ? toEntryRuns(valueOf(args, ENTRIES)) : undefined,
+    leaderCommit: integer(kind === 'AppendEntries' && LEADER_COMMIT),
+  };
+}
+
+export function readReply(kind: ObservedRpc['kind'], reply: PrintedObject): Reply {
+  const verdict = valueOf(reply, kind === 'RequestVote' ? VOTE_GRANTED : SUCCESS);
+  return { replyTerm: toInteger(valueOf(reply, TERM)), isAccepted: typeof verdict === 'boolean' ? verdict : undefined };
+}
+
+function valueText(value: PrintedValue): string {
+  if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`;
+  if (!(value instanceof PrintedObject)) return String(value as string | number | boolean | null);
+  return `{${value.keys.map((key, i) => `${key}: ${valueText(value.values[i]!)}`).join(', ')}}`;
+}
+
+/** Returns a field's value as the page shows it. */
+export function fieldText(name: string, value: PrintedValue): string {
+  const runs = Array.isArray(value) && value.length > 0 && ENTRIES.test(name) ? toEntryRuns(value) : undefined;
+  return runs?.map(({ term, count }) => `${count} from term ${term}`).join(', ') ?? valueText(value);
+}

@@ -1,0 +1,111 @@
+/** Compares the printed state with the RPCs. The function that prints it was guessed or written by hand, so it can be wrong. */
+import type { LinePosition } from '../../observation.ts';
+import { lastIndexOf, termIn } from '../../observed-log.ts';
+import { coveredIndexOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
+import { createServerLabeler } from '../../server-label.ts';
+import { type ServerState, ServerStates } from '../../server-states.ts';
+import type { Cluster } from './cluster-builder.ts';
+
+export type ComparedField = 'term' | 'role' | 'votedFor' | 'log' | 'commitIndex';
+
+export interface Disagreement extends LinePosition {
+  readonly field: ComparedField;
+  /** For example, "S1 sends prevLogIndex 12, but its log ends at index 3". */
+  readonly text: string;
+}
+
+interface Tally {
+  agreements: number;
+  count: number;
+  first?: Disagreement;
+}
+
+/**
+ * Bugs in Raft also make a term, a role or a vote disagree with an RPC now and then, and a leader may send less than
+ * its commitIndex. So for these, most comparisons must disagree. Otherwise one is enough.
+ */
+const COMPARISONS = {
+  term: { field: 'term', needsMajority: true },
+  role: { field: 'role', needsMajority: true },
+  vote: { field: 'votedFor', needsMajority: true },
+  log: { field: 'log', needsMajority: false },
+  lowCommitIndex: { field: 'commitIndex', needsMajority: false },
+  highCommitIndex: { field: 'commitIndex', needsMajority: true },
+} as const;
+
+/** `problem` continues a sentence about the server, and is null if the state agrees. */
+type Compare = (comparison: keyof typeof COMPARISONS, problem: string | null) => void;
+
+export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] {
+  const tallies = new Map<keyof typeof COMPARISONS, Tally>();
+  for (const { servers, observations, rpcs } of clusters) {
+    const states = new ServerStates(observations);
+    const label = createServerLabeler(servers.map((key) => ({ key, name: key })));
+    const compareAt =
+      (position: number): Compare =>
+      (comparison, problem) => {
+        if (!tallies.has(comparison)) tallies.set(comparison, { agreements: 0, count: 0 });
+        const tally = tallies.get(comparison)!;
+        const { file, line, server } = observations[position]!;
+        tally.count++;
+        if (problem === null) tally.agreements++;
+        else tally.first ??= { file, line, field: COMPARISONS[comparison].field, text: `${label(server)} ${problem}` };
+      };
+    for (const rpc of rpcs) {
+      if (rpc.kind === 'other' || rpc.term === undefined) continue;
+      // A request can leave before the mutex is unlocked, and so before its state is printed.
+      const [before, after] = [states.before(rpc.from, rpc.sentAt), states.after(rpc.from, rpc.sentAt)];
+      if (before !== undefined) compareRequest(rpc, before, after, compareAt(rpc.sentAt));
+      if (rpc.kind !== 'RequestVote' || rpc.isAccepted !== true) continue;
+      const votes = states.during(rpc.to, rpc.receivedAt!, rpc.repliedAt!).map(({ votedFor }) => votedFor);
+      if (votes.every((vote) => vote === undefined)) continue;
+      const problem = `grants its vote to ${label(rpc.from)}, but its votedFor doesn’t say so`;
+      compareAt(rpc.repliedAt!)('vote', votes.includes(rpc.from) ? null : problem);
+    }
+  }
+  return [...tallies].flatMap(([comparison, { agreements, count, first }]) =>
+    first !== undefined && (!COMPARISONS[comparison].needsMajority || agreements * 2 < count) ? [first] : [],
+  );
+}
+
+function compareRequest(rpc: ObservedRpc, before: ServerState, after: ServerState | undefined, compare: Compare): void {
+  const { kind, term, leaderCommit } = rpc;
+  const states = [before, ...(after ? [after] : [])].filter((state) => state.term === term);
+  const shownTerm = before.term === undefined ? 'its state has no term' : `its state has term ${before.term}`;
+  compare('term', states.length > 0 ? null : `sends ${kind} in term ${term}, but ${shownTerm}`);
+  if (states.length === 0) return;
+  if (kind === 'RequestVote') return compareLastLogIndex(rpc, states, compare);
+  const leaders = states.filter(({ role }) => role === 'leader');
+  compare('role', leaders.length > 0 ? null : `sends ${kind} in term ${term}, but its state is not a leader’s`);
+  // Without a later state, the test may have ended before the change that the request shows was printed.
+  if (leaders.length === 0 || kind !== 'AppendEntries' || after?.term !== term) return;
+
+  const logProblems = leaders.map((state) => findLogProblem(rpc, state));
+  compare('log', logProblems.includes(null) ? null : logProblems[0]!);
+  const commitIndexes = leaders.flatMap(({ commitIndex }) => commitIndex ?? []);
+  if (leaderCommit === undefined || commitIndexes.length === 0) return;
+  const problem = `sends leaderCommit ${leaderCommit}, but its commitIndex is ${commitIndexes[0]}`;
+  compare('lowCommitIndex', leaderCommit > Math.max(...commitIndexes) ? problem : null);
+  compare('highCommitIndex', leaderCommit < Math.min(...commitIndexes) ? problem : null);
+}
+
+function findLogProblem(rpc: ObservedRpc, { log }: ServerState): string | null {
+  if (log === undefined || rpc.logIndex === undefined) return null;
+  const lastSent = coveredIndexOf(rpc);
+  if (lastSent > lastIndexOf(log))
+    return `sends AppendEntries up to index ${lastSent}, but its log ends at index ${lastIndexOf(log)}`;
+  for (const index of [rpc.logIndex, lastSent].filter((candidate) => candidate > 0)) {
+    const [sentTerm, ownTerm] = [termInRequest(rpc, index), termIn(log, index)];
+    if (sentTerm !== undefined && ownTerm !== null && sentTerm !== ownTerm)
+      return `sends term ${sentTerm} for index ${index}, but its log has term ${ownTerm} there`;
+  }
+  return null;
+}
+
+/** Some implementations send the length of the log, which is harmless if all servers do. */
+function compareLastLogIndex({ logIndex }: ObservedRpc, states: readonly ServerState[], compare: Compare): void {
+  const ends = states.flatMap(({ role, log }) => (log !== undefined && role === 'candidate' ? [lastIndexOf(log)] : []));
+  if (logIndex === undefined || ends.length === 0 || states[0]!.role !== 'candidate') return;
+  const agrees = ends.some((end) => logIndex === end || logIndex === end + 1);
+  compare('log', agrees ? null : `sends lastLogIndex ${logIndex}, but its log ends at index ${ends[0]}`);
+}

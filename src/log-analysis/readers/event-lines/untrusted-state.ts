@@ -1,0 +1,84 @@
+/** Removes the parts of the printed state that the RPCs contradict, so that no check accuses the Raft because of them. */
+import type { Observation, ObservedRun, ServerKey } from '../../observation.ts';
+import type { ObservedRpc } from '../../observed-rpc.ts';
+import type { Cluster } from './cluster-builder.ts';
+import { type ComparedField, findDisagreements } from './state-disagreements.ts';
+
+const ADVICE = 'With “raftarium record”, correct _raftarium/state.go and record again.';
+
+/** Returns the problems to report. */
+export function removeUntrustedState(clusters: readonly Cluster[]): NonNullable<ObservedRun['stateProblems']> {
+  const error = clusters.find(({ stateError }) => stateError !== null)?.stateError;
+  const disagreements = error ? [] : findDisagreements(clusters);
+  const isWrong = (...fields: readonly ComparedField[]): boolean =>
+    disagreements.some(({ field }) => fields.includes(field));
+  const hasNoState = Boolean(error) || isWrong('term', 'role');
+  for (const cluster of clusters) {
+    for (const observation of cluster.observations) {
+      if (hasNoState)
+        Object.assign(observation, { term: undefined, role: undefined, nextIndex: undefined, matchIndex: undefined });
+      if (hasNoState || isWrong('votedFor')) observation.votedFor = undefined;
+      if (hasNoState || isWrong('commitIndex')) observation.commitIndex = undefined;
+      if (hasNoState || isWrong('log')) observation.log = undefined;
+      const { event } = observation;
+      if (event?.type !== 'save' || event.state === undefined || !(hasNoState || isWrong('votedFor', 'log'))) continue;
+      const { term, votedFor, logEnd } = event.state;
+      const state = {
+        term,
+        votedFor: isWrong('votedFor') ? undefined : votedFor,
+        logEnd: isWrong('log') ? undefined : logEnd,
+      };
+      observation.event = { type: 'save', state: hasNoState ? undefined : state };
+    }
+    if (cluster.observations.every(({ role }) => role === undefined)) inferRoles(cluster);
+  }
+
+  const consequence = (field: ComparedField): string =>
+    hasNoState
+      ? 'Only the RPCs were checked.'
+      : `The checks that need ${field === 'log' ? 'the log' : field} were skipped.`;
+  if (error) return [{ ...error, text: `The state function failed: ${error.text}. ${consequence('term')} ${ADVICE}` }];
+  return disagreements.map(({ file, line, field, text }) => ({
+    file,
+    line,
+    text: `The state function is probably wrong about ${field === 'log' ? 'the log' : field}: ${text}. ${consequence(field)} ${ADVICE} If the function is right, the RPC is built incorrectly.`,
+  }));
+}
+
+type InferredState = Required<Pick<Observation, 'term' | 'role'>>;
+
+/** Gives each server the terms and roles that its RPCs prove. A request can be sent late, so an older term is ignored. */
+function inferRoles({ observations, rpcs }: Cluster): void {
+  const requests = new Map(rpcs.map((rpc) => [rpc.sentAt, rpc]));
+  const replies = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
+  const states = new Map<ServerKey, InferredState>();
+  observations.forEach((observation, position) => {
+    const { server, event } = observation;
+    if (event?.type === 'start') states.delete(server);
+    const known = states.get(server);
+    const [request, answered] = [requests.get(position), replies.get(position)];
+    const state = request ? stateOfSender(request, known) : answered && stateOfReceiver(answered, known);
+    const isVote =
+      answered?.kind === 'RequestVote' && answered.isAccepted === true && answered.term === (state ?? known)?.term;
+    if (state !== undefined) states.set(server, state);
+    if (state !== undefined || isVote) Object.assign(observation, states.get(server));
+    if (isVote) Object.assign(observation, { votedFor: answered.from, rpc: answered });
+    else if (state?.role === 'candidate') observation.votedFor = server;
+  });
+}
+
+function stateOfSender({ kind, term }: ObservedRpc, known: InferredState | undefined): InferredState | undefined {
+  if (kind === 'other' || term === undefined) return undefined;
+  const role = kind === 'RequestVote' ? 'candidate' : 'leader';
+  const winsElection = term === known?.term && role === 'leader' && known.role !== 'leader';
+  return term > (known?.term ?? -1) || winsElection ? { term, role } : undefined;
+}
+
+function stateOfReceiver(
+  { kind, term, isAccepted, replyTerm }: ObservedRpc,
+  known: InferredState | undefined,
+): InferredState | undefined {
+  if (kind === 'other' || term === undefined || (isAccepted !== true && replyTerm !== term)) return undefined;
+  const losesElection = term === known?.term && kind !== 'RequestVote' && known.role === 'candidate';
+  return term > (known?.term ?? -1) || losesElection ? { term, role: 'follower' } : undefined;
+}
