@@ -13,8 +13,10 @@ import { MAX_LINE_BYTES } from './input/log-file.ts';
 import type { LogInput } from './input/log-input.ts';
 import { type OpenedFile, openFiles } from './input/open-files.ts';
 import { createLineUnwrapper, unwrapLine } from './input/wrappers.ts';
-import type { FormatReader, InputNote, ObservedRun } from './observation.ts';
+import type { FormatReader, InputNote, ObservedRun, TestResult } from './observation.ts';
 import { READER_FACTORIES } from './readers/index.ts';
+import { createTestOutputReader, type TestOutput } from './test-output/reader.ts';
+import { attachTest } from './test-output/test-of-run.ts';
 import { summarizeLeaders } from './timeline/leaders.ts';
 import { orderRun } from './timeline/order.ts';
 import type { LeaderSummary, OrderedRun } from './timeline/types.ts';
@@ -36,6 +38,8 @@ export interface LogAnalysis {
   readonly files: readonly AnalyzedFile[];
   readonly runs: readonly AnalyzedRun[];
   readonly histories: readonly AnalyzedHistory[];
+  /** Every test whose outcome the input shows, with or without a run. A run's `test` is one of these objects. */
+  readonly tests: readonly TestResult[];
   /** Sorted by position. A note about a whole file has line 0. */
   readonly notes: readonly InputNote[];
   /** Whether a client history could not be checked because of an error, which one of the notes describes. */
@@ -66,6 +70,7 @@ export async function* analyzeLogs(
   const totalSize = inputs.reduce((sum, { size }) => sum + size, 0);
   const files: OpenedFile[] = [];
   const historyFiles: number[] = [];
+  const testOutputs = new Map<number, TestOutput>();
   const notes: InputNote[] = [];
   let sizeRead = 0;
   for await (const opened of openFiles(inputs)) {
@@ -77,19 +82,24 @@ export async function* analyzeLogs(
     });
     if (opened.isDamaged) notes.push(noteAt(file, 0, 'The compressed file is damaged, so its end is missing.'));
     if (opened.skipReason !== null) notes.push(noteAt(file, 0, opened.skipReason));
-    else if ((yield* readFile(opened, file, readers, notes, toProgress)).isHistory) historyFiles.push(file);
+    else {
+      const { isHistory, testOutput } = yield* readFile(opened, file, readers, notes, toProgress);
+      if (isHistory) historyFiles.push(file);
+      testOutputs.set(file, testOutput);
+    }
     sizeRead += size;
   }
 
   yield { stage: 'checking', fraction: READING_SHARE };
   // Emptying the list frees the readers' buffers for the checks.
   const results = readers.splice(0).map((reader) => reader.finish());
-  const runs = yield* analyzeRuns(results.flatMap((result) => result.runs));
+  const runs = yield* analyzeRuns(results.flatMap((result) => result.runs).map((run) => attachTest(run, testOutputs)));
   const histories = await analyzeHistories(historyFiles, files, initialValue, notes);
   return {
     files: files.map(({ input, file }) => ({ name: input.name, lineCount: file.lineCount })),
     runs,
     histories,
+    tests: [...testOutputs.values()].flatMap(({ tests }) => tests),
     notes: notes.concat(...results.map((result) => result.notes)).sort((a, b) => a.file - b.file || a.line - b.line),
     hasInvalidHistory: histories.length < historyFiles.length,
     readLines: createLineSource(files),
@@ -109,17 +119,16 @@ async function* readFile(
   readers: readonly FormatReader[],
   notes: InputNote[],
   toProgress: (fractionOfFile: number) => AnalysisProgress,
-): AsyncGenerator<AnalysisProgress, { isHistory: boolean }, void> {
+): AsyncGenerator<AnalysisProgress, { isHistory: boolean; testOutput: TestOutput }, void> {
   let hasRaftLines = false;
   let hasHistoryRecords = false;
   let hasJepsenEvents = false;
+  const testReader = createTestOutputReader(file);
   const unwrapper = createLineUnwrapper((text, line) => {
-    for (const reader of readers) {
-      if (!reader.readLine(text, file, line)) continue;
-      hasRaftLines = true;
-      return;
-    }
-    hasJepsenEvents ||= isJepsenInvocation(text);
+    const isRaftLine = readers.some((reader) => reader.readLine(text, file, line));
+    testReader.readLine(text, line, isRaftLine);
+    if (isRaftLine) hasRaftLines = true;
+    else hasJepsenEvents ||= isJepsenInvocation(text);
   });
   for await (const { firstLine, lines, next, isTruncated } of opened.file.scan()) {
     if (firstLine === 1) hasHistoryRecords = startsWithHistoryRecords(lines);
@@ -131,7 +140,7 @@ async function* readFile(
   unwrapper.flush();
   const isHistory = hasJepsenEvents || (hasHistoryRecords && !hasRaftLines);
   if (!isHistory && !hasRaftLines) notes.push(noteAt(file, 0, 'The file has no line in a known format.'));
-  return { isHistory };
+  return { isHistory, testOutput: testReader.finish() };
 }
 
 function* analyzeRuns(observedRuns: readonly ObservedRun[]): Generator<AnalysisProgress, AnalyzedRun[], void> {

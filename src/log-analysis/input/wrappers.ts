@@ -85,7 +85,7 @@ export function createLineUnwrapper(onLine: (text: string, line: number) => void
       if (lastSource !== null && output.source !== lastSource) {
         flush();
         // Go tests several packages at the same time. A marker keeps their clusters from being read as one.
-        if (output.goTest !== undefined) onLine(`=== RUN   ${output.goTest || 'Test'}`, line);
+        if (output.goTest !== undefined) onLine(output.goTest === '' ? '=== NAME' : `=== RUN   ${output.goTest}`, line);
       }
       lastSource = output.source;
       if (pendingText === '') pendingLine = line;

@@ -1,6 +1,7 @@
 /** Reads the state lines that people print from their own implementation: `RAFT {"server":0,"term":3,"role":"leader"}`. */
 import { findTimestamp } from '../../input/timestamps.ts';
 import type { FormatReader, InputNote, ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
+import { findTestMarker, type TestMarker } from '../../test-output/markers.ts';
 import { createInterner } from '../interner.ts';
 import { clampIndexes, commitsLastIndex, resolveVotes, shiftIndexes } from './conventions.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from './fields.ts';
@@ -10,7 +11,6 @@ import { parsePrintedObject, type PrintedValue } from './printed-object.ts';
 import { findRuns } from './runs/find-runs.ts';
 import type { LineSource, RunLines } from './runs/split-source.ts';
 import type { AddNote, StateLine } from './state-line.ts';
-import { findTestMarker, type TestMarker } from './test-markers.ts';
 
 const NOTES = {
   malformed:
@@ -71,14 +71,16 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     return named;
   }
 
-  function addMarker({ kind, title }: TestMarker, file: number): void {
-    const name = title && intern(title);
+  function addMarker(marker: TestMarker, file: number): void {
+    const { kind } = marker;
+    const name = marker.name && intern(marker.name);
     if (kind === 'pause') pausedTests.add(name);
     else if (kind === 'end') parallelTests.delete(name);
+    else if (kind === 'exit' || kind === 'packageEnd') parallelTests.clear();
     else if (kind === 'resume' && pausedTests.delete(name)) parallelTests.add(name);
-    else if (kind === 'resume') return;
+    else if (kind === 'verdict' || (kind === 'resume' && name !== null)) return;
     const source = linesNamed(null, file).sources.at(-1)!;
-    source.markers.push({ kind, title: name, position: source.lines.length });
+    source.markers.push({ ...marker, name, position: source.lines.length });
   }
 
   /** Returns the reason if the line can't be used. `prefix` is the text before the state line. */

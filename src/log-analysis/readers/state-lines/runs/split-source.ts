@@ -1,6 +1,6 @@
 /** Splits the state lines of one file into runs, at test markers and wherever the cluster starts over. */
+import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
-import type { TestMarker } from '../test-markers.ts';
 import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
 import { startsNewCluster } from './new-cluster.ts';
 import { clockWentBack, findRestartSign, isBeforeLoading, isEarlyState, logEndOf } from './restart-signs.ts';
@@ -73,13 +73,14 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
     movedLines.forEach(addLine);
   }
 
-  function applyMarker({ kind, title, position }: LineSource['markers'][number]): void {
-    if (kind === 'start' || kind === 'resume') startRun(title, true);
-    else if (kind === 'description' && (run.highestTerm > 0 || run.hasEnded)) startRun(title, true, lines[position]);
-    else if (kind === 'description') run.title ??= title;
-    else if (kind === 'end') {
+  function applyMarker({ kind, name, position }: LineSource['markers'][number]): void {
+    const isHeading = kind === 'description' || kind === 'heading';
+    if (kind === 'start' || kind === 'replay' || kind === 'resume') startRun(name, true);
+    else if (isHeading && (run.highestTerm > 0 || run.hasEnded)) startRun(name, true, lines[position]);
+    else if (isHeading) run.title ??= name;
+    else if (kind !== 'pause') {
       // Without `-v`, go test prints a test's name only at its end.
-      if (!run.hasEnded) run.title ??= title;
+      if (!run.hasEnded) run.title ??= name;
       run.hasEnded = true;
     }
   }

@@ -1,0 +1,101 @@
+/** Picks the lines that say why a test failed from everything that the test printed. */
+
+interface MessageFormat {
+  /** Matches the first line. If it has a group, the message starts there. */
+  readonly start: RegExp;
+  /** A `fatal` message ends its test. A `logged` one may be harmless, so the last one counts. */
+  readonly kind: 'fatal' | 'race' | 'logged' | 'raceNotice';
+  /** Returns the lines after the first that belong to the message. */
+  readonly continuation: (following: readonly string[]) => string[];
+}
+
+export interface FailureMessage {
+  readonly format: MessageFormat;
+  readonly line: number;
+  readonly firstLine: string;
+  /** The next lines of output, up to `MAX_FOLLOWING_LINES`. */
+  readonly following: string[];
+}
+
+export const MAX_FOLLOWING_LINES = 60;
+const MAX_MESSAGE_LINES = 5;
+const MAX_LINE_LENGTH = 400;
+
+const noLines = (): string[] => [];
+
+const linesWhile =
+  (pattern: RegExp) =>
+  (following: readonly string[]): string[] => {
+    const end = following.findIndex((text) => !pattern.test(text));
+    return following.slice(0, end < 0 ? undefined : end);
+  };
+
+const FRAME_POSITION = /^\s+(\S.*\.go:\d+)(?: \+0x\w+.*)?$/;
+const LIBRARY_FUNCTION = /^\s*(?:panic\(|(?:runtime|testing|sync|internal|reflect|log|fmt|encoding|time|math)[./])/;
+
+/** Returns the position of the innermost frame of a Go stack trace that is not in the standard library. */
+function findOwnFrame(trace: readonly string[]): string[] {
+  const frame = trace.find((text, i) => i > 0 && FRAME_POSITION.test(text) && !LIBRARY_FUNCTION.test(trace[i - 1]!));
+  return frame === undefined ? [] : [FRAME_POSITION.exec(frame)![1]!];
+}
+
+const findRacingAccesses = (report: readonly string[]): string[] =>
+  report
+    .flatMap((text, i) =>
+      /^(?:Previous )?(?:atomic )?(?:read|write) at /i.test(text) ? [[text, ...findOwnFrame(report.slice(i))]] : [],
+    )
+    .slice(0, 2)
+    .flat();
+
+/** The first format that matches counts. */
+const FORMATS: readonly MessageFormat[] = [
+  // Go, and the testers of MIT's course 6.5840
+  { start: /^panic: test timed out/, kind: 'fatal', continuation: noLines },
+  { start: /^(?:panic|fatal error): /, kind: 'fatal', continuation: findOwnFrame },
+  { start: /^Fatal: /, kind: 'fatal', continuation: linesWhile(/^\s+\S.*\.go:\d+$/) },
+  { start: /^[\d/:. ]*(apply error: .*)/, kind: 'fatal', continuation: noLines },
+  { start: /^WARNING: DATA RACE/, kind: 'race', continuation: findRacingAccesses },
+  { start: /^\s+testing\.go:\d+: race detected/, kind: 'raceNotice', continuation: noLines },
+  { start: /(?:^\t| {4})([\w.-]+\.go:\d+:(?: .*|$))/, kind: 'logged', continuation: linesWhile(/^(?: {8}|\t\t)/) },
+  // Rust, pytest, GoogleTest, and the exceptions of Python and Java
+  { start: /^thread '.*' .*panicked at /, kind: 'fatal', continuation: linesWhile(/^(?!note: |stack backtrace)./) },
+  { start: /^E {3}/, kind: 'fatal', continuation: linesWhile(/^E {3}/) },
+  { start: /^\S+:\d+: Failure$/, kind: 'fatal', continuation: linesWhile(/./) },
+  { start: /^ *[\w.]*(?:Error|Exception)(?::| at |$)/, kind: 'logged', continuation: noLines },
+];
+
+/** Rejects nearly all other lines faster than the formats would. */
+const HINT = /^(?:panic|fatal|Fatal|WARNING: D|thread '|E {3})|\.go:\d+:|apply error|: Failure|Error|Exception/;
+
+const RANKS: Readonly<Record<MessageFormat['kind'], number>> = { fatal: 3, logged: 2, race: 1, raceNotice: 0 };
+
+/** Returns the message that starts in the line, if any. */
+export function findFailureMessage(fullText: string, line: number): FailureMessage | null {
+  const text = fullText.slice(0, MAX_LINE_LENGTH + 1);
+  if (!HINT.test(text)) return null;
+  for (const format of FORMATS) {
+    const match = format.start.exec(text);
+    if (match !== null) return { format, line, firstLine: fullText.slice(text.indexOf(match[1] ?? '')), following: [] };
+  }
+  return null;
+}
+
+/** A line in no known format, which is the message only because the process ended after it, as with `log.Fatal`. */
+export const toLastWords = (text: string, line: number): FailureMessage => ({
+  format: { start: /^/, kind: 'fatal', continuation: noLines },
+  line,
+  firstLine: text,
+  following: [],
+});
+
+/** Whether `later` explains a failure better than the best message so far. */
+export const supersedes = (later: FailureMessage, best: FailureMessage | null): boolean =>
+  best === null ||
+  RANKS[later.format.kind] > RANKS[best.format.kind] ||
+  (later.format.kind === 'logged' && best.format.kind === 'logged');
+
+export const linesOfMessage = ({ format, firstLine, following }: FailureMessage): string[] =>
+  [firstLine, ...format.continuation(following)]
+    .slice(0, MAX_MESSAGE_LINES)
+    .map((text) => text.trim())
+    .map((text) => (text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH)}…` : text));

@@ -1,0 +1,105 @@
+/** Recognizes the lines with which test runners announce a test and give its verdict. */
+
+export type MarkerVerdict = 'passed' | 'failed' | 'skipped' | 'interrupted';
+
+export interface TestMarker {
+  /**
+   * - `start` and `end` enclose one test.
+   * - `description` comes from a test of MIT's course 6.5840, after it has started its servers.
+   * - `heading` comes before one or more tests, and no runner vouches for it.
+   * - `replay` comes before a test's captured output, which the runner prints after the test.
+   * - `pause` and `resume` switch between Go tests that run in parallel.
+   * - `verdict` says nothing about where the test's output ends.
+   * - `exit` is how a process ended, and `packageEnd` is Go's last line about it.
+   */
+  readonly kind:
+    | 'start'
+    | 'end'
+    | 'description'
+    | 'heading'
+    | 'replay'
+    | 'pause'
+    | 'resume'
+    | 'verdict'
+    | 'exit'
+    | 'packageEnd';
+  /** A verdict without a name applies only to a test that the same runner has announced. */
+  readonly runner: 'go' | 'lab' | 'other';
+  readonly name: string | null;
+  readonly verdict: MarkerVerdict | null;
+}
+
+type Pattern = readonly [TestMarker['kind'], RegExp, MarkerVerdict?];
+
+/** The first pattern that matches counts. */
+const PATTERNS: Readonly<Record<TestMarker['runner'], readonly Pattern[]>> = {
+  go: [
+    // These two can follow output that lacks its line feed.
+    ['start', /=== RUN +(?<name>\S+)/],
+    ['end', /--- (?<verdict>PASS|FAIL|SKIP): (?<name>\S+)/],
+    ['pause', /^=== PAUSE +(?<name>\S+)/],
+    ['resume', /^=== (?:CONT|NAME)(?: +(?<name>\S+)| *$)/],
+    ['exit', /^signal: (?:interrupt|terminated)$/, 'interrupted'],
+    ['exit', /^exit status \d+$|^signal: [a-z ()]+$/, 'failed'],
+    ['packageEnd', /^(?<verdict>ok|FAIL)\s+\S+\s+(?:[\d.]+s|\(cached\))/],
+  ],
+  lab: [
+    ['description', /^(?<name>Test(?: \(\w+\))?: .*?) ?\.\.\./],
+    ['end', /^ *\.\.\. Passed/, 'passed'],
+  ],
+  other: [
+    // pytest and unittest
+    ['start', /^\S+\.py::(?<name>\S+)(?: (?<verdict>PASSED|FAILED|ERROR|SKIPPED)\b)?/],
+    ['replay', /^_{3,} (?<name>\S*[Tt]est\S*) _{3,}$/],
+    ['verdict', /^(?<verdict>PASSED|FAILED|ERROR) \S+\.py::(?<name>\S+)/],
+    ['start', /^(?<name>test\w*) \([\w.]+\)(?: \.\.\.(?: (?<verdict>ok|FAIL|ERROR|skipped)\b)?|$)/],
+    ['replay', /^(?<verdict>FAIL|ERROR): (?<name>test\w*) \([\w.]+\)/],
+    // cargo test
+    ['end', /^test (?<name>\S+) \.\.\. (?<verdict>ok|FAILED|ignored)/],
+    ['start', /^test (?<name>\S+) \.\.\.(?: |$)/],
+    ['replay', /^---- (?<name>\S+) stdout ----/],
+    // A verdict that the test's output has pushed to a line of its own
+    ['end', /^(?<verdict>PASS|FAIL)$/],
+    ['verdict', /^(?<verdict>ok|PASSED|FAILED|ERROR)(?: +\[ *\d+%\])?$/],
+    // Gradle, Maven and GoogleTest
+    ['start', /^[\w.]+ > (?<name>.+) STARTED$/],
+    ['end', /^[\w.]+ > (?<name>.+) (?<verdict>PASSED|FAILED|SKIPPED)$/],
+    ['heading', /^(?:\[INFO\] )?Running (?<name>[\w.]+Tests?)$/],
+    ['end', /^(?:\[\w+\] )?Tests run: \d+, Failures: 0, Errors: 0, .*Time elapsed/, 'passed'],
+    ['end', /^(?:\[\w+\] )?Tests run: \d+, Failures: .*Time elapsed/, 'failed'],
+    ['start', /^\[ RUN +\] (?<name>\S+)/],
+    ['end', /^\[ +(?<verdict>OK|FAILED|SKIPPED) +\] (?<name>[^\s,]+).* \(\d+ ms\)$/],
+    // Headings that people write themselves, such as "=== Test 2 ===" and "Running test: persistence"
+    [
+      'heading',
+      /^[-=#*]{2,20} ?(?<name>(?:(?:begin|start|starting|running) )?test(?:.*[^-=#* ])?|(?:run|seed) #?\d+)[-=#* ]*$/i,
+    ],
+    ['heading', /^(?<name>(?:begin|start|starting|running) test\b.*|(?:test|run) #?\d+\b.*)/i],
+  ],
+};
+
+const RUNNERS = Object.keys(PATTERNS) as TestMarker['runner'][];
+
+/** Rejects nearly all other lines faster than the patterns would. */
+const HINT =
+  /^ *(?:[-_=#*]{2}|\.\.\. P|\[ |(?:\[\w+\] )?(?:run|test)|pass|fail|error|ok|exit|signal|begin|start|[\w./\\-]+(?:::| > ))/i;
+const MAX_MARKER_LENGTH = 300;
+
+export function findTestMarker(line: string): TestMarker | null {
+  const text = line.slice(0, MAX_MARKER_LENGTH);
+  if (!HINT.test(text) && !text.includes('=== ') && !text.includes('--- ')) return null;
+  for (const runner of RUNNERS) {
+    for (const [kind, pattern, verdict] of PATTERNS[runner]) {
+      const match = pattern.exec(text);
+      if (match === null) continue;
+      const { name = null, verdict: word } = match.groups ?? {};
+      return { kind, runner, name, verdict: word === undefined ? (verdict ?? null) : toVerdict(word) };
+    }
+  }
+  return null;
+}
+
+function toVerdict(word: string): MarkerVerdict {
+  if (/^(?:ok|pass)/i.test(word)) return 'passed';
+  return /^(?:fail|error)/i.test(word) ? 'failed' : 'skipped';
+}

@@ -1,0 +1,272 @@
+/** Finds the tests in a test runner's output: their names, their lines, their verdicts and why they failed. */
+import type { TestResult } from '../observation.ts';
+import { createInterner } from '../readers/interner.ts';
+import {
+  type FailureMessage,
+  findFailureMessage,
+  linesOfMessage,
+  MAX_FOLLOWING_LINES,
+  supersedes,
+  toLastWords,
+} from './failure-messages.ts';
+import { findTestMarker, type MarkerVerdict, type TestMarker } from './markers.ts';
+
+/** The lines from `firstLine` to the next section, which belong to one test or to none. */
+export interface TestSection {
+  readonly firstLine: number;
+  readonly test: TestResult | null;
+  /** Whether other tests may have printed some of the lines. */
+  readonly isShared: boolean;
+}
+
+export interface TestOutput {
+  /** In the order in which they started. Skipped tests and tests without a known outcome are left out. */
+  readonly tests: readonly TestResult[];
+  readonly sections: readonly TestSection[];
+}
+
+/** Reads one file. */
+export interface TestOutputReader {
+  /** `isRaftLine` says that the reader of a format has accepted the line. */
+  readLine(text: string, line: number, isRaftLine: boolean): void;
+  finish(): TestOutput;
+}
+
+/** The output between two tests is a `Test` too, because some runners name a test only after its output. */
+interface Test {
+  name: string | null;
+  /** The marker that announced the test. */
+  announcement: TestMarker | null;
+  verdict: MarkerVerdict | null;
+  /** The outcome if the process ended during the test. */
+  exitVerdict: MarkerVerdict | null;
+  /** The line of the verdict, or else of the announcement. */
+  line: number;
+  message: FailureMessage | null;
+  race: FailureMessage | null;
+  isParallel: boolean;
+  hasRaftLines: boolean;
+  readonly subtests: Test[];
+}
+
+const UNNAMED_TEST = 'Unnamed test';
+
+/** Other goroutines can print this many state lines between a fatal error and the end of the process. */
+const MAX_LINES_AFTER_LAST_WORDS = 10;
+
+/** The lines after a failed test's verdict that are still about that test. */
+const AFTER_VERDICT = /^(?:\s|$|panic: .*\[recovered|\[ERROR\]|[\w.]+(?:Error|Exception)\b)/;
+
+/** pytest writes the same name as `TestA::test_b` and as `TestA.test_b`. */
+const keyOf = (name: string): string => name.replaceAll('::', '.');
+
+const isRunning = ({ verdict, exitVerdict }: Test): boolean => verdict === null && exitVerdict === null;
+
+export function createTestOutputReader(file: number): TestOutputReader {
+  const intern = createInterner();
+  const tests: Test[] = [];
+  const testsByName = new Map<string, Test>();
+  const sections: { readonly firstLine: number; readonly test: Test }[] = [];
+  let current = addTest(1);
+  let justFailed: Test | null = null;
+  let openMessage: FailureMessage | null = null;
+  let lastText = '';
+  let lastTextLine = -Infinity;
+  /** Whether the output has already shown why the process ends. */
+  let isExitExplained = false;
+  switchTo(current, 1);
+
+  function addTest(line: number): Test {
+    const test: Test = {
+      name: null,
+      announcement: null,
+      verdict: null,
+      exitVerdict: null,
+      line,
+      message: null,
+      race: null,
+      isParallel: false,
+      hasRaftLines: false,
+      subtests: [],
+    };
+    tests.push(test);
+    return test;
+  }
+
+  function switchTo(test: Test, firstLine: number): void {
+    current = test;
+    sections.push({ firstLine, test });
+  }
+
+  const findTest = (name: string | null): Test | undefined =>
+    name === null ? undefined : testsByName.get(keyOf(name));
+  const findParent = (name: string): Test | undefined =>
+    name.includes('/') ? findTest(name.slice(0, name.indexOf('/'))) : undefined;
+
+  function setName(test: Test, name: string): Test {
+    test.name = intern(name);
+    testsByName.set(keyOf(test.name), test);
+    return test;
+  }
+
+  function setVerdict(test: Test, verdict: MarkerVerdict | null, line: number): void {
+    if (verdict === null) return;
+    test.verdict = verdict;
+    test.line = line;
+    if (verdict === 'failed') justFailed = test;
+    else test.message = null;
+  }
+
+  function announce(test: Test, marker: TestMarker, line: number): void {
+    setName(test, marker.name!).announcement = { ...marker, name: test.name };
+    test.line = line;
+    isExitExplained = false;
+    if (test !== current) switchTo(test, line);
+  }
+
+  function start(marker: TestMarker, line: number): void {
+    const known = findTest(marker.name);
+    announce(known !== undefined && isRunning(known) ? known : addTest(line), marker, line);
+    findParent(marker.name!)?.subtests.push(current);
+    setVerdict(current, marker.verdict, line);
+  }
+
+  function end(marker: TestMarker, line: number): void {
+    const test = findEndedTest(marker, line);
+    if (test === null) return;
+    setVerdict(test, marker.verdict, line);
+    if (test === current || findParent(current.name ?? '') === test) switchTo(addTest(line), line + 1);
+  }
+
+  function findEndedTest({ kind, runner, name }: TestMarker, line: number): Test | null {
+    if (name === null) {
+      if (current.announcement?.runner === runner && isRunning(current)) return current;
+      // After its last test, Go prints PASS or FAIL.
+      isExitExplained ||= kind === 'end' && runner === 'other' && current.announcement?.kind !== 'start';
+      return null;
+    }
+    const known = findTest(name);
+    if (known !== undefined && (known.verdict === null || kind === 'verdict')) return known;
+    // Without `-v`, Go names a subtest after its parent, and nothing shows which lines are the subtest's.
+    const parent = findParent(name);
+    if (parent?.verdict === 'failed') return parent;
+    if (kind === 'verdict' || current.announcement?.kind === 'start') return setName(addTest(line), name);
+    // The lab's tester prints "Passed" before Go fails the same test for a data race.
+    const previous = sections.at(-2)?.test;
+    const race = previous?.race ?? current.race;
+    if (current.name !== null || previous?.announcement?.runner !== 'lab' || previous.verdict !== 'passed' || !race)
+      return setName(current, name);
+    previous.race = race;
+    switchTo(addTest(line), line + 1);
+    return setName(previous, name);
+  }
+
+  function exit({ kind, verdict }: TestMarker, text: string, line: number): void {
+    // Any program can have an exit status, so only the package's line shows that an unnamed test was running.
+    if (current.name === null && kind === 'exit' && verdict === 'failed') return;
+    const hasLastWords = line - lastTextLine <= MAX_LINES_AFTER_LAST_WORDS;
+    const hasCrashed = verdict === 'failed' && !isExitExplained;
+    if (current.name === null && hasCrashed && (hasLastWords || current.message !== null)) current.name = UNNAMED_TEST;
+    if (current.name !== null && (hasCrashed || verdict !== 'failed')) {
+      current.exitVerdict = verdict;
+      current.line = line;
+      if (hasCrashed && current.message?.format.kind !== 'fatal') {
+        const isSilent = !hasLastWords || text.startsWith('signal');
+        current.message = isSilent ? toLastWords(text, line) : toLastWords(lastText, lastTextLine);
+      }
+    }
+    isExitExplained = kind === 'exit';
+    switchTo(addTest(line), line + 1);
+  }
+
+  function readMarker(marker: TestMarker, text: string, line: number): void {
+    const { kind, name, verdict } = marker;
+    justFailed = openMessage = null;
+    switch (kind) {
+      case 'start':
+        start(marker, line);
+        break;
+      case 'description':
+      case 'heading':
+        if (current.announcement?.kind === 'start' && isRunning(current)) break;
+        announce(kind === 'description' && current.name === null ? current : addTest(line), marker, line);
+        break;
+      case 'replay':
+        switchTo(findTest(name) ?? setName(addTest(line), name!), line);
+        setVerdict(current, verdict, line);
+        break;
+      case 'pause':
+        current.isParallel = true;
+        break;
+      case 'resume':
+        switchTo(findTest(name) ?? addTest(line), line);
+        break;
+      case 'end':
+      case 'verdict':
+        return end(marker, line);
+      case 'exit':
+      case 'packageEnd':
+        return exit(marker, text, line);
+    }
+    lastTextLine = -Infinity;
+  }
+
+  function readText(text: string, line: number): void {
+    if (justFailed !== null && !AFTER_VERDICT.test(text)) justFailed = null;
+    if (openMessage !== null && openMessage.following.push(text) === MAX_FOLLOWING_LINES) openMessage = null;
+    if (text !== '' && justFailed === null) [lastText, lastTextLine] = [text, line];
+    const message = findFailureMessage(text, line);
+    if (message === null) return;
+    const test = justFailed ?? current;
+    if (message.format.kind === 'race') {
+      if (test.race === null) test.race = openMessage = message;
+    } else if (supersedes(message, test.message)) test.message = openMessage = message;
+    isExitExplained ||= justFailed !== null && text.startsWith('panic');
+  }
+
+  function toResult(test: Test): TestResult | null {
+    const verdict = verdictOf(test, test === current);
+    if (test.name === null || verdict === null) return null;
+    const best = test.race !== null && supersedes(test.race, test.message) ? test.race : test.message;
+    const message = verdict === 'failed' ? best : null;
+    const onlyRepeatsSubtests =
+      !test.hasRaftLines &&
+      message === null &&
+      test.subtests.some((subtest) => verdictOf(subtest, subtest === current) === verdict);
+    if (onlyRepeatsSubtests) return null;
+    const lines = message === null ? [] : linesOfMessage(message).map(intern);
+    return { name: test.name, verdict, message: lines, file, line: message?.line ?? test.line };
+  }
+
+  return {
+    readLine(text, line, isRaftLine) {
+      // Some test runners don't end their line, so a state line can follow the marker.
+      const marker = text.startsWith('RAFT') ? null : findTestMarker(text);
+      if (marker !== null) readMarker(marker, text, line);
+      else if (!isRaftLine) readText(text, line);
+      if (!isRaftLine) return;
+      current.hasRaftLines = true;
+      justFailed = null;
+    },
+    finish() {
+      const results = new Map(tests.map((test) => [test, toResult(test)]));
+      return {
+        tests: [...results.values()].filter((result) => result !== null),
+        sections: sections.map(({ firstLine, test }) => ({
+          firstLine,
+          test: results.get(test)!,
+          isShared: test.isParallel,
+        })),
+      };
+    },
+  };
+}
+
+function verdictOf(test: Test, isLast: boolean): TestResult['verdict'] | null {
+  const verdict = test.verdict ?? test.exitVerdict;
+  if (verdict === 'skipped') return null;
+  if (verdict !== null) return verdict === 'interrupted' ? 'unfinished' : verdict;
+  if (test.announcement === null || test.announcement.kind === 'heading') return null;
+  if (test.message?.format.kind === 'fatal') return 'failed';
+  return isLast ? 'unfinished' : null;
+}
