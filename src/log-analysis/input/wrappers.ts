@@ -69,6 +69,7 @@ export function createLineUnwrapper(onLine: (text: string, line: number) => void
   let pendingText = '';
   let pendingLine = 0;
   let lastSource: string | null = null;
+  let lastGoTest = '';
   const flush = (): void => {
     if (pendingText === '') return;
     for (const text of removeTerminalCodes(pendingText).trimEnd().split(/\r?\n/)) onLine(text, pendingLine);
@@ -86,8 +87,13 @@ export function createLineUnwrapper(onLine: (text: string, line: number) => void
         flush();
         // Go tests several packages at the same time. A marker keeps their clusters from being read as one.
         if (output.goTest !== undefined) onLine(output.goTest === '' ? '=== NAME' : `=== RUN   ${output.goTest}`, line);
+      } else if (output.goTest && output.goTest !== lastGoTest && /^ {4}\S+\.go:/.test(output.text)) {
+        // The records lack the line with which `go test -v` says whose message follows.
+        flush();
+        onLine(`=== NAME  ${output.goTest}`, line);
       }
       lastSource = output.source;
+      lastGoTest = output.goTest ?? '';
       if (pendingText === '') pendingLine = line;
       pendingText += output.text;
       if (output.text.endsWith('\n') || pendingText.length > MAX_LINE_BYTES) flush();

@@ -24,6 +24,9 @@ const RACE_MESSAGE =
   'WARNING: DATA RACE|Write at 0x1 by goroutine 8:|/lab/raft.go:5|Previous read at 0x1 by goroutine 9:|/lab/raft.go:9';
 const CRASH = 'exit status 1|FAIL\tlab\t0.5s';
 
+const records = (Package: string, Test: string | undefined, output: string): string[] =>
+  expand(output).map((text) => JSON.stringify({ Action: 'output', Package, Test, Output: `${text}\n` }));
+
 describe('go test', () => {
   test.each([
     [
@@ -101,14 +104,21 @@ describe('go test', () => {
   ])('%s', async (_, output, expected) => expect(await summarize(expand(output))).toEqual(expected));
 
   test('with -json and two packages', async () => {
-    const records = (Package: string, Test: string | undefined, output: string): string[] =>
-      expand(output).map((text) => JSON.stringify({ Action: 'output', Package, Test, Output: `${text}\n` }));
     const lines = [
       ...records('a', 'A', '=== RUN   A|*'),
       ...records('b', undefined, 'FAIL\tb\t1s'),
       ...records('a', 'A', '--- PASS: A (1s)'),
     ];
     expect(await summarize(lines)).toEqual(['*A passed']);
+  });
+
+  test('with -json and the messages of parallel tests', async () => {
+    const lines = [
+      ...records('a', 'A', '=== RUN   A|=== PAUSE A'),
+      ...records('a', 'B', '=== RUN   B|=== PAUSE B'),
+      ...records('a', 'A', '    a_test.go:1: bad|--- FAIL: A (1s)'),
+    ];
+    expect(await summarize(lines)).toEqual(['A failed|a_test.go:1: bad', 'B unfinished']);
   });
 
   test('in parallel, where the lines name their tests', async () => {

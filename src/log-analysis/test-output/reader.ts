@@ -268,5 +268,5 @@ function verdictOf(test: Test, isLast: boolean): TestResult['verdict'] | null {
   if (verdict !== null) return verdict === 'interrupted' ? 'unfinished' : verdict;
   if (test.announcement === null || test.announcement.kind === 'heading') return null;
   if (test.message?.format.kind === 'fatal') return 'failed';
-  return isLast ? 'unfinished' : null;
+  return isLast || test.isParallel ? 'unfinished' : null;
 }
