@@ -52,6 +52,7 @@ const summaryOf = (...args: Parameters<typeof check>) =>
 describe('violations', () => {
   test.each([
     ['electionSafety 1,3', ['0 L3', '1 C3', '1 L3']],
+    ['electionSafety 1,3', ['1 L3 v1', '0 L2 v0', '0 L3 v-', '0 L3 v-', '0 L3 v-', '0 L3 v-', '0 L3 v-', '0 F3 v-']],
     ['leaderAppendOnly 1,2', ['0 L3 [133]', '0 L3 [13]']],
     ['logMatching 1,2', ['0 F3 [113]', '1 F3 [123]']],
     ['logMatching 1,2', ['0 F1 [11] {ab}', '1 F1 [11] {ac}']],
@@ -67,6 +68,7 @@ describe('violations', () => {
     ['termNeverDecreases 1,3', ['0 F3', '0 F4 ?', '0 F2']],
     ['commitIndexNeverDecreases 1,2', ['0 L1 c2', '0 L1 c1']],
     ['committedEntriesRemain 1,2', ['0 F1 c3 [111]', '0 F1 c3 [1]']],
+    ['committedEntriesRemain 1,2', ['0 F1 c3 [111]', '0 F1 c1 [1]']],
     ['committedEntriesRemain 1,3', ['0 F2 c2 [12]', '0 F2 c0 [12]', '0 F3 c0 [13]']],
     ['commitOnlyCurrentTerm 1,2', ['0 L4 c1 [12]', '0 L4 c2 [12]']],
   ])('reports %s in %j', (expected, lines) => expect(summaryOf(lines)).toEqual([expected]));
@@ -119,6 +121,11 @@ describe('lines that a correct implementation can print', () => {
     ['a snapshot replaces entries', ['0 L2 c3 [122]', '0 L2 c3 s2 [2]']],
     ['the term is printed before the role changes', ['1 L3', '0 L2', '0 L3', '0 F3']],
     ['the term is printed before the vote is cleared', ['0 F2 v1', '0 F3 v1', '0 F3 v-', '0 F3 v2']],
+    ['a leader prints a higher term twice', ['1 L3 v1', '0 L2 v0', '0 L3 v0', '0 L3 v-', '0 L3 v-', '0 F3 v-']],
+    ['a leader’s last line has a higher term and no vote', ['1 L3 v1', '0 L2 v0', '0 L3 v-']],
+    ['a candidate prints its old vote', ['2 F0 v-', '0 C1 v0', '2 C1 v0', '2 C1 v0', '2 C1 v2']],
+    ['a follower prints its old vote', ['2 F1 v0', '0 C2 v0', '2 F2 v0', '2 F2 v1']],
+    ['a candidate prints its old term', ['0 F1 v1 [1]', '2 F1 v0 [11]', '0 C1 v1 [1]', '0 C2 v0 [1]']],
     ['the initial values are printed before the disk is read', ['0 F2 v1 c1 [2]', '0 F0 v- c0 []', '0 F2 v1 c0 [2]']],
     [
       'the line of a vote is missing, and the log has grown',
@@ -154,6 +161,14 @@ describe('verdicts', () => {
       expect(missingIn(lines)).toMatchObject({ committedEntriesRemain: 'cannotBeChecked snapshotIndex' });
     },
   );
+
+  test.each([
+    [['0 L1 c3 [111]', '0 L1 c1 [11]'], 'snapshotIndex absolute indexes'],
+    [['0 L1 c3 [111]', '0 L1 c3 s2 [1]', '0 L1 c1 s2 [1]'], 'absolute indexes'],
+  ])('asks for absolute indexes if commitIndex counts from the snapshot: %j', (lines, missing) => {
+    expect(summaryOf(lines)).toEqual([]);
+    expect(missingIn(lines)).toMatchObject({ committedEntriesRemain: `cannotBeChecked ${missing}` });
+  });
 });
 
 describe('logs that are printed before the disk is written', () => {

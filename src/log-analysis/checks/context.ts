@@ -40,7 +40,7 @@ export interface CheckContext {
 export function createCheckContext(run: ObservedRun, report: (report: Report) => void): CheckContext {
   const { observations } = run;
   const nameOf = createServerLabeler(run.servers);
-  const ignoredLines = run.format === 'stateLines' ? findHalfUpdatedLines(observations) : new Set<number>();
+  const ignoredLines = findHalfUpdatedLines(run);
 
   function forEachLine(visit: LineVisitor): void {
     for (let position = 0; position < observations.length; position++)

@@ -1,40 +1,92 @@
 /** Finds state lines that a correct server printed in the middle of an update. They must not count as evidence. */
-import type { Observation, ServerKey } from '../observation.ts';
+import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
+import { termIn } from '../observed-log.ts';
 
-/** Two lines that are printed while one input is handled are at most this many milliseconds apart. */
+/** While a server handles one input, its lines are at most this many milliseconds apart, and repeat this often. */
 const MAX_UPDATE_DURATION = 20;
+const MAX_REPEATED_LINES = 4;
 
-/** Returns the positions of the lines. */
-export function findHalfUpdatedLines(observations: readonly Observation[]): Set<number> {
+/** A server's consecutive lines with the same term, role and vote. */
+interface Phase {
+  /** The server's last line before the phase that is not half updated. */
+  readonly previous: Observation | null;
+  readonly first: Observation;
+  last: Observation;
+  lastPosition: number;
+  /** Null if there are too many lines for one update. */
+  positions: number[] | null;
+}
+
+/** Whether a server can have printed both lines while it handled one input. */
+export const isSameUpdate = (earlier: Observation, later: Observation): boolean =>
+  earlier.time === null || later.time === null || Math.abs(later.time - earlier.time) <= MAX_UPDATE_DURATION;
+
+/** Returns the positions of the lines. The lines of other formats are not placed by hand, so they have none. */
+export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set<number> {
   const found = new Set<number>();
-  const recentLines = new Map<ServerKey, { previous: Observation | null; position: number }>();
-  observations.forEach((next, nextPosition) => {
-    const recent = recentLines.get(next.server);
-    if (recent === undefined) {
-      recentLines.set(next.server, { previous: null, position: nextPosition });
+  if (format !== 'stateLines') return found;
+  const phases = new Map<ServerKey, Phase>();
+
+  /** Returns the last line that is not half updated. */
+  function endPhase({ previous, first, last, positions }: Phase, next: Observation | null): Observation | null {
+    if (previous === null || positions === null || !isSameUpdate(first, last)) return last;
+    if (!isSteppingDown(previous, first, next) && !(next !== null && isCompletedBy(previous, first, next))) return last;
+    for (const position of positions) found.add(position);
+    return previous;
+  }
+
+  observations.forEach((next, position) => {
+    const phase = phases.get(next.server);
+    if (phase !== undefined && isInstallingSnapshot(phase.last, next)) found.add(phase.lastPosition);
+    if (phase !== undefined && isSamePhase(phase.last, next)) {
+      phase.last = next;
+      phase.lastPosition = position;
+      if (phase.positions !== null && phase.positions.push(position) > MAX_REPEATED_LINES) phase.positions = null;
       return;
     }
-    const current = observations[recent.position]!;
-    const { previous } = recent;
-    if (previous !== null && isHalfUpdated(previous, current, next)) found.add(recent.position);
-    else recent.previous = current;
-    recent.position = nextPosition;
+    const previous = phase === undefined ? null : endPhase(phase, next);
+    phases.set(next.server, { previous, first: next, last: next, lastPosition: position, positions: [position] });
   });
+  for (const phase of phases.values()) endPhase(phase, null);
   return found;
 }
 
-function isHalfUpdated(previous: Observation, current: Observation, next: Observation): boolean {
-  if (current.time !== null && next.time !== null && next.time - current.time > MAX_UPDATE_DURATION) return false;
-  return isSteppingDown(previous, current, next) || isLoadingState(previous, current, next);
+const isSamePhase = (a: Observation, b: Observation): boolean =>
+  a.term === b.term && a.role === b.role && a.votedFor === b.votedFor;
+
+/**
+ * A leader has adopted a higher term, but has not changed its role yet. It may print nothing when it does, so its next
+ * line can come much later, or never.
+ */
+function isSteppingDown(previous: Observation, current: Observation, next: Observation | null): boolean {
+  if (previous.role !== 'leader' || current.role !== 'leader' || current.term! <= previous.term!) return false;
+  if (next !== null && next.term === current.term) return next.role === 'follower';
+  // A server that had campaigned in the term would have voted for itself.
+  return previous.votedFor === previous.server && current.votedFor !== undefined && current.votedFor !== current.server;
 }
 
-/** A leader has adopted a higher term, but has not changed its role yet. */
-const isSteppingDown = (previous: Observation, current: Observation, next: Observation): boolean =>
-  previous.role === 'leader' &&
-  current.role === 'leader' &&
-  next.role === 'follower' &&
-  current.term !== previous.term &&
-  current.term === next.term;
+const isCompletedBy = (previous: Observation, current: Observation, next: Observation): boolean =>
+  isSameUpdate(current, next) &&
+  (hasOldVote(previous, current, next) ||
+    hasOldTerm(previous, current, next) ||
+    isLoadingState(previous, current, next));
+
+/** A server has entered a new term, but has not cleared or replaced its vote yet. */
+function hasOldVote(previous: Observation, current: Observation, next: Observation): boolean {
+  const { server, term, role, votedFor } = current;
+  if (typeof votedFor !== 'string' || term! <= previous.term! || next.term !== term) return false;
+  // The reader takes any vote in term 0 for no vote, so the previous line may not show the old value.
+  if (votedFor !== server && (role === 'candidate' || next.role === 'candidate')) return true;
+  return votedFor === previous.votedFor && next.votedFor !== votedFor;
+}
+
+/** A follower has become a candidate, but has not incremented its term yet. */
+const hasOldTerm = (previous: Observation, current: Observation, next: Observation): boolean =>
+  previous.role === 'follower' &&
+  current.role === 'candidate' &&
+  next.role === 'candidate' &&
+  current.term === previous.term &&
+  next.term === current.term! + 1;
 
 /** A restarted server has printed its initial values before it has read its disk. */
 const isLoadingState = (previous: Observation, current: Observation, next: Observation): boolean =>
@@ -44,3 +96,13 @@ const isLoadingState = (previous: Observation, current: Observation, next: Obser
   next.term === previous.term &&
   next.votedFor === previous.votedFor &&
   next.log?.length === previous.log?.length;
+
+/** A follower has advanced commitIndex to a snapshot's index, but still has the entries that the snapshot replaces. */
+const isInstallingSnapshot = (current: Observation, next: Observation): boolean =>
+  current.log !== undefined &&
+  next.log !== undefined &&
+  next.log.snapshotIndex > current.log.snapshotIndex &&
+  next.log.snapshotIndex === current.commitIndex &&
+  next.log.snapshotTerm !== null &&
+  next.log.snapshotTerm !== termIn(current.log, current.commitIndex) &&
+  isSameUpdate(current, next);

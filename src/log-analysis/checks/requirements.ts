@@ -1,6 +1,6 @@
 /** Determines which checks a run's lines make possible. */
 import type { LogFormat, ObservedRun } from '../observation.ts';
-import { hasUndeclaredSnapshots } from './undeclared-snapshots.ts';
+import { countsFromSnapshot, hasUndeclaredSnapshots } from './undeclared-snapshots.ts';
 
 export type Requirement = 'severalServers' | 'everyTerm' | 'votes' | 'logEnds' | 'log' | 'commitIndex';
 
@@ -24,6 +24,7 @@ export function findMissingInformation({ format, observations }: ObservedRun): P
     ...(log === undefined ? {} : { log }),
     ...(log === undefined || shown.logEnds ? {} : { logEnds: log }),
     ...(shown.commitIndex && !FORMATS_WITHOUT_COMMIT_PROGRESS.includes(format) ? {} : { commitIndex: 'commitIndex' }),
+    ...(format === 'stateLines' && countsFromSnapshot(observations) ? { commitIndex: 'absolute indexes' } : {}),
   };
 }
 

@@ -1,11 +1,12 @@
 /**
- * Detects state lines that list a compacted log without saying where it starts. Every index in such a log would be
- * misread, and the compaction would look like the loss of committed entries.
+ * Detects state lines that list a compacted log without saying where it starts, or that count from there. Every index
+ * would be misread, and the compaction would look like the loss of committed entries.
  */
 import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
 
 export function hasUndeclaredSnapshots(observations: readonly Observation[]): boolean {
   if (observations.some(({ log }) => log !== undefined && log.snapshotIndex > 0)) return false;
+  if (countsFromSnapshot(observations)) return true;
   const earlierLines = new Map<ServerKey, { log: ObservedLog; commitIndex: number; hasShrunk: boolean }>();
   for (const { server, role, log, commitIndex } of observations) {
     if (log === undefined || commitIndex === undefined) continue;
@@ -18,6 +19,29 @@ export function hasUndeclaredSnapshots(observations: readonly Observation[]): bo
       if (earlier !== undefined && hasLostOnlyItsStart(earlier.log, log)) return true;
     }
     earlierLines.set(server, { log, commitIndex, hasShrunk });
+  }
+  return false;
+}
+
+/**
+ * Whether commitIndex is a position in the compacted log, so that it falls by the number of entries that a snapshot
+ * removes. It falls by one more if the log's placeholder gets a term and then looks like an entry.
+ */
+export function countsFromSnapshot(observations: readonly Observation[]): boolean {
+  const earlierLines = new Map<ServerKey, { line: Observation; longestLog: ObservedLog }>();
+  for (const line of observations) {
+    const { server, role, term, log, commitIndex } = line;
+    if (log === undefined || commitIndex === undefined) continue;
+    const earlier = earlierLines.get(server);
+    // The log and commitIndex can change in different lines.
+    if (earlier?.line.commitIndex === commitIndex && log.length < earlier.longestLog.length) earlier.line = line;
+    else earlierLines.set(server, { line, longestLog: log });
+    if (earlier === undefined || earlier.line.term !== term || earlier.line.role !== role) continue;
+    const removedCount = earlier.longestLog.length - log.length;
+    const decrease = earlier.line.commitIndex! - commitIndex;
+    if (removedCount <= 0 || (decrease !== removedCount && decrease !== removedCount + 1)) continue;
+    // A follower that wrongly truncates its log, or restarts without it, can print the same numbers.
+    if (role === 'leader' || hasLostOnlyItsStart(earlier.longestLog, log)) return true;
   }
   return false;
 }

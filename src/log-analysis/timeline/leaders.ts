@@ -1,6 +1,7 @@
 /** Finds a run's leaders with the logged cause of each change, its votes, and the periods without a leader. */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
+import { findHalfUpdatedLines } from '../checks/half-updated-lines.ts';
 import type { Observation, ServerKey } from '../observation.ts';
 import { createChangeExplainer, type Leadership } from './change-cause.ts';
 import { findLeaderlessPeriods } from './leaderless.ts';
@@ -14,7 +15,8 @@ export const LEADERLESS_TIME_EXPLANATION =
 export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const { observations, times } = run;
   const explainChange = createChangeExplainer(run);
-  const changes = findLeaderships(observations).map((leadership, position, all): LeaderChange => {
+  const ignoredLines = findHalfUpdatedLines(run);
+  const changes = findLeaderships(observations, ignoredLines).map((leadership, position, all): LeaderChange => {
     const { server, term, observation } = leadership;
     const { file, line, server: witness } = observations[observation]!;
     const cause = explainChange(all[position - 1] ?? null, leadership);
@@ -33,10 +35,10 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const timeWithoutLeader = run.hasClock
     ? leaderlessPeriods.reduce((sum, { start, end }) => sum + end - start, 0)
     : null;
-  return { changes, votesByTerm: indexVotes(observations), leaderlessPeriods, timeWithoutLeader };
+  return { changes, votesByTerm: indexVotes(observations, ignoredLines), leaderlessPeriods, timeWithoutLeader };
 }
 
-function findLeaderships(observations: readonly Observation[]): Leadership[] {
+function findLeaderships(observations: readonly Observation[], ignoredLines: ReadonlySet<number>): Leadership[] {
   const own: Leadership[] = [];
   const termsLed = new Map<ServerKey, Set<Term | null>>();
   const leading = new Set<ServerKey>();
@@ -46,7 +48,7 @@ function findLeaderships(observations: readonly Observation[]): Leadership[] {
   }
   observations.forEach(({ server, role, term = null, event }, observation) => {
     if (event?.type === 'start' || (role && role !== 'leader')) leading.delete(server);
-    if (role !== 'leader') return;
+    if (role !== 'leader' || ignoredLines.has(observation)) return;
     const isNewTerm = addTerm(server, term);
     if (term === null ? !leading.has(server) : isNewTerm) own.push({ server, term, observation });
     leading.add(server);

@@ -6,14 +6,14 @@ import type { GrantedVote, VotesByTerm } from './types.ts';
 
 const termOfVote = ({ term, event }: Observation): Term => (event?.type === 'vote' ? event.term : term!);
 
-function findVotes(observations: readonly Observation[]): number[] {
+function findVotes(observations: readonly Observation[], ignoredLines: ReadonlySet<number>): number[] {
   const positions: number[] = [];
   const lastVotes = new Map<ServerKey, Observation>();
   observations.forEach((observation, position) => {
     const { server, term, votedFor, event } = observation;
     if (event?.type === 'vote') {
       if (event.decision === 'granted' && !event.isPreVote) positions.push(position);
-    } else if (term !== undefined && typeof votedFor === 'string') {
+    } else if (term !== undefined && typeof votedFor === 'string' && !ignoredLines.has(position)) {
       const last = lastVotes.get(server);
       if (last?.term !== term || last.votedFor !== votedFor) positions.push(position);
       lastVotes.set(server, observation);
@@ -22,9 +22,9 @@ function findVotes(observations: readonly Observation[]): number[] {
   return positions;
 }
 
-export function indexVotes(observations: readonly Observation[]): VotesByTerm {
+export function indexVotes(observations: readonly Observation[], ignoredLines: ReadonlySet<number>): VotesByTerm {
   const positions = Int32Array.from(
-    findVotes(observations).sort((a, b) => termOfVote(observations[a]!) - termOfVote(observations[b]!)),
+    findVotes(observations, ignoredLines).sort((a, b) => termOfVote(observations[a]!) - termOfVote(observations[b]!)),
   );
   const termAt = (index: number): Term => termOfVote(observations[positions[index]!]!);
   const indexAfter = (term: Term): number => firstWhere(positions.length, (index) => termAt(index) > term);

@@ -51,7 +51,7 @@ export function createLogReader(intern: Interner): LogReader {
     let snapshotIndex = Math.max(0, toInteger(fields.snapshotIndex) ?? 0);
     let snapshotTerm = toInteger(fields.snapshotTerm) ?? 0;
 
-    // No entry has term 0. After a snapshot, the placeholder usually has the snapshot's index and term.
+    // No entry has term 0. After a snapshot, the placeholder has the snapshot's index, but its term can be stale.
     let isFirstAPlaceholder = terms[0]! <= 0;
     reader.hasPlaceholder ||= isFirstAPlaceholder;
     if (firstIndex === 0) reader.startsAtZero ||= !isFirstAPlaceholder;
@@ -60,10 +60,7 @@ export function createLogReader(intern: Interner): LogReader {
       const indexBeforeEntries = isFirstAPlaceholder ? firstIndex : firstIndex - 1;
       if (indexBeforeEntries !== snapshotIndex) snapshotTerm = 0;
       snapshotIndex = Math.max(0, indexBeforeEntries);
-    } else if (reader.hasPlaceholder && snapshotIndex > 0 && terms.length > 0 && !isFirstAPlaceholder) {
-      if (snapshotTerm > 0 && snapshotTerm !== terms[0]) return undefined;
-      isFirstAPlaceholder = true;
-    }
+    } else isFirstAPlaceholder ||= reader.hasPlaceholder && snapshotIndex > 0 && terms.length > 0;
     if (isFirstAPlaceholder && snapshotTerm <= 0) snapshotTerm = terms[0]!;
 
     const start = isFirstAPlaceholder ? 1 : 0;

@@ -91,6 +91,10 @@ describe('the log', () => {
       [5, 2, [3]],
     ],
     [['"log":[{"term":2,"index":5,"command":null},{"term":3,"index":6,"command":1}]'], [5, 2, [3]]],
+    [
+      ['"log":[0,1]', '"log":[1,3],"snapshotIndex":5,"snapshotTerm":2'],
+      [5, 2, [3]],
+    ],
     [['"log":7'], undefined],
   ])('is read from %j', (fields, expected) => {
     expect(logOf(observe(...fields.map(leaderWith)).at(-1)!)).toEqual(expected);
@@ -116,13 +120,13 @@ describe('the log', () => {
   });
 });
 
-/** Expands words such as `0L3` or `0L3@50`: server 0 is leader in term 3, at 50 ms. Other lines stay as they are. */
+/** Expands words such as `0L3` or `0L3v0@50`: server 0 is leader in term 3, with its own vote, at 50 ms. Other lines stay as they are. */
 const expand = (...parts: string[]): string[] =>
   parts.flatMap((part) =>
     /^\d[FCL]/.test(part)
       ? part.split(' ').map((word) => {
-          const [, server, role, term, time] = /^(\d)(\w)(\d+)(?:@(\d+))?$/.exec(word)!;
-          return `RAFT ${JSON.stringify({ server, role, term, time })}`;
+          const [, server, role, term, vote, time] = /^(\d)(\w)(\d+)(?:v(\d))?(?:@(\d+))?$/.exec(word)!;
+          return `RAFT ${JSON.stringify({ server, role, term, vote, time })}`;
         })
       : [part],
   );
@@ -163,6 +167,30 @@ describe('runs in one file', () => {
       ['=== RUN   A', TWO_ELECTIONS, '=== RUN   B', '1L2 0F0 1F0 2F0 2C3 0C1 1F1 2F1 0L1 2C4'],
       ['A:11', 'B:7'],
     ],
+    ['a server campaigns before the others start', ['0F0 0C1 1F0 2F0 2C1 1F1 2L1'], [':7']],
+    ['a server prints its vote before its role', ['0F0 1F0 0F1v0@9 0C1v0@9 1F1v0 0L1v0'], [':6']],
+    [
+      'a server prints its role before its term',
+      ['0C1v0 1F1v0 0L1v0 1C1v0 1C2v1 1L2v1 1L2v1 1L2v1 1L2v1 1L2v1'],
+      [':10'],
+    ],
+    ['two servers print their terms before their votes', ['0C1v0 1F0 2F0 1C1v0 1C1v1 2C1v0 2C1v2 1F1'], [':8']],
+    ['an election starts before the description', ['=== RUN   A', '0F0 0C1', 'Test (3A): a ...', '1F1 0L1'], ['A:4']],
+    [
+      'elections start before the descriptions, without -v',
+      ['0F0 0C1', 'Test (3A): a ...', '0L1', '  ... Passed', '0F0 0C1', 'Test (3A): b ...', '0L1'],
+      ['Test (3A): a:3', 'Test (3A): b:3'],
+    ],
+    [
+      'a test describes several steps',
+      ['=== RUN   A', 'Test: a ...', '0L1', '... Passed', 'Test: b ...', '0L1'],
+      ['A:2'],
+    ],
+    ['a description comes before a new cluster', [ELECTION, 'Test: b ...', ELECTION], [':7', 'Test: b:7']],
+    ['a lab test restarts servers that persist nothing', ['Test (3C): a ...', ELECTION, ELECTION], ['Test (3C): a:14']],
+    ['another test builds two clusters', ['=== RUN   A', ELECTION, ELECTION], ['A:7', 'A:7']],
+    ['all terms fall within a test', ['=== RUN   A', '0F3 1F3 2F3 0F2 1F2 2F2'], ['A:6']],
+    ['a test’s process ends', ['0L1', 'FAIL\tlab\t1s', '1L1'], [':1', ':1']],
     ['tests run in parallel', ['=== PAUSE A', '=== PAUSE B', '=== CONT  A', '=== CONT  B', '0L1 1L1'], []],
     [
       'lines name their run',

@@ -1,5 +1,6 @@
 /** Compares two lines of one server, for signs that the later line is from a new cluster that uses the same names. */
 import { commandIn, lastIndexOf, termIn } from '../../../observed-log.ts';
+import { isSameUpdate } from '../../../checks/half-updated-lines.ts';
 import type { StateLine } from '../state-line.ts';
 
 /** How far to look for a server's next line. */
@@ -54,7 +55,8 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   if (isLogGone && later.term === 1 && campaignsAgain(earlier, later)) return 'clear';
   if (isLogGone && (later.term === 1 || later.term > earlier.term)) return 'likely';
   if (later.term !== 1 || earlier.term !== 1) return null;
-  const changedVote = typeof earlier.votedFor === 'string' && later.votedFor !== earlier.votedFor;
+  const votesForItself = earlier.role === 'candidate' && later.role === 'candidate' && isSameUpdate(earlier, later);
+  const changedVote = typeof earlier.votedFor === 'string' && later.votedFor !== earlier.votedFor && !votesForItself;
   return changedVote || !isLogKept || campaignsAgain(earlier, later) ? 'sameTerm' : null;
 }
 
@@ -67,11 +69,18 @@ function mayBeFromDisk(earlier: StateLine, later: StateLine): boolean {
   );
 }
 
-/** A server becomes a candidate only by entering a new term. */
+/** A server becomes a candidate only by entering a new term, but it can print its role before or after that term. */
 export const campaignsAgain = (earlier: StateLine, later: StateLine): boolean =>
   later.term === earlier.term &&
+  !changesOnlyRole(earlier, later) &&
   ((later.role === 'candidate' && earlier.role !== 'candidate') ||
     (later.role === 'leader' && earlier.role === 'follower'));
+
+const changesOnlyRole = (earlier: StateLine, later: StateLine): boolean =>
+  earlier.role === 'follower' &&
+  later.votedFor !== undefined &&
+  later.votedFor === earlier.votedFor &&
+  (later.votedFor !== later.server || isSameUpdate(earlier, later));
 
 /** Whether the line at `position` shows the initial values of a restarted server that has not read its disk yet. */
 export function isBeforeLoading(earlier: StateLine, lines: readonly StateLine[], position: number): boolean {

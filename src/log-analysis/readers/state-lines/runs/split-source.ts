@@ -1,4 +1,4 @@
-/** Splits the state lines of one file into runs, at test markers and wherever the cluster starts over. */
+/** Splits the state lines of one file into runs: at test markers, and where they leave room for it, at a new cluster. */
 import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
 import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
@@ -26,7 +26,16 @@ interface OpenRun extends SourceRun, RunProgress {
   title: string | null;
   lines: StateLine[];
   hasEnded: boolean;
+  hasLeader: boolean;
 }
+
+/**
+ * What the markers around some lines say about them.
+ *
+ * - `oneCluster`: a test of the course lab, which never builds a second cluster.
+ * - `oneTest`: any other test. It may build several clusters, for example one for each seed.
+ */
+type Enclosure = 'oneCluster' | 'oneTest' | 'none';
 
 const LATE_LINE_NOTE =
   'This state line seems to come from a server of an earlier test, so it was skipped. Don’t print after a server is killed.';
@@ -41,6 +50,7 @@ const openRun = (title: string | null, isAfterMarker: boolean): OpenRun => ({
   isAfterMarker,
   lines: [],
   hasEnded: false,
+  hasLeader: false,
   lastLines: new Map(),
   highestTerm: 0,
   highestIndex: 0,
@@ -51,11 +61,14 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
   const runs: SourceRun[] = [];
   const lateLines = createLateLineFilter(lines);
   let run = openRun(null, false);
+  let isInRunnerTest = false;
+  let isInLabTest = false;
 
   function addLine(line: StateLine): void {
     run.lines.push(line);
     const saved = line.mayBeUnsaved === true ? run.lastLines.get(line.server) : undefined;
     run.lastLines.set(line.server, saved === undefined ? line : { ...saved, time: line.time });
+    run.hasLeader ||= line.role === 'leader';
     run.highestTerm = Math.max(run.highestTerm, line.term);
     run.highestIndex = Math.max(run.highestIndex, logEndOf(line));
   }
@@ -74,30 +87,55 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
   }
 
   function applyMarker({ kind, name, position }: LineSource['markers'][number]): void {
-    const isHeading = kind === 'description' || kind === 'heading';
-    if (kind === 'start' || kind === 'replay' || kind === 'resume') startRun(name, true);
-    else if (isHeading && (run.highestTerm > 0 || run.hasEnded)) startRun(name, true, lines[position]);
-    else if (isHeading) run.title ??= name;
-    else if (kind !== 'pause') {
+    const nextLine = lines[position];
+    if (kind === 'description') {
+      const isNewTest = !isInRunnerTest && (isInLabTest || run.hasEnded);
+      if (isNewTest || (nextLine !== undefined && isStartOfCluster(position, lines.length, 'oneTest')))
+        startRun(isInRunnerTest ? run.title : name, true, nextLine);
+      run.title ??= name;
+    } else if (kind === 'heading') {
+      if (isInLabTest) return;
+      if (run.highestTerm > 0 || run.hasEnded) startRun(name, true, nextLine);
+      run.title ??= name;
+    } else if (kind === 'start' || kind === 'replay' || kind === 'resume') {
+      startRun(name, true);
+      isInRunnerTest = name !== null;
+    } else if (kind !== 'end' || name !== null || !isInRunnerTest) {
       // Without `-v`, go test prints a test's name only at its end.
       if (!run.hasEnded) run.title ??= name;
       run.hasEnded = true;
+      isInRunnerTest = false;
     }
+    isInLabTest = kind === 'description';
   }
 
-  function isStartOfCluster(position: number, end: number): boolean {
+  /** The lab's tester starts a cluster before it prints the test's description. */
+  function enclosureBefore(next: TestMarker | undefined): Enclosure {
+    if (next?.kind === 'description') return 'oneTest';
+    if (isInLabTest) return 'oneCluster';
+    return isInRunnerTest ? 'oneTest' : 'none';
+  }
+
+  function isStartOfCluster(position: number, end: number, enclosure: Enclosure): boolean {
+    if (enclosure === 'oneCluster') return false;
     const line = lines[position]!;
     const earlier = run.lastLines.get(line.server);
     if (earlier === undefined) {
       const mayBeNewCluster =
-        isEarlyState(line) && line.term < run.highestTerm && run.lastLines.size < MAX_CLUSTER_SIZE;
+        enclosure === 'none' &&
+        run.hasLeader &&
+        isEarlyState(line) &&
+        line.term < run.highestTerm &&
+        run.lastLines.size < MAX_CLUSTER_SIZE;
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
     }
-    if (findRestartSign(earlier, line) === null || isBeforeLoading(earlier, lines, position)) return false;
+    const sign = findRestartSign(earlier, line);
+    if (sign === null || (enclosure === 'oneTest' && sign !== 'clear') || isBeforeLoading(earlier, lines, position))
+      return false;
     return splitsAtEverySign || startsNewCluster(run.lastLines, lines, position, end);
   }
 
-  function readLines(start: number, end: number): void {
+  function readLines(start: number, end: number, enclosure: Enclosure): void {
     for (let position = start; position < end; position++) {
       const line = lines[position]!;
       if (run.hasEnded) {
@@ -109,7 +147,7 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
         addNote(LATE_LINE_NOTE, line.file, line.line);
         continue;
       }
-      if (isStartOfCluster(position, end)) {
+      if (isStartOfCluster(position, end, enclosure)) {
         if (run.title !== null && !splitsAtEverySign) addNote(RESTART_NOTE, line.file, line.line);
         startRun(run.title, false, splitsAtEverySign ? undefined : line);
       }
@@ -119,11 +157,11 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
 
   let position = 0;
   for (const marker of markers) {
-    readLines(position, marker.position);
+    readLines(position, marker.position, enclosureBefore(marker));
     position = marker.position;
     applyMarker(marker);
   }
-  readLines(position, lines.length);
+  readLines(position, lines.length, enclosureBefore(undefined));
   startRun(null, false);
   return runs;
 }
