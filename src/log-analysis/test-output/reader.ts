@@ -1,6 +1,5 @@
 /** Finds the tests in a test runner's output: their names, their lines, their verdicts and why they failed. */
 import type { TestResult } from '../observation.ts';
-import { createInterner } from '../readers/interner.ts';
 import {
   type FailureMessage,
   findFailureMessage,
@@ -60,10 +59,12 @@ const AFTER_VERDICT = /^(?:\s|$|panic: .*\[recovered|\[ERROR\]|[\w.]+(?:Error|Ex
 /** pytest writes the same name as `TestA::test_b` and as `TestA.test_b`. */
 const keyOf = (name: string): string => name.replaceAll('::', '.');
 
+/** A slice of a line would keep its whole chunk of the input in memory. */
+const copyText = (text: string): string => JSON.parse(JSON.stringify(text)) as string;
+
 const isRunning = ({ verdict, exitVerdict }: Test): boolean => verdict === null && exitVerdict === null;
 
 export function createTestOutputReader(file: number): TestOutputReader {
-  const intern = createInterner();
   const tests: Test[] = [];
   const testsByName = new Map<string, Test>();
   const sections: { readonly firstLine: number; readonly test: Test }[] = [];
@@ -104,7 +105,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
     name.includes('/') ? findTest(name.slice(0, name.indexOf('/'))) : undefined;
 
   function setName(test: Test, name: string): Test {
-    test.name = intern(name);
+    test.name = copyText(name);
     testsByName.set(keyOf(test.name), test);
     return test;
   }
@@ -214,7 +215,10 @@ export function createTestOutputReader(file: number): TestOutputReader {
   function readText(text: string, line: number): void {
     if (justFailed !== null && !AFTER_VERDICT.test(text)) justFailed = null;
     if (openMessage !== null && openMessage.following.push(text) === MAX_FOLLOWING_LINES) openMessage = null;
-    if (text !== '' && justFailed === null) [lastText, lastTextLine] = [text, line];
+    if (text !== '' && justFailed === null) {
+      lastText = text;
+      lastTextLine = line;
+    }
     const message = findFailureMessage(text, line);
     if (message === null) return;
     const test = justFailed ?? current;
@@ -234,7 +238,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
       message === null &&
       test.subtests.some((subtest) => verdictOf(subtest, subtest === current) === verdict);
     if (onlyRepeatsSubtests) return null;
-    const lines = message === null ? [] : linesOfMessage(message).map(intern);
+    const lines = message === null ? [] : linesOfMessage(message).map(copyText);
     return { name: test.name, verdict, message: lines, file, line: message?.line ?? test.line };
   }
 
