@@ -34,3 +34,28 @@ test('ignores a commitIndex that is printed before its snapshot replaces the log
   const { checks } = await analyzeTest('0 0 L2 v0 c2 [12]', '5 1 F2 v0 c2 [11]', '5 1 F2 v0 c2 s2:2 []');
   expect(checks.findings).toEqual([]);
 });
+
+test.each([
+  [
+    ['0 0 L1 c0 [1]', '3000 1 F1 c0 [1]', '9000 0 L1 c0 [11]'],
+    'S0 is leader in term 1. All servers have entry 1, but S0’s commitIndex stayed 0 for 6 s.',
+  ],
+  [
+    ['0 0 F1 c0 [1]', '0 1 F1 c0 [1]', '0 2 F1 c0 []', '9000 0 L2 c0 [1]'],
+    'S0 is leader in term 2. S0 and S1 have entry 1 from an earlier term, but S0’s commitIndex is 0.',
+  ],
+  [
+    ['0 0 L2 c1 [12]', '1 1 C5 c1 [11]'],
+    'S0 is leader in term 2, and S1 is a candidate in term 5. S0’s commitIndex is 1, and only S0 has entry 2.',
+  ],
+  [['0 0 L1 c1 [1]', '1 1 F1 c0 []'], 'S0 is leader in term 1. S0’s commitIndex is 1, but S1 lacks entry 1.'],
+  [['0 0 L1 c1 [1]', '1 1 F1 c0 [1]'], 'S0 is leader in term 1. S0’s commitIndex is 1, but S1 has a lower one.'],
+  [
+    ['0 0 L1 c1 [1]', '1 1 F1 c1 s1:1 []'],
+    'S0 is leader in term 1. All servers have entry 1, and S0’s commitIndex is 1.',
+  ],
+  [['0 0 C7', '1 1 C7', '2 2 F6'], 'No server is leader, and S0 and S1 are candidates in term 7.'],
+  [['0 0 L1 c3 [111]', '1 0 L1 c1 [1]'], 'S0 is leader in term 1.'],
+])('describes the last state of a failed test with %j', async (lines, expected) =>
+  expect((await analyzeTest(...lines)).lastState).toBe(expected),
+);

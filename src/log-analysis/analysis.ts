@@ -17,6 +17,7 @@ import type { FormatReader, InputNote, ObservedRun, TestResult } from './observa
 import { READER_FACTORIES } from './readers/index.ts';
 import { createTestOutputReader, type TestOutput } from './test-output/reader.ts';
 import { attachTest } from './test-output/test-of-run.ts';
+import { describeLastState } from './timeline/last-state.ts';
 import { summarizeLeaders } from './timeline/leaders.ts';
 import { orderRun } from './timeline/order.ts';
 import type { LeaderSummary, OrderedRun } from './timeline/types.ts';
@@ -26,6 +27,8 @@ export interface AnalyzedRun {
   /** The evidence refers to positions in `run.observations`. */
   readonly checks: CheckResults;
   readonly leaders: LeaderSummary;
+  /** A sentence or two about the end of the run, if its test failed or is unfinished. */
+  readonly lastState: string | null;
 }
 
 export interface AnalyzedFile {
@@ -156,7 +159,8 @@ function* analyzeRuns(observedRuns: readonly ObservedRun[]): Generator<AnalysisP
     yield finishThirdOf(run);
     const checks = checkRun(run);
     yield finishThirdOf(run);
-    runs.push({ run, checks, leaders: summarizeLeaders(run) });
+    const lastState = run.test === undefined || run.test.verdict === 'passed' ? null : describeLastState(run);
+    runs.push({ run, checks, leaders: summarizeLeaders(run), lastState });
     yield finishThirdOf(run);
   }
   return runs;

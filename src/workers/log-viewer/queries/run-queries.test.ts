@@ -22,6 +22,7 @@ function open(lines: readonly Line[], format: LogFormat = 'stateLines') {
     },
     checks: { verdicts: [], findings: [], omittedFindings: 0 },
     leaders: { changes: [], votesByTerm: new Map(), leaderlessPeriods: [], timeWithoutLeader: 0 },
+    lastState: null,
   };
   const queries = createRunQueries(() => analyzed);
   const wholeRun = { run: 0, axis: 'order', from: 0, to: lines.length, width: 800, pinned: [] } as const;

@@ -1,0 +1,136 @@
+/** Describes where a cluster stood when its test failed. It states facts, and leaves the blame to the checks. */
+import type { Index } from '../../raft/core/types.ts';
+import { formatList, plural } from '../../sim/util/english.ts';
+import { findHalfUpdatedLines } from '../checks/half-updated-lines.ts';
+import { findMissingInformation } from '../checks/requirements.ts';
+import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
+import { lastIndexOf, termIn } from '../observed-log.ts';
+import { createServerLabeler } from '../server-label.ts';
+import type { OrderedRun } from './types.ts';
+
+/** The latest value of each field. */
+interface ServerState extends Pick<Observation, 'term' | 'role' | 'commitIndex' | 'log'> {
+  readonly server: ServerKey;
+  readonly isDown: boolean;
+}
+
+const MAX_NAMED_SERVERS = 5;
+
+/** Names the servers, followed by the form of the verb that fits their number. */
+type SubjectWriter = (states: readonly ServerState[], singular: string, pluralForm: string) => string;
+
+/** Returns a sentence about the roles and one about the logs, or null if the run shows no state. */
+export function describeLastState(run: OrderedRun): string | null {
+  const states = findLastStates(run);
+  if (states.length === 0) return null;
+  const label = createServerLabeler(run.servers);
+  const subject: SubjectWriter = (some, singular, pluralForm) => {
+    const names = some.map(({ server }) => label(server));
+    const text = names.length > MAX_NAMED_SERVERS ? `${names.length} servers` : formatList(names, 'and');
+    return `${text} ${plural(names.length, singular, pluralForm)}`;
+  };
+  const byTerm = states.filter(({ isDown }) => !isDown).toSorted((a, b) => b.term! - a.term!);
+  if (byTerm.length === 0) return 'All servers are down.';
+  const leader = byTerm.find(({ role }) => role === 'leader');
+  const newest = byTerm.filter(({ term }) => term === byTerm[0]!.term);
+  const roles = describeRoles(leader, newest, states, subject);
+  const missing = findMissingInformation(run);
+  const showsLogs = missing.log === undefined && missing.commitIndex === undefined;
+  if (!showsLogs || leader?.log === undefined || leader.commitIndex === undefined) return roles;
+  return `${roles} ${describeLogs(run, leader, label(leader.server), states, subject)}`;
+}
+
+/** `newest` are the running servers with the highest term. */
+function describeRoles(
+  leader: ServerState | undefined,
+  newest: readonly ServerState[],
+  states: readonly ServerState[],
+  subject: SubjectWriter,
+): string {
+  const clauses = [
+    leader === undefined ? 'No server is leader' : `${subject([leader], 'is', 'are')} leader in term ${leader.term}`,
+  ];
+  const { term } = newest[0]!;
+  if (leader?.term !== term) {
+    const candidates = newest.filter(({ role }) => role === 'candidate');
+    const servers =
+      candidates.length > 0 ? subject(candidates, 'is a candidate', 'are candidates') : subject(newest, 'is', 'are');
+    clauses.push(`${servers} in term ${term}`);
+  }
+  const down = states.filter(({ isDown }) => isDown);
+  if (down.length > 0) clauses.push(subject(down, 'is down', 'are down'));
+  const last = clauses.pop()!;
+  return clauses.length === 0 ? `${last}.` : `${clauses.join(', ')}, and ${last}.`;
+}
+
+function describeLogs(
+  run: OrderedRun,
+  leader: ServerState,
+  leaderName: string,
+  states: readonly ServerState[],
+  subject: SubjectWriter,
+): string {
+  const [log, commitIndex] = [leader.log!, leader.commitIndex!];
+  const lastIndex = lastIndexOf(log);
+  if (lastIndex === 0) return `${leaderName}’s log is empty.`;
+  const nameHolders = (holders: readonly ServerState[]): string =>
+    holders.length === run.servers.length ? 'All servers have' : subject(holders, 'has', 'have');
+  const leaderCommit = `${leaderName}’s commitIndex`;
+  if (commitIndex < lastIndex) {
+    const index = commitIndex + 1;
+    const holders = states.filter((state) => hasEntry(state.log, log, index));
+    const entry = `entry ${index}${(termIn(log, index) ?? Infinity) < leader.term! ? ' from an earlier term' : ''}`;
+    if (holders.length * 2 <= run.servers.length)
+      return `${leaderCommit} is ${commitIndex}, and only ${subject(holders, 'has', 'have')} ${entry}.`;
+    const seconds = Math.round(measureWait(run, leader, holders, index) / 1000);
+    return `${nameHolders(holders)} ${entry}, but ${leaderCommit} ${seconds > 0 ? `stayed ${commitIndex} for ${seconds} s` : `is ${commitIndex}`}.`;
+  }
+  const lacking = states.filter((state) => !hasEntry(state.log, log, lastIndex));
+  if (lacking.length > 0)
+    return `${leaderCommit} is ${commitIndex}, but ${subject(lacking, 'lacks', 'lack')} entry ${lastIndex}.`;
+  const unaware = states.filter((state) => state.commitIndex! < commitIndex);
+  if (unaware.length > 0)
+    return `${leaderCommit} is ${commitIndex}, but ${subject(unaware, 'has', 'have')} a lower one.`;
+  return `${nameHolders(states)} entry ${lastIndex}, and ${leaderCommit} is ${commitIndex}.`;
+}
+
+function findLastStates(run: OrderedRun): ServerState[] {
+  const ignoredLines = findHalfUpdatedLines(run);
+  const states = new Map<ServerKey, ServerState>();
+  run.observations.forEach(({ server, term, role, commitIndex, log, event }, position) => {
+    if (ignoredLines.has(position)) return;
+    const last = states.get(server);
+    states.set(server, {
+      server,
+      term: term ?? last?.term,
+      role: role ?? last?.role,
+      commitIndex: commitIndex ?? last?.commitIndex,
+      log: log ?? last?.log,
+      isDown: event?.type === 'crash' || event?.type === 'stop' || (last?.isDown === true && event?.type !== 'start'),
+    });
+  });
+  return run.servers.flatMap(({ key }) => states.get(key) ?? []).filter(({ term }) => term !== undefined);
+}
+
+/** An entry in a snapshot is committed, so it counts as the leader's. */
+function hasEntry(log: ObservedLog | undefined, leaderLog: ObservedLog, index: Index): boolean {
+  if (log === undefined || index > lastIndexOf(log)) return false;
+  const [term, leaderTerm] = [termIn(log, index), termIn(leaderLog, index)];
+  return term === null || leaderTerm === null || term === leaderTerm;
+}
+
+/** Returns for how many milliseconds the holders have had the entry while the leader has led with its commitIndex. */
+function measureWait(run: OrderedRun, leader: ServerState, holders: readonly ServerState[], index: Index): number {
+  if (!run.hasClock) return 0;
+  const starts = new Map<ServerKey, number>();
+  run.observations.forEach(({ server, term, role, commitIndex, log }, position) => {
+    if (log === undefined) return;
+    const isWaiting =
+      hasEntry(log, leader.log!, index) &&
+      (server !== leader.server || (term === leader.term && role === 'leader' && commitIndex === leader.commitIndex));
+    if (!isWaiting) starts.delete(server);
+    else if (!starts.has(server)) starts.set(server, run.times[position]!);
+  });
+  const end = run.times.at(-1)!;
+  return end - holders.reduce((latest, { server }) => Math.max(latest, starts.get(server) ?? end), 0);
+}
