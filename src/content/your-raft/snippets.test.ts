@@ -12,27 +12,31 @@ interface Program {
   readonly file: string;
   /** The arguments for the toolchain. */
   readonly args: readonly string[];
+  readonly otherFiles?: Readonly<Record<string, string>>;
   /** The program that the toolchain compiles, if it doesn't run the source itself. */
   readonly executable?: string;
-  /** Prints the state of a new follower, and then that of the leader in the example. */
+  /** Prints the state of a new follower, and then that of the leader in the example, in Go also after a snapshot. */
   readonly source: (snippet: string) => string;
 }
 
 const PROGRAMS: Readonly<Record<SnippetLanguage, Program>> = {
   go: {
     file: 'main.go',
-    args: ['run', 'main.go'],
+    args: ['run', '.'],
+    // Older editions of the course lab have this version, which lacks `any`.
+    otherFiles: { 'go.mod': 'module lab\n\ngo 1.15\n' },
     source: (snippet) => `package main
 import ("encoding/json"; "fmt"; "time")
 type Role int
 func (role Role) String() string { return []string{"Follower", "Candidate", "Leader"}[role] }
 type Entry struct { Term int }
-type Raft struct { me, currentTerm int; role Role; votedFor, commitIndex int; log []Entry }
+type Raft struct { me, currentTerm int; role Role; votedFor, commitIndex int; log []Entry; lastIncludedIndex, lastIncludedTerm int }
 func (rf *Raft) killed() bool { return false }
 ${snippet}
 func main() {
-  (&Raft{0, 0, 0, -1, 0, []Entry{{0}}}).printState()
-  (&Raft{0, 3, 2, 0, 2, []Entry{{0}, {1}, {1}, {2}}}).printState()
+  (&Raft{0, 0, 0, -1, 0, []Entry{{0}}, 0, 0}).printState()
+  (&Raft{0, 3, 2, 0, 2, []Entry{{0}, {1}, {1}, {2}}, 0, 0}).printState()
+  (&Raft{0, 3, 2, 0, 2, []Entry{{1}, {2}}, 2, 1}).printState()
 }`,
   },
   python: {
@@ -82,10 +86,11 @@ fn main() {
 /** The timeout leaves time to install a toolchain. */
 test.for(STATE_LINE_SNIPPETS)('the $label snippet prints state lines', { timeout: 600_000 }, (snippet, context) => {
   const toolchain = requireToolchain(snippet.language, context);
-  const { file, args, executable, source } = PROGRAMS[snippet.language];
+  const { file, args, otherFiles = {}, executable, source } = PROGRAMS[snippet.language];
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-snippet-'));
   context.onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, file), source(snippet.code));
+  for (const [name, text] of Object.entries({ ...otherFiles, [file]: source(snippet.code) }))
+    writeFileSync(join(folder, name), text);
   let output = execFileSync(toolchain, args, { cwd: folder, encoding: 'utf8' });
   if (executable !== undefined) output = execFileSync(join(folder, executable), { encoding: 'utf8' });
 
@@ -95,5 +100,6 @@ test.for(STATE_LINE_SNIPPETS)('the $label snippet prints state lines', { timeout
   expect(runs[0]!.observations).toMatchObject([
     { server: '0', term: 0, role: 'follower', votedFor: null, commitIndex: 0, log: { length: 0 } },
     { ...example, line: 2, time: expect.any(Number) },
+    ...(snippet.language === 'go' ? [{ log: { snapshotIndex: 2, snapshotTerm: 1, length: 1, terms: [2] } }] : []),
   ]);
 });

@@ -18,10 +18,13 @@ func (rf *Raft) printState() {
     for _, entry := range rf.log {
         terms = append(terms, entry.Term)
     }
-    line, _ := json.Marshal(map[string]any{
-        "time": time.Now().UnixMilli(), "server": rf.me,
+    line, _ := json.Marshal(map[string]interface{}{
+        "time": time.Now().UnixNano() / 1e6, "server": rf.me,
         "term": rf.currentTerm, "role": rf.role.String(),
         "votedFor": rf.votedFor, "commitIndex": rf.commitIndex, "log": terms,
+        // Leave these two out until you have snapshots.
+        "snapshotIndex": rf.lastIncludedIndex,
+        "snapshotTerm": rf.lastIncludedTerm,
     })
     fmt.Println("RAFT", string(line))
 }`;
