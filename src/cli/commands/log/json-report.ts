@@ -4,7 +4,7 @@ import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { CheckVerdict, Finding } from '../../../log-analysis/checks/types.ts';
 import type { AnalyzedHistory } from '../../../log-analysis/input/histories.ts';
-import type { LinePosition, ServerKey } from '../../../log-analysis/observation.ts';
+import type { LinePosition, ServerKey, TestResult } from '../../../log-analysis/observation.ts';
 import { mapLazily, printJson } from './json-printer.ts';
 import { cite, type ReportContext } from './report-context.ts';
 
@@ -13,12 +13,20 @@ export function printJsonReport({ analysis, pageUrl, print }: ReportContext, err
     'run' in item ? reportRun(analysis, item, pageUrl) : reportHistory(analysis, item),
   );
   const notes = analysis.notes.map((note) => ({ line: cite(analysis, note), text: note.text, count: note.count }));
-  printJson({ runs, notes, error }, print);
+  const tests = mapLazily(analysis.tests, (test) => reportTest(analysis, test));
+  printJson({ runs, tests, notes, error }, print);
 }
+
+const reportTest = (analysis: LogAnalysis, test: TestResult): object => ({
+  name: test.name,
+  verdict: test.verdict,
+  message: test.message,
+  line: cite(analysis, test),
+});
 
 const roundMillis = (time: number): number => Math.round(time * 1000) / 1000;
 
-function reportRun(analysis: LogAnalysis, { run, checks, leaders }: AnalyzedRun, pageUrl: string): object {
+function reportRun(analysis: LogAnalysis, { run, checks, leaders, lastState }: AnalyzedRun, pageUrl: string): object {
   const names = new Map(run.servers.map(({ key, name }) => [key, name]));
   const nameOf = (server: ServerKey): string => names.get(server) ?? server;
   const citeAll = (lines: readonly LinePosition[]): string[] => [...new Set(lines.map((line) => cite(analysis, line)))];
@@ -42,6 +50,9 @@ function reportRun(analysis: LogAnalysis, { run, checks, leaders }: AnalyzedRun,
   return {
     format: run.format,
     title: run.title,
+    test: run.test === undefined ? null : reportTest(analysis, run.test),
+    lastState,
+    stateProblems: (run.stateProblems ?? []).map((problem) => ({ line: cite(analysis, problem), text: problem.text })),
     servers: run.servers.map(({ name }) => name),
     serverIds: run.servers.map(({ key }) => key),
     leaders: mapLazily(leaders.changes, (change) => ({
@@ -54,7 +65,8 @@ function reportRun(analysis: LogAnalysis, { run, checks, leaders }: AnalyzedRun,
       cause: { type: change.cause.type, text: change.cause.text, lines: citeAll(change.cause.lines) },
     })),
     violations: checks.findings.filter(({ isProven }) => isProven).map(reportFinding),
-    warnings: checks.findings.filter(({ isProven }) => !isProven).map(reportFinding),
+    stalls: checks.findings.filter(({ isStall }) => isStall).map(reportFinding),
+    warnings: checks.findings.filter(({ isProven, isStall }) => !isProven && !isStall).map(reportFinding),
     omittedFindings: checks.omittedFindings,
     verdicts: checks.verdicts.map(({ check, verdict, missing }) => ({ property: check, verdict, missing })),
     votes: reportVotes(),

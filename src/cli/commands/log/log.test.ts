@@ -2,8 +2,11 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { STATE_LINE_EXAMPLE } from '../../../content/your-raft/snippets.ts';
+import { analyzeLines } from '../../../log-analysis/testing/analyze-lines.ts';
 import { callCli, createTempFolder, type TempFolder } from '../../testing/session.ts';
 import { mapLazily, printJson } from './json-printer.ts';
+import { printJsonReport } from './json-report.ts';
+import { printReport } from './text-report.ts';
 
 let folder: TempFolder;
 beforeAll(() => void (folder = createTempFolder()));
@@ -61,6 +64,74 @@ describe('Raft logs', () => {
     const path = writeLines('controls.log', `\u0007\u202e${leaderLine('a', 1)}`, leaderLine('b', 1));
     expect((await callCli('log', path)).out).toContain(String.raw`\u0007\u202eRAFT`);
     expect(await callWithJson('no\n\u202efile')).toMatchObject({ code: 2, error: 'File not found: “no\n\u202efile”.' });
+  });
+});
+
+describe('test results', () => {
+  const goTest = (name: string, verdict: string, ...lines: string[]): string[] => [
+    `=== RUN   ${name}`,
+    ...lines,
+    `--- ${verdict}: ${name} (1s)`,
+  ];
+  const passing = goTest('TestA', 'PASS', leaderLine(0, 1));
+
+  test('lead the report, and don’t change the exit code', async () => {
+    const path = writeLines('failed.log', ...passing, ...goTest('TestB', 'FAIL', leaderLine(1, 2), '    b.go:7: slow'));
+    const { code, out } = await callCli('log', path);
+    const lines = out.split('\n');
+    expect(code).toBe(0);
+    expect(lines.slice(0, 3)).toEqual([
+      `FAILED: TestB (${path}:6)`,
+      '  b.go:7: slow',
+      '  Last state: S1 is leader in term 2.',
+    ]);
+    expect(lines.filter((line) => line.includes('TestA') || line.includes('S0'))).toEqual([
+      `Run 1 of 2, TestA (state lines, from ${path}:2): passed, 1 leader, no violation found`,
+    ]);
+    expect(lines.at(-1)).toBe('TestB failed. The log doesn’t prove a violation that would explain why.');
+    const failed = { name: 'TestB', verdict: 'failed', message: ['b.go:7: slow'], line: `${path}:6` };
+    expect(await callWithJson(path)).toMatchObject({
+      runs: [{ lastState: null }, { test: failed, lastState: 'S1 is leader in term 2.' }],
+      tests: [{ verdict: 'passed' }, failed],
+    });
+  });
+
+  test('are all named, and don’t hide a violation in a test that passed', async () => {
+    const failures = [1, 2, 3, 4].flatMap((i) => goTest(`Test${i}`, 'FAIL', `    b.go:${i}: slow`));
+    const violating = goTest('TestA', 'PASS', leaderLine(0, 1), leaderLine(1, 1));
+    const { code, out } = await callCli('log', writeLines('many.log', ...violating, ...failures, '=== RUN   TestC'));
+    expect(code).toBe(1);
+    expect(out).toMatch(/FAILED: Test4 .*: b\.go:4: slow\nUNFINISHED: TestC [^]*VIOLATION[^]*Leaders:/);
+    expect(out.split('\n').at(-1)).toBe('4 tests failed. TestC did not finish. Found a violation.');
+  });
+
+  test('are reported without state lines too', async () => {
+    const path = writeLines('no-states.log', ...goTest('TestB', 'FAIL'));
+    expect(await callCli('log', path)).toMatchObject({ code: 2, out: `FAILED: TestB (${path}:2)\n\nTestB failed.` });
+  });
+
+  test('come with stalls, and with each state problem once', async () => {
+    const failing = goTest('TestB', 'FAIL', leaderLine(0, 1), leaderLine(1, 1));
+    const analysis = await analyzeLines([...failing, ...failing]);
+    const runs = analysis.runs.map(({ run, checks, ...others }) => ({
+      ...others,
+      run: { ...run, stateProblems: [{ file: 0, line: 2, text: 'The term is wrong.' }] },
+      checks: { ...checks, findings: [{ ...checks.findings[0]!, isProven: false, isStall: true as const }] },
+    }));
+    const lines: string[] = [];
+    const context = {
+      analysis: { ...analysis, runs },
+      pageUrl: '',
+      showsAll: false,
+      print: (line: string) => void lines.push(line),
+    };
+    await printReport(context);
+    const headings = lines.flatMap((line) => /^[A-Z ]{4,}:|The term is wrong/.exec(line) ?? []);
+    expect(headings).toEqual(['FAILED:', 'STATE PROBLEM:', 'The term is wrong', 'STALL:', 'FAILED:', 'STALL:']);
+    expect(lines.at(-1)).toMatch(/^2 tests failed\. Found a stall in 2 of 2 runs.* Some checks were off/);
+    printJsonReport(context, undefined);
+    const run = { stalls: [{}], warnings: [], stateProblems: [{ line: 'test.log:2', text: 'The term is wrong.' }] };
+    expect(JSON.parse(lines.at(-1)!)).toMatchObject({ runs: [run, run] });
   });
 });
 

@@ -1,14 +1,12 @@
 /** `log`: reads the logs of a Raft cluster, lists its leaders and checks its safety. */
 import { STATE_LINE_EXAMPLE, STATE_LINE_SNIPPETS } from '../../../content/your-raft/snippets.ts';
 import { unknownNameMessage } from '../../../formats/scenario/values/suggestions.ts';
-import { analyzeLogs, type LogAnalysis } from '../../../log-analysis/analysis.ts';
 import { MAX_INPUT_BYTES, UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
 import { formatList } from '../../../sim/util/english.ts';
 import { DEFAULT_PAGE_URL, readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
-import { openInputs } from './files.ts';
-import { printJsonReport } from './json-report.ts';
-import { countViolatedRuns, describeNotes, printReport } from './text-report.ts';
+import { isEmpty, reportFiles } from './report-files.ts';
+import { countViolatedRuns } from './text-report.ts';
 
 const SNIPPET_LANGUAGES = STATE_LINE_SNIPPETS.map(({ language }) => language);
 
@@ -37,10 +35,10 @@ Options:
 
 Examples:
   raftarium log infra1.log infra2.log infra3.log
-  go test -v -run 3C | raftarium log -
+  go test -v -run 3C 2>&1 | raftarium log -
 
 Exit codes:
-  0   No violation found
+  0   No violation found, even if the log shows a failed test
   1   A safety property or a rule is violated
   2   The input is unreadable`;
 
@@ -49,7 +47,7 @@ export async function logCommand(args: readonly string[], terminal: Terminal): P
     return await analyzeAndReport(args, terminal);
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof UnreadableInputError)) throw error;
-    if (args.includes('--json')) terminal.out(JSON.stringify({ runs: [], notes: [], error: error.message }));
+    if (args.includes('--json')) terminal.out(JSON.stringify({ runs: [], tests: [], notes: [], error: error.message }));
     throw error instanceof UsageError ? error : new UsageError(error.message);
   }
 }
@@ -66,45 +64,15 @@ async function analyzeAndReport(args: readonly string[], terminal: Terminal): Pr
     return 0;
   }
   if (names.length === 0) throw new UsageError('The log command requires at least one file, or - for standard input.');
-  const analysis = await analyze(names, values['initial'] ?? null, terminal);
-  const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
-  const showsAll = flags.has('all');
-  const context = { analysis, pageUrl, showsAll, print: (line: string) => terminal.out(line) };
-  const isEmpty = analysis.runs.length + analysis.histories.length === 0;
-  const error = findError(analysis, isEmpty);
-
-  if (flags.has('json')) printJsonReport(context, error);
-  else if (!isEmpty) await printReport(context);
-  if (!flags.has('json') || error !== undefined)
-    for (const line of describeNotes(analysis, showsAll)) terminal.err(line);
-  if (error !== undefined) terminal.err(error);
-  if (isEmpty && !analysis.hasInvalidHistory) for (const line of explainStateLines()) terminal.err(line);
+  const analysis = await reportFiles(names, terminal, {
+    printsJson: flags.has('json'),
+    showsAll: flags.has('all'),
+    pageUrl: values['page'],
+    initialValue: values['initial'],
+  });
+  if (isEmpty(analysis) && !analysis.hasInvalidHistory) for (const line of explainStateLines()) terminal.err(line);
   if (countViolatedRuns(analysis) > 0) return 1;
-  return error === undefined ? 0 : 2;
-}
-
-async function analyze(
-  names: readonly string[],
-  initialValue: string | null,
-  terminal: Terminal,
-): Promise<LogAnalysis> {
-  const steps = analyzeLogs(await openInputs(names), initialValue);
-  let step = await steps.next();
-  for (let shownText = ''; step.done !== true; step = await steps.next()) {
-    const { stage, fraction } = step.value;
-    const text = `${stage === 'reading' ? 'Reading' : 'Checking'}: ${Math.floor(fraction * 100)}%`;
-    if (text !== shownText) terminal.progress(text);
-    shownText = text;
-  }
-  terminal.progress('');
-  return step.value;
-}
-
-function findError({ hasInvalidHistory }: LogAnalysis, isEmpty: boolean): string | undefined {
-  if (hasInvalidHistory) return 'A client history could not be checked.';
-  return isEmpty
-    ? 'Nothing was recognized: the input has no state lines, no Raft events from etcd or hashicorp/raft, and no client history.'
-    : undefined;
+  return isEmpty(analysis) || analysis.hasInvalidHistory ? 2 : 0;
 }
 
 const explainStateLines = (): string[] => [

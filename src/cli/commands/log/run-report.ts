@@ -1,7 +1,7 @@
-/** The text report of one run: its leaders, verdicts and findings. */
+/** The text report of one run: its findings, leaders and verdicts. */
 import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
-import type { CheckVerdict, Evidence, Finding } from '../../../log-analysis/checks/types.ts';
+import type { CheckResults, CheckVerdict, Evidence, Finding } from '../../../log-analysis/checks/types.ts';
 import { createServerLabeler } from '../../../log-analysis/server-label.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 import { formatCount, formatDuration } from '../../../narration/core/numbers.ts';
@@ -16,6 +16,11 @@ const MAX_QUOTED_LENGTH = 400;
 export const countOf = (count: number, noun: string): string =>
   `${formatCount(count)} ${plural(count, noun, `${noun}s`)}`;
 
+export function kindOf({ isProven, isStall }: Finding): string {
+  if (isProven) return 'VIOLATION';
+  return isStall === true ? 'STALL' : 'Warning (not proven)';
+}
+
 export async function printRun(context: ReportContext, analyzed: AnalyzedRun): Promise<void> {
   const { print, showsAll } = context;
   const { run, checks, leaders } = analyzed;
@@ -24,21 +29,26 @@ export async function printRun(context: ReportContext, analyzed: AnalyzedRun): P
   const otherCount = run.servers.length - servers.length;
   print(`Servers: ${servers.join(', ')}${otherCount > 0 ? ` and ${formatCount(otherCount)} more` : ''}`);
   for (const note of run.clockNotes) print(note);
+  await printFindings(context, checks);
   printLeaderChanges(context, analyzed);
   if (leaders.timeWithoutLeader !== null && leaders.leaderlessPeriods.length > 0)
     print(
       `Time without a leader: at least ${formatDuration(leaders.timeWithoutLeader * 1000)}, in ${countOf(leaders.leaderlessPeriods.length, 'period')}`,
     );
   printVerdicts(context, checks.verdicts);
+}
 
+async function printFindings(context: ReportContext, checks: CheckResults): Promise<void> {
+  const { print, showsAll } = context;
   const findings = checks.findings.slice(0, showsAll ? Infinity : MAX_FINDINGS);
   for (const finding of findings) await printFinding(context, finding);
   const hiddenCount = checks.findings.length - findings.length + checks.omittedFindings;
+  if (findings.length > 0) print('');
   if (hiddenCount === 0) return;
-  print('');
   print(
     `Not shown: ${countOf(hiddenCount, 'more finding')}.${findings.length < checks.findings.length ? ' Use --all for a longer list.' : ''}`,
   );
+  print('');
 }
 
 function printLeaderChanges({ analysis, print, showsAll }: ReportContext, { run, leaders }: AnalyzedRun): void {
@@ -88,9 +98,9 @@ function headingOf({ verdict, missing }: CheckVerdict): string {
 
 async function printFinding(context: ReportContext, finding: Finding): Promise<void> {
   const { print, pageUrl } = context;
-  const { isProven, headline, label, section, statement, evidence, cause, advice, lesson } = finding;
+  const { headline, label, section, statement, evidence, cause, advice, lesson } = finding;
   print('');
-  print(`${isProven ? 'VIOLATION' : 'Warning (not proven)'}: ${headline}`);
+  print(`${kindOf(finding)}: ${headline}`);
   print(`  ${label}${section === '' ? '' : ` (${section})`}: ${statement}`);
   await printEvidence(context, evidence);
   if (cause !== null) {

@@ -1,9 +1,10 @@
 /** The text that `log` prints. It stays short for any input, unless the user asks for everything. */
 import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
-import type { LogFormat } from '../../../log-analysis/observation.ts';
+import type { LogFormat, TestResult } from '../../../log-analysis/observation.ts';
+import { formatList } from '../../../sim/util/english.ts';
 import { describeVerdict } from '../history.ts';
 import { cite, type ReportContext } from './report-context.ts';
-import { countOf, printRun } from './run-report.ts';
+import { countOf, kindOf, printRun } from './run-report.ts';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: 'state lines',
@@ -17,6 +18,7 @@ const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
 const MAX_DETAILED_RUNS = 3;
 const MAX_SUMMARIZED_RUNS = 30;
 const MAX_NOTES = 10;
+const MAX_STATE_PROBLEMS = 10;
 
 const isViolated = ({ checks }: AnalyzedRun): boolean => checks.findings.some(({ isProven }) => isProven);
 
@@ -25,32 +27,99 @@ export const countViolatedRuns = ({ runs, histories }: LogAnalysis): number =>
   runs.filter(isViolated).length + histories.filter(({ verdict }) => verdict.kind === 'notLinearizable').length;
 
 export async function printReport(context: ReportContext): Promise<void> {
-  const { analysis, print, showsAll } = context;
-  const { runs, histories, files } = analysis;
-  const detailedRuns = new Set(showsAll || runs.length <= MAX_DETAILED_RUNS ? runs : chooseDetailedRuns(runs));
-  const otherRuns = [...runs.entries()].filter(([, run]) => !detailedRuns.has(run));
-  if (otherRuns.length > 0) {
-    const listedRuns =
-      otherRuns.length <= MAX_SUMMARIZED_RUNS
-        ? otherRuns
-        : otherRuns.filter(([, run]) => isViolated(run)).slice(0, MAX_SUMMARIZED_RUNS);
-    for (const [index, run] of listedRuns) print(`${headingOf(analysis, index)}: ${summarize(run)}`);
-    print(`Use --all for the details of ${countOf(otherRuns.length, detailedRuns.size > 0 ? 'other run' : 'run')}.`);
-    print('');
-  }
-  for (const [index, run] of runs.entries()) {
-    if (!detailedRuns.has(run)) continue;
-    print(headingOf(analysis, index));
-    await printRun(context, run);
-    print('');
-  }
+  const { analysis, print } = context;
+  const { histories, files } = analysis;
+  const failedTests = [...testsWith(analysis, 'failed'), ...testsWith(analysis, 'unfinished')];
+  if (failedTests.length > 0) await printTestsFirst(context, failedTests);
+  else await printRuns(context);
   for (const { file, history, verdict, initialValue } of histories) {
     const { name } = files[file]!;
     print(`Client history ${name}${initialValue === null ? '' : `, if keys start with the value "${initialValue}"`}`);
     for (const line of describeVerdict(name, history, verdict)) print(line);
     print('');
   }
-  print(concludeReport(analysis));
+  const conclusion = concludeReport(analysis);
+  if (conclusion !== '') print(conclusion);
+}
+
+const testsWith = ({ tests }: LogAnalysis, verdict: TestResult['verdict']): TestResult[] =>
+  tests.filter((test) => test.verdict === verdict);
+
+async function printRuns(context: ReportContext): Promise<void> {
+  const { analysis, showsAll } = context;
+  const { runs } = analysis;
+  const detailedRuns = showsAll || runs.length <= MAX_DETAILED_RUNS ? runs : chooseDetailedRuns(runs);
+  printStateProblems(context);
+  printSummaries(context, detailedRuns);
+  await printDetails(context, detailedRuns);
+}
+
+/** A run of another test gets details only for a violation. */
+async function printTestsFirst(context: ReportContext, failedTests: readonly TestResult[]): Promise<void> {
+  const { analysis, print, showsAll } = context;
+  const limit = showsAll ? Infinity : MAX_DETAILED_RUNS;
+  const printedRuns = new Set<AnalyzedRun>();
+  for (const test of failedTests.slice(0, limit)) {
+    const runs = analysis.runs.filter(({ run }) => run.test === test);
+    const lastState = runs.at(-1)?.lastState ?? null;
+    print(headingOfTest(analysis, test));
+    for (const line of test.message) print(`  ${line}`);
+    if (lastState !== null) print(`  Last state: ${lastState}`);
+    print('');
+    if (test === failedTests[0]) printStateProblems(context);
+    const detailedRuns = showsAll ? runs : chooseDetailedRuns(runs);
+    await printDetails(context, detailedRuns);
+    for (const run of detailedRuns) printedRuns.add(run);
+  }
+  const otherTests = failedTests.slice(limit, limit + MAX_SUMMARIZED_RUNS);
+  for (const test of otherTests) print([headingOfTest(analysis, test), ...test.message.slice(0, 1)].join(': '));
+  if (otherTests.length > 0) print('');
+  const otherRuns = analysis.runs
+    .filter((run) => !printedRuns.has(run) && (showsAll || isViolated(run)))
+    .slice(0, limit);
+  await printDetails(context, otherRuns);
+  printSummaries(context, [...printedRuns, ...otherRuns]);
+}
+
+const headingOfTest = (analysis: LogAnalysis, test: TestResult): string =>
+  `${test.verdict === 'failed' ? 'FAILED' : 'UNFINISHED'}: ${test.name} (${cite(analysis, test)})`;
+
+/** A wrong state function has the same problems in every test. */
+function printStateProblems({ analysis, print, showsAll }: ReportContext): void {
+  const problems = new Map<string, string>();
+  for (const problem of analysis.runs.flatMap(({ run }) => run.stateProblems ?? []))
+    if (!problems.has(problem.text)) problems.set(problem.text, `  ${cite(analysis, problem)}: ${problem.text}`);
+  if (problems.size === 0) return;
+  const lines = [...problems.values()].slice(0, showsAll ? Infinity : MAX_STATE_PROBLEMS);
+  print('STATE PROBLEM: The state lines contradict the RPCs, so the affected fields were not checked');
+  for (const line of lines) print(line);
+  if (lines.length < problems.size) print(`  Use --all for ${countOf(problems.size - lines.length, 'more problem')}.`);
+  print('');
+}
+
+async function printDetails(context: ReportContext, runs: readonly AnalyzedRun[]): Promise<void> {
+  const { analysis, print } = context;
+  const wanted = new Set(runs);
+  for (const [index, run] of analysis.runs.entries()) {
+    if (!wanted.has(run)) continue;
+    print(headingOf(analysis, index));
+    await printRun(context, run);
+    print('');
+  }
+}
+
+/** Prints one line for each of the other runs. */
+function printSummaries({ analysis, print }: ReportContext, detailedRuns: readonly AnalyzedRun[]): void {
+  const excluded = new Set(detailedRuns);
+  const otherRuns = [...analysis.runs.entries()].filter(([, run]) => !excluded.has(run));
+  if (otherRuns.length === 0) return;
+  const listedRuns =
+    otherRuns.length <= MAX_SUMMARIZED_RUNS
+      ? otherRuns
+      : otherRuns.filter(([, run]) => isViolated(run)).slice(0, MAX_SUMMARIZED_RUNS);
+  for (const [index, run] of listedRuns) print(`${headingOf(analysis, index)}: ${summarize(run)}`);
+  print(`Use --all for the details of ${countOf(otherRuns.length, excluded.size > 0 ? 'other run' : 'run')}.`);
+  print('');
 }
 
 /** The first runs with a violation, or else with a warning. Without any finding, the last run matters most. */
@@ -67,19 +136,43 @@ function headingOf(analysis: LogAnalysis, index: number): string {
   return `Run ${index + 1} of ${analysis.runs.length}${title === null ? '' : `, ${title}`} (${details})`;
 }
 
-function summarize({ checks, leaders }: AnalyzedRun): string {
+function summarize({ run, checks, leaders }: AnalyzedRun): string {
   const [finding] = checks.findings;
-  if (finding === undefined) return `${countOf(leaders.changes.length, 'leader')}, no violation found`;
-  return `${finding.isProven ? 'VIOLATION' : 'Warning (not proven)'}: ${finding.headline}`;
+  const verdict = run.test === undefined ? '' : `${run.test.verdict}, `;
+  if (finding === undefined) return `${verdict}${countOf(leaders.changes.length, 'leader')}, no violation found`;
+  return `${verdict}${kindOf(finding)}: ${finding.headline}`;
 }
 
 function concludeReport(analysis: LogAnalysis): string {
+  const failures = [
+    ...concludeTests(testsWith(analysis, 'failed'), 'failed'),
+    ...concludeTests(testsWith(analysis, 'unfinished'), 'did not finish'),
+  ];
   const total = analysis.runs.length + analysis.histories.length;
+  if (total === 0) return failures.join(' ');
+  const hasStateProblems = analysis.runs.some(({ run }) => (run.stateProblems?.length ?? 0) > 0);
+  const caveats = hasStateProblems ? ['Some checks were off, because the state lines contradict the RPCs.'] : [];
+  return [...failures, concludeChecks(analysis, total, failures.length > 0), ...caveats].join(' ');
+}
+
+function concludeTests(tests: readonly TestResult[], outcome: string): string[] {
+  const names = tests.map(({ name }) => name);
+  const isListed = names.length <= MAX_DETAILED_RUNS && new Set(names).size === names.length;
+  return names.length === 0
+    ? []
+    : [`${isListed ? formatList(names, 'and') : countOf(names.length, 'test')} ${outcome}.`];
+}
+
+function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boolean): string {
+  const share = (count: number): string => (total === 1 ? '' : ` in ${count} of ${countOf(total, 'run')}`);
   const violatedCount = countViolatedRuns(analysis);
-  if (violatedCount === 0 && analysis.histories.some(({ verdict }) => verdict.kind === 'undecided'))
+  if (violatedCount > 0) return `Found a violation${share(violatedCount)}.`;
+  const stalledCount = analysis.runs.filter(({ checks }) => checks.findings.some(({ isStall }) => isStall)).length;
+  if (stalledCount > 0) return `Found a stall${share(stalledCount)}, but no violation.`;
+  if (analysis.histories.some(({ verdict }) => verdict.kind === 'undecided'))
     return 'No violation found, but an undecided history cannot be checked. “raftarium history --budget” searches longer.';
-  if (violatedCount === 0) return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}.`;
-  return `Found a violation${total === 1 ? '' : ` in ${violatedCount} of ${countOf(total, 'run')}`}.`;
+  if (hasFailures) return 'The log doesn’t prove a violation that would explain why.';
+  return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}.`;
 }
 
 export function describeNotes(analysis: LogAnalysis, showsAll: boolean): string[] {

@@ -1,0 +1,58 @@
+/** Analyzes log files and prints the result. Other commands use this to report on the logs that they write. */
+import { analyzeLogs, type LogAnalysis } from '../../../log-analysis/analysis.ts';
+import { DEFAULT_PAGE_URL } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { openInputs } from './files.ts';
+import { printJsonReport } from './json-report.ts';
+import { describeNotes, printReport } from './text-report.ts';
+
+export interface ReportOptions {
+  readonly printsJson?: boolean;
+  /** Whether to print long lists in full. */
+  readonly showsAll?: boolean;
+  readonly pageUrl?: string | undefined;
+  /** The value of every key at the start of a client history. */
+  readonly initialValue?: string | undefined;
+}
+
+/** Prints the report to standard output, and notes and errors to standard error. Throws `UnreadableInputError`. */
+export async function reportFiles(
+  names: readonly string[],
+  terminal: Terminal,
+  { printsJson = false, showsAll = false, pageUrl = DEFAULT_PAGE_URL, initialValue }: ReportOptions = {},
+): Promise<LogAnalysis> {
+  const analysis = await analyze(names, initialValue ?? null, terminal);
+  const context = { analysis, pageUrl, showsAll, print: (line: string) => terminal.out(line) };
+  const error = findError(analysis);
+  if (printsJson) printJsonReport(context, error);
+  else await printReport(context);
+  if (!printsJson || error !== undefined) for (const line of describeNotes(analysis, showsAll)) terminal.err(line);
+  if (error !== undefined) terminal.err(error);
+  return analysis;
+}
+
+export const isEmpty = ({ runs, histories }: LogAnalysis): boolean => runs.length + histories.length === 0;
+
+function findError(analysis: LogAnalysis): string | undefined {
+  if (analysis.hasInvalidHistory) return 'A client history could not be checked.';
+  return isEmpty(analysis)
+    ? 'Nothing was recognized: the input has no state lines, no Raft events from etcd or hashicorp/raft, and no client history.'
+    : undefined;
+}
+
+async function analyze(
+  names: readonly string[],
+  initialValue: string | null,
+  terminal: Terminal,
+): Promise<LogAnalysis> {
+  const steps = analyzeLogs(await openInputs(names), initialValue);
+  let step = await steps.next();
+  for (let shownText = ''; step.done !== true; step = await steps.next()) {
+    const { stage, fraction } = step.value;
+    const text = `${stage === 'reading' ? 'Reading' : 'Checking'}: ${Math.floor(fraction * 100)}%`;
+    if (text !== shownText) terminal.progress(text);
+    shownText = text;
+  }
+  terminal.progress('');
+  return step.value;
+}
