@@ -128,7 +128,8 @@ async function* readFile(
   let hasJepsenEvents = false;
   const testReader = createTestOutputReader(file);
   const unwrapper = createLineUnwrapper((text, line) => {
-    const isRaftLine = readers.some((reader) => reader.readLine(text, file, line));
+    let isRaftLine = false;
+    for (let i = 0; i < readers.length && !isRaftLine; i++) isRaftLine = readers[i]!.readLine(text, file, line);
     testReader.readLine(text, line, isRaftLine);
     if (isRaftLine) hasRaftLines = true;
     else hasJepsenEvents ||= isJepsenInvocation(text);

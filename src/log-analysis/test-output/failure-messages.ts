@@ -3,8 +3,8 @@
 interface MessageFormat {
   /** Matches the first line. If it has a group, the message starts there. */
   readonly start: RegExp;
-  /** A `fatal` message ends its test. A `logged` one may be harmless, so the last one counts. */
-  readonly kind: 'fatal' | 'race' | 'logged' | 'raceNotice';
+  /** A `fatal` message ends its test. A `logged` one or an `exception` may be harmless, so the last one counts. */
+  readonly kind: 'fatal' | 'logged' | 'race' | 'exception' | 'raceNotice';
   /** Returns the lines after the first that belong to the message. */
   readonly continuation: (following: readonly string[]) => string[];
 }
@@ -61,18 +61,27 @@ const FORMATS: readonly MessageFormat[] = [
   { start: /^thread '.*' .*panicked at /, kind: 'fatal', continuation: linesWhile(/^(?!note: |stack backtrace)./) },
   { start: /^E {3}/, kind: 'fatal', continuation: linesWhile(/^E {3}/) },
   { start: /^\S+:\d+: Failure$/, kind: 'fatal', continuation: linesWhile(/./) },
-  { start: /^ *[\w.]*(?:Error|Exception)(?::| at |$)/, kind: 'logged', continuation: noLines },
+  { start: /^ *[\w.]*(?:Error|Exception)(?::| at |$)/, kind: 'exception', continuation: noLines },
 ];
 
-/** Rejects nearly all other lines faster than the formats would. */
-const HINT = /^(?:panic|fatal|Fatal|WARNING: D|thread '|E {3})|\.go:\d+:|apply error|: Failure|Error|Exception/;
+const HINT = /^(?:panic|fatal|Fatal|WARNING: D|thread '| *E| *[A-Za-z][\w.]*E[rx])/;
 
-const RANKS: Readonly<Record<MessageFormat['kind'], number>> = { fatal: 3, logged: 2, race: 1, raceNotice: 0 };
+/** Rejects nearly all other lines faster than the formats would. */
+const mayStartMessage = (text: string): boolean =>
+  HINT.test(text) || text.includes('.go:') || text.includes('apply error') || text.endsWith(': Failure');
+
+const RANKS: Readonly<Record<MessageFormat['kind'], number>> = {
+  fatal: 4,
+  logged: 3,
+  race: 2,
+  exception: 1,
+  raceNotice: 0,
+};
 
 /** Returns the message that starts in the line, if any. */
 export function findFailureMessage(fullText: string, line: number): FailureMessage | null {
   const text = fullText.slice(0, MAX_LINE_LENGTH + 1);
-  if (!HINT.test(text)) return null;
+  if (!mayStartMessage(text)) return null;
   for (const format of FORMATS) {
     const match = format.start.exec(text);
     if (match !== null) return { format, line, firstLine: fullText.slice(text.indexOf(match[1] ?? '')), following: [] };
@@ -92,7 +101,7 @@ export const toLastWords = (text: string, line: number): FailureMessage => ({
 export const supersedes = (later: FailureMessage, best: FailureMessage | null): boolean =>
   best === null ||
   RANKS[later.format.kind] > RANKS[best.format.kind] ||
-  (later.format.kind === 'logged' && best.format.kind === 'logged');
+  (later.format.kind === best.format.kind && (best.format.kind === 'logged' || best.format.kind === 'exception'));
 
 export const linesOfMessage = ({ format, firstLine, following }: FailureMessage): string[] =>
   [firstLine, ...format.continuation(following)]

@@ -85,7 +85,17 @@ const HINT =
   /^ *(?:[-_=#*]{2}|\.\.\. P|\[ |(?:\[\w+\] )?(?:run|test)|pass|fail|error|ok|exit|signal|begin|start|[\w./\\-]+(?:::| > ))/i;
 const MAX_MARKER_LENGTH = 300;
 
+let lastLine = '';
+let lastMarker: TestMarker | null = null;
+
+/** The readers of state lines and of test output both ask about each line, so the last answer is remembered. */
 export function findTestMarker(line: string): TestMarker | null {
+  if (line !== lastLine) lastMarker = matchMarker(line);
+  lastLine = line;
+  return lastMarker;
+}
+
+function matchMarker(line: string): TestMarker | null {
   const text = line.slice(0, MAX_MARKER_LENGTH);
   if (!HINT.test(text) && !text.includes('=== ') && !text.includes('--- ')) return null;
   for (const runner of RUNNERS) {

@@ -31,7 +31,7 @@ describe('go test', () => {
   test.each([
     [
       'with -v and debug prints',
-      `=== RUN   A|*|ok|--- PASS: A (1s)|=== RUN   B|    b_test.go:1: hello|*|raft.go:3: debug|x    b_test.go:2: no leader|        at all|S1 ticks|y--- FAIL: B (1s)|FAIL|${CRASH}`,
+      `=== RUN   A|*|ok|--- PASS: A (1s)|=== RUN   B|    b_test.go:1: hello|*|raft.go:3: debug|x    b_test.go:2: no leader|        at all|Error: no reply|y--- FAIL: B (1s)|FAIL|${CRASH}`,
       ['*A passed', '*B failed|b_test.go:2: no leader|at all'],
     ],
     [
