@@ -125,7 +125,6 @@ describe('lines that a correct implementation can print', () => {
     ['a leader’s last line has a higher term and no vote', ['1 L3 v1', '0 L2 v0', '0 L3 v-']],
     ['a candidate prints its old vote', ['2 F0 v-', '0 C1 v0', '2 C1 v0', '2 C1 v0', '2 C1 v2']],
     ['a follower prints its old vote', ['2 F1 v0', '0 C2 v0', '2 F2 v0', '2 F2 v1']],
-    ['a candidate prints its old term', ['0 F1 v1 [1]', '2 F1 v0 [11]', '0 C1 v1 [1]', '0 C2 v0 [1]']],
     ['the initial values are printed before the disk is read', ['0 F2 v1 c1 [2]', '0 F0 v- c0 []', '0 F2 v1 c0 [2]']],
     [
       'the line of a vote is missing, and the log has grown',

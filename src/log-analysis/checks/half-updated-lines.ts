@@ -66,10 +66,7 @@ function isSteppingDown(previous: Observation, current: Observation, next: Obser
 }
 
 const isCompletedBy = (previous: Observation, current: Observation, next: Observation): boolean =>
-  isSameUpdate(current, next) &&
-  (hasOldVote(previous, current, next) ||
-    hasOldTerm(previous, current, next) ||
-    isLoadingState(previous, current, next));
+  isSameUpdate(current, next) && (hasOldVote(previous, current, next) || isLoadingState(previous, current, next));
 
 /** A server has entered a new term, but has not cleared or replaced its vote yet. */
 function hasOldVote(previous: Observation, current: Observation, next: Observation): boolean {
@@ -79,14 +76,6 @@ function hasOldVote(previous: Observation, current: Observation, next: Observati
   if (votedFor !== server && (role === 'candidate' || next.role === 'candidate')) return true;
   return votedFor === previous.votedFor && next.votedFor !== votedFor;
 }
-
-/** A follower has become a candidate, but has not incremented its term yet. */
-const hasOldTerm = (previous: Observation, current: Observation, next: Observation): boolean =>
-  previous.role === 'follower' &&
-  current.role === 'candidate' &&
-  next.role === 'candidate' &&
-  current.term === previous.term &&
-  next.term === current.term! + 1;
 
 /** A restarted server has printed its initial values before it has read its disk. */
 const isLoadingState = (previous: Observation, current: Observation, next: Observation): boolean =>

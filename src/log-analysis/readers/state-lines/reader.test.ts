@@ -168,7 +168,7 @@ describe('runs in one file', () => {
       ['A:11', 'B:7'],
     ],
     ['a server campaigns before the others start', ['0F0 0C1 1F0 2F0 2C1 1F1 2L1'], [':7']],
-    ['a server prints its vote before its role', ['0F0 1F0 0F1v0@9 0C1v0@9 1F1v0 0L1v0'], [':6']],
+    ['a server prints its vote before its role', ['0F0 1F0 2F0 0F1v0@9 0C1v0@9 1F1 1F1v0 2F1 2F1v0 0L1v0'], [':10']],
     [
       'a server prints its role before its term',
       ['0C1v0 1F1v0 0L1v0 1C1v0 1C2v1 1L2v1 1L2v1 1L2v1 1L2v1 1L2v1'],
