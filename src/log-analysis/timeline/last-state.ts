@@ -47,8 +47,11 @@ function describeRoles(
   states: readonly ServerState[],
   subject: SubjectWriter,
 ): string {
+  const leaders = states.filter(({ role, term, isDown }) => role === 'leader' && term === leader?.term && !isDown);
   const clauses = [
-    leader === undefined ? 'No server is leader' : `${subject([leader], 'is', 'are')} leader in term ${leader.term}`,
+    leader === undefined
+      ? 'No server is leader'
+      : `${subject(leaders, 'is leader', 'are leaders')} in term ${leader.term}`,
   ];
   const { term } = newest[0]!;
   if (leader?.term !== term) {

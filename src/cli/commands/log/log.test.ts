@@ -88,7 +88,7 @@ describe('test results', () => {
     expect(lines.filter((line) => line.includes('TestA') || line.includes('S0'))).toEqual([
       `Run 1 of 2, TestA (state lines, from ${path}:2): passed, 1 leader, no violation found`,
     ]);
-    expect(lines.at(-1)).toBe('TestB failed. The log doesn’t prove a violation that would explain why.');
+    expect(lines.at(-1)).toBe('TestB failed. The checks found no cause in this log.');
     const failed = { name: 'TestB', verdict: 'failed', message: ['b.go:7: slow'], line: `${path}:6` };
     expect(await callWithJson(path)).toMatchObject({
       runs: [{ lastState: null }, { test: failed, lastState: 'S1 is leader in term 2.' }],

@@ -171,7 +171,7 @@ function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boole
   if (stalledCount > 0) return `Found a stall${share(stalledCount)}, but no violation.`;
   if (analysis.histories.some(({ verdict }) => verdict.kind === 'undecided'))
     return 'No violation found, but an undecided history cannot be checked. “raftarium history --budget” searches longer.';
-  if (hasFailures) return 'The log doesn’t prove a violation that would explain why.';
+  if (hasFailures) return 'The checks found no cause in this log.';
   return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}.`;
 }
 
