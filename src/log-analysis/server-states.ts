@@ -2,50 +2,48 @@
 import { countWhile } from '../sim/util/binary-search.ts';
 import type { Observation, ServerKey } from './observation.ts';
 
-export interface ServerState extends Observation {
+type StateField = 'server' | 'role' | 'term' | 'votedFor' | 'commitIndex' | 'log' | 'nextIndex' | 'matchIndex' | 'rpc';
+
+export interface ServerState extends Pick<Observation, StateField> {
   readonly position: number;
 }
 
+const unlessStart = (state: ServerState | undefined): ServerState | undefined =>
+  state?.role === undefined ? undefined : state;
+
 export class ServerStates {
-  readonly #observations: readonly Observation[];
-  /** The positions of each server's states and starts. */
-  readonly #positions = new Map<ServerKey, number[]>();
+  /** Each server's states, and its starts, which have no role. */
+  readonly #states = new Map<ServerKey, ServerState[]>();
 
   constructor(observations: readonly Observation[]) {
-    this.#observations = observations;
-    observations.forEach(({ server, role, event }, position) => {
-      if (role === undefined && event?.type !== 'start') return;
-      if (!this.#positions.has(server)) this.#positions.set(server, []);
-      this.#positions.get(server)!.push(position);
-    });
+    observations.forEach(
+      ({ server, role, term, votedFor, commitIndex, log, nextIndex, matchIndex, rpc, event }, position) => {
+        if (role === undefined && event?.type !== 'start') return;
+        if (!this.#states.has(server)) this.#states.set(server, []);
+        this.#states
+          .get(server)!
+          .push({ position, server, role, term, votedFor, commitIndex, log, nextIndex, matchIndex, rpc });
+      },
+    );
   }
 
   /** Returns the last state before the position, unless the server has restarted since. */
   before(server: ServerKey, position: number): ServerState | undefined {
-    const positions = this.#positions.get(server) ?? [];
-    return this.#stateAt(positions[countWhile(positions, (other) => other < position) - 1]);
+    return unlessStart(this.#states.get(server)?.[this.#countBefore(server, position) - 1]);
   }
 
   /** Returns the first state after the position, unless the server restarts first. */
   after(server: ServerKey, position: number): ServerState | undefined {
-    const positions = this.#positions.get(server) ?? [];
-    return this.#stateAt(positions[countWhile(positions, (other) => other <= position)]);
+    return unlessStart(this.#states.get(server)?.[this.#countBefore(server, position + 1)]);
   }
 
   /** Returns every state that the server had from just before `start` to `end`. */
   during(server: ServerKey, start: number, end: number): ServerState[] {
-    const positions = this.#positions.get(server) ?? [];
-    const first = Math.max(0, countWhile(positions, (other) => other < start) - 1);
-    return positions
-      .slice(
-        first,
-        countWhile(positions, (other) => other <= end),
-      )
-      .flatMap((position) => this.#stateAt(position) ?? []);
+    const first = Math.max(0, this.#countBefore(server, start) - 1);
+    return (this.#states.get(server) ?? []).slice(first, this.#countBefore(server, end + 1)).filter(unlessStart);
   }
 
-  #stateAt(position: number | undefined): ServerState | undefined {
-    const observation = position === undefined ? undefined : this.#observations[position]!;
-    return observation?.role === undefined ? undefined : { ...observation, position: position! };
+  #countBefore(server: ServerKey, position: number): number {
+    return countWhile(this.#states.get(server) ?? [], (state) => state.position < position);
   }
 }

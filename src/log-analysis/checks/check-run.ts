@@ -16,9 +16,14 @@ import { checkElectionSafety } from './election-safety.ts';
 import { explain, lastPositionOf } from './explanation.ts';
 import { checkLeaderAppendOnly } from './leader-append-only.ts';
 import { checkLogMatching } from './log-matching.ts';
+import { checkMinorityCommits } from './minority-commits.ts';
 import { checkOneVotePerTerm } from './one-vote-per-term.ts';
 import { withRecordedFailure } from './recorded-failure.ts';
 import { findMissingInformation } from './requirements.ts';
+import { checkRpcs } from './rpcs/check-rpcs.ts';
+import { RPC_RULES } from './rpcs/definitions.ts';
+import { createRpcContext } from './rpcs/rpc-context.ts';
+import { findStalls } from './stalls/find-stalls.ts';
 import { checkTermNeverDecreases } from './terms.ts';
 import type { CheckResults, CheckVerdict, Finding, LogCheckId } from './types.ts';
 
@@ -45,20 +50,37 @@ export function checkRun(run: ObservedRun): CheckResults {
     else omittedFindings++;
   });
   runChecks(context);
+  const rpcContext = run.rpcs && createRpcContext(context, run.rpcs);
+  if (rpcContext !== undefined) checkRpcs(rpcContext);
+  else if (run.format === 'stateLines') checkMinorityCommits(context);
   reports.sort((a, b) => lastPositionOf(a) - lastPositionOf(b));
 
   const forcedStarts: number[] = [];
   context.forEachLine(({ event }, position) => {
     if (event?.type === 'start' && event.isForced === true) forcedStarts.push(position);
   });
-  const findings = withRecordedFailure(
-    run,
-    reports.toSorted((a, b) => rankOf(a) - rankOf(b)).map((report) => explain(context, report, reports, forcedStarts)),
-  );
+  // With RPCs, one bug breaks several rules many times, and the repetitions would push its cause out of view.
+  const isFirstOfKind = (report: Report): boolean =>
+    report ===
+    (reports.find(({ check, isProven }) => check === report.check && isProven) ??
+      reports.find(({ check }) => check === report.check));
+  const shown = rpcContext === undefined ? reports : reports.filter(isFirstOfKind);
+  const explained = shown
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((report) => explain(context, report, reports, forcedStarts));
+  // After a safety violation, a stall is only one of its consequences.
+  const isUnsafe = reports.some((report) => rankOf(report) === 0);
+  const findings = withRecordedFailure(run, [
+    ...explained.filter(({ isProven }) => isProven),
+    ...(rpcContext === undefined || isUnsafe ? [] : findStalls(rpcContext)),
+    ...explained.filter(({ isProven }) => !isProven),
+  ]);
   return {
-    verdicts: CHECK_IDS.map((check) => verdictOn(check, missingFor(check), findings)),
+    verdicts: CHECK_IDS.filter((check) => rpcContext !== undefined || !(check in RPC_RULES)).map((check) =>
+      verdictOn(check, missingFor(check), findings),
+    ),
     findings,
-    omittedFindings,
+    omittedFindings: omittedFindings + reports.length - shown.length,
   };
 }
 

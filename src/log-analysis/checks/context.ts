@@ -15,6 +15,8 @@ export interface Report {
   /** The term in which the rule was broken. */
   readonly term: Term;
   readonly evidence: readonly Evidence[];
+  /** Replaces the check's general advice. */
+  readonly advice?: string;
 }
 
 /** A line is identified by its position in the run's observations. */

@@ -1,20 +1,7 @@
 /** The name, rule, advice and lesson of every check of a log, and what the log must show for it. */
 import { CHECKS } from '../../sim/checks/definitions.ts';
-import type { Requirement } from './requirements.ts';
-import type { LogCheckId, SafetyPropertyId } from './types.ts';
-
-export interface LogCheckDefinition {
-  readonly label: string;
-  readonly section: string;
-  readonly statement: string;
-  readonly isSafetyProperty: boolean;
-  readonly requires: readonly Requirement[];
-  /** The checks whose failure can lead to a failure of this one, most direct first. */
-  readonly causes: readonly LogCheckId[];
-  /** What to look for in one's own implementation. */
-  readonly advice: string;
-  readonly lesson: string;
-}
+import { RPC_RULES } from './rpcs/definitions.ts';
+import type { LogCheckDefinition, LogCheckId, SafetyPropertyId } from './types.ts';
 
 function safetyProperty(
   id: SafetyPropertyId,
@@ -23,7 +10,25 @@ function safetyProperty(
   return { label, section, statement, isSafetyProperty: true };
 }
 
+const CAUSES_OF_LOST_STATE: readonly LogCheckId[] = ['restoreAfterRestart', 'persistBeforeReply'];
+const CAUSES_OF_FALSE_LEADERS: readonly LogCheckId[] = [
+  'ignoreOldReplies',
+  'electionNeedsMajority',
+  'onlyLeadersAppend',
+  'rejectOldRequests',
+];
+const CAUSES_IN_REPLICATION: readonly LogCheckId[] = [
+  'consistencyCheck',
+  'commitOnlyCheckedEntries',
+  'keepMatchingEntries',
+  'appendOnlyNewEntries',
+  ...CAUSES_OF_FALSE_LEADERS,
+  'commitNeedsMajority',
+  ...CAUSES_OF_LOST_STATE,
+];
+
 const CAUSES_OF_LOST_COMMITS: readonly LogCheckId[] = [
+  ...CAUSES_IN_REPLICATION,
   'commitOnlyCurrentTerm',
   'electionRestriction',
   'oneVotePerTerm',
@@ -36,7 +41,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
   electionSafety: {
     ...safetyProperty('electionSafety'),
     requires: ['severalServers'],
-    causes: ['oneVotePerTerm', 'termNeverDecreases'],
+    causes: [...CAUSES_OF_FALSE_LEADERS, 'oneVotePerTerm', 'termNeverDecreases'],
     advice:
       'Check that a candidate counts each vote once, ignores votes from earlier terms, and needs more than half of all servers.',
     lesson: 'one-leader-per-term',
@@ -51,7 +56,13 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
   logMatching: {
     ...safetyProperty('logMatching'),
     requires: ['log'],
-    causes: ['electionSafety'],
+    causes: [
+      'consistencyCheck',
+      'appendOnlyNewEntries',
+      ...CAUSES_OF_FALSE_LEADERS,
+      ...CAUSES_OF_LOST_STATE,
+      'electionSafety',
+    ],
     advice:
       'Check that a follower compares prevLogIndex and prevLogTerm with its log, and deletes a conflicting entry together with all later entries.',
     lesson: 'figure-7',
@@ -78,7 +89,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     statement: 'A server votes for at most one candidate in a term, even if it restarts.',
     isSafetyProperty: false,
     requires: ['votes'],
-    causes: [],
+    causes: CAUSES_OF_LOST_STATE,
     advice: 'Check that votedFor is persisted, and that it is reset only when the term increases.',
     lesson: 'lost-promises',
   },
@@ -98,7 +109,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     statement: 'A server’s currentTerm never decreases, even if the server restarts.',
     isSafetyProperty: false,
     requires: ['everyTerm'],
-    causes: [],
+    causes: CAUSES_OF_LOST_STATE,
     advice: 'Check that currentTerm is persisted, and that a server adopts a message’s term only if it is higher.',
     lesson: 'lost-promises',
   },
@@ -118,7 +129,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     statement: 'A server never deletes or overwrites a committed entry, even if it restarts.',
     isSafetyProperty: false,
     requires: ['log', 'commitIndex'],
-    causes: ['commitOnlyCurrentTerm', 'electionRestriction'],
+    causes: [...CAUSES_IN_REPLICATION, 'commitOnlyCurrentTerm', 'electionRestriction'],
     advice:
       'Check that the log is persisted, and that a follower deletes entries only if they conflict with the leader’s. A delayed AppendEntries must not shorten the log.',
     lesson: 'figure-7',
@@ -133,4 +144,6 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     advice: 'Advance commitIndex to N only if the term of entry N is currentTerm. Figure 8 shows why.',
     lesson: 'figure-8',
   },
+  ...RPC_RULES,
+  applySameCommands: { ...RPC_RULES.applySameCommands, causes: [...CAUSES_OF_LOST_COMMITS, 'stateMachineSafety'] },
 };

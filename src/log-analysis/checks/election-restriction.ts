@@ -2,6 +2,7 @@
 import type { LogEnd, Observation } from '../observation.ts';
 import { endOf } from '../observed-log.ts';
 import type { CheckContext } from './context.ts';
+import { isMoreUpToDate } from './log-comparison.ts';
 import { citeVote } from './one-vote-per-term.ts';
 import type { Evidence } from './types.ts';
 import { forEachVote, type Vote } from './votes.ts';
@@ -63,8 +64,6 @@ function logEndAtVote({ run, leaders }: CheckContext, vote: Vote): LogEnd | null
 
 const savedLogEndIn = ({ log, mayBeUnsaved }: Observation): LogEnd | null =>
   log === undefined || mayBeUnsaved === true ? null : endOf(log);
-
-const isMoreUpToDate = (a: LogEnd, b: LogEnd): boolean => (a.term === b.term ? a.index > b.index : a.term > b.term);
 
 const endPhrase = ({ index, term }: LogEnd): string =>
   index === 0 ? 'is empty' : `ends with entry ${index} from term ${term}`;

@@ -2,6 +2,7 @@
 import { formatList, plural } from '../../sim/util/english.ts';
 import type { CheckContext, Report } from './context.ts';
 import { LOG_CHECKS } from './definitions.ts';
+import { RPC_RULES } from './rpcs/definitions.ts';
 import type { Finding, LogCheckId } from './types.ts';
 
 type Explanation = Pick<Finding, 'cause' | 'advice' | 'lesson'>;
@@ -54,11 +55,17 @@ function explainByForcedStart(context: CheckContext, report: Report, starts: rea
 /** These causes explain only a finding in the same term. */
 const CAUSES_WITHIN_A_TERM: readonly LogCheckId[] = ['oneVotePerTerm', 'electionSafety'];
 
+/** Only something that happened to the same server explains these. */
+const RULES_OF_ONE_SERVER: readonly LogCheckId[] = ['oneVotePerTerm', 'termNeverDecreases'];
+
 function explainByEarlierReport(context: CheckContext, report: Report, reports: readonly Report[]): Explanation {
   const earlierReports = reports.filter((other) => other !== report && lastPositionOf(other) <= lastPositionOf(report));
   const causes = LOG_CHECKS[report.check].causes.flatMap((check) => {
     const candidates = earlierReports.filter(
-      (other) => other.check === check && (other.term === report.term || !CAUSES_WITHIN_A_TERM.includes(check)),
+      (other) =>
+        other.check === check &&
+        (other.term === report.term || !CAUSES_WITHIN_A_TERM.includes(check)) &&
+        (other.servers[0] === report.servers[0] || !RULES_OF_ONE_SERVER.includes(report.check)),
     );
     return candidates.findLast(({ isProven }) => isProven) ?? candidates.at(-1) ?? [];
   });
@@ -71,9 +78,8 @@ function explainByEarlierReport(context: CheckContext, report: Report, reports: 
 }
 
 /** The reader of a production system's log didn't write its code, so that advice is about the machines. */
-function adviceFor({ run }: CheckContext, { check, isProven }: Report): string {
-  const { advice } = LOG_CHECKS[check];
-  if (check === 'commitIndexNeverDecreases') return advice;
+function adviceFor({ run }: CheckContext, { check, isProven, advice = LOG_CHECKS[check].advice }: Report): string {
+  if (check === 'commitIndexNeverDecreases' || check in RPC_RULES || run.format === 'eventLines') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {
     const excuse = check === 'termNeverDecreases' ? '' : ', or if votedFor only records the known leader';
     return isProven

@@ -1,6 +1,6 @@
 /** Compares the Raft logs that two lines show. Entries that a snapshot hides never count as different. */
 import type { Index } from '../../raft/core/types.ts';
-import type { Observation, ObservedLog } from '../observation.ts';
+import type { LogEnd, Observation, ObservedLog } from '../observation.ts';
 import { commandIn, lastIndexOf, termIn } from '../observed-log.ts';
 
 /** Returns the first index at which `later` lacks an entry of `earlier` or has another one, or Infinity. */
@@ -19,6 +19,9 @@ export function firstLostIndex(earlier: ObservedLog, later: ObservedLog): Index 
 
 export const entriesDiffer = (a: ObservedLog, b: ObservedLog, index: Index): boolean =>
   knownValuesDiffer(termIn(a, index), termIn(b, index)) || knownValuesDiffer(commandIn(a, index), commandIn(b, index));
+
+export const isMoreUpToDate = (a: LogEnd, b: LogEnd): boolean =>
+  a.term === b.term ? a.index > b.index : a.term > b.term;
 
 export const knownValuesDiffer = <Value>(a: Value | null, b: Value | null): boolean =>
   a !== null && b !== null && a !== b;

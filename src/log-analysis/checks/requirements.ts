@@ -1,11 +1,13 @@
 /** Determines which checks a run's lines make possible. */
 import type { LogFormat, ObservedRun } from '../observation.ts';
+import type { Requirement } from './types.ts';
 import { countsFromSnapshot, hasUndeclaredSnapshots } from './undeclared-snapshots.ts';
 
-export type Requirement = 'severalServers' | 'everyTerm' | 'votes' | 'logEnds' | 'log' | 'commitIndex';
+type MissingInformation = Partial<Record<Requirement, string>>;
 
 /** Returns the name of the missing information for each requirement that the run doesn't meet. */
-export function findMissingInformation({ format, observations }: ObservedRun): Partial<Record<Requirement, string>> {
+export function findMissingInformation(run: ObservedRun): MissingInformation {
+  const { format, observations } = run;
   const shown = { severalServers: false, votes: false, logEnds: false, log: false, commitIndex: false };
   for (const { server, votedFor, log, commitIndex, lastApplied, event } of observations) {
     shown.severalServers ||= server !== observations[0]!.server;
@@ -25,6 +27,21 @@ export function findMissingInformation({ format, observations }: ObservedRun): P
     ...(log === undefined || shown.logEnds ? {} : { logEnds: log }),
     ...(shown.commitIndex && !FORMATS_WITHOUT_COMMIT_PROGRESS.includes(format) ? {} : { commitIndex: 'commitIndex' }),
     ...(format === 'stateLines' && countsFromSnapshot(observations) ? { commitIndex: 'absolute indexes' } : {}),
+    ...findMissingEvents(run),
+  };
+}
+
+function findMissingEvents({ observations, rpcs }: ObservedRun): MissingInformation {
+  if (rpcs === undefined) return {};
+  const hidesVerdict = (kind: string): boolean =>
+    rpcs.some((rpc) => rpc.kind === kind && rpc.repliedAt !== null && rpc.isAccepted === undefined);
+  return {
+    ...(observations.some(({ event }) => event?.type === 'save' && event.state !== undefined)
+      ? {}
+      : { saves: 'saved state' }),
+    ...(observations.some(({ event }) => event?.type === 'apply') ? {} : { applies: 'applied entries' }),
+    ...(hidesVerdict('RequestVote') ? { voteGranted: 'a boolean voteGranted' } : {}),
+    ...(hidesVerdict('AppendEntries') ? { success: 'a boolean success' } : {}),
   };
 }
 

@@ -18,7 +18,42 @@ export type CommonRuleId =
   | 'committedEntriesRemain'
   | 'commitOnlyCurrentTerm';
 
-export type LogCheckId = SafetyPropertyId | CommonRuleId;
+/** The rules of Figure 2 that only a run with RPCs gets a verdict on. */
+export type RpcRuleId =
+  | 'persistBeforeReply'
+  | 'restoreAfterRestart'
+  | 'electionNeedsMajority'
+  | 'commitNeedsMajority'
+  | 'ignoreOldReplies'
+  | 'rejectOldRequests'
+  | 'onlyLeadersAppend'
+  | 'consistencyCheck'
+  | 'keepMatchingEntries'
+  | 'appendOnlyNewEntries'
+  | 'commitOnlyCheckedEntries'
+  | 'applyInOrder'
+  | 'applySameCommands'
+  | 'electionTimerResets';
+
+export type LogCheckId = SafetyPropertyId | CommonRuleId | RpcRuleId;
+
+/** What a log must show for a check. */
+export type Requirement =
+  | ('severalServers' | 'everyTerm' | 'votes' | 'logEnds' | 'log' | 'commitIndex')
+  | ('saves' | 'applies' | 'voteGranted' | 'success');
+
+export interface LogCheckDefinition {
+  readonly label: string;
+  readonly section: string;
+  readonly statement: string;
+  readonly isSafetyProperty: boolean;
+  readonly requires: readonly Requirement[];
+  /** The checks whose failure can lead to a failure of this one, most direct first. */
+  readonly causes: readonly LogCheckId[];
+  /** What to look for in one's own implementation. */
+  readonly advice: string;
+  readonly lesson: string;
+}
 
 /** The fields of a state line that checks depend on. */
 export type StateField = 'server' | 'term' | 'role' | 'votedFor' | 'commitIndex' | 'log';

@@ -52,6 +52,10 @@ export function forEachVote(
     const hasSameVote = previous?.votedFor === votedFor;
     if (hasSameVote && previous.term === term && previous.mayBeUnsaved === mayBeUnsaved) return;
     if (votedFor === null && (hasSameVote || previous?.term !== term)) return;
+    // With RPCs, it is known whether the field changed because of a RequestVote.
+    const isBookkeeping =
+      run.rpcs !== undefined && votedFor !== null && votedFor !== server && observation.rpc?.kind !== 'RequestVote';
+    if (isBookkeeping) return;
     const leaderPosition = votedFor === null ? undefined : leaders.find(term, votedFor);
     // The field may still hold the vote from the previous term, unless its server is known to have run in this term.
     const mayBeLeftOver = hasSameVote && previous.term !== term && leaderPosition === undefined;

@@ -18,6 +18,24 @@ export type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 /** What every line has. */
 export type LineSource = Pick<Observation, 'file' | 'line' | 'time' | 'server'>;
 
+/** All observations have the same properties, which makes the checks several times faster. */
+export const observe = ({ file, line, time, server }: LineSource, event?: ObservedEvent): Mutable<Observation> => ({
+  file,
+  line,
+  time,
+  server,
+  event,
+  role: undefined,
+  term: undefined,
+  votedFor: undefined,
+  commitIndex: undefined,
+  log: undefined,
+  nextIndex: undefined,
+  matchIndex: undefined,
+  mayBeUnsaved: undefined,
+  rpc: undefined,
+});
+
 export interface Cluster {
   readonly servers: readonly ServerKey[];
   readonly observations: Mutable<Observation>[];
@@ -32,7 +50,7 @@ interface Call {
   readonly rpc: Mutable<ObservedRpc>;
   readonly request: Mutable<ObservedMessage>;
   reply?: Mutable<ObservedMessage>;
-  readonly stages: { [Name in Stage]?: Mutable<Observation> };
+  readonly stages: Partial<Record<Stage, Mutable<Observation>>>;
 }
 
 interface ServerLines {
@@ -90,7 +108,7 @@ export class ClusterBuilder {
       for (const state of lines.unsaved) if (!isSaved(state, lines.saved)) state.mayBeUnsaved = true;
       Object.assign(lines, { isRunning: event.type === 'start', log: undefined, unsaved: [] });
     }
-    this.#add({ ...source, event });
+    this.#add(observe(source, event));
   }
 
   setSides(source: LineSource, sides: readonly (readonly ServerKey[])[]): void {
@@ -101,7 +119,7 @@ export class ClusterBuilder {
       groups.length === 0
         ? 'All running servers are connected.'
         : `The network is partitioned into ${formatList(groups, 'and')}.`;
-    this.#observations.push({ ...source, event: { type: 'network', text, sides: this.#sides } });
+    this.#observations.push(observe(source, { type: 'network', text, sides: this.#sides }));
   }
 
   send(
@@ -113,7 +131,7 @@ export class ClusterBuilder {
   ): void {
     const { from, to } = rpc;
     const request = { id: 2 * this.#calls.length, from, to, type, fields, loss: this.#findObstacle(from, to) };
-    const sentAt = { ...source, event: { type: 'messages', received: null, sent: [request] } } as const;
+    const sentAt = observe(source, { type: 'messages', received: null, sent: [request] });
     const call = { rpc, request, stages: { sentAt } };
     this.#calls.push(call);
     this.#callsById.set(rpcId, call);
@@ -126,7 +144,7 @@ export class ClusterBuilder {
     const message = stage === 'receivedAt' ? call?.request : call?.reply;
     if (call === undefined || message?.to !== source.server) return false;
     message.loss = undefined;
-    this.#add((call.stages[stage] = { ...source, event: { type: 'messages', received: message, sent: [] } }));
+    this.#add((call.stages[stage] = observe(source, { type: 'messages', received: message, sent: [] })));
     this.#lines.get(source.server)!.arrival = { call, stage };
     return true;
   }
@@ -138,7 +156,7 @@ export class ClusterBuilder {
     Object.assign(call.rpc, reply);
     call.reply = { id: id + 1, from: to, to: from, type: `${type} reply`, fields, loss: this.#findObstacle(to, from) };
     const sent = [call.reply];
-    call.stages.repliedAt = { ...source, event: { type: 'messages', received: null, sent } };
+    call.stages.repliedAt = observe(source, { type: 'messages', received: null, sent });
     this.#takeOverArrival(call, call.stages.repliedAt, sent);
     this.#add(call.stages.repliedAt);
     return true;

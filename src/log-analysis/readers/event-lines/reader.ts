@@ -11,7 +11,7 @@ import { createInterner } from '../interner.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from '../state-lines/fields.ts';
 import { createLogReader } from '../state-lines/printed-log.ts';
 import { parsePrintedObject, PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
-import { type Cluster, ClusterBuilder, type LineSource } from './cluster-builder.ts';
+import { type Cluster, ClusterBuilder, type LineSource, observe } from './cluster-builder.ts';
 import { convertIndexes } from './indexes.ts';
 import { fieldText, readReply, readRequest } from './rpc-fields.ts';
 import { removeUntrustedState } from './untrusted-state.ts';
@@ -40,7 +40,8 @@ interface Line {
 
 export function createEventLineReader(): FormatReader {
   const intern = createInterner();
-  const readFields = createFieldReader();
+  // A field reader is fast for one kind of line, and the kinds alternate.
+  const fieldReaders = new Map<string, ReturnType<typeof createFieldReader>>();
   const logReader = createLogReader(intern);
   const notes = new Map<string, InputNote>();
   const clustersByFile = new Map<number, ClusterBuilder[]>();
@@ -52,6 +53,12 @@ export function createEventLineReader(): FormatReader {
   const toText = (value: PrintedValue | undefined): string => intern(fieldText('', value ?? ''));
   const toFields = ({ keys, values }: PrintedObject): ObservedMessage['fields'] =>
     keys.map((key, i) => [intern(key), intern(fieldText(key, values[i]!))]);
+
+  function readFields(object: PrintedObject): Fields | null {
+    const kind = object.keys.join();
+    if (!fieldReaders.has(kind)) fieldReaders.set(intern(kind), createFieldReader());
+    return fieldReaders.get(kind)!(object);
+  }
 
   function toVote(cluster: ClusterBuilder, { term, votedFor }: Fields): ServerKey | null | undefined {
     const key = toKey(votedFor);
@@ -83,8 +90,7 @@ export function createEventLineReader(): FormatReader {
       const values = Array.isArray(list) && list.length === cluster.servers.length ? list.map(toInteger) : [undefined];
       return values.every((value) => value !== undefined) ? values : undefined;
     };
-    const state = {
-      ...source,
+    const state = Object.assign(observe(source), {
       role: toRole(fields.role),
       term: toInteger(fields.term),
       votedFor: toVote(cluster, fields),
@@ -92,7 +98,7 @@ export function createEventLineReader(): FormatReader {
       log,
       nextIndex: indexes('nextIndex'),
       matchIndex: indexes('matchIndex'),
-    };
+    });
     cluster.addState(state, get('rpc') === undefined ? undefined : toText(get('rpc')));
     return fields.log !== undefined && log === undefined ? NOTES.malformedLog : null;
   }
@@ -112,8 +118,7 @@ export function createEventLineReader(): FormatReader {
     const [to, method] = [toKey(get('to')), toText(get('method'))];
     if (typeof to !== 'string' || !cluster.servers.includes(to)) return NOTES.unknownServer;
     if (method === '') return NOTES.incomplete;
-    const rpc = { from: source.server, to, ...readRequest(method, body), ...NO_REPLY };
-    cluster.send(source, id, rpc, method, toFields(body));
+    cluster.send(source, id, readRequest(source.server, to, method, body), method, toFields(body));
     return null;
   }
 
@@ -220,15 +225,6 @@ export function createEventLineReader(): FormatReader {
     },
   };
 }
-
-const NO_REPLY = {
-  replyTerm: undefined,
-  isAccepted: undefined,
-  sentAt: 0,
-  receivedAt: null,
-  repliedAt: null,
-  returnedAt: null,
-};
 
 /** The clusters of one file come from the same code. */
 function toRuns(allClusters: readonly Cluster[]): ObservedRun[] {

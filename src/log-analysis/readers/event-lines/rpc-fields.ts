@@ -3,7 +3,6 @@ import type { EntryRun, ObservedRpc } from '../../observed-rpc.ts';
 import { toInteger } from '../state-lines/fields.ts';
 import { PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
 
-type Request = Pick<ObservedRpc, 'kind' | 'term' | 'logIndex' | 'logTerm' | 'entries' | 'leaderCommit'>;
 type Reply = Pick<ObservedRpc, 'replyTerm' | 'isAccepted'>;
 
 const TERM = /^(?:cur\w*|leaders?|candidates?|followers?|my|reply|sender|node)?_?term(?:_?id)?$/i;
@@ -47,16 +46,25 @@ function toEntryRuns(value: PrintedValue | undefined): EntryRun[] | undefined {
   return runs.every((run) => run !== undefined) ? runs : undefined;
 }
 
-export function readRequest(method: string, args: PrintedObject): Request {
+/** The positions are filled in later. */
+export function readRequest(from: string, to: string, method: string, args: PrintedObject): ObservedRpc {
   const kind = kindOf(method, args);
   const integer = (name: RegExp | false): number | undefined => (name ? toInteger(valueOf(args, name)) : undefined);
   return {
+    from,
+    to,
     kind,
     term: integer(TERM),
     logIndex: integer(kind !== 'other' && LOG_INDEX[kind]),
     logTerm: integer(kind !== 'other' && LOG_TERM[kind]),
     entries: kind === 'AppendEntries' ? toEntryRuns(valueOf(args, ENTRIES)) : undefined,
     leaderCommit: integer(kind === 'AppendEntries' && LEADER_COMMIT),
+    replyTerm: undefined,
+    isAccepted: undefined,
+    sentAt: 0,
+    receivedAt: null,
+    repliedAt: null,
+    returnedAt: null,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Compares the printed state with the RPCs. The function that prints it was guessed or written by hand, so it can be wrong. */
 import type { LinePosition } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
+import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
 import { createServerLabeler } from '../../server-label.ts';
 import { type ServerState, ServerStates } from '../../server-states.ts';
 import type { Cluster } from './cluster-builder.ts';
@@ -29,6 +29,7 @@ const COMPARISONS = {
   role: { field: 'role', needsMajority: true },
   vote: { field: 'votedFor', needsMajority: true },
   log: { field: 'log', needsMajority: false },
+  compactedLog: { field: 'log', needsMajority: true },
   lowCommitIndex: { field: 'commitIndex', needsMajority: false },
   highCommitIndex: { field: 'commitIndex', needsMajority: true },
 } as const;
@@ -56,16 +57,20 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
       // A request can leave before the mutex is unlocked, and so before its state is printed.
       const [before, after] = [states.before(rpc.from, rpc.sentAt), states.after(rpc.from, rpc.sentAt)];
       if (before !== undefined) compareRequest(rpc, before, after, compareAt(rpc.sentAt));
-      if (rpc.kind !== 'RequestVote' || rpc.isAccepted !== true) continue;
+      if (rpc.isAccepted !== true) continue;
+      if (rpc.kind === 'AppendEntries')
+        compareAppend(rpc, states.during(rpc.to, rpc.receivedAt!, rpc.repliedAt!), compareAt(rpc.repliedAt!));
+      if (rpc.kind !== 'RequestVote') continue;
       const votes = states.during(rpc.to, rpc.receivedAt!, rpc.repliedAt!).map(({ votedFor }) => votedFor);
       if (votes.every((vote) => vote === undefined)) continue;
       const problem = `grants its vote to ${label(rpc.from)}, but its votedFor doesn’t say so`;
       compareAt(rpc.repliedAt!)('vote', votes.includes(rpc.from) ? null : problem);
     }
   }
-  return [...tallies].flatMap(([comparison, { agreements, count, first }]) =>
+  const disagreements = [...tallies].flatMap(([comparison, { agreements, count, first }]) =>
     first !== undefined && (!COMPARISONS[comparison].needsMajority || agreements * 2 < count) ? [first] : [],
   );
+  return disagreements.filter((found) => found === disagreements.find(({ field }) => field === found.field));
 }
 
 function compareRequest(rpc: ObservedRpc, before: ServerState, after: ServerState | undefined, compare: Compare): void {
@@ -87,6 +92,22 @@ function compareRequest(rpc: ObservedRpc, before: ServerState, after: ServerStat
   const problem = `sends leaderCommit ${leaderCommit}, but its commitIndex is ${commitIndexes[0]}`;
   compare('lowCommitIndex', leaderCommit > Math.max(...commitIndexes) ? problem : null);
   compare('highCommitIndex', leaderCommit < Math.min(...commitIndexes) ? problem : null);
+}
+
+/** A snapshot index that is too high shows only here: the log grows past the end of the request. */
+function compareAppend(rpc: ObservedRpc, states: readonly ServerState[], compare: Compare): void {
+  const change = states.findIndex((state) => state.rpc === rpc);
+  const [before, after] = [states[change - 1]?.log, states[change]?.log];
+  if (
+    !before ||
+    !after ||
+    after.snapshotIndex === 0 ||
+    entryCountOf(rpc) === 0 ||
+    lastIndexOf(after) <= lastIndexOf(before)
+  )
+    return;
+  const problem = `appends entries up to index ${coveredIndexOf(rpc)}, but its log then ends at index ${lastIndexOf(after)}`;
+  compare('compactedLog', lastIndexOf(after) === coveredIndexOf(rpc) ? null : problem);
 }
 
 function findLogProblem(rpc: ObservedRpc, { log }: ServerState): string | null {

@@ -1,0 +1,53 @@
+/**
+ * Warns of a commit without a majority in a log that has no RPCs. A server that lacks an entry when it enters a later
+ * term did not acknowledge it. That is no proof, because the log doesn't say which servers vote.
+ */
+import type { Term } from '../../raft/core/types.ts';
+import { countWhile } from '../../sim/util/binary-search.ts';
+import type { ServerKey } from '../observation.ts';
+import { lastIndexOf, termIn } from '../observed-log.ts';
+import type { CheckContext } from './context.ts';
+
+/** A log with more names than this is not one cluster, and comparing them all would take long. */
+const MAX_SERVERS = 100;
+
+export function checkMinorityCommits({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
+  /** For each server, its first line with a log in each term. */
+  const firstLines = new Map<ServerKey, { term: Term; position: number }[]>();
+  /** For each term, the first line in which its leader has its highest commitIndex. */
+  const commits = new Map<Term, number>();
+  forEachLine(({ server, term, role, commitIndex = 0, log }, position) => {
+    if (term === undefined || log === undefined) return;
+    if (!firstLines.has(server)) firstLines.set(server, []);
+    const lines = firstLines.get(server)!;
+    if (term > (lines.at(-1)?.term ?? -1)) lines.push({ term, position });
+    if (role !== 'leader' || termIn(log, commitIndex) !== term) return;
+    if (commitIndex > (run.observations[commits.get(term) ?? -1]?.commitIndex ?? 0)) commits.set(term, position);
+  });
+
+  const serverCount = run.servers.length;
+  if (serverCount > MAX_SERVERS) return;
+  for (const [term, position] of commits) {
+    const { server, commitIndex = 0 } = run.observations[position]!;
+    const lacking = [...firstLines].flatMap(([other, lines]) => {
+      const line = lines[countWhile(lines, (candidate) => candidate.term <= term)];
+      return other !== server && line !== undefined && lastIndexOf(run.observations[line.position]!.log!) < commitIndex
+        ? [line]
+        : [];
+    });
+    if (lacking.length * 2 < serverCount) continue;
+    report({
+      check: 'commitNeedsMajority',
+      isProven: false,
+      headline: `${nameOf(server)} possibly advanced commitIndex to ${commitIndex} with at most ${serverCount - lacking.length} of ${serverCount} servers`,
+      servers: [server],
+      term,
+      evidence: [
+        cite(position, `is leader in term ${term} and has commitIndex ${commitIndex}`, ['term', 'role', 'commitIndex']),
+        ...lacking.map((line) =>
+          cite(line.position, `enters term ${line.term} without entry ${commitIndex}`, ['term', 'log']),
+        ),
+      ],
+    });
+  }
+}

@@ -1,0 +1,17 @@
+import { checkAppliedEntries } from './applied-entries.ts';
+import { checkElectionTimer } from './election-timer.ts';
+import { checkCommitMajority, checkElectionMajority, checkOldReplies } from './majorities.ts';
+import { checkPersistence } from './persistence.ts';
+import { checkRequestHandlers } from './request-handlers.ts';
+import type { RpcContext } from './rpc-context.ts';
+
+/** Checks the rules of Figure 2 that only RPCs, saves and applied entries can show. */
+export function checkRpcs(context: RpcContext): void {
+  checkPersistence(context);
+  checkElectionMajority(context);
+  checkCommitMajority(context);
+  checkOldReplies(context);
+  checkRequestHandlers(context);
+  checkAppliedEntries(context);
+  checkElectionTimer(context);
+}

@@ -1,0 +1,148 @@
+/** Checks that a leader has a majority for its election and for each commit, and that it ignores outdated replies. */
+import { formatList, pluralize } from '../../../sim/util/english.ts';
+import type { ServerKey } from '../../observation.ts';
+import { lastIndexOf, termIn } from '../../observed-log.ts';
+import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
+import type { ServerState } from '../../server-states.ts';
+import { hasEntry, type RpcContext } from './rpc-context.ts';
+
+const hasReturnedBy = ({ returnedAt }: ObservedRpc, position: number): boolean =>
+  returnedAt !== null && returnedAt <= position;
+
+/**
+ * Visits each state in which a leader has advanced commitIndex. `holders` are the leader and the servers that have the
+ * entry, or that have told the leader so.
+ */
+export function forEachCommit(
+  context: RpcContext,
+  visit: (leader: ServerState, holders: readonly ServerKey[]) => void,
+): void {
+  const { run, states, sentIn } = context;
+  context.forEachChange((before, after) => {
+    const { server, role, term = 0, commitIndex = 0, log, position } = after;
+    if (role !== 'leader' || before.term !== term || commitIndex <= (before.commitIndex ?? Infinity)) return;
+    // A leader that installs an old snapshot learns of a commit without counting.
+    if (log === undefined || commitIndex <= log.snapshotIndex || commitIndex > lastIndexOf(log)) return;
+    const mayHaveAccepted = (rpc: ObservedRpc): boolean =>
+      rpc.kind !== 'RequestVote' &&
+      rpc.isAccepted !== false &&
+      hasReturnedBy(rpc, position) &&
+      (rpc.logIndex === undefined || coveredIndexOf(rpc) >= commitIndex);
+    const holders = run.servers.filter(({ key }) => {
+      const ownLog = key === server ? log : states.before(key, position)?.log;
+      if (ownLog !== undefined && hasEntry(ownLog, commitIndex, termIn(log, commitIndex))) return true;
+      return sentIn(server, term).some((rpc) => rpc.to === key && mayHaveAccepted(rpc));
+    });
+    visit(
+      after,
+      holders.map(({ key }) => key),
+    );
+  });
+}
+
+export function checkCommitMajority(context: RpcContext): void {
+  const { run, majority, nameOf, cite, report } = context;
+  forEachCommit(context, ({ server, term = 0, commitIndex, position }, holders) => {
+    if (holders.length >= majority) return;
+    const who = `only ${formatList(holders.map(nameOf), 'and')} ${holders.length === 1 ? 'has' : 'have'} the entry`;
+    report({
+      check: 'commitNeedsMajority',
+      isProven: true,
+      headline: `${nameOf(server)} advanced commitIndex to ${commitIndex} with ${holders.length} of ${run.servers.length} servers`,
+      servers: [server],
+      term,
+      evidence: [
+        cite(position, `is leader and advances commitIndex to ${commitIndex}, but ${who}`, ['role', 'commitIndex']),
+      ],
+    });
+  });
+}
+
+export function checkElectionMajority(context: RpcContext): void {
+  const { run, rpcs, leaders, candidates, majority, sentIn, nameOf, cite, citeRequest, report } = context;
+  const requests = rpcs.filter(({ kind }) => kind === 'RequestVote');
+  if (!requests.some(({ isAccepted }) => isAccepted === true)) return;
+  for (const [term, positions] of leaders.positionsByTerm) {
+    for (const position of positions) {
+      const { server } = run.observations[position]!;
+      const isVote = (rpc: ObservedRpc): boolean =>
+        rpc.kind === 'RequestVote' && rpc.isAccepted === true && hasReturnedBy(rpc, position);
+      const voteCount = new Set([
+        server,
+        ...sentIn(server, term)
+          .filter(isVote)
+          .map(({ to }) => to),
+      ]).size;
+      if (voteCount >= majority) continue;
+      const candidacy = candidates.find(term, server);
+      const oldVote = requests
+        .filter((rpc) => rpc.from === server && rpc.term! < term && isVote(rpc))
+        .toSorted((a, b) => a.returnedAt! - b.returnedAt!)
+        .at(-1);
+      const countsOldVote =
+        oldVote !== undefined &&
+        oldVote.returnedAt! > (candidacy ?? context.states.before(server, position)?.position ?? 0);
+      const votes = `${pluralize(voteCount, 'vote', 'votes')} of ${run.servers.length}`;
+      const win = cite(position, `is leader in term ${term}, with ${votes} from that term`, ['term', 'role']);
+      const base = { isProven: true, servers: [server], term };
+      if (!countsOldVote) {
+        report({
+          ...base,
+          check: 'electionNeedsMajority',
+          headline: `${nameOf(server)} became leader in term ${term} with ${votes}`,
+          evidence: [win],
+        });
+        continue;
+      }
+      report({
+        ...base,
+        check: 'ignoreOldReplies',
+        headline: `${nameOf(server)} became leader in term ${term} by counting a vote from term ${oldVote.term}`,
+        evidence: [
+          citeRequest(oldVote),
+          cite(
+            oldVote.returnedAt!,
+            `receives that vote from ${nameOf(oldVote.to)} after it has left term ${oldVote.term}`,
+            [],
+          ),
+          win,
+        ],
+      });
+    }
+  }
+}
+
+export function checkOldReplies(context: RpcContext): void {
+  const { run, states, nameOf, cite, citeRequest, report } = context;
+  context.forEachChange((before, after) => {
+    const { server, role, term = 0, rpc, log, position } = after;
+    if (rpc?.from !== server || rpc.kind === 'RequestVote' || rpc.kind === 'other' || (rpc.term ?? term) >= term)
+      return;
+    if (role !== 'leader' || before.role !== 'leader' || before.term !== term) return;
+    const peer = run.servers.findIndex(({ key }) => key === rpc.to);
+    const variable = (['matchIndex', 'nextIndex'] as const).find(
+      (name) => before[name]?.[peer] !== after[name]?.[peer],
+    );
+    const value = variable && after[variable]?.[peer];
+    if (value === undefined) return;
+    const peerLog = states.before(rpc.to, position)?.log;
+    report({
+      check: 'ignoreOldReplies',
+      // A wrong nextIndex corrects itself, and an outdated matchIndex can be true by chance.
+      isProven:
+        variable === 'matchIndex' &&
+        log !== undefined &&
+        peerLog !== undefined &&
+        !hasEntry(peerLog, value, termIn(log, value)),
+      headline: `${nameOf(server)} changed ${variable} in term ${term} because of a reply from term ${rpc.term}`,
+      servers: [server],
+      term,
+      evidence: [
+        citeRequest(rpc),
+        cite(position, `handles the reply in term ${term}, and sets ${variable} of ${nameOf(rpc.to)} to ${value}`, [
+          'term',
+        ]),
+      ],
+    });
+  });
+}

@@ -1,0 +1,208 @@
+/** Checks that a server saves its persistent state before others rely on it, and restores it after a restart. */
+import type { Index } from '../../../raft/core/types.ts';
+import { countWhile } from '../../../sim/util/binary-search.ts';
+import type { ObservedLog, SavedState, ServerKey } from '../../observation.ts';
+import { endOf, lastIndexOf, termIn } from '../../observed-log.ts';
+import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
+import type { ServerState } from '../../server-states.ts';
+import { firstLostIndex } from '../log-comparison.ts';
+import type { Evidence } from '../types.ts';
+import { forEachCommit } from './majorities.ts';
+import { hasEntry, type RpcContext, statesWhileHandling } from './rpc-context.ts';
+
+interface Save {
+  readonly position: number;
+  /** Undefined if the line doesn't say what was saved. */
+  readonly state: SavedState | undefined;
+}
+
+/** Returns a server's saves from the last one before `start` up to `end`. */
+type SaveFinder = (server: ServerKey, start: number, end: number) => readonly Save[];
+
+/** A leader may save just after it has unlocked its mutex. This is in milliseconds. */
+const SAVE_DELAY = 20;
+
+export function checkPersistence(context: RpcContext): void {
+  const savesByServer = new Map(context.run.servers.map(({ key }): [ServerKey, Save[]] => [key, []]));
+  context.forEachLine(({ server, event }, position) => {
+    if (event?.type === 'save') savesByServer.get(server)!.push({ position, state: event.state });
+  });
+  const findSaves: SaveFinder = (server, start, end) => {
+    const saves = savesByServer.get(server)!;
+    const countBefore = (limit: number): number => countWhile(saves, ({ position }) => position < limit);
+    return saves.slice(Math.max(0, countBefore(start) - 1), countBefore(end));
+  };
+  checkRestarts(context, findSaves);
+  // The first parts of a lab come before persistence.
+  if ([...savesByServer.values()].every((saves) => saves.length === 0)) return;
+  for (const rpc of context.rpcs)
+    if (rpc.isAccepted === true) checkReply(context, rpc, findSaves(rpc.to, rpc.receivedAt!, rpc.repliedAt!));
+  checkCommits(context, findSaves);
+}
+
+/** Whether the saved log had the entry that `log` has at the index. */
+function containsEntry(
+  { states }: RpcContext,
+  server: ServerKey,
+  { position, state }: Save,
+  log: ObservedLog,
+  index: Index,
+): boolean {
+  const end = state?.logEnd;
+  if (end === undefined) return true;
+  if (end.index < index) return false;
+  // By Log Matching, any log with the last saved entry is the same up to there.
+  const logs = [log, states.after(server, position)?.log, states.before(server, position)?.log];
+  const savedLog = logs.find((candidate) => candidate !== undefined && hasEntry(candidate, end.index, end.term));
+  return savedLog === undefined || hasEntry(savedLog, index, termIn(log, index));
+}
+
+function citeSave({ cite, nameOf }: RpcContext, save: Save | undefined, topic: 'vote' | 'log'): Evidence[] {
+  if (save?.state === undefined) return [];
+  const { term, votedFor, logEnd } = save.state;
+  const vote = typeof votedFor === 'string' ? `a vote for ${nameOf(votedFor)}` : 'no vote';
+  const content = topic === 'vote' ? `in term ${term} with ${vote}` : `when its log ends at index ${logEnd?.index}`;
+  return [cite(save.position, `saves for the last time, ${content}`, topic === 'vote' ? ['term', 'votedFor'] : [])];
+}
+
+function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[]): void {
+  const { nameOf, cite, report } = context;
+  const { kind, from, to, term = 0, repliedAt } = rpc;
+  const states = statesWhileHandling(context, rpc);
+  const base = { check: 'persistBeforeReply', isProven: true, servers: [to], term } as const;
+  if (kind === 'RequestVote') {
+    const hasVote = ({ state }: Save): boolean =>
+      state === undefined ||
+      state.term > term ||
+      (state.term === term && (state.votedFor === undefined || state.votedFor === from));
+    if (saves.some(hasVote) || !states.some(({ votedFor }) => votedFor === from)) return;
+    report({
+      ...base,
+      headline: `${nameOf(to)} granted its vote in term ${term} without saving it`,
+      evidence: [
+        ...citeSave(context, saves.at(-1), 'vote'),
+        cite(repliedAt!, `grants its vote to ${nameOf(from)} in term ${term}`, []),
+      ],
+      advice: 'Call persist() in the RequestVote handler after you set votedFor, and before you reply.',
+    });
+  } else if (kind === 'AppendEntries' && entryCountOf(rpc) > 0) {
+    const index = coveredIndexOf(rpc);
+    const state = states.find(
+      ({ log }) => log !== undefined && index > log.snapshotIndex && hasEntry(log, index, termInRequest(rpc, index)),
+    );
+    if (state === undefined || saves.some((save) => containsEntry(context, to, save, state.log!, index))) return;
+    report({
+      ...base,
+      headline: `${nameOf(to)} acknowledged entry ${index} without saving it`,
+      evidence: [
+        ...citeSave(context, saves.at(-1), 'log'),
+        cite(state.position, `has entry ${index}`, ['log']),
+        cite(repliedAt!, `replies with success to ${nameOf(from)}`, []),
+      ],
+      advice: 'Call persist() in the AppendEntries handler after you change the log, and before you reply.',
+    });
+  }
+}
+
+/** A leader may send an entry before it has saved it, but its own copy then doesn't count. */
+function checkCommits(context: RpcContext, findSaves: SaveFinder): void {
+  const { majority, nameOf, cite, report, timeAt } = context;
+  forEachCommit(context, ({ server, term = 0, commitIndex = 0, log, position }, holders) => {
+    if (holders.length !== majority) return;
+    let end = position;
+    while (end < context.run.observations.length && timeAt(end) <= timeAt(position) + SAVE_DELAY) end++;
+    if (findSaves(server, position, end).some((save) => containsEntry(context, server, save, log!, commitIndex)))
+      return;
+    report({
+      check: 'persistBeforeReply',
+      isProven: true,
+      headline: `${nameOf(server)} counted its own copy of entry ${commitIndex} toward a majority without saving it`,
+      servers: [server],
+      term,
+      evidence: [
+        ...citeSave(context, findSaves(server, position, position)[0], 'log'),
+        cite(position, `is leader and advances commitIndex to ${commitIndex}`, ['role', 'commitIndex']),
+      ],
+      advice: 'Call persist() in Start(), after you append the entry.',
+    });
+  });
+}
+
+function checkRestarts(context: RpcContext, findSaves: SaveFinder): void {
+  const { states, nameOf, cite, report } = context;
+  const lastStates = new Map<ServerKey, number>();
+  context.forEachLine(({ server, role, event }, position) => {
+    if (role !== undefined) lastStates.set(server, position);
+    if (event?.type !== 'start' || !lastStates.has(server)) return;
+    const [old, restored] = [states.before(server, lastStates.get(server)! + 1)!, states.after(server, position)];
+    // The first state may already include the effect of a request.
+    if (restored === undefined || restored.rpc !== undefined) return;
+    const [save] = findSaves(server, position, position);
+    const loss =
+      save === undefined ? findUnsavedState(old, restored) : findUnrestoredState(context, save, old, restored);
+    if (loss === null) return;
+    report({
+      check: 'restoreAfterRestart',
+      isProven: true,
+      headline: `${nameOf(server)} restarted without ${loss.what}`,
+      servers: [server],
+      term: old.term ?? 0,
+      evidence: [
+        ...(save
+          ? citeSave(context, save, loss.field === 'log' ? 'log' : 'vote')
+          : [cite(old.position, `is in term ${old.term}, and has never saved`, ['term'])]),
+        cite(restored.position, `restarts ${loss.how}`, [loss.field]),
+      ],
+      advice:
+        save === undefined
+          ? 'Implement persist() and readPersist(), and call persist() whenever currentTerm, votedFor or the log changes.'
+          : `Check that persist() encodes ${FIELD_NAMES[loss.field]}, that readPersist() decodes the fields in the same order and assigns them, and that Make() doesn’t overwrite them afterward.`,
+    });
+  });
+}
+
+const FIELD_NAMES = { term: 'currentTerm', votedFor: 'votedFor', log: 'the log' } as const;
+
+interface Loss {
+  readonly field: keyof typeof FIELD_NAMES;
+  readonly what: string;
+  readonly how: string;
+}
+
+const findUnsavedState = (old: ServerState, { term = 0 }: ServerState): Loss | null =>
+  term < (old.term ?? 0) && old.role !== 'candidate'
+    ? { field: 'term', what: 'its term, because it never saves', how: `in term ${term}` }
+    : null;
+
+function findUnrestoredState(
+  { nameOf }: RpcContext,
+  { state: saved }: Save,
+  old: ServerState,
+  restored: ServerState,
+): Loss | null {
+  const { term, votedFor, log } = restored;
+  if (saved === undefined || term === undefined) return null;
+  if (term < saved.term) return { field: 'term', what: `the term that it had saved`, how: `in term ${term}` };
+  // A handler that was running during the crash can still save a later state, but then the term or the log is newer.
+  if (term > saved.term) return null;
+  const [end, savedEnd] = [log && endOf(log), saved.logEnd];
+  if (
+    log &&
+    old.log &&
+    savedEnd &&
+    (end?.term ?? 0) <= savedEnd.term &&
+    lastIndexOf(log) < savedEnd.index &&
+    firstLostIndex(old.log, log) <= savedEnd.index
+  )
+    return {
+      field: 'log',
+      what: 'the log that it had saved',
+      how: `with a log that ends at index ${lastIndexOf(log)}`,
+    };
+  if (typeof saved.votedFor !== 'string' || votedFor === undefined || votedFor === saved.votedFor) return null;
+  return {
+    field: 'votedFor',
+    what: 'the vote that it had saved',
+    how: votedFor === null ? 'with no vote' : `with a vote for ${nameOf(votedFor)}`,
+  };
+}

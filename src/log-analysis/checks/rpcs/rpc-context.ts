@@ -1,0 +1,65 @@
+/** What the checks of a run with RPCs get in addition. Its lines are in the order in which things happened. */
+import type { Index, Term } from '../../../raft/core/types.ts';
+import { pluralize } from '../../../sim/util/english.ts';
+import type { ObservedLog, ServerKey } from '../../observation.ts';
+import { lastIndexOf, termIn } from '../../observed-log.ts';
+import { entryCountOf, type ObservedRpc } from '../../observed-rpc.ts';
+import { type ServerState, ServerStates } from '../../server-states.ts';
+import type { CheckContext } from '../context.ts';
+import type { Evidence } from '../types.ts';
+
+export interface RpcContext extends CheckContext {
+  readonly rpcs: readonly ObservedRpc[];
+  readonly states: ServerStates;
+  readonly majority: number;
+  /** Returns the RPCs that a server sent in a term. */
+  readonly sentIn: (server: ServerKey, term: Term) => readonly ObservedRpc[];
+  /** Visits each state together with the one before it, unless the server has restarted in between. */
+  readonly forEachChange: (visit: (before: ServerState, after: ServerState) => void) => void;
+  readonly timeAt: (position: number) => number;
+  readonly citeRequest: (rpc: ObservedRpc) => Evidence;
+}
+
+export function createRpcContext(context: CheckContext, rpcs: readonly ObservedRpc[]): RpcContext {
+  const { run, nameOf, cite } = context;
+  const states = new ServerStates(run.observations);
+  const rpcsBySenderAndTerm = new Map<string, ObservedRpc[]>();
+  for (const rpc of rpcs) {
+    const key = `${rpc.term} ${rpc.from}`;
+    if (!rpcsBySenderAndTerm.has(key)) rpcsBySenderAndTerm.set(key, []);
+    rpcsBySenderAndTerm.get(key)!.push(rpc);
+  }
+  return {
+    ...context,
+    rpcs,
+    states,
+    majority: Math.floor(run.servers.length / 2) + 1,
+    sentIn: (server, term) => rpcsBySenderAndTerm.get(`${term} ${server}`) ?? [],
+    forEachChange(visit) {
+      run.observations.forEach((after, position) => {
+        const before = after.role && states.before(after.server, position);
+        if (before) visit(before, states.before(after.server, position + 1)!);
+      });
+    },
+    timeAt: (position) => run.observations[position]!.time!,
+    citeRequest: (rpc) =>
+      cite(rpc.sentAt, `sends ${rpc.kind} to ${nameOf(rpc.to)} in term ${rpc.term}${detailsOf(rpc)}`, []),
+  };
+}
+
+function detailsOf(rpc: ObservedRpc): string {
+  const { kind, logIndex, entries } = rpc;
+  if (kind !== 'AppendEntries' || logIndex === undefined || entries === undefined) return '';
+  const count = entryCountOf(rpc);
+  return `, with prevLogIndex ${logIndex} and ${count === 0 ? 'no entries' : pluralize(count, 'entry', 'entries')}`;
+}
+
+/** An entry that the snapshot covers counts, whatever its term. */
+export const hasEntry = (log: ObservedLog, index: Index, term: Term | null | undefined): boolean =>
+  index <= log.snapshotIndex || (index <= lastIndexOf(log) && termIn(log, index) === term);
+
+/** Returns the states that the receiver had while it handled a request to which it has replied. */
+export const statesWhileHandling = (
+  { states }: RpcContext,
+  { to, receivedAt, repliedAt }: ObservedRpc,
+): ServerState[] => states.during(to, receivedAt!, repliedAt!);

@@ -1,0 +1,145 @@
+/** Explains why an entry that has been replicated is not applied. */
+import { formatList } from '../../../sim/util/english.ts';
+import { commandIn, lastIndexOf, termIn } from '../../observed-log.ts';
+import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
+import type { ServerState } from '../../server-states.ts';
+import { type Ending, PATIENCE, secondsText, type Stall } from './ending.ts';
+
+export const findLaggingCommit = (ending: Ending, leader: ServerState): Stall | undefined =>
+  checkLeader(ending, leader) ?? checkFollowers(ending, leader);
+
+function checkLeader(
+  ending: Ending,
+  { server, term = 0, commitIndex, log, matchIndex, position }: ServerState,
+): Stall | undefined {
+  const { majority, sentIn, timeSince, nameOf, cite } = ending;
+  if (log === undefined || commitIndex === undefined) return undefined;
+  let index = commitIndex + 1;
+  while (index <= lastIndexOf(log) && termIn(log, index) !== term) index++;
+  const acknowledgments = new Map<string, ObservedRpc>();
+  for (const rpc of sentIn(server, term)) {
+    const isAcknowledgment =
+      rpc.kind === 'AppendEntries' &&
+      rpc.isAccepted === true &&
+      rpc.returnedAt !== null &&
+      coveredIndexOf(rpc) >= index;
+    if (isAcknowledgment && timeSince(rpc.returnedAt) >= PATIENCE && !acknowledgments.has(rpc.to))
+      acknowledgments.set(rpc.to, rpc);
+  }
+  if (index > lastIndexOf(log) || acknowledgments.size + 1 < majority) return undefined;
+
+  const replies = [...acknowledgments.values()];
+  const isUnrecorded = (key: string): boolean =>
+    (matchIndex?.[ending.run.servers.findIndex((other) => other.key === key)] ?? index) < index;
+  const unrecorded = [...acknowledgments.keys()].filter(isUnrecorded);
+  return {
+    id: 'commitIndexStuck',
+    headline: `${nameOf(server)}’s commitIndex stays at ${commitIndex}, although a majority has entry ${index} from its term`,
+    servers: [server],
+    evidence: [
+      ...replies.map(({ to, returnedAt }) =>
+        cite(
+          returnedAt!,
+          `learns that ${nameOf(to)} has entry ${index}, ${secondsText(timeSince(returnedAt!))} before the end`,
+          [],
+        ),
+      ),
+      cite(
+        position,
+        `has commitIndex ${commitIndex}${matchIndex ? ` and matchIndex [${matchIndex.join(', ')}]` : ''}`,
+        ['commitIndex'],
+      ),
+    ],
+    ...(unrecorded.length > 0
+      ? {
+          reason: `matchIndex of ${formatList(unrecorded.map(nameOf), 'and')} is still below ${index}.`,
+          advice: 'After a success, set matchIndex to prevLogIndex + len(entries) of that request, and never lower it.',
+        }
+      : {
+          reason: null,
+          advice:
+            'Look for a new commitIndex whenever matchIndex changes. Count the leader itself, and skip entries from earlier terms instead of stopping at them.',
+        }),
+  };
+}
+
+function checkFollowers(ending: Ending, { server, term = 0, commitIndex = 0 }: ServerState): Stall | undefined {
+  const { run, connected, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
+  for (const follower of connected.filter((other) => other !== server)) {
+    const own = finalState(follower);
+    if (
+      own?.commitIndex === undefined ||
+      own.log === undefined ||
+      own.commitIndex >= Math.min(commitIndex, lastIndexOf(own.log))
+    )
+      continue;
+    const index = own.commitIndex + 1;
+    const commit = states
+      .during(server, 0, run.observations.length)
+      .findLast((state, i, all) => state.commitIndex! >= index && (all[i - 1]?.commitIndex ?? 0) < index);
+    const accepted = sentIn(server, term).filter(
+      (rpc) =>
+        rpc.kind === 'AppendEntries' &&
+        rpc.to === follower &&
+        rpc.isAccepted === true &&
+        rpc.sentAt > (commit?.position ?? Infinity),
+    );
+    if (accepted.length === 0 || timeSince(accepted[0]!.repliedAt!) < PATIENCE) continue;
+    const last = accepted.at(-1)!;
+    const wasTold = (last.leaderCommit ?? index) >= index;
+    return {
+      id: 'commitIndexStuck',
+      headline: `${nameOf(follower)}’s commitIndex stays at ${own.commitIndex}, although the leader’s is ${commitIndex}`,
+      servers: [follower],
+      evidence: [citeRequest(last), cite(own.position, `has commitIndex ${own.commitIndex}`, ['commitIndex'])],
+      reason: wasTold
+        ? `${nameOf(follower)} accepts AppendEntries without using leaderCommit.`
+        : `${nameOf(server)} sends leaderCommit ${last.leaderCommit}.`,
+      advice: 'Put commitIndex in every AppendEntries, and use it on the follower even if the request has no entries.',
+    };
+  }
+  return undefined;
+}
+
+export function findUnappliedEntry(ending: Ending): Stall | undefined {
+  const { run, running, states, finalState, endTime, timeAt, nameOf, cite } = ending;
+  // A log with entries that are not for the state machine has other indexes than the service.
+  const usesOtherIndexes = run.observations.some(({ server, event }, position) => {
+    const log = event?.type === 'apply' && !event.isSnapshot ? states.before(server, position)?.log : undefined;
+    return (
+      log !== undefined && event?.type === 'apply' && (commandIn(log, event.index) ?? event.command) !== event.command
+    );
+  });
+  if (usesOtherIndexes) return undefined;
+  for (const server of running) {
+    const start = run.observations.findLastIndex((line) => line.server === server && line.event?.type === 'start');
+    const applied = run.observations
+      .slice(start + 1)
+      .flatMap((line) => (line.server === server && line.event?.type === 'apply' ? [line.event.index] : []));
+    const index = Math.max(applied.at(-1) ?? 0, states.after(server, start)?.log?.snapshotIndex ?? 0) + 1;
+    const commit = states
+      .during(server, start + 1, run.observations.length)
+      .find(({ commitIndex = 0 }) => commitIndex >= index);
+    const log = finalState(server)?.log;
+    if (
+      commit === undefined ||
+      log === undefined ||
+      commandIn(log, index) === '' ||
+      endTime - timeAt(commit.position) < PATIENCE
+    )
+      continue;
+    return {
+      id: 'entryNotApplied',
+      headline: `${nameOf(server)} has not applied entry ${index}, ${secondsText(endTime - timeAt(commit.position))} after its commitIndex reached it`,
+      servers: [server],
+      evidence: [cite(commit.position, `advances commitIndex to ${commit.commitIndex}`, ['commitIndex'])],
+      reason:
+        index <= log.snapshotIndex
+          ? 'The server has a snapshot that covers the entry, but has not sent it on applyCh.'
+          : null,
+      advice:
+        'Wake the goroutine that sends on applyCh wherever commitIndex changes, on leaders and followers, and set CommandValid.',
+    };
+  }
+  return undefined;
+}

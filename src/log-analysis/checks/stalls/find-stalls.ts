@@ -1,0 +1,47 @@
+/** Explains why a cluster makes no progress at the end of a test that didn't pass. */
+import type { ServerState } from '../../server-states.ts';
+import type { RpcContext } from '../rpcs/rpc-context.ts';
+import type { Finding } from '../types.ts';
+import { findLaggingCommit, findUnappliedEntry } from './commits.ts';
+import { STALLS } from './definitions.ts';
+import { findMissingLeader, findUnstableLeader } from './elections.ts';
+import { describeEnding, type Ending, type Stall } from './ending.ts';
+import { findEndlessRejections, findNeglectedFollower } from './replication.ts';
+import { findUnresponsiveServer } from './unresponsive-server.ts';
+
+export function findStalls(context: RpcContext): Finding[] {
+  const stall = context.run.test?.verdict === 'passed' ? undefined : findStall(describeEnding(context));
+  if (stall === undefined) return [];
+  const { id, headline, servers, evidence, reason, advice } = stall;
+  return [
+    {
+      ...STALLS[id],
+      check: id,
+      isProven: false,
+      isStall: true,
+      headline,
+      servers,
+      evidence: evidence.toSorted((a, b) => a.observation - b.observation),
+      cause: reason === null ? null : { text: reason, evidence: [] },
+      advice,
+    },
+  ];
+}
+
+/** Each step of Raft needs the ones before it, so only the first that is stuck is reported. */
+function findStall(ending: Ending): Stall | undefined {
+  const leader = findLeader(ending);
+  return (
+    findUnresponsiveServer(ending) ??
+    (leader === undefined ? findMissingLeader(ending) : undefined) ??
+    findEndlessRejections(ending) ??
+    findUnstableLeader(ending) ??
+    (leader && (findNeglectedFollower(ending, leader) ?? findLaggingCommit(ending, leader))) ??
+    findUnappliedEntry(ending)
+  );
+}
+
+function findLeader({ connected, finalState }: Ending): ServerState | undefined {
+  const leaders = connected.flatMap((server) => finalState(server) ?? []).filter(({ role }) => role === 'leader');
+  return leaders.toSorted((a, b) => b.term! - a.term!)[0];
+}

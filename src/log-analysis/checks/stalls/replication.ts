@@ -1,0 +1,138 @@
+/** Explains why a connected follower doesn't get the leader's entries. */
+import { pluralize } from '../../../sim/util/english.ts';
+import type { ServerKey } from '../../observation.ts';
+import { lastIndexOf, termIn } from '../../observed-log.ts';
+import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
+import type { ServerState } from '../../server-states.ts';
+import { hasEntry } from '../rpcs/rpc-context.ts';
+import { type Ending, type Explanation, PATIENCE, secondsText, type Stall } from './ending.ts';
+
+const MIN_REJECTIONS = 8;
+
+/** Finds the follower with the most rejections since it last accepted a request, from whichever leaders. */
+export function findEndlessRejections(ending: Ending): Stall | undefined {
+  const { rpcs, connected, lastFault, timeSince, nameOf, cite, citeRequest } = ending;
+  const [rejections = []] = connected
+    .map((follower) => {
+      const answered = rpcs.filter(
+        ({ kind, to, repliedAt }) => kind === 'AppendEntries' && to === follower && (repliedAt ?? 0) > lastFault,
+      );
+      return answered.slice(answered.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1);
+    })
+    .toSorted((a, b) => b.length - a.length);
+  if (rejections.length < MIN_REJECTIONS || timeSince(rejections[0]!.sentAt) < PATIENCE) return undefined;
+
+  const countIn = (wanted: ObservedRpc): number => ending.sentIn(wanted.from, wanted.term ?? 0).length;
+  const { term } = rejections.reduce((busiest, rpc) => (countIn(rpc) > countIn(busiest) ? rpc : busiest));
+  const ofTerm = rejections.filter((rpc) => rpc.term === term);
+  const [first, last] = [ofTerm[0]!, ofTerm.at(-1)!];
+  return {
+    id: 'followerStaysBehind',
+    headline: `${nameOf(first.to)} rejected the last ${rejections.length} AppendEntries, for ${secondsText(timeSince(rejections[0]!.sentAt))}`,
+    servers: [first.from, first.to],
+    evidence: [...new Set([first, last])].map(citeRequest).concat(cite(last.repliedAt!, 'rejects the request', [])),
+    ...explainRejections(ending, ofTerm),
+  };
+}
+
+/** The requests are from one leader and term. */
+function explainRejections(
+  { states, nameOf }: Ending,
+  rejections: readonly ObservedRpc[],
+): Omit<Explanation, 'evidence'> {
+  const [first, last] = [rejections[0]!, rejections.at(-1)!];
+  const [leader, follower] = [nameOf(first.from), nameOf(first.to)];
+  const state = states.before(last.to, last.repliedAt!);
+  if ((state?.term ?? 0) > last.term!)
+    return {
+      reason: `${follower} is in term ${state!.term}, but ${leader} keeps leading in term ${last.term}.`,
+      advice: 'Put currentTerm in every reply, and step down when a reply has a higher term.',
+    };
+  if (state?.log !== undefined && last.logIndex !== undefined && hasEntry(state.log, last.logIndex, last.logTerm))
+    return {
+      reason: `${follower} rejects prevLogIndex ${last.logIndex}, although its log ${last.logIndex <= state.log.snapshotIndex && last.logIndex > 0 ? 'has a snapshot that covers that index' : 'matches there'}.`,
+      advice:
+        'Check the consistency check at index 0, at the end of the log and at the snapshot, and that the handler sets success.',
+    };
+  const indexes = [...new Set(rejections.flatMap(({ logIndex }) => logIndex ?? []))];
+  const progress = `In term ${first.term}, ${leader} was rejected ${pluralize(rejections.length, 'time', 'times')}, and prevLogIndex`;
+  const distance = (first.logIndex ?? 0) - (last.logIndex ?? 0);
+  const repeats = rejections.length - 1 - rejections.findLastIndex(({ logIndex }) => logIndex !== last.logIndex);
+  if (distance <= 0 || repeats * 2 > rejections.length)
+    return {
+      reason: `${progress} ${distance < 0 ? `rose from ${first.logIndex} to ${last.logIndex}` : `stayed at ${last.logIndex}${distance > 0 ? ` in the last ${repeats}` : ''}`}: nextIndex doesn’t decrease.`,
+      advice:
+        'Lower nextIndex when a follower rejects a request in the current term, and build the next request, even a heartbeat, from nextIndex. If those entries are compacted, send the snapshot.',
+    };
+  const isOneByOne = distance <= rejections.length && distance < 2 * indexes.length;
+  return {
+    reason: `${progress} only went from ${first.logIndex} to ${last.logIndex}${isOneByOne ? ': nextIndex drops by one entry for each round trip' : ''}.`,
+    advice: `${isOneByOne ? 'Skip a whole term for each rejection, as the end of §5.3 describes' : 'Check the hint that the follower returns'}, and retry immediately instead of at the next heartbeat.`,
+  };
+}
+
+export function findNeglectedFollower(ending: Ending, leader: ServerState): Stall | undefined {
+  return ending.connected
+    .filter((server) => server !== leader.server)
+    .map((follower) => checkFollower(ending, leader, follower))
+    .find((stall) => stall !== undefined);
+}
+
+function checkFollower(ending: Ending, { server, term = 0, log }: ServerState, follower: ServerKey): Stall | undefined {
+  const { run, leaders, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
+  const own = finalState(follower);
+  if (log === undefined || own?.log === undefined) return undefined;
+  let index = Math.min(lastIndexOf(own.log), lastIndexOf(log)) + 1;
+  while (index > log.snapshotIndex + 1 && !hasEntry(own.log, index - 1, termIn(log, index - 1))) index--;
+  const source = states
+    .during(server, leaders.find(term, server)! + 1, run.observations.length)
+    .find((state) => state.log !== undefined && lastIndexOf(state.log) >= index);
+  // Some leaders send entries from earlier terms only along with a new one.
+  const isWanted = termIn(log, lastIndexOf(log)) === term;
+  if (source === undefined || !isWanted || timeSince(source.position) < PATIENCE) return undefined;
+
+  const requests = sentIn(server, term).filter(
+    ({ kind, to, sentAt }) =>
+      kind !== 'RequestVote' && to === follower && sentAt > Math.max(source.position, ending.lastFault),
+  );
+  const offer = requests.findLast(
+    (rpc) =>
+      rpc.repliedAt !== null && coveredIndexOf(rpc) >= index && (rpc.kind !== 'AppendEntries' || rpc.logIndex! < index),
+  );
+  const last = offer ?? requests.at(-1);
+  return {
+    id: 'followerStaysBehind',
+    headline: `${nameOf(follower)} still lacks entry ${index} after ${secondsText(timeSince(source.position))}`,
+    servers: [server, follower],
+    evidence: [
+      cite(source.position, `is leader and has entry ${index}`, ['role', 'log']),
+      ...(last ? [citeRequest(last)] : []),
+    ],
+    ...explainNeglect(ending, requests, offer, index),
+  };
+}
+
+function explainNeglect(
+  { timeSince, nameOf }: Ending,
+  requests: readonly ObservedRpc[],
+  offer: ObservedRpc | undefined,
+  index: number,
+): Omit<Explanation, 'evidence'> {
+  const last = requests.at(-1);
+  if (last === undefined || timeSince(last.sentAt) > PATIENCE)
+    return {
+      reason: `The leader has sent it nothing ${last === undefined ? 'since then' : `for ${secondsText(timeSince(last.sentAt))}`}.`,
+      advice:
+        'Keep sending to every follower without waiting for earlier calls. A call to a disconnected server can take seconds to fail.',
+    };
+  if (offer !== undefined)
+    return {
+      reason: `${nameOf(offer.to)} received the entry in ${offer.kind}, and ${offer.isAccepted === false ? 'rejected the request' : 'did not keep it'}.`,
+      advice: `Check how the ${offer.kind} handler changes the log.`,
+    };
+  return {
+    reason: `Of the leader’s ${pluralize(requests.length, 'request', 'requests')} since then, none that arrived had entry ${index} or a snapshot of it.`,
+    advice:
+      'Send all entries from nextIndex on, with heartbeats too, and advance nextIndex only after a success. If the entries are compacted, send the snapshot.',
+  };
+}

@@ -1,0 +1,48 @@
+import type { ServerKey } from '../../observation.ts';
+import { type Ending, PATIENCE, secondsText, type Stall } from './ending.ts';
+
+const ADVICE =
+  'Unlock the mutex on every path, and before you send on applyCh, wait for an RPC or sleep. Don’t call a method that locks it while you hold it.';
+
+export function findUnresponsiveServer(ending: Ending): Stall | undefined {
+  return ending.running.map((server) => checkServer(ending, server)).find((stall) => stall !== undefined);
+}
+
+function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, server: ServerKey): Stall | undefined {
+  const lastSignOfLife = run.observations.findLastIndex(
+    ({ server: other, role, event }) =>
+      other === server &&
+      (role !== undefined ||
+        event?.type === 'start' ||
+        (event?.type === 'messages' && event.sent[0]?.type.endsWith(' reply'))),
+  );
+  const blocked = run.observations.findLastIndex(
+    ({ server: other, event }) => other === server && event?.type === 'blocked',
+  );
+  const unanswered = rpcs.filter(
+    ({ to, receivedAt, repliedAt }) => to === server && repliedAt === null && (receivedAt ?? -1) > lastSignOfLife,
+  );
+  const [first] = unanswered;
+  const waitingTime = first === undefined ? 0 : endTime - timeAt(first.receivedAt!);
+  const event = blocked > lastSignOfLife ? run.observations[blocked]!.event : undefined;
+  if (event === undefined && waitingTime < 2 * PATIENCE) return undefined;
+  return {
+    id: 'serverStopsResponding',
+    headline: `${nameOf(server)} has stopped responding, possibly because of a deadlock`,
+    servers: [server],
+    evidence: [
+      ...(first
+        ? [
+            cite(
+              first.receivedAt!,
+              `receives ${first.kind} from ${nameOf(first.from)}, and has not replied ${secondsText(waitingTime)} later`,
+              [],
+            ),
+          ]
+        : []),
+      ...(event ? [cite(blocked, 'is still holding its mutex', [])] : []),
+    ],
+    reason: event?.type === 'blocked' ? event.text : null,
+    advice: ADVICE,
+  };
+}
