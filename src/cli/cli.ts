@@ -5,6 +5,7 @@ import { historyCommand, historyHelp } from './commands/history.ts';
 import { logCommand, logHelp } from './commands/log/log.ts';
 import { UsageError } from './options.ts';
 import { ownCommandNote } from './own-command.ts';
+import { recordCommand, recordHelp } from './commands/record/record.ts';
 import { runCommand, runHelp } from './commands/run.ts';
 import { searchCommand, searchHelp } from './commands/search/search.ts';
 import { swarmCommand, swarmHelp } from './commands/swarm/swarm.ts';
@@ -24,6 +25,7 @@ const COMMANDS = {
   history: { run: historyCommand, help: historyHelp },
   search: { run: searchCommand, help: searchHelp },
   log: { run: logCommand, help: logHelp },
+  record: { run: recordCommand, help: recordHelp },
   test: { run: testCommand, help: testHelp },
 } as const;
 
@@ -41,6 +43,7 @@ Commands:
   history   Check a client history for linearizability
   search    Use the model checker to find out whether something can happen
   log       Read the logs of a Raft cluster and check its safety
+  record    Record the tests of a course lab, and explain a failure
   test      Test your own implementation of Raft in the simulator
 
 Options:
@@ -70,7 +73,7 @@ const HELP_FLAGS: readonly string[] = ['--help', '-h'];
 /** Runs a command and returns its exit code. */
 export async function runCli(args: readonly string[], output: Terminal, startThread: StartThread): Promise<number> {
   const terminal = escapingTerminal(output);
-  // The arguments after “--” belong to the program that `test` runs.
+  // The arguments after “--” belong to the program that `test` or `record` runs.
   const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   const wantsHelp = ownArgs.some((arg) => HELP_FLAGS.includes(arg)) || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;

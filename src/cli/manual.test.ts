@@ -28,8 +28,8 @@ const CHEAPER_COMMANDS: ReadonlyMap<string, string> = new Map([
 /** These commands serve the app until they are stopped, so only their options are checked. */
 const startsServer = ({ line }: { readonly line: string }): boolean => asksForServer(splitArguments(line));
 
-/** These commands need an implementation of Raft, so the tests of the `test` command run them. */
-const testsImplementation = ({ line }: { readonly line: string }): boolean => /^test\b/.test(line);
+/** These commands need an implementation of Raft, so the tests of `test` and `record` run them. */
+const testsImplementation = ({ line }: { readonly line: string }): boolean => /^(?:test|record)\b/.test(line);
 
 /** Returns standard output and standard error interleaved, as a terminal shows them. */
 async function runInTerminal(line: string): Promise<{ exitCode: number; output: string }> {

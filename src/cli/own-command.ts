@@ -13,6 +13,9 @@ export const ownCommand = (): string => process.env['RAFTARIUM_COMMAND'] ?? INST
 export const ownCommandNote = (): string[] =>
   ownCommand() === INSTALLED_COMMAND ? [] : [`In place of “${INSTALLED_COMMAND}”, type: ${ownCommand()}`];
 
+/** Returns the URL of the site from which npx got this program. */
+export const ownSiteUrl = (): string | undefined => /\bhttps?:\/\/[^\s"']*\//.exec(ownCommand())?.[0];
+
 /**
  * Returns the command that starts the package's program.
  * @param program the real path of `package/dist/raftarium.js`

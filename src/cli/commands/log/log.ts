@@ -19,7 +19,7 @@ compressed with gzip, and can have ${MAX_INPUT_BYTES / 1_000_000} MB in total. T
 
   - etcd, and its TLA+ trace
   - hashicorp/raft, as in Consul, Nomad and Vault
-  - a recording from "raftarium test"
+  - a recording from "raftarium record" or "raftarium test"
   - a client history, as for "raftarium history"
   - state lines, which any program can print. Only server, term and role are required:
 

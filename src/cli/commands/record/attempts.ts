@@ -16,24 +16,43 @@ export interface AttemptOptions {
   readonly outPath: string;
 }
 
-const RECORDER_LINE = /RAFT \{"time":[\d.]+,"(?:server|event)":.*$/;
+const RECORDER_LINE_START = '\u001eRAFT {';
 const BLOCKED_EVENT = /"event":"blocked","text":"(.*)"\}$/;
 const BATCH_LENGTH = 65_536;
 
-/** Shows what the tests print, without the recorder's lines. */
+/** Separates the lab's own output from a line of the recorder. The lab may not have ended its last line. */
+function splitLine(line: string): { ownText: string | null; eventLine: string | null } {
+  const start = line.indexOf(RECORDER_LINE_START);
+  if (start < 0) return { ownText: line, eventLine: null };
+  return { ownText: start === 0 ? null : line.slice(0, start), eventLine: line.slice(start + 1) };
+}
+
 function echo(line: string, terminal: Terminal): void {
-  const ownText = line.replace(RECORDER_LINE, '');
-  if (ownText !== '' || line === '') terminal.out(removeTerminalCodes(ownText).replaceAll('\t', '    '));
-  const blocked = BLOCKED_EVENT.exec(line)?.[1];
+  const { ownText, eventLine } = splitLine(line);
+  if (ownText !== null) terminal.out(removeTerminalCodes(ownText).replaceAll('\t', '    '));
+  const blocked = BLOCKED_EVENT.exec(eventLine ?? '')?.[1];
   if (blocked !== undefined) terminal.err(`${blocked} If the test hangs, press Ctrl+C to see the report.`);
 }
 
-async function recordTo(path: string, isCompressed: boolean, run: GoTestRun, onLine: (line: string) => void): Promise<boolean> {
+/** State lines that the lab prints by itself are marked, so that they aren't read as the recorder's. */
+function toRecordedText(line: string): string {
+  const { ownText, eventLine } = splitLine(line);
+  const markedText =
+    ownText === null ? '' : `${ownText.replaceAll(/raft(?=[\]:=]{0,2}\s*\{)/gi, '$& (not recorded)')}\n`;
+  return eventLine === null ? markedText : `${markedText}${eventLine}\n`;
+}
+
+async function recordTo(
+  path: string,
+  isCompressed: boolean,
+  run: GoTestRun,
+  onLine: (line: string) => void,
+): Promise<boolean> {
   const stream = isCompressed ? createGzip() : new PassThrough();
   let batch = '';
   const passes = runGoTest(run, (line) => {
     onLine(line);
-    batch += `${line}\n`;
+    batch += toRecordedText(line);
     if (batch.length < BATCH_LENGTH) return;
     stream.write(batch);
     batch = '';

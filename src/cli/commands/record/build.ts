@@ -26,7 +26,11 @@ async function compile(run: GoTestRun, flags: readonly string[]): Promise<string
 }
 
 /** Throws `UsageError` unless the tests compile. `stateFileName` is the name to show. */
-export async function requireBuild(run: GoTestRun, overlayFlags: readonly string[], stateFileName: string): Promise<void> {
+export async function requireBuild(
+  run: GoTestRun,
+  overlayFlags: readonly string[],
+  stateFileName: string,
+): Promise<void> {
   const errors = await compile(run, overlayFlags);
   if (errors === null) return;
   const ownErrors = await compile(run, ['-vet=off']);

@@ -72,7 +72,10 @@ function parseFields(body: string): GoField[] {
 /** Follows declarations such as `type raftLog []Entry`, up to a struct's name or a built-in type. */
 export function resolveType(files: readonly GoFile[], type: string): string {
   if (!/^\w+$/.test(type)) return type;
-  const declaration = new RegExp(`\\btype\\s+${type}\\s+(?:=\\s*)?(?!struct\\b)([\\w.*[\\]{}]+)`);
+  const declaration = new RegExp(
+    `\\btype(?:\\s+|\\s*\\([^()]*?^\\s*)${type}\\s+(?:=\\s*)?(?!struct\\b)([\\w.*[\\]{}]+)`,
+    'm',
+  );
   const underlying = files.map(({ code }) => declaration.exec(code)?.[1]).find((found) => found !== undefined);
   return underlying ?? type;
 }

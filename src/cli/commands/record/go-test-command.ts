@@ -32,6 +32,8 @@ export function parseGoTestCommand([go = '', subcommand, ...args]: readonly stri
     else throw new UsageError(`${arg} requires a value.`);
   }
   if (packages.length > 1 || packages[0]?.endsWith('...') === true)
-    throw new UsageError(`Only one package can be recorded, not “${packages.join(' ')}”. Name the one that has raft.go.`);
+    throw new UsageError(
+      `Only one package can be recorded, not “${packages.join(' ')}”. Name the one that has raft.go.`,
+    );
   return { go, packageName: packages[0] ?? '.', flags };
 }

@@ -27,7 +27,8 @@ class Patches {
       if (matches.length === 0) continue;
       hasMatch = true;
       const patched = matches.reduceRight(
-        (result, match) => result.slice(0, match.index) + replacement(match) + result.slice(match.index + match[0].length),
+        (result, match) =>
+          result.slice(0, match.index) + replacement(match) + result.slice(match.index + match[0].length),
         text,
       );
       this.files.set(path, toGoFile(path, patched));
@@ -119,7 +120,9 @@ function patchTester(patches: Patches, { raftFiles, testerFiles, persisterFiles 
 
 /** Returns the name of the Raft struct's main mutex, if it has one. */
 export function findMutex(files: readonly GoFile[]): { readonly name: string; readonly type: string } | undefined {
-  const mutexes = findStruct(files, 'Raft')!.fields.filter(({ name, type }) => /^\w+\.\w*Mutex$/.test(type) && !type.endsWith(`.${name}`));
+  const mutexes = findStruct(files, 'Raft')!.fields.filter(
+    ({ name, type }) => /^\w+\.\w*Mutex$/.test(type) && !type.endsWith(`.${name}`),
+  );
   return mutexes.find(({ name }) => name === 'mu') ?? mutexes[0];
 }
 
@@ -132,11 +135,17 @@ function patchMutex(patches: Patches, { raftFiles }: Lab, { name, type }: { name
   );
   patches.replace(raftFiles, new RegExp(`(?<=\\b${name}:\\s*)${type}\\{\\}`, 'g'), ({ 0: value, index, input }) => {
     const literal = [...input.slice(0, index).matchAll(/\bRaft\{/g)].at(-1);
-    return literal !== undefined && findClosingBracket(input, literal.index) > index ? `raftariumMutex{${embedded}: ${value}}` : value;
+    return literal !== undefined && findClosingBracket(input, literal.index) > index
+      ? `raftariumMutex{${embedded}: ${value}}`
+      : value;
   });
   patches.replace(raftFiles, new RegExp(`\\brf\\.${name}(?=\\s*=[^=])`, 'g'), ([field]) => `${field}.${embedded}`);
   // A condition variable needs the whole mutex, but other functions expect the original type.
-  patches.replace(raftFiles, new RegExp(`(?<!NewCond\\(\\s*|\\bL\\s*[:=]\\s*|Cond\\{)&rf\\.${name}\\b`, 'g'), ([pointer]) => `${pointer}.${embedded}`);
+  patches.replace(
+    raftFiles,
+    new RegExp(`(?<!NewCond\\(\\s*|\\bL\\s*[:=]\\s*|Cond\\{)&rf\\.${name}\\b`, 'g'),
+    ([pointer]) => `${pointer}.${embedded}`,
+  );
   patches.append(
     file,
     `//line raftarium.go:1
@@ -181,7 +190,8 @@ export function instrument(lab: Lab, stateFile: { path: string; text: string } |
     overlay.set(path, `${header}/*line ${path}:${header.split('\n').length}:1*/${clause}${importClause}${body}`);
   }
   const recorderFolder = join(dirname(dirname(lab.rpcFiles[0]!.path)), RECORDER_FOLDER);
-  for (const [name, source] of Object.entries(RECORDER_SOURCES)) overlay.set(join(recorderFolder, `${name}.go`), source);
+  for (const [name, source] of Object.entries(RECORDER_SOURCES))
+    overlay.set(join(recorderFolder, `${name}.go`), source);
   if (stateFile !== null) {
     // The function may read a field that another lock guards, which must not count as the lab's own data race.
     const text = stateFile.text.replace(/^func /m, (word, position: number) => {

@@ -2,10 +2,15 @@
 import { accessSync, constants, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
+import type { LogAnalysis } from '../../../log-analysis/analysis.ts';
+import { UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath, statUserPath } from '../../input.ts';
 import { DEFAULT_PAGE_URL, readNumber, readOptions, UsageError } from '../../options.ts';
+import { ownSiteUrl } from '../../own-command.ts';
 import type { Terminal } from '../../terminal.ts';
+import { reportFiles } from '../log/report-files.ts';
+import { countViolatedRuns } from '../log/text-report.ts';
 import { type AttemptOptions, recordAttempts } from './attempts.ts';
 import { requireBuild, writeOverlay } from './build.ts';
 import { parseGoTestCommand } from './go-test-command.ts';
@@ -36,7 +41,8 @@ Options:
   --out <file>        Write the recording to this file, compressed if it ends with .gz
                       (default: ${OWN_FOLDER}/${RECORDING_NAME})
   --no-state          Don’t read the Raft struct. Record only RPCs, faults and applied entries
-  --page <url>        Set the base URL of links to the web app (default: ${DEFAULT_PAGE_URL})
+  --page <url>        Set the base URL of links to the web app (default: the site that this
+                      program came from, or ${DEFAULT_PAGE_URL})
   -h, --help          Print help
 
 Examples:
@@ -54,7 +60,9 @@ const shownPath = (path: string): string => relative(resolveUserPath('.'), path)
 export async function recordCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const separator = args.includes('--') ? args.indexOf('--') : args.indexOf('go');
   const ownArgs = separator < 0 ? args : args.slice(0, separator);
-  const { positionals, values, flags } = readOptions(ownArgs, ['repeat', 'jobs', 'out', 'page'], terminal, ['no-state']);
+  const { positionals, values, flags } = readOptions(ownArgs, ['repeat', 'jobs', 'out', 'page'], terminal, [
+    'no-state',
+  ]);
   const command = parseGoTestCommand([...positionals, ...args.slice(ownArgs.length).filter((arg) => arg !== '--')]);
   const count = readNumber('--repeat', values['repeat'] ?? '1', 1, MAX_REPEATS);
   const jobs = readNumber('--jobs', values['jobs'] ?? String(Math.min(availableParallelism(), MAX_JOBS)), 1, MAX_JOBS);
@@ -85,9 +93,28 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
   }
 
   terminal.out('');
-  const hasViolation = false; // REPORT
+  const hasViolation = await explainRecording(
+    shownPath(outPath),
+    values['page'] ?? ownSiteUrl() ?? DEFAULT_PAGE_URL,
+    terminal,
+  );
   if (interruption.signal.aborted) return INTERRUPTED;
   return hasPassed && !hasViolation ? 0 : 1;
+}
+
+/** Prints the report, and returns whether it has a violation. */
+async function explainRecording(name: string, pageUrl: string, terminal: Terminal): Promise<boolean> {
+  let analysis: LogAnalysis;
+  try {
+    analysis = await reportFiles([name], terminal, { pageUrl });
+  } catch (error) {
+    if (!(error instanceof UnreadableInputError)) throw error;
+    throw new UsageError([error.message, 'Choose fewer tests with -run, or turn off your debug output.']);
+  }
+  if (analysis.runs.length === 0)
+    throw new UsageError('No test started a cluster, so nothing was recorded. Check the pattern after -run.');
+  terminal.out(`To step through the recording, drop ${name} on ${pageUrl}#your-raft`);
+  return countViolatedRuns(analysis) > 0;
 }
 
 /** Fails before the tests run, rather than minutes later. */

@@ -6,7 +6,10 @@ import { readTextFile } from '../../input.ts';
 const fingerprintOf = (code: string): string =>
   createHash('sha256').update(code.replaceAll(/\s/g, '')).digest('hex').slice(0, 8);
 
-const fileText = (packageName: string, code: string): string => `// Tells the recorder what a server's state is. It is called just before the mutex is unlocked, so it must not lock.
+const fileText = (
+  packageName: string,
+  code: string,
+): string => `// Tells the recorder what the state of a server is. It is called just before the mutex is unlocked, so it must not lock.
 // Indexes are absolute, as in your RPCs. This is guess ${fingerprintOf(code)}: it follows your struct until you edit it.
 // Delete the file to get a new guess.
 package ${packageName}

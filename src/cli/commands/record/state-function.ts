@@ -71,7 +71,10 @@ function roleLines(files: readonly GoFile[], variables: readonly Variable[]): st
   const globals = listGlobalValues(files);
   function comparison(word: string): string | undefined {
     if (role === undefined) return undefined;
-    const name = new RegExp(`^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${word}s?_?(?:role|state)?$`, 'i');
+    const name = new RegExp(
+      `^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${word}s?_?(?:role|state)?$`,
+      'i',
+    );
     const constant = globals.find((global) => name.test(global));
     if (constant === undefined) {
       const literal = new RegExp(`\\.${role.name}\\s*=\\s*("${word}"|"${word[0]}")`, 'i');
@@ -110,10 +113,17 @@ function logLines(files: readonly GoFile[], variables: readonly Variable[]): str
   ];
   const hasSnapshots = files.some(({ code }) => /\bfunc\s*\([^)]*\)\s*\w*(?<!Cond)InstallSnap/i.test(code));
   if (index === undefined || (snapshotIndex === undefined && !hasSnapshots))
-    return [...snapshotLines, 's.MayHavePlaceholder = true // Skips a first entry that is a dummy.', ...loop([addEntry])];
+    return [
+      ...snapshotLines,
+      's.MayHavePlaceholder = true // Skips a first entry that is a dummy.',
+      ...loop([addEntry]),
+    ];
   const takeSnapshot = `s.SnapshotIndex, s.SnapshotTerm = ${toInt(index)}, ${toInt(term)}`;
   if (snapshotIndex !== undefined)
-    return [...snapshotLines, ...loop([`if ${toInt(index)} > s.SnapshotIndex && ${toInt(term)} > 0 {`, `\t${addEntry}`, '}'])];
+    return [
+      ...snapshotLines,
+      ...loop([`if ${toInt(index)} > s.SnapshotIndex && ${toInt(term)} > 0 {`, `\t${addEntry}`, '}']),
+    ];
   return [
     `for i, entry := range ${list.expression} {`,
     '\tif i == 0 { // The first entry stands for the snapshot.',
@@ -134,7 +144,8 @@ function peerLines(files: readonly GoFile[], variables: readonly Variable[]): st
   ];
   const next = findVariable(variables, 'nextIndex', isIntegerList)?.expression;
   const match = findVariable(variables, 'matchIndex', isIntegerList)?.expression;
-  if (next !== undefined && match !== undefined) return forEachPeer([next, match], `int(${next}[i])`, `int(${match}[i])`);
+  if (next !== undefined && match !== undefined)
+    return forEachPeer([next, match], `int(${next}[i])`, `int(${match}[i])`);
   // A list of pointers may have nil for the leader itself.
   for (const list of variables.filter(({ type }) => !type.includes('*'))) {
     const fields = itemVariables(files, list, `${list.expression}[i]`);

@@ -62,10 +62,11 @@ type link struct {
 	isEnabled bool
 }
 
-// printLine writes the whole line in one call, and without a buffer, because the tester can exit at any time.
+// printLine writes the whole line in one call, and without a buffer, because the tester can exit at any time. The
+// line starts with a record separator, by which the record command tells it from the lab's own output.
 func printLine(format string, args ...interface{}) {
 	milliseconds := float64(time.Since(startTime)) / float64(time.Millisecond)
-	fmt.Fprintf(output, "RAFT {\"time\":%.2f,%s}\n", milliseconds, fmt.Sprintf(format, args...))
+	fmt.Fprintf(output, "\x1eRAFT {\"time\":%.2f,%s}\n", milliseconds, fmt.Sprintf(format, args...))
 }
 
 func (s *Server) isRecorded() bool {

@@ -13,6 +13,7 @@ type RPC struct {
 	id         int
 	sender     *Server
 	receiver   *Server
+	hasReply   bool
 	returnTime time.Time
 }
 
@@ -52,19 +53,21 @@ func (rpc *RPC) Reply(reply interface{}) {
 	defer mu.Unlock()
 	if rpc != nil && rpc.receiver.isRecorded() {
 		delete(current.handling, goroutine)
+		rpc.hasReply = true
 		rpc.receiver.printEvent("reply", `,"rpc":%d,"reply":%s`, rpc.id, fields)
 	}
 }
 
 // Return is called at the end of ClientEnd.Call, with its result.
-func (rpc *RPC) Return(hasReply bool) {
+func (rpc *RPC) Return(hasSucceeded bool) {
 	goroutine := goroutineID()
 	mu.Lock()
 	defer mu.Unlock()
-	if rpc == nil || !rpc.sender.isRecorded() {
+	// At the end of a test, a reply can come from a server that is no longer recorded.
+	if rpc == nil || !rpc.sender.isRecorded() || (hasSucceeded && !rpc.hasReply) {
 		return
 	}
-	if !hasReply {
+	if !hasSucceeded {
 		rpc.sender.printEvent("lost", `,"rpc":%d`, rpc.id)
 		return
 	}

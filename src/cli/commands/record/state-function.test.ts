@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { toGoFile } from './go-source.ts';
+import { guessStateFunction } from './state-function.ts';
+
+const guess = (source: string) => guessStateFunction([toGoFile('raft.go', source)]);
+
+test('follows nested structs, named types and grouped declarations, and ignores comments', () => {
+  const code = guess(`package raft
+type (
+	Phase uint8
+	Entries []*Item
+)
+const (
+	RoleFollower Phase = iota
+	RoleCandidate
+	RoleLeader
+)
+type Item struct { Term, Index uint64; Op any }
+type Store struct {
+	entries Entries
+	lastIncludedIndex, committed uint64
+}
+type Progress struct { next, match int }
+type Raft struct {
+	// currentTerm int
+	term uint64 \`json:"x"\`
+	voteFor atomic.Int32
+	state Phase
+	store *Store
+	progress []Progress
+}`);
+  for (const line of [
+    's.Term = int(rf.term)',
+    's.VotedFor = int(rf.voteFor.Load())',
+    's.IsLeader = int(rf.state) == int(RoleLeader)',
+    's.CommitIndex = int(rf.store.committed)',
+    's.SnapshotIndex = int(rf.store.lastIncludedIndex)',
+    'range rf.store.entries {',
+    's.AddEntry(int(entry.Term), entry.Op)',
+    's.AddPeer(int(rf.progress[i].next), int(rf.progress[i].match))',
+  ])
+    expect(code).toContain(line);
+});
+
+test('finds a role that is a string literal', () =>
+  expect(guess('type Raft struct { role string }\nfunc (rf *Raft) win() { rf.role = "LEADER" }')).toContain(
+    's.IsLeader = rf.role == "LEADER"',
+  ));
+
+test('leaves only comments for what the struct doesn’t have yet', () =>
+  expect(
+    guess('type Raft struct { me int }')
+      .split('\n')
+      .slice(1, -1)
+      .filter((line) => !line.startsWith('\t//')),
+  ).toEqual([]));
