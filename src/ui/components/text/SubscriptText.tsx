@@ -35,3 +35,6 @@ export function SubscriptText({ text, inSvg = false }: SubscriptTextProps): Reac
     </tspan>
   ));
 }
+
+export const withSubscripts = (node: ReactNode): ReactNode =>
+  typeof node === 'string' ? <SubscriptText text={node} /> : node;

@@ -1,4 +1,4 @@
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
 import { niceStep, TICK_SPACING, timeTicks } from '../../geometry/time-axis/ticks.ts';
 import type { ScaledTimeRange } from '../../geometry/timeline/role-bars.ts';
@@ -18,22 +18,36 @@ export const TimeTicks = memo(function TimeTicks(props: Props) {
   const { originTime, from, to, scale: pixelsPerMicrosecond, y = 0, gridLineLength, labelSide = 'above' } = props;
   const isAbove = labelSide === 'above';
   const halfTickX = (niceStep(TICK_SPACING / pixelsPerMicrosecond) * pixelsPerMicrosecond) / 2;
-  const ticks = timeTicks(from, to, pixelsPerMicrosecond).map((tick) => ({
-    ...tick,
-    x: (tick.at - originTime) * pixelsPerMicrosecond,
+  const ticks = timeTicks(from, to, pixelsPerMicrosecond).map(({ at, text }) => ({
+    x: (at - originTime) * pixelsPerMicrosecond,
+    label: `${text} s`,
   }));
-  const gridLinesPath = (offset: number) =>
-    ticks.map(({ x }) => `M${x + offset},${y}v${isAbove ? gridLineLength : -gridLineLength}`).join('');
-  // The lines share one path and have no transforms, because Chromium would give each transformed tick its own layer.
+  const length = isAbove ? gridLineLength : -gridLineLength;
   return (
     <>
-      <path className={styles.tick} d={gridLinesPath(0)} />
-      {isAbove && <path className={styles.halfTick} d={gridLinesPath(halfTickX)} />}
-      {ticks.map(({ at, x, text }) => (
-        <text key={at} className={styles.tickText} textAnchor="middle" x={x} y={y + (isAbove ? -8 : 17)}>
-          {`${text} s`}
-        </text>
-      ))}
+      <GridLines ticks={ticks} y={y} length={length} />
+      {isAbove && <path className={styles.halfTick} d={gridLinesPath(ticks, halfTickX, y, length)} />}
+      <TickLabels ticks={ticks} y={y + (isAbove ? -8 : 17)} />
     </>
   );
 });
+
+interface TicksProps {
+  readonly ticks: readonly { readonly x: number; readonly label: string }[];
+  readonly y: number;
+}
+
+/** The lines share one path and have no transforms, because Chromium would give each transformed tick its own layer. */
+const gridLinesPath = (ticks: TicksProps['ticks'], offset: number, y: number, length: number): string =>
+  ticks.map(({ x }) => `M${x + offset},${y}v${length}`).join('');
+
+export const GridLines = ({ ticks, y, length }: TicksProps & { readonly length: number }): ReactNode => (
+  <path className={styles.tick} d={gridLinesPath(ticks, 0, y, length)} />
+);
+
+export const TickLabels = ({ ticks, y }: TicksProps): ReactNode =>
+  ticks.map(({ x, label }) => (
+    <text key={label} className={styles.tickText} textAnchor="middle" x={x} y={y}>
+      {label}
+    </text>
+  ));

@@ -1,6 +1,6 @@
 /** The server rows that the timeline and the logs share: their order, height, scrolling and headers. */
 import { range } from 'd3';
-import { memo, useMemo } from 'react';
+import { memo, type ReactNode, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { type RowLayout, rowLayout, type ScreenClass, chooseVisibleRows } from '../../geometry/row-layout.ts';
@@ -53,6 +53,22 @@ export function scrollRows(rowCount: number, { hiddenCount }: ServerRows): void 
   actions.scrollServerRows(rowCount, hiddenCount);
 }
 
+/** Names a side of a partition by its position. Returns '' for -1. */
+export const letterOfSide = (side: number): string => (side < 0 ? '' : String.fromCharCode(65 + (side % 26)));
+
+/** Keeps its space while it is hidden, so that the row's header doesn't move. */
+export const PartitionSide = ({
+  letter,
+  isShown,
+}: {
+  readonly letter: string;
+  readonly isShown: boolean;
+}): ReactNode => (
+  <span className={styles.letter} data-shown={isShown && letter !== ''} aria-hidden="true">
+    {letter}
+  </span>
+);
+
 const selectRowHeader = (id: number) => (state: State) => {
   const { servers, selection, viewAsServer, network } = state;
   const server = servers[id];
@@ -63,7 +79,7 @@ const selectRowHeader = (id: number) => (state: State) => {
     membership: server?.nonVoterStatus,
     status: server?.status ?? 'up',
     term: server?.currentTerm ?? 0,
-    partitionSideLetter: side < 0 ? '' : String.fromCharCode(65 + (side % 26)),
+    partitionSideLetter: letterOfSide(side),
     selected: selection.kind === 'server' && selection.server === id,
     /** While the user views the cluster as another server, this server's role is unknown. */
     isRoleUnknown: viewAsServer !== 0 && viewAsServer !== id,
@@ -96,9 +112,7 @@ export const RowHeader = memo(function RowHeader({
       <span className="visually-hidden">
         {timelineText.server(id, membership === 'learner' ? membership : role, status, term, partitionSideLetter)}
       </span>
-      <span className={styles.letter} data-shown={showsPartitionSide && partitionSideLetter !== ''} aria-hidden="true">
-        {partitionSideLetter}
-      </span>
+      <PartitionSide letter={partitionSideLetter} isShown={showsPartitionSide} />
       <RoleGlyph role={role} membership={membership} status={status} term={term} size={isSmall ? 22 : 30} />
       <span className={styles.id} aria-hidden="true">
         S{id}

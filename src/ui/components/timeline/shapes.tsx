@@ -1,5 +1,5 @@
 /** Shapes that all history diagrams share: server lifelines, messages, collapsed heartbeats and partition bands. */
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
 import { FaultShape, MessageShape, TermBulletShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { horizontalLinesPath } from '../../geometry/paths.ts';
@@ -11,7 +11,7 @@ import { dropOverlappingMarks, type RowMark, type StrokePath } from '../../geome
 import styles from './shapes.module.css';
 
 /** The thickness of a server's lifeline in each state, in pixels. */
-interface LifelineHeights {
+export interface LifelineHeights {
   readonly follower: number;
   /** This also applies to pre-candidates. */
   readonly candidate: number;
@@ -73,16 +73,22 @@ export function RowMarks(props: {
       ))}
       {row.faultMarks.map((sign, i) => (
         <g key={i} transform={`translate(${x + sign.x} ${y})`}>
-          {sign.kind === 'crash' ? (
-            <FaultShape kind="circledCross" unit={radius - 1} />
-          ) : (
-            <FaultShape kind={sign.kind} unit={glyphSize} />
-          )}
+          <FaultMark kind={sign.kind} radius={radius} glyphSize={glyphSize} />
         </g>
       ))}
     </>
   );
 }
+
+interface FaultMarkProps {
+  readonly kind: 'crash' | 'restart' | 'pause' | 'resume';
+  /** The radius of the row's term bullets, which a crash matches. */
+  readonly radius: number;
+  readonly glyphSize: number;
+}
+
+export const FaultMark = ({ kind, radius, glyphSize }: FaultMarkProps): ReactNode =>
+  kind === 'crash' ? <FaultShape kind="circledCross" unit={radius - 1} /> : <FaultShape kind={kind} unit={glyphSize} />;
 
 /** Draws messages with one path per style and term. The caller's style sheet, `classes`, sets the line widths. */
 export function StrokePaths({ paths, classes }: { paths: readonly StrokePath[]; classes: CSSModuleClasses }) {

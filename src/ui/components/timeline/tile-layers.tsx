@@ -12,6 +12,7 @@ import {
   LostMessageMarks,
   IgnoredRequestMarks,
   Lifeline,
+  type LifelineHeights,
   CompactionMarks,
   HeartbeatRounds,
   RowMarks,
@@ -43,6 +44,12 @@ export function timelineRowY(serverIds: readonly number[], rowHeight: number, se
 
 /** Half the height of a leader's bar. */
 export const leaderBarHalfHeight = (rowHeight: number): number => Math.max(5.2, rowHeight / 6);
+export const lifelineHeights = (rowHeight: number): LifelineHeights => ({
+  follower: rowHeight < 30 ? 3 : 3.5,
+  candidate: rowHeight / 4,
+  leader: 2 * leaderBarHalfHeight(rowHeight),
+  paused: 8,
+});
 export const bulletRadius = (rowHeight: number): number => (rowHeight < 21 ? 9.5 : 10);
 
 /** Lays out a tile's messages, lifelines and snapshot marks. */
@@ -74,8 +81,7 @@ function useTileLayout({ tile, scale, serverIds, rowHeight }: TileProps) {
 export const TileLines = memo(function TileLines(props: TileProps) {
   const { x, serverIds, rowHeight } = props;
   const { strokes, rows } = useTileLayout(props);
-  const leaderBarHeight = 2 * leaderBarHalfHeight(rowHeight);
-  const heights = { follower: rowHeight < 30 ? 3 : 3.5, candidate: rowHeight / 4, leader: leaderBarHeight, paused: 8 };
+  const heights = lifelineHeights(rowHeight);
   return (
     <g transform={`translate(${x} 0)`}>
       <StrokePaths paths={strokes.paths} classes={styles} />
@@ -84,7 +90,7 @@ export const TileLines = memo(function TileLines(props: TileProps) {
           <Lifeline key={`${serverIds[i]} ${j}`} bar={bar} y={(i + 0.5) * rowHeight} heights={heights} />
         )),
       )}
-      <HeartbeatRounds rounds={strokes.heartbeatRounds} bracketOffset={leaderBarHeight / 2 + 2} />
+      <HeartbeatRounds rounds={strokes.heartbeatRounds} bracketOffset={heights.leader / 2 + 2} />
     </g>
   );
 });

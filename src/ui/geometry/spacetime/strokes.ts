@@ -11,12 +11,13 @@ import {
   strokeStyleOf,
   type BlockedMessageEndY,
   StrokeGroups,
+  type StrokeMessage,
   type StrokeStyle,
   type StrokePath,
 } from '../timeline/strokes.ts';
 
-export interface PlacedStroke {
-  readonly message: TimelineMessage;
+export interface PlacedStroke<Message extends StrokeMessage = TimelineMessage> {
+  readonly message: Message;
   readonly a: Point;
   readonly b: Point;
   readonly lineStyle: StrokeStyle;
@@ -86,21 +87,25 @@ export function placeStrokes({
 }
 
 /** Merges the messages into one path per style and term. */
-export function strokePaths(strokes: readonly PlacedStroke[]): readonly StrokePath[] {
+export function strokePaths(strokes: readonly PlacedStroke<StrokeMessage>[]): readonly StrokePath[] {
   const groups = new StrokeGroups();
   for (const { message, a, b, lineStyle } of strokes) groups.add(message, lineStyle, a, b, message.end === 'arrived');
   return groups.paths();
 }
 
 /** Returns a path with a cross at the end of each lost message. */
-export const lostMessageCrossesPath = (strokes: readonly PlacedStroke[]): string =>
+export const lostMessageCrossesPath = (strokes: readonly PlacedStroke<StrokeMessage>[]): string =>
   crossesPath(
     strokes.filter(({ lineStyle }) => lineStyle === 'lost').map(({ b }) => b),
     CROSS_ARM_LENGTH,
   );
 
 /** Returns the message nearest to `p`, or null if none is within `maxDistance` pixels. */
-export function placedStrokeAt(strokes: readonly PlacedStroke[], p: Point, maxDistance: number): PlacedStroke | null {
+export function placedStrokeAt<Stroke extends PlacedStroke<StrokeMessage>>(
+  strokes: readonly Stroke[],
+  p: Point,
+  maxDistance: number,
+): Stroke | null {
   const nearbyStrokes = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= maxDistance);
   return least(nearbyStrokes, ({ a, b }) => distanceToSegment(p, a, b)) ?? null;
 }

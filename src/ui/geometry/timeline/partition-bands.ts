@@ -33,15 +33,25 @@ export function partitionBandsOf(
   rows: readonly ServerId[],
   rowHeight: number,
 ): readonly TimelinePartitionBand[] {
-  return cuts.flatMap(({ at, until, sides }) => {
-    const sideOf = rows.map((server) => sides.findIndex((side) => side.includes(server)));
-    if (sideOf.includes(-1)) return [];
-    const borders = pairs(sideOf).flatMap(([above, below], i) => (above === below ? [] : [i + 1]));
-    const sideCount = new Set(sideOf).size;
-    if (borders.length !== sideCount - 1) return [];
-    return borders.map((border) => ({ at, until, y: border * rowHeight }));
+  return cuts.flatMap((cut) => {
+    const sideOf = sidesOfRows(cut, rows);
+    const bands = bandsBetweenSides(cut, rows, rowHeight);
+    return !sideOf.includes(-1) && bands.length === new Set(sideOf).size - 1 ? bands : [];
   });
 }
+
+const sidesOfRows = ({ sides }: LinkCutInterval, rows: readonly ServerId[]): number[] =>
+  rows.map((server) => sides.findIndex((side) => side.includes(server)));
+
+/** Returns a band between each two adjacent rows that are on different sides. */
+export const bandsBetweenSides = (
+  cut: LinkCutInterval,
+  rows: readonly ServerId[],
+  rowHeight: number,
+): readonly TimelinePartitionBand[] =>
+  pairs(sidesOfRows(cut, rows)).flatMap(([above, below], i) =>
+    above === below ? [] : [{ at: cut.at, until: cut.until, y: (i + 1) * rowHeight }],
+  );
 
 /**
  * Returns the part of a band within a time range, in pixels from the start of the range, or null if they don't overlap.

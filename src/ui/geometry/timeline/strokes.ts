@@ -15,6 +15,9 @@ import type { ScaledTimeRange } from './role-bars.ts';
  */
 export type StrokeStyle = 'heavy' | 'thick' | 'asked' | 'light' | 'answer' | 'lost';
 
+/** The part of a message that decides how its line looks. */
+export type StrokeMessage = Pick<TimelineMessage, 'kind' | 'term' | 'end'> & Partial<Pick<TimelineMessage, 'ignored'>>;
+
 export interface StrokePath {
   readonly key: string;
   readonly lineStyle: StrokeStyle;
@@ -105,7 +108,7 @@ export class StrokeGroups {
   private readonly groups = new Map<string, { lineStyle: StrokeStyle; term: Term; lines: Path; dots: Path }>();
 
   /** Adds a message's line. A message that has arrived also gets a dot, unless it was ignored. */
-  add({ kind, term, ignored }: TimelineMessage, lineStyle: StrokeStyle, a: Point, b: Point, arrived: boolean): void {
+  add({ kind, term, ignored }: StrokeMessage, lineStyle: StrokeStyle, a: Point, b: Point, arrived: boolean): void {
     const colorTerm = colorTermOfMessage(kind, term);
     const key = `${lineStyle} ${colorTerm}`;
     let group = this.groups.get(key);

@@ -1,6 +1,7 @@
+import { FieldRow } from '../../../components/fields/fields.tsx';
 import { pluralize, formatDuration } from '../../../../narration/index.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
-import { FieldRow, PanelNote, PanelSection, PanelTable } from '../shared/parts.tsx';
+import { PanelNote, PanelSection, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {

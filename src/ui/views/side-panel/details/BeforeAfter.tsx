@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
+import { ChangedLabel } from '../../../components/fields/fields.tsx';
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { formatDuration, formatEntryRange, plural } from '../../../../narration/index.ts';
 import type { EventDetail, ServerState } from '../../../store/index.ts';
-import { ChangedLabel, PanelTable } from '../shared/parts.tsx';
+import { PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './DetailsTab.module.css';
 

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { FieldList, FieldRow, TermValue } from '../../../components/fields/fields.tsx';
 import {
   activeJointConfiguration,
   pendingCommit,
@@ -11,11 +12,10 @@ import { entryAt } from '../../../geometry/logs/cells.ts';
 import { serversStoringEntry, leaderOf, pluralize } from '../../../../narration/index.ts';
 import { type Explanation, useStore, type State } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { FieldRow, FieldList, MissingSelection, PanelNote } from '../shared/parts.tsx';
+import { MissingSelection, PanelNote } from '../shared/parts.tsx';
 import { loadExplanation } from '../why/explanation.ts';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
-import { TermValue } from './field-groups.tsx';
 
 const labels = {
   title: (index: number) => `Entry ${index}`,

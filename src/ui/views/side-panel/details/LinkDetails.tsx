@@ -1,12 +1,12 @@
+import { FieldGroup, FieldRow } from '../../../components/fields/fields.tsx';
 import {
   describeDegradation,
   findDegradedDirection,
   isDirectionCut,
 } from '../../../components/commands/available-commands.ts';
 import { useStore } from '../../../store/index.ts';
-import { FieldRow, PanelNote } from '../shared/parts.tsx';
+import { PanelNote } from '../shared/parts.tsx';
 import { DetailsHeading } from './DetailsHeading.tsx';
-import { FieldGroup } from './field-groups.tsx';
 
 const labels = {
   title: 'Link',

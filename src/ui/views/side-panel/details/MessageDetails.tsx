@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
+import { FieldGroup, FieldRow, isTermField, TermValue } from '../../../components/fields/fields.tsx';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { cx } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
 import { type MessageDetail, type MessageField, type MessageRecord, useStore } from '../../../store/index.ts';
-import { FieldRow, PanelNote } from '../shared/parts.tsx';
+import { PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
-import { FieldGroup, TermValue } from './field-groups.tsx';
 import styles from './fields.module.css';
 import { MESSAGE_NAMES, replyStatusText, routeText, statusLabel, timesText } from './message-text.ts';
 
@@ -80,5 +80,5 @@ function fieldValue(name: string, value: MessageField[1]): ReactNode {
     return value.length === 0 ? labels.noEntries : value.map((entry) => <div key={entry}>{entry}</div>);
   if (name === 'candidateId' || name === 'leaderId')
     return value === 0 ? labels.unknown : sidePanelText.server(Number(value));
-  return /(^t|T)erm$/.test(name) ? <TermValue term={Number(value)} /> : String(value);
+  return isTermField(name) ? <TermValue term={Number(value)} /> : String(value);
 }

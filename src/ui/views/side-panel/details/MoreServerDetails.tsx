@@ -1,3 +1,4 @@
+import { FieldList, FieldRow } from '../../../components/fields/fields.tsx';
 import { nextPendingCommit, pendingElection } from '../../../components/quorum/pending-decisions.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { formatDuration, pluralize } from '../../../../narration/index.ts';
@@ -5,7 +6,7 @@ import { preventsDisruptiveServers, type ServerState, useStore } from '../../../
 import { ReadStateFields, SessionTable } from '../clients/server-fields.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { ServerConfiguration } from '../membership/ServerConfiguration.tsx';
-import { FieldList, FieldRow, PanelNote, PanelSection } from '../shared/parts.tsx';
+import { PanelNote, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { StateMachineTable } from './server-tables.tsx';
 import { IncomingSnapshotField, OutgoingSnapshotFields, StoredSnapshotSection } from './snapshot-sections.tsx';

@@ -1,3 +1,4 @@
+import { FieldGroup, FieldRow, TermValue } from '../../../components/fields/fields.tsx';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
@@ -5,13 +6,12 @@ import { formatClock, formatDuration, leaderOf, pluralize } from '../../../../na
 import { type ServerState, useStore } from '../../../store/index.ts';
 import { RemovedServerNotice } from '../membership/RemovedServerNotice.tsx';
 import { ReplacementGuide } from '../membership/ReplacementGuide.tsx';
-import { FieldRow } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
-import { FieldColumns, FieldGroup, TermValue } from './field-groups.tsx';
+import { FieldColumns } from './FieldColumns.tsx';
 import styles from './fields.module.css';
 import { ViewAsKnowledge } from './server-knowledge.tsx';
-import { LeaderStateTable, type ServerWithPrevious } from './server-tables.tsx';
+import { ReplicationProgress, type ServerWithPrevious } from './server-tables.tsx';
 import { useElectionTimer } from './use-election-timer.ts';
 import { usePreviousServerState } from './use-previous-server-state.ts';
 import { useVoteTally } from './use-vote-tally.ts';
@@ -69,7 +69,7 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
         {/* A lesson may ask what a crash erases. */}
         {(showsVerdicts || !isDown) && <VolatileState {...states} showsStateMachine={showsVerdicts} />}
       </FieldColumns>
-      {!isDown && role === 'leader' && <LeaderStateTable {...states} />}
+      {!isDown && role === 'leader' && <ReplicationProgress {...states} />}
       {!isDown && role === 'follower' && <FollowerState {...states} />}
       {!isDown && (role === 'candidate' || role === 'preCandidate') && <CandidateState role={role} {...states} />}
       <ViewAsKnowledge id={id} />

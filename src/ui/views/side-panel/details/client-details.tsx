@@ -1,4 +1,5 @@
 import { range } from 'd3';
+import { FieldList, FieldRow } from '../../../components/fields/fields.tsx';
 import { clientStatusLine, selectLatestOperation } from '../../../components/clients/client-status.ts';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { Button } from '../../../kit/controls/index.ts';
@@ -6,7 +7,7 @@ import { actions, catalog, useStore } from '../../../store/index.ts';
 import { ClientSettingsLink } from '../clients/ClientSettingsLink.tsx';
 import { OperationList } from '../clients/OperationList.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
-import { FieldList, FieldRow, PanelSection, RejectionMessage } from '../shared/parts.tsx';
+import { PanelSection, RejectionMessage } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
 import styles from './DetailsTab.module.css';

@@ -1,4 +1,5 @@
 /** What the Details tab shows when nothing is selected. */
+import { FieldList, FieldRow } from '../../../components/fields/fields.tsx';
 import { activeJointConfiguration, nextDecision } from '../../../components/quorum/pending-decisions.ts';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
@@ -11,10 +12,10 @@ import { actions, useStore } from '../../../store/index.ts';
 import { OperationList } from '../clients/OperationList.tsx';
 import { MembershipActions, MembershipProgress } from '../membership/MembershipSection.tsx';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
-import { FieldList, FieldRow, PanelNote, PanelSection } from '../shared/parts.tsx';
+import { PanelNote, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './DetailsTab.module.css';
-import { FieldColumns } from './field-groups.tsx';
+import { FieldColumns } from './FieldColumns.tsx';
 import { MessagesInFlightList } from './MessagesInFlightList.tsx';
 
 const labels = {

@@ -1,7 +1,8 @@
+import { FieldList, FieldRow } from '../../../components/fields/fields.tsx';
 import { findIncomingSnapshot } from '../../../components/incoming-snapshot.ts';
 import { configurationText, formatEntryRange } from '../../../../narration/index.ts';
 import { useStore, type ServerState } from '../../../store/index.ts';
-import { FieldRow, FieldList, PanelSection } from '../shared/parts.tsx';
+import { PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {

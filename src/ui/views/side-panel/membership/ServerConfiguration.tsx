@@ -1,9 +1,10 @@
+import { FieldList, FieldRow } from '../../../components/fields/fields.tsx';
 import { selectHasMembershipChanged } from '../../../components/quorum/configuration-names.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { configurationText, plainText, whyQuestionText } from '../../../../narration/index.ts';
 import type { ExplanationQuery } from '../../../../history/explain/types.ts';
 import { actions, type ServerState, type State, useStore } from '../../../store/index.ts';
-import { FieldRow, FieldList, PanelSection } from '../shared/parts.tsx';
+import { PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from '../shared/parts.module.css';
 

@@ -1,10 +1,9 @@
 /** Small components that the side panel's tabs share. */
 import type { ComponentProps, CSSProperties, ReactNode } from 'react';
-import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { SubscriptText, withSubscripts } from '../../../components/text/SubscriptText.tsx';
 import { cx } from '../../../kit/controls/index.ts';
 import { formatClock, type SentenceMark } from '../../../../narration/index.ts';
 import { type Selection, useStore } from '../../../store/index.ts';
-import { sidePanelText } from './text.ts';
 import styles from './parts.module.css';
 
 /** The width of one character of a timestamp, in pixels. */
@@ -18,9 +17,6 @@ export function TabScrollArea({ className, ...props }: ComponentProps<'div'>) {
   return <div className={cx(styles.scroll, className)} style={style} {...props} />;
 }
 
-const withSubscripts = (node: ReactNode): ReactNode =>
-  typeof node === 'string' ? <SubscriptText text={node} /> : node;
-
 export function PanelSection({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
   return (
     <section className={styles.section}>
@@ -30,37 +26,6 @@ export function PanelSection({ title, note, children }: { title: string; note?: 
     </section>
   );
 }
-
-/** A list of `FieldRow` names and values. */
-export const FieldList = ({ children }: { children: ReactNode }) => <dl>{children}</dl>;
-
-interface FieldProps {
-  readonly name: string;
-  /** Whether the name is a variable of the protocol, such as commitIndex, which is set in a monospace font. */
-  readonly isVariable?: boolean;
-  /** Whether the last event changed the value. */
-  readonly changed?: boolean;
-  readonly className?: string | undefined;
-  readonly children: ReactNode;
-}
-
-/** A value with more characters than this is a phrase, which is not set in bold. */
-const MAX_BOLD_LENGTH = 24;
-
-export const FieldRow = ({ name, isVariable = false, changed = false, className, children }: FieldProps) => (
-  <div className={cx(styles.field, className)} data-changed={changed || undefined}>
-    <dt className={cx(isVariable && styles.variable)} translate={isVariable ? 'no' : undefined}>
-      {name}
-    </dt>
-    <dd className={cx(typeof children === 'string' && children.length > MAX_BOLD_LENGTH && styles.phrase)}>
-      {withSubscripts(children)}
-      {changed && <ChangedLabel />}
-    </dd>
-  </div>
-);
-
-/** Tells screen readers what the highlight on a value means. */
-export const ChangedLabel = () => <span className="visually-hidden">{` ${sidePanelText.changed}`}</span>;
 
 /** A heading with an optional sentence below it. */
 export function SelectionTitle({ title, subtitle }: { title: ReactNode; subtitle?: ReactNode }) {
