@@ -60,14 +60,17 @@ test('the timeline selects events and shows the state and the source line of eac
   });
 });
 
-test('a recording shows each message, and leads from its receipt to its sending', async ({ page }) => {
+test('a recording shows each RPC, and leads from its reply to its request', async ({ page }) => {
   const { recording } = runSuites(createFigure2Cluster('votesTwice'), { suites: ['election'] })!;
   const panel = await openLog(page, recording);
-  const messages = panel.getByRole('list', { name: 'Messages of the selected event' });
-  await expect(messages).toContainText(/Receives RequestVote from S\d\s*term: \d/);
-  await messages.getByRole('button', { name: /^Sent at line/ }).click();
-  await expect(messages.getByRole('listitem').first()).toContainText('Sends RequestVote');
-  await expect(messages).toBeFocused();
+  const rpc = panel.getByRole('region', { name: 'RPC' });
+  await expect(rpc).toContainText(/RequestVote from S\d to S\d.*Arguments.*lastLogTerm.*Results.*voteGranted/);
+  const send = rpc.getByRole('button', { name: /^Sent at line/ }).first();
+  const fields = await rpc.getByRole('definition').allTextContents();
+  await send.click();
+  await expect(send).toHaveAttribute('aria-current', 'true');
+  await expect(send).toBeFocused();
+  await expect(rpc.getByRole('definition')).toHaveText(fields);
   await expectAccessible(page);
   expect(await findTextProblems(page)).toEqual([]);
 });

@@ -1,8 +1,9 @@
-/** The messages of a trace or a recording, as arrows and in detail. */
+/** The messages of a run, as arrows and as RPCs with their fields. */
 import type { ObservedMessage } from '../../../log-analysis/observation.ts';
 import { shorten } from '../display-text.ts';
-import { changeAt, ROUTINE_RANK, type RunIndex } from './run-index.ts';
-import type { MessageArrow, MessageDetail, RunMoment } from './types.ts';
+import { isReply } from './network-index.ts';
+import { changeAt, type RunIndex } from './run-index.ts';
+import type { MessageArrow, MessageDetail, MessageEnd, RpcDetail, RunMoment } from './types.ts';
 
 const MAX_ARROWS = 600;
 const MAX_DETAILS = 20;
@@ -11,29 +12,53 @@ const MAX_TEXT_LENGTH = 200;
 
 const shortenText = (text: string): string => shorten(text, MAX_TEXT_LENGTH);
 
+/** Each reply to a duplicated request is an RPC of its own. */
+const rpcIdOf = ({ counterparts }: RunIndex, message: ObservedMessage): number =>
+  isReply(message) ? message.id : (counterparts.get(message.id) ?? message).id;
+
+const NO_ENTRIES = /^(\[\]|0|null)$/;
+
+/** Returns the Playground's kind of message whose line fits. It draws all replies to the same request alike. */
+function kindOf(message: ObservedMessage): MessageArrow['kind'] {
+  const { type, fields } = message;
+  if (/vote/i.test(type)) return 'voteRequest';
+  if (isReply(message)) return 'stored';
+  if (/snapshot/i.test(type)) return 'snapshot';
+  const isEmpty = fields.some(([name, value]) => /entries/i.test(name) && NO_ENTRIES.test(value));
+  return isEmpty || /heartbeat/i.test(type) ? 'heartbeat' : 'append';
+}
+
 /**
  * Returns the messages that the observations from `first` to before `end` send or receive, or null if there are too
  * many. A duplicated message has an arrow for each time it is received.
  */
 export function arrowsBetween(
-  { run, tracks, rowOf, ranks, sends, receipts }: RunIndex,
+  index: RunIndex,
   first: number,
   end: number,
   positionOf: (observation: number) => number,
 ): MessageArrow[] | null {
+  const { run, tracks, rowOf, sends, receipts, partitions } = index;
   const arrows: MessageArrow[] = [];
-  function add({ id, from, to, type, loss }: ObservedMessage, receipt: number | undefined): void {
-    const send = sends.get(id);
-    const [fromRow, toRow] = [rowOf(from), rowOf(to)];
+  function lossReason(send: number, fromRow: number, toRow: number): MessageArrow['end'] {
+    if (changeAt(tracks[toRow]!.roles, send)!.status === 'down') return 'down';
+    const isCut = changeAt(partitions, send)?.sides.some((side) => side.includes(fromRow) !== side.includes(toRow));
+    return isCut ? 'cut' : 'loss';
+  }
+  function add(message: ObservedMessage, receipt: number | undefined): void {
+    const send = sends.get(message.id);
+    const [fromRow, toRow] = [rowOf(message.from), rowOf(message.to)];
     if (send === undefined || fromRow < 0 || toRow < 0 || fromRow === toRow) return;
+    const isLost = receipt === undefined && message.loss !== undefined;
     arrows.push({
+      rpc: rpcIdOf(index, message),
+      kind: kindOf(message),
+      term: changeAt(tracks[fromRow]!.roles, send)!.term ?? 0,
+      end: isLost ? lossReason(send, fromRow, toRow) : receipt === undefined ? 'inFlight' : 'arrived',
       fromRow,
       toRow,
       sentAt: positionOf(send),
       receivedAt: receipt === undefined ? null : positionOf(receipt),
-      isLost: receipt === undefined && loss !== undefined,
-      term: changeAt(tracks[fromRow]!.roles, send)!.term,
-      isRoutine: !/vote/i.test(type) && ranks[send] === ROUTINE_RANK && ranks[receipt ?? send] === ROUTINE_RANK,
       sendObservation: send,
       receiveObservation: receipt ?? null,
     });
@@ -50,28 +75,40 @@ export function arrowsBetween(
   return arrows.length > MAX_ARROWS ? null : arrows;
 }
 
-export function messagesAt(
-  { run, labelOf, sends, receipts }: RunIndex,
-  observation: number,
-): Pick<RunMoment, 'messages' | 'omittedMessages'> {
+export function rpcsAt(index: RunIndex, observation: number): Pick<RunMoment, 'rpcs' | 'omittedMessages'> {
+  const { run, labelOf, sends, receipts, counterparts } = index;
   const { event } = run.observations[observation]!;
-  if (event?.type !== 'messages') return { messages: [], omittedMessages: 0 };
-  function describe(message: ObservedMessage, direction: MessageDetail['direction']): MessageDetail {
-    const otherEnd = (direction === 'sent' ? receipts : sends).get(message.id);
+  if (event?.type !== 'messages') return { rpcs: [], omittedMessages: 0 };
+  const { received, sent } = event;
+
+  const endAt = (end: number | undefined): MessageEnd | null =>
+    end === undefined ? null : { observation: end, line: run.observations[end]!.line };
+  function describeMessage({ id, fields, loss }: ObservedMessage): MessageDetail {
+    const receipt = endAt(id === received?.id ? observation : receipts.get(id));
     return {
-      direction,
-      type: shortenText(message.type),
-      fields: message.fields.slice(0, MAX_FIELDS).map(([name, value]) => [shortenText(name), shortenText(value)]),
-      peer: labelOf(direction === 'sent' ? message.to : message.from),
-      otherEnd: otherEnd === undefined ? null : { observation: otherEnd, line: run.observations[otherEnd]!.line },
-      loss: otherEnd === undefined && message.loss !== undefined ? shortenText(message.loss) : null,
+      fields: fields.slice(0, MAX_FIELDS).map(([name, value]) => [shortenText(name), shortenText(value)]),
+      send: endAt(sends.get(id)),
+      receipt,
+      loss: receipt === null && loss !== undefined ? shortenText(loss) : null,
     };
   }
+  function describeRpc(message: ObservedMessage): RpcDetail {
+    const counterpart = counterparts.get(message.id);
+    const [request, reply] = isReply(message) ? [counterpart, message] : [message, counterpart];
+    const { type, from, to } = request ?? message;
+    return {
+      id: rpcIdOf(index, message),
+      name: shortenText(type),
+      from: labelOf(from),
+      to: labelOf(to),
+      request: request ? describeMessage(request) : null,
+      reply: reply ? describeMessage(reply) : null,
+    };
+  }
+
+  const isAnswered = sent.some((message) => isReply(message) && counterparts.get(message.id)?.id === received?.id);
   return {
-    messages: [
-      ...(event.received ? [describe(event.received, 'received')] : []),
-      ...event.sent.slice(0, MAX_DETAILS).map((message) => describe(message, 'sent')),
-    ],
-    omittedMessages: Math.max(0, event.sent.length - MAX_DETAILS),
+    rpcs: [...(received && !isAnswered ? [received] : []), ...sent.slice(0, MAX_DETAILS)].map(describeRpc),
+    omittedMessages: Math.max(0, sent.length - MAX_DETAILS),
   };
 }

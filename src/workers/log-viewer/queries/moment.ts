@@ -5,7 +5,7 @@ import type { Index } from '../../../raft/core/types.ts';
 import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
 import { shorten } from '../display-text.ts';
 import { markOf } from './marks.ts';
-import { messagesAt } from './messages.ts';
+import { rpcsAt } from './messages.ts';
 import { changeAt, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';
 import { MAX_ROWS, type MomentQuery, type RunMoment, type ServerMoment } from './types.ts';
 
@@ -70,9 +70,10 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
     previousKeyEvent: nearestKeyEvent(-1),
     nextKeyEvent: nearestKeyEvent(1),
     servers: tracks.map(serverMoment),
+    sides: changeAt(index.partitions, observation)?.sides ?? [],
     firstIndex,
     lastIndex,
-    ...messagesAt(index, observation),
+    ...rpcsAt(index, observation),
   };
 }
 

@@ -6,6 +6,7 @@ import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import { shorten } from '../display-text.ts';
+import { indexNetwork, type NetworkIndex } from './network-index.ts';
 import { MARK_KINDS, type MarkKind, type ObservedRole, type RunFeature } from './types.ts';
 
 export interface RoleChange extends ObservedRole {
@@ -26,17 +27,12 @@ export interface ServerTrack {
   readonly votes: VoteChange[];
 }
 
-export interface RunIndex {
+export interface RunIndex extends NetworkIndex {
   readonly run: OrderedRun;
   /** In the order of the run's servers. */
   readonly tracks: readonly ServerTrack[];
   readonly rowOf: (server: ServerKey) => number;
   readonly labelOf: (server: ServerKey) => string;
-  /** The observations that send a message and that first receive it, by the message's id. */
-  readonly sends: ReadonlyMap<number, number>;
-  readonly receipts: ReadonlyMap<number, number>;
-  /** The rows on each side of the partition from an observation on. There are no sides without a partition. */
-  readonly partitions: readonly { readonly observation: number; readonly sides: readonly (readonly number[])[] }[];
   /** For each observation, the position of its kind in `MARK_KINDS`. */
   readonly ranks: Uint8Array;
   readonly features: ReadonlySet<RunFeature>;
@@ -137,19 +133,6 @@ export function indexRun(run: OrderedRun): RunIndex {
   const fullLabelOf = createServerLabeler(run.servers);
   const labelOf = (server: ServerKey) => shorten(fullLabelOf(server), MAX_LABEL_LENGTH);
   return { run, tracks, rowOf, labelOf, ranks, features, maxTerm, maxIndex, ...indexNetwork(run, rowOf) };
-}
-
-function indexNetwork(run: OrderedRun, rowOf: RunIndex['rowOf']): Pick<RunIndex, 'sends' | 'receipts' | 'partitions'> {
-  const sends = new Map<number, number>();
-  const receipts = new Map<number, number>();
-  const partitions: RunIndex['partitions'][number][] = [];
-  run.observations.forEach(({ event }, observation) => {
-    if (event?.type === 'network') partitions.push({ observation, sides: event.sides.map((side) => side.map(rowOf)) });
-    if (event?.type !== 'messages') return;
-    if (event.received && !receipts.has(event.received.id)) receipts.set(event.received.id, observation);
-    for (const { id } of event.sent) sends.set(id, observation);
-  });
-  return { sends, receipts, partitions };
 }
 
 const isNew = <Value>(value: Value | undefined, known: Value | undefined): boolean =>

@@ -96,13 +96,13 @@ describe('the timeline', () => {
       receipt,
       receipt,
     ]);
-    expect(timeline().messages!.map(({ receivedAt, isLost }) => [receivedAt, isLost])).toEqual([
-      [null, true],
-      [null, false],
-      [1, false],
-      [2, false],
+    expect(timeline().messages!.map(({ receivedAt, end }) => [receivedAt, end])).toEqual([
+      [null, 'loss'],
+      [null, 'inFlight'],
+      [1, 'arrived'],
+      [2, 'arrived'],
     ]);
-    expect(moment(0).messages.map(({ otherEnd, loss }) => otherEnd?.line ?? loss)).toEqual([2, 'dropped', null]);
+    expect(moment(0).rpcs.map(({ request }) => request!.receipt?.line ?? request!.loss)).toEqual([2, 'dropped', null]);
   });
 });
 

@@ -2,6 +2,7 @@
  * The queries behind the panel that draws one run of a log. An observation is a position in the run's display order, and
  * a row is a position in its list of servers. Null always means that the log doesn't say.
  */
+import type { TimelineMessage } from '../../../history/index.ts';
 import type { LinePosition, ObservedMessage } from '../../../log-analysis/observation.ts';
 import type { Index, RoleName, Term } from '../../../raft/core/types.ts';
 
@@ -95,17 +96,15 @@ export interface EventMark extends Omit<ObservedRole, 'status'> {
   readonly label: string;
 }
 
-export interface MessageArrow {
+/** `term` is the sender's, or 0 if it is unknown. A message is `inFlight` if the log shows neither its receipt nor its loss. */
+export interface MessageArrow extends Pick<TimelineMessage, 'kind' | 'term' | 'end'> {
+  /** The id of the `RpcDetail` that the message is part of. */
+  readonly rpc: number;
   readonly fromRow: number;
   readonly toRow: number;
   readonly sentAt: number;
   /** Null if the log doesn't show the message arriving. */
   readonly receivedAt: number | null;
-  readonly isLost: boolean;
-  /** The sender's term. */
-  readonly term: Term | null;
-  /** Whether the message is not part of an election and changes nothing at either end, like most heartbeats. */
-  readonly isRoutine: boolean;
   readonly sendObservation: number;
   readonly receiveObservation: number | null;
 }
@@ -127,10 +126,13 @@ export interface RunMoment {
   readonly previousKeyEvent: number | null;
   readonly nextKeyEvent: number | null;
   readonly servers: readonly ServerMoment[];
+  /** The rows on each side of the partition. There are no sides without a partition. */
+  readonly sides: readonly (readonly number[])[];
   /** The index of the first of each server's `entries`, and the highest index in any log. */
   readonly firstIndex: Index;
   readonly lastIndex: Index;
-  readonly messages: readonly MessageDetail[];
+  /** The RPCs whose request or reply the observation receives or sends. */
+  readonly rpcs: readonly RpcDetail[];
   readonly omittedMessages: number;
 }
 
@@ -146,12 +148,27 @@ export interface ServerMoment extends ObservedRole {
   } | null;
 }
 
-export interface MessageDetail extends Pick<ObservedMessage, 'type' | 'fields'> {
-  readonly direction: 'received' | 'sent';
-  /** The label of the server at the other end. */
-  readonly peer: string;
-  /** The event at the other end, if the log shows it. */
-  readonly otherEnd: { readonly observation: number; readonly line: number } | null;
+/** The log shows at least one of the two messages. */
+export interface RpcDetail {
+  readonly id: number;
+  /** The request's type, or the reply's if the request is unknown. */
+  readonly name: string;
+  /** The labels of the two servers. */
+  readonly from: string;
+  readonly to: string;
+  readonly request: MessageDetail | null;
+  readonly reply: MessageDetail | null;
+}
+
+export interface MessageDetail extends Pick<ObservedMessage, 'fields'> {
+  /** The events at the two ends, if the log shows them. */
+  readonly send: MessageEnd | null;
+  readonly receipt: MessageEnd | null;
   /** Why the message was lost, or null if it is not known to be lost. */
   readonly loss: string | null;
+}
+
+export interface MessageEnd {
+  readonly observation: number;
+  readonly line: number;
 }

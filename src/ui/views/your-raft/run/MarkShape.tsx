@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { EventMark } from '../../../../workers/log-viewer/queries/types.ts';
+import { FaultMark } from '../../../components/timeline/shapes.tsx';
 import { FaultShape, RoleShape, termBulletHalfWidth, TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import styles from './PlotRows.module.css';
@@ -56,9 +57,8 @@ export function MarkShape(mark: Mark): ReactNode {
       if (term === null) return <RoleShape role="follower" status="up" term={0} radius={7} />;
       return <TermBulletShape term={term} radius={MARK_RADIUS} rimCount={0} />;
     case 'crash':
-      return <FaultShape kind="circledCross" unit={MARK_RADIUS - 1} />;
     case 'start':
-      return <FaultShape kind="restart" unit={8} />;
+      return <FaultMark kind={kind === 'start' ? 'restart' : kind} radius={MARK_RADIUS} glyphSize={8} />;
     case 'stop':
       return <rect className={styles.stop} x={-6} y={-6} width={12} height={12} />;
     case 'network':

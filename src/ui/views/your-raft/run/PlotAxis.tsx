@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { TickLabels } from '../../../components/time-axis/TimeTicks.tsx';
 import { spansOverlap } from '../../../geometry/observed-run/spans.ts';
 import type { PlotLayout } from './plot-layout.ts';
 import styles from './PlotRows.module.css';
@@ -13,11 +14,7 @@ export function PlotAxis({ plot, height }: { readonly plot: PlotLayout; readonly
   );
   return (
     <svg width={width} height={height}>
-      {labeledTicks.map(({ x, label }) => (
-        <text key={label} className={styles.tickLabel} x={x} y={height - 9}>
-          {label}
-        </text>
-      ))}
+      <TickLabels ticks={labeledTicks} y={height - 9} />
       {flags.map(({ x, left, right, text }) => (
         <g key={left} className={styles.flag} data-warning={finding?.isProven ? undefined : ''}>
           <path d={`M${Math.max(left + 3, Math.min(right - 3, x))},${FLAG_HEIGHT - 1}L${x},${height}`} />

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
-import type { RunFeature } from '../../../../workers/log-viewer/queries/types.ts';
-import { LostMessageMarks, PartitionBands } from '../../../components/timeline/shapes.tsx';
+import type { MessageArrow, RunFeature } from '../../../../workers/log-viewer/queries/types.ts';
+import { LostMessageMarks, PartitionBands, StrokePaths } from '../../../components/timeline/shapes.tsx';
+import timelineStyles from '../../../components/timeline/Timeline.module.css';
 import { crossesPath } from '../../../geometry/paths.ts';
+import { StrokeGroups, strokeStyleOf } from '../../../geometry/timeline/strokes.ts';
 import { RoleShape } from '../../../kit/glyphs/index.ts';
 import { MarkShape } from './MarkShape.tsx';
 import plotStyles from './PlotRows.module.css';
@@ -15,6 +17,12 @@ const markOfKind = (kind: 'start' | 'stop' | 'crash' | 'other' | 'network') => (
 const roleShape = (role: 'follower' | 'candidate' | 'leader') => (
   <RoleShape role={role} status="up" term={1} radius={8} />
 );
+
+function messageLine(kind: MessageArrow['kind']): ReactNode {
+  const strokes = new StrokeGroups();
+  strokes.add({ kind, term: 1, end: 'arrived' }, strokeStyleOf(kind), { x: -10, y: -7 }, { x: 7, y: 6 }, true);
+  return <StrokePaths paths={strokes.paths()} classes={timelineStyles} />;
+}
 
 /** Each symbol is centered on (0, 0), and is 20 units wide. */
 const SYMBOLS = {
@@ -37,6 +45,8 @@ const SYMBOLS = {
       <PartitionBands bands={[{ at: 0, until: 20, y: 0 }]} from={0} to={20} scale={1} rowHeight={40} />
     </g>
   ),
+  request: messageLine('append'),
+  reply: messageLine('stored'),
   loss: <LostMessageMarks path={crossesPath([{ x: 0, y: 0 }], 5)} />,
 } as const;
 
@@ -45,9 +55,10 @@ export function PlotLegend({ features }: { readonly features: ReadonlySet<RunFea
   const optional = (
     ['start', 'stop', 'crash', 'other', 'silence', 'leaderless', 'network', 'partition', 'loss'] as const
   ).filter((item) => features.has(item));
+  const messages = features.has('messages') ? (['request', 'reply'] as const) : [];
   return (
     <ul className={styles.legend} aria-hidden="true">
-      {(['follower', 'candidate', 'leader', ...optional] as const).map((item) => (
+      {(['follower', 'candidate', 'leader', ...optional, ...messages] as const).map((item) => (
         <li key={item}>
           <svg width={16} height={16} viewBox="-10 -10 20 20">
             {SYMBOLS[item]}

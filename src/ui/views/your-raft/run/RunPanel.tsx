@@ -3,7 +3,7 @@ import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { useIsNarrowWindow, useWindowValue } from '../../../hooks/use-screen.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
-import { EventDetails } from './EventDetails.tsx';
+import { EventDetails } from './details/EventDetails.tsx';
 import { type PanelLayout, panelLayout, type ServerView } from './panel-layout.ts';
 import { RunControls } from './RunControls.tsx';
 import styles from './RunPanel.module.css';
@@ -87,7 +87,7 @@ function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentP
         {children}
       </div>
       <RunControls {...{ outline, moment, stepping }} />
-      <EventDetails moment={moment} features={outline.features} onSelect={stepping.select} />
+      <EventDetails {...{ outline, moment, stepping }} />
     </>
   );
 }

@@ -3,13 +3,14 @@ import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { useAxisPointer } from '../../../components/time-axis/use-axis-pointer.ts';
 import { useAxisWheel } from '../../../components/time-axis/use-axis-wheel.ts';
+import { letterOfSide, PartitionSide } from '../../../components/timeline/server-rows.tsx';
 import { plotScale } from '../../../geometry/observed-run/viewport.ts';
 import { useWidth } from '../../../hooks/use-size.ts';
 import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
 import type { PanelLayout } from './panel-layout.ts';
-import { citedObservations, layOutPlot, observationAt } from './plot-layout.ts';
+import { citedObservations, layOutPlot, targetAt } from './plot-layout.ts';
 import { PlotAxis } from './PlotAxis.tsx';
 import { PlotLegend } from './PlotLegend.tsx';
 import { PlotRows } from './PlotRows.tsx';
@@ -31,6 +32,7 @@ interface Props {
 
 /** Lengths are in pixels. */
 const ROLE_GLYPH_WIDTH = 30;
+const PARTITION_SIDE_WIDTH = 24;
 const AXIS_HEIGHT = 24;
 const MIN_PLOT_WIDTH = 120;
 const DRAG_THRESHOLD = 4;
@@ -54,7 +56,8 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   const control = useViewport(outline, observationCount, moment.mark, findingBounds);
   const { axis, viewport, pan, zoom } = control;
   const element = useRef<HTMLDivElement>(null);
-  const gutterWidth = ROLE_GLYPH_WIDTH + nameWidth;
+  const hasPartitions = outline.features.has('partition');
+  const gutterWidth = ROLE_GLYPH_WIDTH + nameWidth + (hasPartitions ? PARTITION_SIDE_WIDTH : 0);
   const width = Math.max(MIN_PLOT_WIDTH, useWidth(element, 900) - gutterWidth);
   const scale = useMemo(() => plotScale(viewport, width), [viewport, width]);
   const timeline = useLatestReply(
@@ -73,7 +76,10 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
     onDrag: (x, previousX) => pan((previousX - x) / scale.pixelsPerUnit),
     onPinch: ({ previousDistance, distance, midpointX }) =>
       zoom(Math.max(1, previousDistance) / Math.max(1, distance), scale.positionAt(midpointX)),
-    onTap: ({ x, y }) => x >= 0 && stepping.select(observationAt(plot, { x, y: y - AXIS_HEIGHT })),
+    onTap({ x, y }) {
+      const target = x >= 0 ? targetAt(plot, { x, y: y - AXIS_HEIGHT }) : null;
+      if (target) stepping.select(target.observation, target.rpc);
+    },
   });
   useAxisWheel(element, {
     gutterWidth,
@@ -128,7 +134,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
           {moment.servers.map(({ role, term, status }, row) => (
             <div key={row} className={styles.rowHeader} data-status={status}>
               {role === null && status !== 'down' ? (
-                <span>?</span>
+                <span className={styles.unknownRole}>?</span>
               ) : (
                 <RoleGlyph
                   role={role ?? 'follower'}
@@ -138,10 +144,13 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
                 />
               )}
               <ServerName row={row} label={outline.serverLabels[row]!} name={names[row]!} />
+              {hasPartitions && (
+                <PartitionSide letter={letterOfSide(moment.sides.findIndex((side) => side.includes(row)))} isShown />
+              )}
             </div>
           ))}
         </div>
-        <PlotRows plot={plot} />
+        <PlotRows plot={plot} selectedRpc={stepping.rpc?.id} />
         {remarks.length > 0 && <p className={styles.remark}>{remarks.join(' ')}</p>}
       </div>
     </div>

@@ -1,5 +1,5 @@
 /** Places the marks, labels, flags and arrows of a log's timeline. Lengths are in pixels, and y starts at the first row. */
-import { groups, least } from 'd3';
+import { groups, least, range } from 'd3';
 import type { Finding } from '../../../../log-analysis/checks/types.ts';
 import type {
   EventMark,
@@ -13,7 +13,14 @@ import { axisTicks, countStep, durationStep, LABEL_FONT_SIZE } from '../../../ge
 import type { PlotScale, Viewport } from '../../../geometry/observed-run/viewport.ts';
 import { type Box, distance, type Point } from '../../../geometry/plane.ts';
 import { type LabelPosition, placeDiagramLabels } from '../../../geometry/spacetime/labels.ts';
+import { type PlacedStroke, placedStrokeAt } from '../../../geometry/spacetime/strokes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
+import {
+  bandsBetweenSides,
+  createBlockedMessageEndY,
+  type TimelinePartitionBand,
+} from '../../../geometry/timeline/partition-bands.ts';
+import { type BlockedMessageEndY, lostMessageEndY, strokeStyleOf } from '../../../geometry/timeline/strokes.ts';
 import { termBulletHalfWidth } from '../../../kit/glyphs/index.ts';
 import { formatLogTime } from '../text.ts';
 import { MARK_RADIUS, markHalfWidth, showsTerm } from './MarkShape.tsx';
@@ -37,12 +44,6 @@ export interface PlacedMark extends Point, Span {
 
 type TermBullet = Point & Span & { readonly term: number };
 
-export interface PlacedArrow {
-  readonly message: MessageArrow;
-  readonly start: Point;
-  readonly end: Point;
-}
-
 export interface PlotLayout extends PlotFrame {
   /** Null until the worker has replied. */
   readonly timeline: RunTimeline | null;
@@ -55,7 +56,8 @@ export interface PlotLayout extends PlotFrame {
   readonly labels: readonly (LabelPosition & { readonly text: string; readonly isCited: boolean })[];
   /** The lines that the finding quotes. */
   readonly flags: readonly (Point & Span & { readonly text: string; readonly observation: number })[];
-  readonly arrows: readonly PlacedArrow[];
+  readonly partitionBands: readonly TimelinePartitionBand[];
+  readonly arrows: readonly PlacedStroke<MessageArrow>[];
 }
 
 const MAX_LABELS = 60;
@@ -64,8 +66,9 @@ const LABEL_HEIGHT = 20;
 const LABEL_CLEARANCE = 45;
 /** Symbols may overlap by this much on each side, because their numbers stay legible. */
 const SYMBOL_OVERLAP = 2;
-/** A message that doesn't arrive ends this far to the right, at this fraction of the way to its receiver's row. */
-const UNDELIVERED = { width: 10, fraction: 0.6 };
+/** A message that doesn't arrive ends this far to the right of its start. */
+const UNDELIVERED_WIDTH = 12;
+const ARROW_HIT_DISTANCE = 6;
 const HIT_RADIUS = 12;
 const NETWORK_MARK_Y = 7;
 
@@ -80,7 +83,7 @@ export const citedObservations = (finding: Finding | null): number[] =>
   [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map(({ observation }) => observation);
 
 export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): PlotLayout {
-  const { axis, scale, width, rowHeight, finding, selected } = frame;
+  const { axis, scale, width, rowHeight, rowCount, finding, selected } = frame;
   // The selected event's symbol replaces those that it overlaps, unless it is only a dot.
   const preferred = markHalfWidth(selected) >= MARK_RADIUS ? [selected] : [];
   const otherMarks = (timeline?.marks ?? []).filter(({ observation }) => observation !== preferred[0]?.observation);
@@ -109,6 +112,10 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
       ? [{ x: placed.x, y: placed.y, observation, text, width: textWidth(text, LABEL_FONT_SIZE, true) + 12 }]
       : [];
   });
+  const partitionBands = (timeline?.partitions ?? []).flatMap(({ from, to, sides }) =>
+    bandsBetweenSides({ at: scale.xOf(from), until: scale.xOf(to), sides }, range(rowCount), rowHeight),
+  );
+  const blockedMessageEndY = createBlockedMessageEndY(partitionBands, rowHeight);
   return {
     ...frame,
     timeline,
@@ -121,7 +128,8 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
       flags.sort((a, b) => a.x - b.x),
       width,
     ),
-    arrows: (timeline?.messages ?? []).map((message) => placeArrow(message, frame)),
+    partitionBands,
+    arrows: (timeline?.messages ?? []).map((message) => placeArrow(message, frame, blockedMessageEndY)),
   };
 }
 
@@ -208,23 +216,48 @@ function placeLabels(
   });
 }
 
-function placeArrow(message: MessageArrow, { scale, rowHeight }: PlotFrame): PlacedArrow {
-  const start = { x: scale.xOf(message.sentAt), y: rowY(message.fromRow, rowHeight) };
+function placeArrow(
+  message: MessageArrow,
+  { scale, rowHeight }: PlotFrame,
+  blockedMessageEndY: BlockedMessageEndY,
+): PlacedStroke<MessageArrow> {
+  const { kind, end, sentAt, receivedAt } = message;
+  const a = { x: scale.xOf(sentAt), y: rowY(message.fromRow, rowHeight) };
+  const x = receivedAt === null ? a.x + UNDELIVERED_WIDTH : scale.xOf(receivedAt);
   const toY = rowY(message.toRow, rowHeight);
-  const end =
-    message.receivedAt === null
-      ? { x: start.x + UNDELIVERED.width, y: toY - Math.sign(toY - start.y) * (1 - UNDELIVERED.fraction) * rowHeight }
-      : { x: scale.xOf(message.receivedAt), y: toY };
-  return { message, start, end };
+  // A message whose fate is unknown ends partway too, but without the cross.
+  const y =
+    end === 'arrived'
+      ? toY
+      : lostMessageEndY(end === 'inFlight' ? 'loss' : end, a.y, toY, blockedMessageEndY(a.y, toY, a.x));
+  return { message, a, b: { x, y }, lineStyle: end === 'arrived' || end === 'inFlight' ? strokeStyleOf(kind) : 'lost' };
 }
 
-/** Returns the flag or symbol at a point, or otherwise the nearest mark in the point's row, or in any row. */
-export function observationAt({ flags, symbols, marks, rowHeight }: PlotLayout, point: Point): number | null {
+export interface PlotTarget {
+  readonly observation: number;
+  /** Set if the point is on one of an RPC's arrows. */
+  readonly rpc?: number;
+}
+
+/** Returns the flag, symbol or arrow at a point, or otherwise the nearest mark in the point's row, or in any row. */
+export function targetAt({ flags, symbols, marks, arrows, rowHeight }: PlotLayout, point: Point): PlotTarget | null {
   const flag = point.y < 0 ? flags.find(({ left, right }) => point.x >= left && point.x <= right) : undefined;
   const nearest = (candidates: readonly PlacedMark[]) => least(candidates, ({ x }) => Math.abs(x - point.x));
-  const placed =
-    nearest(symbols.filter((symbol) => distance(symbol, point) <= Math.min(HIT_RADIUS, symbol.right - symbol.x + 4))) ??
-    nearest(marks.filter(({ y }) => Math.abs(y - point.y) <= rowHeight / 2)) ??
-    nearest(marks);
-  return flag?.observation ?? placed?.mark.observation ?? null;
+  const marksWithin = (height: number) => marks.filter(({ y }) => Math.abs(y - point.y) <= height);
+  function arrowTarget(): PlotTarget | undefined {
+    const arrow = placedStrokeAt(arrows, point, ARROW_HIT_DISTANCE);
+    if (arrow === null) return undefined;
+    const { rpc, sendObservation, receiveObservation } = arrow.message;
+    const isNearReceipt = receiveObservation !== null && distance(arrow.b, point) < distance(arrow.a, point);
+    return { rpc, observation: isNearReceipt ? receiveObservation : sendObservation };
+  }
+  return (
+    flag ??
+    nearest(symbols.filter((symbol) => distance(symbol, point) <= Math.min(HIT_RADIUS, symbol.right - symbol.x + 4)))
+      ?.mark ??
+    nearest(marksWithin(ARROW_HIT_DISTANCE))?.mark ??
+    arrowTarget() ??
+    (nearest(marksWithin(rowHeight / 2)) ?? nearest(marks))?.mark ??
+    null
+  );
 }

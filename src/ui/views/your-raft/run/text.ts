@@ -1,7 +1,7 @@
 /** The text of the run panel. */
 import { formatCount } from '../../../../narration/core/numbers.ts';
 import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
-import type { MessageDetail, ServerMoment } from '../../../../workers/log-viewer/queries/types.ts';
+import type { RpcDetail, ServerMoment } from '../../../../workers/log-viewer/queries/types.ts';
 
 const roles = STATE_TEXT.nameParts.role;
 
@@ -28,6 +28,8 @@ export const runText = {
   fit: 'Fit',
   fitTip: 'Show the whole run',
   tooManyMessages: 'Zoom in to see messages.',
+  partition: (sides: readonly (readonly string[])[]) =>
+    `Partition: ${sides.map((side) => `{${side.join(', ')}}`).join(' | ')}`,
   moreServers: (shown: number, total: number) => `Only ${shown} of ${formatCount(total)} servers are drawn.`,
   flag: (line: number) => `Line ${line}`,
   legend: {
@@ -41,6 +43,8 @@ export const runText = {
     network: 'network change',
     partition: 'partition',
     loss: 'lost',
+    request: 'message',
+    reply: 'AppendEntries reply',
   },
 
   play: 'Play',
@@ -78,12 +82,18 @@ export const runText = {
     return vote.term === term || vote.term === null ? vote.candidate : `${vote.candidate} in term ${vote.term}`;
   },
 
-  messages: 'Messages of the selected event',
-  message: ({ direction, type, peer }: MessageDetail) =>
-    direction === 'sent' ? `Sends ${type} to ${peer}` : `Receives ${type} from ${peer}`,
-  otherEnd: ({ direction }: MessageDetail, line: number) =>
-    `${direction === 'sent' ? 'Received' : 'Sent'} at line ${line}`,
-  missingEnd: ({ direction, loss }: MessageDetail) =>
-    loss === null ? `Not ${direction === 'sent' ? 'received' : 'sent'} in this log` : `Lost: ${loss}`,
+  rpc: 'RPC',
+  rpcTitle: ({ name, from, to }: RpcDetail) => `${name} from ${from} to ${to}`,
+  rpcCount: (count: number) => `${count} RPCs in this event`,
+  noRpc: 'Select a message on the timeline to see the arguments and results of its RPC.',
+  arguments: 'Arguments',
+  results: 'Results',
+  sentAt: (line: number) => `Sent at line ${line}`,
+  receivedAt: (line: number) => `Received at line ${line}`,
+  notSent: 'Not sent in this log',
+  notReceived: 'Not received in this log',
+  lost: (reason: string) => `Lost: ${reason}`,
+  noReply: ({ request }: RpcDetail) =>
+    request?.loss ? 'None, because the request was lost' : 'The log shows no reply',
   moreMessages: (count: number) => `${formatCount(count)} more in the source line`,
 } as const;

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useState } from 'react';
-import type { RunMoment } from '../../../../workers/log-viewer/queries/types.ts';
+import type { RpcDetail, RunMoment } from '../../../../workers/log-viewer/queries/types.ts';
 import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 
 /** During playback, each event stays selected for this many milliseconds. */
@@ -11,8 +11,10 @@ export interface Stepping {
   /** The observations that Previous and Next select, or null at an end of the run. */
   readonly previous: number | null;
   readonly next: number | null;
-  /** Pauses and selects an observation. */
-  readonly select: (observation: number | null) => void;
+  /** The RPC that the page shows, out of those of the selected event. */
+  readonly rpc: RpcDetail | undefined;
+  /** Pauses and selects an observation, and optionally one of its RPCs. */
+  readonly select: (observation: number | null, rpcId?: number) => void;
   readonly togglePlay: () => void;
   readonly setSkipsRoutine: (skipsRoutine: boolean) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
@@ -23,6 +25,8 @@ export function useStepping(count: number, moment: RunMoment): Stepping {
   const selected = useYourRaft((state) => state.selectedObservation);
   const [skipsRoutine, setSkipsRoutine] = useState(false);
   const [isPlaying, setIsPlaying] = useState(false);
+  const [chosenRpcId, setChosenRpcId] = useState<number>();
+  const rpc = moment.rpcs.find(({ id }) => id === chosenRpcId) ?? moment.rpcs[0];
   const previous = skipsRoutine ? moment.previousKeyEvent : selected > 0 ? selected - 1 : null;
   const next = skipsRoutine ? moment.nextKeyEvent : selected < count - 1 ? selected + 1 : null;
   const isCurrent = moment.mark.observation === selected;
@@ -41,8 +45,9 @@ export function useStepping(count: number, moment: RunMoment): Stepping {
     };
   }, [isPlaying, isCurrent, next]);
 
-  function select(observation: number | null): void {
+  function select(observation: number | null, rpcId?: number): void {
     setIsPlaying(false);
+    if (rpcId !== undefined) setChosenRpcId(rpcId);
     if (observation !== null) yourRaftActions.selectObservation(observation);
   }
 
@@ -66,5 +71,5 @@ export function useStepping(count: number, moment: RunMoment): Stepping {
     setIsPlaying(!isPlaying);
   }
 
-  return { isPlaying, skipsRoutine, previous, next, select, togglePlay, setSkipsRoutine, onKeyDown };
+  return { isPlaying, skipsRoutine, previous, next, rpc, select, togglePlay, setSkipsRoutine, onKeyDown };
 }

@@ -1,0 +1,45 @@
+import { type ReactNode, useCallback, useRef } from 'react';
+import type { RunMoment, RunOutline } from '../../../../../workers/log-viewer/queries/types.ts';
+import { useSize } from '../../../../hooks/use-size.ts';
+import { cx } from '../../../../kit/controls/index.ts';
+import { queryLog } from '../../../../store/your-raft/index.ts';
+import { runText } from '../text.ts';
+import { useLatestReply } from '../use-latest-reply.ts';
+import type { Stepping } from '../use-stepping.ts';
+import styles from './EventDetails.module.css';
+import { RpcDetails } from './RpcDetails.tsx';
+
+interface Props {
+  readonly outline: RunOutline;
+  readonly moment: RunMoment;
+  readonly stepping: Stepping;
+}
+
+/** The selected event's RPC and its line in the file, and the partition at that time. */
+export function EventDetails({
+  outline: { features, serverLabels },
+  moment,
+  stepping: { rpc, select },
+}: Props): ReactNode {
+  const { file, line } = moment.position;
+  const lines = useLatestReply(useCallback(() => queryLog({ type: 'getLines', file, line, count: 1 }), [file, line]));
+  const element = useRef<HTMLDivElement>(null);
+  const { height } = useSize(element, { width: 0, height: 0 });
+  const sides = moment.sides.map((side) => side.flatMap((row) => serverLabels[row] ?? []));
+  // The box never shrinks, because a shorter page could scroll the buttons away from under the pointer.
+  return (
+    <div ref={element} className={styles.details} style={{ minHeight: height }}>
+      <div className={styles.columns}>
+        {rpc && <RpcDetails moment={moment} rpc={rpc} onSelect={select} />}
+        {!rpc && features.has('messages') && <p className={styles.hint}>{runText.noRpc}</p>}
+        <div className={styles.cluster}>{sides.length > 0 && <p>{runText.partition(sides)}</p>}</div>
+      </div>
+      <div className={styles.source}>
+        <code className={cx('mono', styles.sourceLine)} role="group" aria-label={runText.sourceLine} tabIndex={0}>
+          {lines?.[0]?.text}
+        </code>
+        {features.has('logs') && <p>{features.has('commitIndex') ? runText.commitIndexKey : runText.noCommitIndex}</p>}
+      </div>
+    </div>
+  );
+}

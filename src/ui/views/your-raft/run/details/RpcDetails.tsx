@@ -1,0 +1,90 @@
+import type { ReactNode } from 'react';
+import type {
+  MessageDetail,
+  MessageEnd,
+  RpcDetail,
+  RunMoment,
+} from '../../../../../workers/log-viewer/queries/types.ts';
+import { FieldGroup, FieldRow, isTermField, TermValue } from '../../../../components/fields/fields.tsx';
+import { runText } from '../text.ts';
+import type { Stepping } from '../use-stepping.ts';
+import styles from './EventDetails.module.css';
+
+interface Props {
+  readonly moment: RunMoment;
+  readonly rpc: RpcDetail;
+  readonly onSelect: Stepping['select'];
+}
+
+/** One RPC of the selected event: its arguments and results, with links to the events that send and receive them. */
+export function RpcDetails({ moment: { mark, rpcs, omittedMessages }, rpc, onSelect }: Props): ReactNode {
+  const { id, request, reply } = rpc;
+  const endLink = (end: MessageEnd, text: string): ReactNode => (
+    <button
+      type="button"
+      aria-current={end.observation === mark.observation}
+      onClick={() => onSelect(end.observation, id)}
+    >
+      {text}
+    </button>
+  );
+  const fateOf = ({ send, receipt, loss }: MessageDetail): ReactNode => (
+    <span className={styles.fate}>
+      {send ? endLink(send, runText.sentAt(send.line)) : <span>{runText.notSent}</span>}
+      {receipt && endLink(receipt, runText.receivedAt(receipt.line))}
+      {loss !== null && <b>{runText.lost(loss)}</b>}
+      {receipt === null && loss === null && <span>{runText.notReceived}</span>}
+    </span>
+  );
+  return (
+    <section className={styles.rpc} aria-label={runText.rpc}>
+      <div className={styles.rpcTitle}>
+        {rpcs.length === 1 ? (
+          <b>{runText.rpcTitle(rpc)}</b>
+        ) : (
+          <label>
+            <select
+              value={id}
+              onChange={({ currentTarget }) => onSelect(mark.observation, Number(currentTarget.value))}
+            >
+              {rpcs.map((choice) => (
+                <option key={choice.id} value={choice.id}>
+                  {runText.rpcTitle(choice)}
+                </option>
+              ))}
+            </select>
+            {runText.rpcCount(rpcs.length)}
+          </label>
+        )}
+        {omittedMessages > 0 && runText.moreMessages(omittedMessages)}
+      </div>
+      {request && (
+        <FieldGroup title={runText.arguments} status={fateOf(request)}>
+          {fieldRows(request)}
+        </FieldGroup>
+      )}
+      <FieldGroup title={runText.results} status={reply ? fateOf(reply) : runText.noReply(rpc)}>
+        {reply && fieldRows(reply)}
+      </FieldGroup>
+    </section>
+  );
+}
+
+/** The most characters that a field's name and value can have to fit in one column. */
+const MAX_SHORT_FIELD_LENGTH = 19;
+
+const fieldRows = ({ fields }: MessageDetail): ReactNode =>
+  fields.map(([name, value], i) => (
+    <FieldRow
+      key={i}
+      name={name}
+      isVariable
+      className={name.length + value.length > MAX_SHORT_FIELD_LENGTH ? styles.longField : undefined}
+    >
+      {isTermField(name) && /^\d{1,6}$/.test(value) ? (
+        <TermValue term={Number(value)} />
+      ) : (
+        <span translate="no">{value}</span>
+      )}
+    </FieldRow>
+  ));
