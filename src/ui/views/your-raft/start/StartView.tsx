@@ -8,19 +8,22 @@ import { StateLineGuide } from './StateLineGuide.tsx';
 import styles from './StartView.module.css';
 
 const PYTHON = navigator.userAgent.includes('Windows') ? 'python' : 'python3';
+const RECORD_COMMANDS = [{ args: 'record -- go test -run 3C', purpose: 'record a lab’s tests' }];
 const TEST_COMMANDS = [
   { args: 'test --starter python', purpose: 'create a starter file' },
   { args: `test -- ${PYTHON} raft.py`, purpose: 'run the tests' },
 ];
 
-/** The page while no log is open: the ways to open one, and the code that prints a state line. */
+/** The page while no log is open: the ways to open one, and the ways to produce one. */
 export function StartView(): ReactNode {
   const problem = useYourRaft((state) => state.problem);
   return (
     <>
       <div className={styles.header}>
         <h1>Visualize and check your own Raft logs</h1>
-        <p>See every election on a timeline, and find the log lines that show a safety violation.</p>
+        <p>
+          See every election on a timeline, and find the log lines that explain a failed test or a safety violation.
+        </p>
       </div>
       {problem !== null && (
         <div className={styles.problem} role="alert">
@@ -35,10 +38,20 @@ export function StartView(): ReactNode {
           <DropZone />
           <SampleList />
         </div>
-        <section className={styles.guide}>
-          <h2>For your own implementation, print one line per state change</h2>
-          <StateLineGuide />
-        </section>
+        <div className={styles.sources}>
+          <section className={styles.guide}>
+            <h2>For the MIT 6.5840 lab, record your tests with one command</h2>
+            <p className={styles.instructions}>
+              Run it in the folder that has <code>raft.go</code>, and then open <code>_raftarium/recording.log.gz</code>{' '}
+              here. Your code stays unchanged.
+            </p>
+            <CliCommands commands={RECORD_COMMANDS} />
+          </section>
+          <section className={styles.guide}>
+            <h2>For any other implementation, print one line per state change</h2>
+            <StateLineGuide />
+          </section>
+        </div>
       </div>
       <div className={styles.testCommands}>
         <p>
