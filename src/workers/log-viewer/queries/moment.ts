@@ -7,9 +7,19 @@ import { shorten } from '../display-text.ts';
 import { markOf } from './marks.ts';
 import { rpcsAt } from './messages.ts';
 import { changeAt, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';
-import { MAX_ROWS, type MomentQuery, type RunMoment, type ServerMoment } from './types.ts';
+import {
+  type AppliedEntry,
+  type LeaderMoment,
+  MAX_APPLIED_ENTRIES,
+  MAX_ROWS,
+  type MomentQuery,
+  type RunMoment,
+  type ServerMoment,
+} from './types.ts';
 
 const MAX_COMMAND_LENGTH = 100;
+
+const shortenCommand = (command: string | null): string | null => command && shorten(command, MAX_COMMAND_LENGTH);
 
 export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, 'sentence'> {
   const { observation, entryCount } = query;
@@ -55,6 +65,7 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
       commitIndex: features.has('commitIndex') ? latest(track, 'commitIndex') : null,
       lastIndex: log ? lastIndexOf(log) : features.has('lastIndex') ? latest(track, 'lastIndex') : null,
       log: log ? { snapshotIndex: log.snapshotIndex, entries: entriesOf(log, firstIndex, entryCount) } : null,
+      applied: lastApplied(index, track, observation),
     };
   }
 
@@ -70,6 +81,7 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
     previousKeyEvent: nearestKeyEvent(-1),
     nextKeyEvent: nearestKeyEvent(1),
     servers: tracks.map(serverMoment),
+    leaders: leadersAt(tracks, observation, mark.row),
     sides: changeAt(index.partitions, observation)?.sides ?? [],
     firstIndex,
     lastIndex,
@@ -77,13 +89,30 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
   };
 }
 
+function lastApplied({ run }: RunIndex, { appliesAndStarts }: ServerTrack, observation: number): AppliedEntry[] {
+  const end = countWhile(appliesAndStarts, (candidate) => candidate <= observation);
+  let applied: AppliedEntry[] = [];
+  for (const i of appliesAndStarts.slice(Math.max(0, end - MAX_APPLIED_ENTRIES), end)) {
+    const { event } = run.observations[i]!;
+    if (event?.type !== 'apply') applied = [];
+    else applied.push({ index: event.index, isSnapshot: event.isSnapshot, command: shortenCommand(event.command) });
+  }
+  return applied;
+}
+
+function leadersAt(tracks: readonly ServerTrack[], observation: number, selectedRow: number): LeaderMoment[] {
+  const termOf = ({ row }: LeaderMoment) => changeAt(tracks[row]!.roles, observation)!.term ?? 0;
+  const leaders = tracks.flatMap(({ leaderStates }, row) => {
+    const state = changeAt(leaderStates, observation)?.state;
+    return state ? [{ row, state, previousState: changeAt(leaderStates, observation - 1)?.state ?? null }] : [];
+  });
+  return leaders.sort((a, b) => termOf(b) - termOf(a)).filter(({ row }, i) => i === 0 || row === selectedRow);
+}
+
 function entriesOf(log: ObservedLog, firstIndex: Index, count: number): NonNullable<ServerMoment['log']>['entries'] {
   return Array.from({ length: count }, (_, i) => firstIndex + i)
     .filter((index) => index > log.snapshotIndex && index <= lastIndexOf(log))
-    .map((index) => {
-      const command = commandIn(log, index);
-      return { index, term: termIn(log, index)!, command: command && shorten(command, MAX_COMMAND_LENGTH) };
-    });
+    .map((index) => ({ index, term: termIn(log, index)!, command: shortenCommand(commandIn(log, index)) }));
 }
 
 /** Returns the lowest index at which two of the logs have different entries, or null if there is none. */

@@ -1,5 +1,5 @@
 /** Indexes a run by server in one pass, so that a query never has to replay it. */
-import type { Observation, ServerKey } from '../../../log-analysis/observation.ts';
+import type { Observation, ObservedEvent, ServerKey } from '../../../log-analysis/observation.ts';
 import { lastIndexOf } from '../../../log-analysis/observed-log.ts';
 import { createServerLabeler } from '../../../log-analysis/server-label.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
@@ -7,7 +7,7 @@ import type { Index, Term } from '../../../raft/core/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import { shorten } from '../display-text.ts';
 import { indexNetwork, type NetworkIndex } from './network-index.ts';
-import { MARK_KINDS, type MarkKind, type ObservedRole, type RunFeature } from './types.ts';
+import { type LeaderState, MARK_KINDS, type MarkKind, type ObservedRole, type RunFeature } from './types.ts';
 
 export interface RoleChange extends ObservedRole {
   readonly observation: number;
@@ -25,6 +25,10 @@ export interface ServerTrack {
   readonly observations: number[];
   readonly roles: RoleChange[];
   readonly votes: VoteChange[];
+  /** The state is null from the end of each leadership on. */
+  readonly leaderStates: { readonly observation: number; readonly state: LeaderState | null }[];
+  /** The observations that apply something, and the starts, which empty the state machine. */
+  readonly appliesAndStarts: number[];
 }
 
 export interface RunIndex extends NetworkIndex {
@@ -53,14 +57,20 @@ export const changeAt = <Change extends { readonly observation: number }>(
 export function indexRun(run: OrderedRun): RunIndex {
   const rows = new Map(run.servers.map(({ key }, row) => [key, row]));
   const rowOf = (server: ServerKey) => rows.get(server) ?? -1;
-  const tracks = run.servers.map((): ServerTrack => ({ observations: [], roles: [BEFORE_FIRST_LINE], votes: [] }));
+  const tracks = run.servers.map((): ServerTrack => ({
+    observations: [],
+    roles: [BEFORE_FIRST_LINE],
+    votes: [],
+    leaderStates: [],
+    appliesAndStarts: [],
+  }));
   const progress = run.servers.map((): Pick<Observation, 'log' | 'commitIndex' | 'lastIndex'> => ({}));
   const ranks = new Uint8Array(run.observations.length);
   const features = new Set<RunFeature>();
   // Servers of these formats print their progress so rarely that it would almost always be out of date.
   const showsProgress = run.format !== 'etcd' && run.format !== 'hashicorp';
-  // A recording shows every crash, so a server without lines is known to be running.
-  const showsSilence = run.format !== 'recording';
+  // These formats show every crash, so a server without lines is known to be running.
+  const showsSilence = run.format !== 'recording' && run.format !== 'eventLines';
   /** The observations at which the cluster's highest term rises. */
   const newTerms: number[] = [];
   let maxTerm = 0;
@@ -107,16 +117,21 @@ export function indexRun(run: OrderedRun): RunIndex {
         lastIndex: lastIndex ?? known.lastIndex,
       };
 
+    const hasNewLeaderState = trackLeaderState(track, observation, i);
+    const applies = event?.type === 'apply';
+    if (applies || event?.type === 'start') track.appliesAndStarts.push(i);
+
     const kind =
       kindOfChange(before, after, observation) ??
       (isNewVote && vote.candidate !== null
         ? 'vote'
-        : (kindOfEvent(observation) ?? (hasProgressed ? 'progress' : 'routine')));
+        : (kindOfEvent(observation) ?? (hasProgressed || hasNewLeaderState || applies ? 'progress' : 'routine')));
     ranks[i] = MARK_KINDS.indexOf(kind);
 
     if (log) maxIndex = Math.max(maxIndex, lastIndexOf(log));
     if (log) features.add('logs');
     if (log?.commands) features.add('commands');
+    if (applies) features.add('applies');
     if (vote) features.add('vote');
     if (showsProgress && commitIndex !== undefined) features.add('commitIndex');
     if (showsProgress && !log && lastIndex !== undefined) features.add('lastIndex');
@@ -134,6 +149,25 @@ export function indexRun(run: OrderedRun): RunIndex {
   const labelOf = (server: ServerKey) => shorten(fullLabelOf(server), MAX_LABEL_LENGTH);
   return { run, tracks, rowOf, labelOf, ranks, features, maxTerm, maxIndex, ...indexNetwork(run, rowOf) };
 }
+
+/** Returns whether the observation changes a leader's nextIndex or matchIndex. */
+function trackLeaderState(
+  { roles, leaderStates }: ServerTrack,
+  { nextIndex, matchIndex }: Observation,
+  observation: number,
+): boolean {
+  const known = leaderStates.at(-1)?.state;
+  if (nextIndex === undefined || matchIndex === undefined) {
+    if (known && roles.at(-1)!.observation === observation) leaderStates.push({ observation, state: null });
+    return false;
+  }
+  if (known && haveSameItems(known.nextIndex, nextIndex) && haveSameItems(known.matchIndex, matchIndex)) return false;
+  leaderStates.push({ observation, state: { nextIndex, matchIndex } });
+  return true;
+}
+
+const haveSameItems = (a: readonly Index[], b: readonly Index[]): boolean =>
+  a.length === b.length && a.every((item, i) => item === b[i]);
 
 const isNew = <Value>(value: Value | undefined, known: Value | undefined): boolean =>
   value !== undefined && value !== known;
@@ -170,7 +204,10 @@ function kindOfChange(before: ObservedRole, after: ObservedRole, { event }: Obse
   return after.role === 'preCandidate' ? 'candidate' : (after.role ?? 'follower');
 }
 
+/** These events are too frequent for a symbol. */
+const FREQUENT_EVENTS: ReadonlySet<ObservedEvent['type']> = new Set(['messages', 'contactLost', 'save', 'apply']);
+
 function kindOfEvent({ event }: Observation): MarkKind | undefined {
-  if (event === undefined || event.type === 'messages' || event.type === 'contactLost') return undefined;
+  if (event === undefined || FREQUENT_EVENTS.has(event.type)) return undefined;
   return event.type === 'network' ? 'network' : 'other';
 }

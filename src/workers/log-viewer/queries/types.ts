@@ -29,7 +29,7 @@ export interface RunOutline {
 /** A kind of event or state that occurs somewhere in a run. */
 export type RunFeature =
   | MarkKind
-  | ('logs' | 'commands' | 'commitIndex' | 'lastIndex')
+  | ('logs' | 'commands' | 'commitIndex' | 'lastIndex' | 'applies')
   | ('silence' | 'leaderless' | 'messages' | 'partition' | 'loss');
 
 /** A position on the `time` axis is in milliseconds. On the `order` axis, it is the observation itself. */
@@ -70,7 +70,7 @@ export interface RolePeriod extends ObservedRole, AxisRange {}
 
 /**
  * The most important kind comes first. `follower` is a follower's new term or a step down, `progress` is a change to the
- * log or to commitIndex, and `routine` changes nothing.
+ * log, commitIndex, nextIndex, matchIndex or the state machine, and `routine` changes nothing in memory.
  */
 export const MARK_KINDS = [
   'leader',
@@ -126,6 +126,8 @@ export interface RunMoment {
   readonly previousKeyEvent: number | null;
   readonly nextKeyEvent: number | null;
   readonly servers: readonly ServerMoment[];
+  /** The running leader with the highest term, and the selected event's server if it is a leader too. */
+  readonly leaders: readonly LeaderMoment[];
   /** The rows on each side of the partition. There are no sides without a partition. */
   readonly sides: readonly (readonly number[])[];
   /** The index of the first of each server's `entries`, and the highest index in any log. */
@@ -146,6 +148,26 @@ export interface ServerMoment extends ObservedRole {
     /** The entries in the requested range that come after the snapshot. */
     readonly entries: readonly { readonly index: Index; readonly term: Term; readonly command: string | null }[];
   } | null;
+  /** The last few entries and snapshots that the server has applied since it started, oldest first. */
+  readonly applied: readonly AppliedEntry[];
+}
+
+export interface AppliedEntry {
+  readonly index: Index;
+  readonly command: string | null;
+  readonly isSnapshot: boolean;
+}
+
+export const MAX_APPLIED_ENTRIES = 3;
+
+/** The arrays are by row. */
+export type LeaderState = Readonly<Record<'nextIndex' | 'matchIndex', readonly Index[]>>;
+
+export interface LeaderMoment {
+  readonly row: number;
+  readonly state: LeaderState;
+  /** The state before the selected event, or null if it is unknown. */
+  readonly previousState: LeaderState | null;
 }
 
 /** The log shows at least one of the two messages. */

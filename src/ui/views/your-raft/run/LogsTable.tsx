@@ -74,7 +74,12 @@ interface LogCellsProps extends Pick<Props, 'entryCount' | 'showsCommands'> {
   readonly firstIndex: number;
 }
 
-function LogCells({ server: { log, commitIndex, lastIndex }, firstIndex, entryCount, showsCommands }: LogCellsProps) {
+function LogCells({
+  server: { log, commitIndex, lastIndex, applied },
+  firstIndex,
+  entryCount,
+  showsCommands,
+}: LogCellsProps) {
   if (log === null || lastIndex === null || lastIndex < firstIndex)
     return (
       <td colSpan={entryCount} data-unknown="">
@@ -101,9 +106,10 @@ function LogCells({ server: { log, commitIndex, lastIndex }, firstIndex, entryCo
       )}
       {entries.map(({ index, term, command }) => {
         const isFilled = index <= (commitIndex ?? 0);
-        const description = runText.entry(term, command, isFilled);
+        const isApplied = index <= (applied.at(-1)?.index ?? 0);
+        const description = runText.entry(term, command, isFilled, isApplied);
         return (
-          <td key={index}>
+          <td key={index} data-applied={isApplied || undefined}>
             <EntryBox
               className={styles.entry}
               role="img"

@@ -4,11 +4,11 @@ import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queri
 import { useIsNarrowWindow, useWindowValue } from '../../../hooks/use-screen.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
 import { EventDetails } from './details/EventDetails.tsx';
-import { type PanelLayout, panelLayout, type ServerView } from './panel-layout.ts';
+import { type PanelLayout, panelLayout } from './panel-layout.ts';
 import { RunControls } from './RunControls.tsx';
 import styles from './RunPanel.module.css';
 import { ServerPane } from './ServerPane.tsx';
-import { runText } from './text.ts';
+import { runText, type ServerView } from './text.ts';
 import { TimelinePane } from './TimelinePane.tsx';
 import { useLatestReply } from './use-latest-reply.ts';
 import { useStepping } from './use-stepping.ts';

@@ -1,11 +1,16 @@
 import { type ReactNode, useId } from 'react';
-import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
+import {
+  MAX_APPLIED_ENTRIES,
+  type RunFeature,
+  type RunMoment,
+  type RunOutline,
+} from '../../../../workers/log-viewer/queries/types.ts';
 import { LogsTable } from './LogsTable.tsx';
-import type { PanelLayout, ServerView } from './panel-layout.ts';
+import type { PanelLayout } from './panel-layout.ts';
 import panelStyles from './RunPanel.module.css';
 import { ServerName } from './ServerName.tsx';
 import styles from './ServerPane.module.css';
-import { elide, runText } from './text.ts';
+import { elide, runText, type ServerView } from './text.ts';
 
 interface Props {
   readonly outline: RunOutline;
@@ -19,13 +24,21 @@ interface Props {
 /** A wider name is left out next to the timeline, whose rows already have it. */
 const MAX_REPEATED_NAME_WIDTH = 56;
 const MAX_VOTE_LENGTH = 30;
+const MAX_APPLIED_COMMAND_LENGTH = 10;
+/** Each view, with what the run must have for it. */
+const VIEWS: readonly (readonly [ServerView, RunFeature | null])[] = [
+  ['terms', 'logs'],
+  ['commands', 'commands'],
+  ['applied', 'applies'],
+  ['state', null],
+];
 
-/** What each server has last logged, up to the selected line: its Raft log or its variables. */
+/** What each server has last logged, up to the selected line: its Raft log, what it has applied, or its variables. */
 export function ServerPane({ outline, layout, moment, view, onViewChange, onFirstIndexChange }: Props): ReactNode {
   const { features, serverLabels } = outline;
   const { line } = moment.position;
   const headingId = useId();
-  const views: readonly ServerView[] = features.has('commands') ? ['terms', 'commands', 'state'] : ['terms', 'state'];
+  const views = VIEWS.filter(([, feature]) => feature === null || features.has(feature)).map(([choice]) => choice);
   const rowHeaders = layout.names.map((name, row) => (
     <th key={row} scope="row">
       <ServerName row={row} label={serverLabels[row]!} name={name} />
@@ -34,8 +47,8 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
   return (
     <div className={panelStyles.pane}>
       <div className={panelStyles.header}>
-        <h2 id={headingId}>{view === 'state' ? runText.stateAt(line) : runText.logsAt(line)}</h2>
-        {features.has('logs') && (
+        <h2 id={headingId}>{runText.tableTitle(view, line)}</h2>
+        {views.length > 1 && (
           <select
             className={styles.viewPicker}
             aria-label={runText.view}
@@ -57,6 +70,8 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
       >
         {view === 'state' ? (
           <StateTable {...{ headingId, rowHeaders, moment, features }} />
+        ) : view === 'applied' ? (
+          <AppliedTable {...{ headingId, rowHeaders, moment }} />
         ) : (
           <LogsTable
             {...{ headingId, rowHeaders, moment, onFirstIndexChange }}
@@ -69,13 +84,50 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
   );
 }
 
-interface StateTableProps extends Pick<RunOutline, 'features'> {
+interface TableProps {
   readonly headingId: string;
   readonly rowHeaders: readonly ReactNode[];
   readonly moment: RunMoment;
 }
 
-function StateTable({ headingId, rowHeaders, moment, features }: StateTableProps): ReactNode {
+function AppliedTable({ headingId, rowHeaders, moment }: TableProps): ReactNode {
+  return (
+    <table aria-labelledby={headingId}>
+      <thead>
+        <tr>
+          <th scope="col">{runText.server}</th>
+          <th scope="colgroup" colSpan={MAX_APPLIED_ENTRIES}>
+            {runText.lastApplied}
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {moment.servers.map(({ applied }, row) => (
+          <tr key={row}>
+            {rowHeaders[row]}
+            {applied.map(({ index, command, isSnapshot }, i) => (
+              <td key={i} className={styles.appliedEntry} title={command ?? undefined}>
+                <b>{index}</b>{' '}
+                {isSnapshot ? (
+                  <span>{runText.snapshot}</span>
+                ) : (
+                  <code>{elide(command ?? '', MAX_APPLIED_COMMAND_LENGTH)}</code>
+                )}
+              </td>
+            ))}
+            {applied.length === 0 && (
+              <td colSpan={MAX_APPLIED_ENTRIES} data-unknown="">
+                {runText.nothingApplied}
+              </td>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function StateTable({ headingId, rowHeaders, moment, features }: TableProps & Pick<RunOutline, 'features'>): ReactNode {
   const optional = (['vote', 'commitIndex', 'lastIndex'] as const).filter((column) => features.has(column));
   const columns = ['role', 'term', ...optional] as const;
   return (

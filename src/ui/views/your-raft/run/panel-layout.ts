@@ -1,10 +1,7 @@
 /** The sizes in the run panel, in pixels. They depend only on the run's outline, so nothing moves while the user steps. */
 import type { RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
-import { elide } from './text.ts';
-
-/** What the pane next to the timeline shows: the logs with their terms or commands, or each server's variables. */
-export type ServerView = 'terms' | 'commands' | 'state';
+import { elide, type ServerView } from './text.ts';
 
 export interface PanelLayout {
   readonly rowHeight: number;

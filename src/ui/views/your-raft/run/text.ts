@@ -5,6 +5,9 @@ import type { RpcDetail, ServerMoment } from '../../../../workers/log-viewer/que
 
 const roles = STATE_TEXT.nameParts.role;
 
+/** What the pane next to the timeline shows: the logs, the last applied entries, or each server's variables. */
+export type ServerView = 'terms' | 'commands' | 'applied' | 'state';
+
 /** Shortens text in the middle, because the names of servers often differ only at one end. */
 export function elide(text: string, maxLength: number): string {
   const characters = [...text];
@@ -56,19 +59,22 @@ export const runText = {
   sourceLine: 'Source line',
   noCommitIndex: 'This log doesn’t say which entries are committed.',
   commitIndexKey: 'Filled entries are at or below the server’s commitIndex.',
+  appliedKey: 'The underline ends at the last applied index.',
 
   view: 'Table contents',
-  views: { terms: 'Terms', commands: 'Commands', state: 'State' },
-  logsAt: (line: number) => `Raft logs at line ${line}`,
-  stateAt: (line: number) => `State at line ${line}`,
+  views: { terms: 'Terms', commands: 'Commands', applied: 'Applied', state: 'State' },
+  tableTitle: (view: ServerView, line: number) =>
+    `${{ terms: 'Raft logs', commands: 'Raft logs', applied: 'Applied', state: 'State' }[view]} at line ${line}`,
+  lastApplied: 'Last applied entries, oldest first',
+  nothingApplied: 'nothing since it started',
   index: 'Index',
   server: 'Server',
   earlierEntries: 'Earlier entries',
   laterEntries: 'Later entries',
   snapshot: 'snapshot',
   snapshotThrough: (index: number) => `Snapshot through index ${index}`,
-  entry: (term: number, command: string | null, isFilled: boolean) =>
-    `Term ${term}${command ? `, command ${command}` : ''}${isFilled ? ', at or below commitIndex' : ''}`,
+  entry: (term: number, command: string | null, isFilled: boolean, isApplied: boolean) =>
+    `Term ${term}${command ? `, command ${command}` : ''}${isFilled ? ', at or below commitIndex' : ''}${isApplied ? ', at or below the last applied index' : ''}`,
   noEntry: 'no entry',
   unknown: 'unknown',
   notLogged: 'not logged yet',
@@ -82,6 +88,7 @@ export const runText = {
     return vote.term === term || vote.term === null ? vote.candidate : `${vote.candidate} in term ${vote.term}`;
   },
 
+  leaderState: (leader: string) => `Leader ${leader}`,
   rpc: 'RPC',
   rpcTitle: ({ name, from, to }: RpcDetail) => `${name} from ${from} to ${to}`,
   rpcCount: (count: number) => `${count} RPCs in this event`,

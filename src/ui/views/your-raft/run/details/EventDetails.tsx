@@ -1,5 +1,6 @@
 import { type ReactNode, useCallback, useRef } from 'react';
 import type { RunMoment, RunOutline } from '../../../../../workers/log-viewer/queries/types.ts';
+import { LeaderStateTable } from '../../../../components/fields/LeaderStateTable.tsx';
 import { useSize } from '../../../../hooks/use-size.ts';
 import { cx } from '../../../../kit/controls/index.ts';
 import { queryLog } from '../../../../store/your-raft/index.ts';
@@ -15,7 +16,7 @@ interface Props {
   readonly stepping: Stepping;
 }
 
-/** The selected event's RPC and its line in the file, and the partition at that time. */
+/** The selected event's RPC and its line in the file, and the leader's state and the partition at that time. */
 export function EventDetails({
   outline: { features, serverLabels },
   moment,
@@ -32,13 +33,32 @@ export function EventDetails({
       <div className={styles.columns}>
         {rpc && <RpcDetails moment={moment} rpc={rpc} onSelect={select} />}
         {!rpc && features.has('messages') && <p className={styles.hint}>{runText.noRpc}</p>}
-        <div className={styles.cluster}>{sides.length > 0 && <p>{runText.partition(sides)}</p>}</div>
+        <div className={styles.cluster}>
+          {' '}
+          {moment.leaders.map(({ row, state, previousState }) => (
+            <LeaderStateTable
+              key={row}
+              title={runText.leaderState(serverLabels[row]!)}
+              peers={serverLabels
+                .map((name, position) => ({ position, name }))
+                .filter(({ position }) => position !== row)}
+              lastIndex={moment.lastIndex}
+              {...{ state, previousState }}
+            />
+          ))}
+          {sides.length > 0 && <p>{runText.partition(sides)}</p>}
+        </div>
       </div>
       <div className={styles.source}>
         <code className={cx('mono', styles.sourceLine)} role="group" aria-label={runText.sourceLine} tabIndex={0}>
           {lines?.[0]?.text}
         </code>
-        {features.has('logs') && <p>{features.has('commitIndex') ? runText.commitIndexKey : runText.noCommitIndex}</p>}
+        {features.has('logs') && (
+          <p>
+            {features.has('commitIndex') ? runText.commitIndexKey : runText.noCommitIndex}
+            {features.has('applies') && ` ${runText.appliedKey}`}
+          </p>
+        )}
       </div>
     </div>
   );
