@@ -9,6 +9,8 @@ const MAX_ARROWS = 600;
 const MAX_DETAILS = 20;
 const MAX_FIELDS = 20;
 const MAX_TEXT_LENGTH = 200;
+const SPAN_MESSAGES = 16;
+const MAX_SPAN = 10_000;
 
 const shortenText = (text: string): string => shorten(text, MAX_TEXT_LENGTH);
 
@@ -75,11 +77,23 @@ export function arrowsBetween(
   return arrows.length > MAX_ARROWS ? null : arrows;
 }
 
+/** Hundreds of saves and applies can follow the last message. */
+export function messageSpanAt({ run }: RunIndex, observation: number): number {
+  let span = 0;
+  for (let count = 0; count < SPAN_MESSAGES && span <= Math.min(observation, MAX_SPAN); span++) {
+    const { event } = run.observations[observation - span]!;
+    if (event?.type === 'messages') count += event.sent.length;
+  }
+  return span;
+}
+
 export function rpcsAt(index: RunIndex, observation: number): Pick<RunMoment, 'rpcs' | 'omittedMessages'> {
   const { run, labelOf, sends, receipts, counterparts } = index;
-  const { event } = run.observations[observation]!;
-  if (event?.type !== 'messages') return { rpcs: [], omittedMessages: 0 };
-  const { received, sent } = event;
+  const { event, rpc } = run.observations[observation]!;
+  // A change of state can come some lines after the message that caused it.
+  const shownEvent = event ?? (rpc && run.observations[rpc.sentAt]!.event);
+  if (shownEvent?.type !== 'messages') return { rpcs: [], omittedMessages: 0 };
+  const { received, sent } = shownEvent;
 
   const endAt = (end: number | undefined): MessageEnd | null =>
     end === undefined ? null : { observation: end, line: run.observations[end]!.line };

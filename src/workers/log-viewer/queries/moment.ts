@@ -5,7 +5,7 @@ import type { Index } from '../../../raft/core/types.ts';
 import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
 import { shorten } from '../display-text.ts';
 import { markOf } from './marks.ts';
-import { rpcsAt } from './messages.ts';
+import { messageSpanAt, rpcsAt } from './messages.ts';
 import { changeAt, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';
 import {
   type AppliedEntry,
@@ -86,6 +86,7 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
     firstIndex,
     lastIndex,
     ...rpcsAt(index, observation),
+    messageSpan: messageSpanAt(index, observation),
   };
 }
 

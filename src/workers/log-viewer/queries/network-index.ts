@@ -22,9 +22,14 @@ export function indexNetwork(run: OrderedRun, rowOf: (server: ServerKey) => numb
   const counterparts = new Map<number, ObservedMessage>();
   const partitions: NetworkIndex['partitions'][number][] = [];
   const lastReceived = new Map<ServerKey, ObservedMessage>();
+  const requestsByReply = new Map(
+    run.rpcs?.map(({ sentAt, repliedAt }) => [repliedAt, run.observations[sentAt]!.event]),
+  );
 
-  /** A server that handles one message at a time replies before it receives the next one. */
-  function findRequest(reply: ObservedMessage): ObservedMessage | undefined {
+  function findRequest(reply: ObservedMessage, observation: number): ObservedMessage | undefined {
+    const requestEvent = requestsByReply.get(observation);
+    if (requestEvent?.type === 'messages') return requestEvent.sent[0];
+    // In the formats that don't identify RPCs, a server replies before it receives the next message.
     const request = lastReceived.get(reply.from);
     return request?.from === reply.to && request.type === reply.type.replace(REPLY_SUFFIX, '') ? request : undefined;
   }
@@ -37,7 +42,7 @@ export function indexNetwork(run: OrderedRun, rowOf: (server: ServerKey) => numb
     if (received && !receipts.has(received.id)) receipts.set(received.id, observation);
     for (const message of sent) {
       sends.set(message.id, observation);
-      const request = isReply(message) ? findRequest(message) : undefined;
+      const request = isReply(message) ? findRequest(message, observation) : undefined;
       if (request === undefined) continue;
       counterparts.set(message.id, request);
       // A duplicated request gets several replies.

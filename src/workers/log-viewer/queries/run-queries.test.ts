@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
 import type { LogFormat, Observation, ObservedLog, ObservedMessage } from '../../../log-analysis/observation.ts';
+import type { ObservedRpc } from '../../../log-analysis/observed-rpc.ts';
 import { createRunQueries } from './run-queries.ts';
 import type { RunMoment, RunTimeline, TimelineQuery } from './types.ts';
 
 type Line = Omit<Observation, 'file' | 'line' | 'time'>;
 
 /** The lines are 10 ms apart, and the servers are "0", "1" and "2". */
-function open(lines: readonly Line[], format: LogFormat = 'stateLines') {
+function open(lines: readonly Line[], format: LogFormat = 'stateLines', rpcs: readonly ObservedRpc[] = []) {
   const observations = lines.map((line, i) => ({ ...line, file: 0, line: i + 1, time: 10 * i }));
   const analyzed: AnalyzedRun = {
     run: {
@@ -15,6 +16,7 @@ function open(lines: readonly Line[], format: LogFormat = 'stateLines') {
       title: null,
       servers: ['0', '1', '2'].map((key) => ({ key, name: key })),
       observations,
+      rpcs,
       times: Float64Array.from(observations, ({ time }) => time),
       hasClock: true,
       wallClockStart: null,
@@ -144,5 +146,98 @@ describe('a moment', () => {
     const { moment } = open([1, 1, 1, 2].map((term) => ({ server: '0', role: 'follower', term })));
     expect(moment(1)).toMatchObject({ previousKeyEvent: 0, nextKeyEvent: 3 });
     expect(moment(3)).toMatchObject({ previousKeyEvent: 0, nextKeyEvent: null });
+  });
+});
+
+describe('a recorded lab', () => {
+  const request = (id: number, entries: string): ObservedMessage => {
+    return { id, from: '0', to: '1', type: 'AppendEntries', fields: [['Entries', entries]] };
+  };
+  const reply = (id: number): ObservedMessage => ({ id, from: '1', to: '0', type: 'AppendEntries reply', fields: [] });
+  const send = (message: ObservedMessage): Line => ({
+    server: message.from,
+    event: { type: 'messages', received: null, sent: [message] },
+  });
+  const receive = (message: ObservedMessage): Line => ({
+    server: message.to,
+    event: { type: 'messages', received: message, sent: [] },
+  });
+  const apply = (index: number): Line => ({
+    server: '1',
+    event: { type: 'apply', index, command: null, isSnapshot: false },
+  });
+
+  test('pairs a reply with its request although another request arrived in between', () => {
+    const [first, second] = [request(0, '[]'), request(2, '1 from term 1')];
+    const lines = [send(first), send(second), receive(first), receive(second), send(reply(1)), receive(reply(1))];
+    const observedRpc = { sentAt: 0, repliedAt: 4 } as ObservedRpc;
+    const { moment, timeline } = open([...lines, { server: '0', term: 2, rpc: observedRpc }], 'eventLines', [
+      observedRpc,
+    ]);
+    const rpc = {
+      name: 'AppendEntries',
+      from: 'S0',
+      request: { send: { line: 1 }, receipt: { line: 3 } },
+      reply: { send: { line: 5 }, receipt: { line: 6 } },
+    };
+    for (const observation of [0, 2, 4, 5, 6]) expect(moment(observation).rpcs).toMatchObject([rpc]);
+    expect(moment(1).rpcs).toMatchObject([{ reply: null }]);
+    const { id } = moment(0).rpcs[0]!;
+    expect(timeline().messages!.map(({ kind, rpc: rpcId }) => [kind, rpcId === id])).toEqual([
+      ['heartbeat', true],
+      ['append', false],
+      ['stored', true],
+    ]);
+  });
+
+  test('ends a lost message at a partition or at a crashed server, and calls no server silent', () => {
+    const lost = (id: number) => send({ ...request(id, '[]'), loss: 'lost' });
+    const { timeline, moment } = open(
+      [
+        { server: '2', role: 'follower', term: 1 },
+        { server: '0', role: 'leader', term: 2, event: { type: 'network', text: '', sides: [['0', '2'], ['1']] } },
+        lost(0),
+        { server: '1', event: { type: 'crash' } },
+        lost(2),
+      ],
+      'eventLines',
+    );
+    expect(timeline().messages!.map(({ end }) => end)).toEqual(['cut', 'down']);
+    expect(moment(4).servers.map(({ status }) => status)).toEqual(['up', 'down', 'up']);
+    expect(moment(4).sides).toEqual([[0, 2], [1]]);
+  });
+
+  test('shows the newest leader’s nextIndex, and a stale leader’s only at its own events', () => {
+    const leader = (server: string, term: number, next: number): Line => {
+      return { server, role: 'leader', term, nextIndex: [next, next, next], matchIndex: [0, 0, 0] };
+    };
+    const { moment } = open([
+      leader('0', 1, 5),
+      leader('1', 2, 7),
+      leader('0', 1, 4),
+      { server: '1', event: { type: 'crash' } },
+      { server: '0', role: 'follower', term: 2 },
+    ]);
+    const nextIndexes = (observation: number) => moment(observation).leaders.map(({ state }) => state.nextIndex[2]);
+    expect([0, 1, 2, 3, 4].map(nextIndexes)).toEqual([[5], [7], [7, 4], [4], []]);
+    expect(moment(2).leaders[1]!.previousState!.nextIndex[2]).toBe(5);
+  });
+
+  test('lists the last applied entries since a start, and treats only saves as routine', () => {
+    const { moment } = open([
+      ...[1, 2, 4, 3].map(apply),
+      { server: '1', event: { type: 'save' } },
+      { server: '1', event: { type: 'start' } },
+      apply(1),
+    ]);
+    const applied = (observation: number) => moment(observation).servers[1]!.applied.map(({ index }) => index);
+    expect([4, 5, 6].map(applied)).toEqual([[2, 4, 3], [], [1]]);
+    expect([3, 4].map((observation) => moment(observation).mark.kind)).toEqual(['progress', 'routine']);
+  });
+
+  test('reaches back past hundreds of applies to the last messages', () => {
+    const sends = Array.from({ length: 50 }, (_, i) => send(request(i, '[]')));
+    const { moment } = open([...sends, ...Array.from({ length: 300 }, (_, i) => apply(i))]);
+    expect(moment(349).messageSpan).toBe(316);
   });
 });

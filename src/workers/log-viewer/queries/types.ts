@@ -133,9 +133,11 @@ export interface RunMoment {
   /** The index of the first of each server's `entries`, and the highest index in any log. */
   readonly firstIndex: Index;
   readonly lastIndex: Index;
-  /** The RPCs whose request or reply the observation receives or sends. */
+  /** The RPCs whose request or reply the observation receives, sends or acts on. */
   readonly rpcs: readonly RpcDetail[];
   readonly omittedMessages: number;
+  /** The number of observations, up to this one, that it takes to include several messages. */
+  readonly messageSpan: number;
 }
 
 export interface ServerMoment extends ObservedRole {

@@ -32,7 +32,7 @@ interface Props {
 
 /** Lengths are in pixels. */
 const ROLE_GLYPH_WIDTH = 30;
-const PARTITION_SIDE_WIDTH = 24;
+const PARTITION_SIDE_WIDTH = 30;
 const AXIS_HEIGHT = 24;
 const MIN_PLOT_WIDTH = 120;
 const DRAG_THRESHOLD = 4;
@@ -53,7 +53,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
       return queryLog({ type: 'getRunMarks', run, observations });
     }, [run, observationCount, finding]),
   );
-  const control = useViewport(outline, observationCount, moment.mark, findingBounds);
+  const control = useViewport(outline, observationCount, moment, findingBounds);
   const { axis, viewport, pan, zoom } = control;
   const element = useRef<HTMLDivElement>(null);
   const hasPartitions = outline.features.has('partition');

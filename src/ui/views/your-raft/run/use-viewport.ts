@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { EventMark, RunAxis, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
+import type { EventMark, RunAxis, RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import {
   isInViewport,
   panViewport,
@@ -8,11 +8,12 @@ import {
   type ViewportLimits,
   zoomViewport,
 } from '../../../geometry/observed-run/viewport.ts';
+import { useIsNarrowWindow } from '../../../hooks/use-screen.ts';
 
 /** The shortest visible range: in milliseconds, or in events. */
 const MIN_SPAN: Readonly<Record<RunAxis, number>> = { time: 5, order: 4 };
-/** A run with messages opens with about this many events in view, so that the arrows can be told apart. */
-const EVENTS_WITH_MESSAGES = 80;
+/** A run with messages opens with at least this many events in view, which leaves the arrows distinct. */
+const EVENTS_WITH_MESSAGES = { wide: 80, narrow: 30 };
 
 /** A run with fewer events is legible as a whole. */
 const MIN_EVENTS_TO_ZOOM = 200;
@@ -41,16 +42,17 @@ export interface ViewportControl {
 export function useViewport(
   { duration, features }: RunOutline,
   count: number,
-  selected: EventMark,
+  { mark: selected, messageSpan }: RunMoment,
   findingBounds: readonly EventMark[] = NO_BOUNDS,
 ): ViewportControl {
+  const eventsInView = Math.max(messageSpan, EVENTS_WITH_MESSAGES[useIsNarrowWindow() ? 'narrow' : 'wide']);
   function limitsOf(axis: RunAxis): ViewportLimits {
     // A single event still needs an axis with a length.
     const extent = axis === 'time' ? duration * (1 + END_MARGIN) : Math.max(0.5, count - 1);
     return { extent, minSpan: Math.min(extent, MIN_SPAN[axis]) };
   }
   function initialState(axis: RunAxis) {
-    const share = features.has('messages') ? EVENTS_WITH_MESSAGES / count : 1;
+    const share = features.has('messages') ? eventsInView / count : 1;
     const viewport = viewportAround(positionOfMark(selected, axis), share * limitsOf(axis).extent, limitsOf(axis));
     return { axis, viewport, revealed: selected.observation };
   }

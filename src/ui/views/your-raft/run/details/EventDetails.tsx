@@ -30,7 +30,7 @@ export function EventDetails({
   // The box never shrinks, because a shorter page could scroll the buttons away from under the pointer.
   return (
     <div ref={element} className={styles.details} style={{ minHeight: height }}>
-      <div className={styles.columns}>
+      <div className={styles.columns} hidden={!features.has('messages') && moment.leaders.length + sides.length === 0}>
         {rpc && <RpcDetails moment={moment} rpc={rpc} onSelect={select} />}
         {!rpc && features.has('messages') && <p className={styles.hint}>{runText.noRpc}</p>}
         <div className={styles.cluster}>
