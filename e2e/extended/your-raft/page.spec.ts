@@ -11,6 +11,17 @@ const STALE_READ = `{"client":1,"op":"put","key":"k","value":"a","call":1,"retur
 {"client":1,"op":"put","key":"k","value":"b","call":3,"return":4}
 {"client":2,"op":"get","key":"k","result":"a","call":5,"return":6}`;
 
+const FAILED_TEST = `=== RUN   TestCatchUp
+RAFT {"time":0,"event":"cluster","servers":2}
+RAFT {"time":1,"server":0,"role":"leader","term":1,"nextIndex":[7,8],"matchIndex":[0,0]}
+RAFT {"time":2,"server":0,"event":"send","rpc":1,"to":1,"method":"AppendEntries","args":{"Term":1,"PrevLogIndex":7}}
+RAFT {"time":3,"server":1,"event":"receive","rpc":1}
+RAFT {"time":4,"server":1,"event":"reply","rpc":1,"reply":{"Term":1,"Success":false}}
+RAFT {"time":5,"server":0,"event":"lost","rpc":1}
+RAFT {"time":6,"server":1,"event":"crash"}
+    raft_test.go:12: <b>no agreement</b>
+--- FAIL: TestCatchUp (1.00s)`;
+
 /** Drops the text as a file, or pastes it if there is no file name. */
 async function transfer(page: Page, text: string, fileName?: string): Promise<void> {
   await page.evaluate(
@@ -69,6 +80,20 @@ test('a log can be dropped, pasted or chosen', async ({ page }) => {
   await test.step('a dropped client history is drawn on the page', async () => {
     await transfer(page, STALE_READ, 'history.jsonl');
     await expect(page.getByRole('main').getByRole('heading', { name: 'Not linearizable' })).toBeVisible();
+  });
+
+  await test.step('a failed test opens at its end, is not green, and shows the RPC of a clicked message', async () => {
+    await transfer(page, FAILED_TEST, 'recording.log');
+    await expect(page.getByRole('region', { name: 'Test' })).toContainText(/TestCatchUp failed.*<b>no agreement/);
+    await expect(page.getByText('S1 crashes.')).toBeVisible();
+    await expect(page.getByRole('row', { name: 'nextIndex[] 8' })).toBeVisible();
+    const neutral = await page
+      .getByText('Nothing leaves your browser.')
+      .evaluate((note) => getComputedStyle(note).color);
+    await expect(page.getByText('No violation found', { exact: true }).first()).toHaveCSS('color', neutral);
+    await page.getByRole('slider').locator('[data-look=heavy]').click({ force: true });
+    await expect(page.getByRole('region', { name: 'RPC' })).toContainText(/PrevLogIndex7.*Lost: .*Successfalse/);
+    await expectAccessible(page);
   });
 
   await test.step('pasted text without Raft lines is explained next to the snippet', async () => {

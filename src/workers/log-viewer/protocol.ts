@@ -6,7 +6,14 @@
 import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
 import type { CheckResults, Evidence, Finding } from '../../log-analysis/checks/types.ts';
-import type { InputNote, LinePosition, LogFormat, ServerKey } from '../../log-analysis/observation.ts';
+import type {
+  InputNote,
+  LinePosition,
+  LogFormat,
+  ObservedRun,
+  ServerKey,
+  TestResult,
+} from '../../log-analysis/observation.ts';
 import type { LeaderChange } from '../../log-analysis/timeline/types.ts';
 import type { HistoryCheckSummary } from '../history-check/protocol.ts';
 import type { RunQueryApi } from './queries/types.ts';
@@ -39,22 +46,28 @@ export type ReadingStep =
   | { readonly type: 'failed'; readonly problem: string }
   | { readonly type: 'done'; readonly overview: LogOverview };
 
-/** If there are no parts, nothing was recognized. */
+/** If every part is a test, nothing was recognized. */
 export interface LogOverview {
   readonly files: readonly { readonly name: string; readonly lineCount: number }[];
   readonly runCount: number;
-  /** The runs and then the client histories. Of thousands of runs, this lists the first ones and those with a violation. */
+  readonly testCount: number;
+  readonly failedTestCount: number;
+  /** The runs and tests, and then the client histories. Of thousands, this lists the first ones and those with a problem. */
   readonly parts: readonly LogPart[];
+  /** The position of the part that the page opens on. */
+  readonly firstPart: number;
   readonly notes: readonly InputNote[];
   readonly omittedNotes: number;
 }
 
 export interface LogPart {
-  readonly type: 'run' | 'history';
+  /** A `test` did not pass, and has no run. */
+  readonly type: 'run' | 'test' | 'history';
   readonly index: number;
   /** The name of a run's test, or of a history's file. */
   readonly title: string | null;
   readonly hasViolation: boolean;
+  readonly test: TestResult | null;
 }
 
 /** A line of a log file. A very long line is shortened in the middle. */
@@ -79,6 +92,9 @@ export interface RunReport extends CheckResults {
   readonly serverCount: number;
   readonly observationCount: number;
   readonly findings: readonly QuotedFinding[];
+  /** A sentence about the state at the end of a test that did not pass. */
+  readonly lastState: string | null;
+  readonly stateProblems: NonNullable<ObservedRun['stateProblems']>;
   /** In a recording, the first of the faults that lead to the failure. */
   readonly faults: readonly string[];
   readonly faultCount: number;

@@ -1,8 +1,8 @@
 /** Analyzes the files that the user opened, in steps that the page requests one at a time. */
 import { analyzeLogs, type LogAnalysis } from '../../log-analysis/analysis.ts';
 import { inputFromBytes, type LogInput, UnreadableInputError } from '../../log-analysis/input/log-input.ts';
+import { summarizeLog } from './overview.ts';
 import type { ReadingStep } from './protocol.ts';
-import { summarizeLog } from './reports.ts';
 
 /**
  * A browser can't read a file again once it has changed, as it does when the user runs a test again. Files that have at

@@ -1,34 +1,16 @@
 /** Turns an analysis into the bounded reports that the page shows. */
 import type { AnalyzedRun, LogAnalysis } from '../../log-analysis/analysis.ts';
 import { createServerLabeler } from '../../log-analysis/server-label.ts';
-import type { LeaderChangeRow, LogOverview, LogPart, RunReport } from './protocol.ts';
+import type { LeaderChangeRow, RunReport } from './protocol.ts';
 import { MAX_ROWS } from './queries/types.ts';
 import { quoteEvidence } from './source-lines.ts';
 
-const MAX_LISTED_RUNS = 1000;
 const MAX_FAULTS = 100;
 const MAX_VOTERS = 5;
-const MAX_NOTES = 100;
-
-export function summarizeLog({ files, runs, histories, notes }: LogAnalysis): LogOverview {
-  const runParts = runs.map(({ run: { title }, checks }, index): LogPart => {
-    return { type: 'run', index, title, hasViolation: checks.findings.some(({ isProven }) => isProven) };
-  });
-  const laterViolations = runParts.slice(MAX_LISTED_RUNS).filter(({ hasViolation }) => hasViolation);
-  const historyParts = histories.map(({ file, verdict }, index): LogPart => {
-    return { type: 'history', index, title: files[file]!.name, hasViolation: verdict.kind === 'notLinearizable' };
-  });
-  return {
-    files,
-    runCount: runs.length,
-    parts: [...runParts.slice(0, MAX_LISTED_RUNS), ...laterViolations.slice(0, MAX_LISTED_RUNS), ...historyParts],
-    notes: notes.slice(0, MAX_NOTES),
-    omittedNotes: Math.max(0, notes.length - MAX_NOTES),
-  };
-}
+const MAX_STATE_PROBLEMS = 10;
 
 export async function reportRun(analysis: LogAnalysis, index: number): Promise<RunReport> {
-  const { run, checks, leaders } = analysis.runs[index]!;
+  const { run, checks, leaders, lastState } = analysis.runs[index]!;
   const findings = [];
   // The lines are read one at a time, because neighbors share the slice of the file that was read last.
   for (const finding of checks.findings) {
@@ -44,6 +26,8 @@ export async function reportRun(analysis: LogAnalysis, index: number): Promise<R
     serverKeys: run.servers.slice(0, MAX_ROWS).map(({ key }) => key),
     serverCount: run.servers.length,
     observationCount: run.observations.length,
+    lastState,
+    stateProblems: run.stateProblems?.slice(0, MAX_STATE_PROBLEMS) ?? [],
     faults: run.faults?.slice(0, MAX_FAULTS) ?? [],
     faultCount: run.faults?.length ?? 0,
     hasClock: run.hasClock,

@@ -8,7 +8,7 @@ import type { LineRange, QuotedEvidence, SourceLine } from './protocol.ts';
 
 const MAX_LINE_LENGTH = 2000;
 const MAX_QUOTE_LENGTH = 400;
-const MAX_PIECE_LENGTH = 160;
+const MAX_PIECE_LENGTH = 240;
 
 export async function readSourceLines(analysis: LogAnalysis, range: LineRange): Promise<SourceLine[]> {
   const { file, line } = range;

@@ -1,5 +1,6 @@
 /** The reasons why the Your Raft page cannot show a log. */
 import type { LogOverview } from '../../../workers/log-viewer/protocol.ts';
+import { testOutcome } from './test-outcome.ts';
 
 export interface LogProblem {
   readonly title: string;
@@ -10,13 +11,16 @@ const MAX_NOTES = 5;
 
 export const logProblems = {
   unreadable: (reason: string): LogProblem => ({ title: 'The log could not be opened', details: [reason] }),
-  nothingRecognized: ({ files, notes }: LogOverview): LogProblem => ({
+  nothingRecognized: ({ files, notes, parts }: LogOverview): LogProblem => ({
     title: 'Nothing in this log was recognized',
     details: [
+      ...parts
+        .slice(0, MAX_NOTES)
+        .flatMap(({ test }) => (test ? `${testOutcome(test)}. ${test.message[0] ?? ''}` : [])),
       ...notes
         .slice(0, MAX_NOTES)
         .map(({ file, line, text }) => `${files[file]!.name}${line > 0 ? `, line ${line}` : ''}: ${text}`),
-      'This page reads state lines, client histories, and the logs of etcd, Consul, Nomad and Vault. For your own implementation, print state lines with the code on this page.',
+      'This page reads state lines, client histories, and the logs of etcd, Consul, Nomad and Vault. For your own implementation, record its tests or print state lines, as this page shows.',
     ],
   }),
   crashed: (reason: string): LogProblem => ({

@@ -43,6 +43,38 @@ test('opens on the first run with a violation, and selects the last line that pr
   expect(reply?.value).toEqual(new Map([[11, selectedObservation]]));
 });
 
+const goTest = (name: string, output: string, verdict: 'PASS' | 'FAIL'): string =>
+  `=== RUN   ${name}\n${output}--- ${verdict}: ${name} (1.00s)\n`;
+const FAILURE = '    raft_test.go:12: no agreement\n';
+
+test('opens at the end of the first failed test, and lists a failed test without a run', async () => {
+  const { open, state, actions } = setUp();
+  await open(
+    goTest('TestLucky', election([0, 2]), 'PASS') +
+      goTest('TestStuck', election([0]) + stateLine(1, 1, 'follower') + FAILURE, 'FAIL') +
+      goTest('TestQuiet', '', 'PASS') +
+      goTest('TestEarly', FAILURE, 'FAIL') +
+      goTest('TestLast', election([0]), 'PASS'),
+  );
+  expect(state()).toMatchObject({
+    overview: { testCount: 5, failedTestCount: 2 },
+    part: { test: { name: 'TestStuck', verdict: 'failed', message: ['raft_test.go:12: no agreement'] } },
+    selectedObservation: 4,
+  });
+  const { parts } = state().overview!;
+  expect(parts.map(({ type, title }) => `${type} ${title}`)).toEqual([
+    'run TestLucky',
+    'run TestStuck',
+    'test TestEarly',
+    'run TestLast',
+  ]);
+  actions.showPart(parts[2]!);
+  expect(state()).toMatchObject({ part: { title: 'TestEarly' }, report: null });
+
+  await open(goTest('TestEarly', FAILURE, 'FAIL'));
+  expect(state().problem?.details[0]).toBe('TestEarly failed. raft_test.go:12: no agreement');
+});
+
 test('shortens long lines and replaces control characters', async () => {
   const { open, queryLog } = setUp();
   await open(`${election([0])}a\u202eb\n${'x'.repeat(100_000)}end`);

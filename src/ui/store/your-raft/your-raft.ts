@@ -22,8 +22,10 @@ export interface YourRaftState {
   /** From 0 to 1 while the files are being read, and otherwise null. */
   readonly progress: number | null;
   readonly problem: LogProblem | null;
-  /** Null unless a log is open. Then exactly one of `report` and `history` is set. */
+  /** Null unless a log is open. */
   readonly overview: LogOverview | null;
+  /** One of the overview's parts. A run has a `report`, and a client history has a `history`. */
+  readonly part: LogPart | null;
   readonly report: RunReport | null;
   readonly history: HistoryReport | null;
   /** One of the report's findings, or null while the page shows the leader changes. */
@@ -60,6 +62,7 @@ const NO_LOG_STATE: YourRaftState = {
   progress: null,
   problem: null,
   overview: null,
+  part: null,
   report: null,
   history: null,
   finding: null,
@@ -99,8 +102,8 @@ export function createYourRaftStore(startWorker: () => WorkerLike): YourRaftStor
     if (step === undefined) return;
     if (step.type === 'failed') return fail(logProblems.unreadable(step.problem));
     const { overview } = step;
-    const firstPart = overview.parts.find(({ hasViolation }) => hasViolation) ?? overview.parts[0];
-    if (firstPart === undefined) return fail(logProblems.nothingRecognized(overview));
+    if (overview.parts.every(({ type }) => type === 'test')) return fail(logProblems.nothingRecognized(overview));
+    const firstPart = overview.parts[overview.firstPart]!;
     await showPart(firstPart, { overview, fileNames: overview.files.map(({ name }) => name), progress: null });
   }
 
@@ -117,16 +120,21 @@ export function createYourRaftStore(startWorker: () => WorkerLike): YourRaftStor
 
   async function showPart(part: LogPart, changes: Partial<YourRaftState> = {}): Promise<void> {
     latestPart = part;
+    const shown = { ...changes, part, report: null, history: null, finding: null };
+    if (part.type === 'test') return setState(shown);
     if (part.type === 'history') {
       const history = (await queryLog({ type: 'getHistoryReport', history: part.index }))?.value;
-      if (history && latestPart === part) setState({ ...changes, history, report: null, finding: null });
+      if (history && latestPart === part) setState({ ...shown, history });
       return;
     }
     const report = (await queryLog({ type: 'getRunReport', run: part.index }))?.value;
     if (!report || latestPart !== part) return;
-    const finding = report.findings.find(({ isProven }) => isProven) ?? null;
-    const selectedObservation = finding?.evidence.at(-1)?.observation ?? report.firstLeaderObservation;
-    setState({ ...changes, report, history: null, finding, selectedObservation });
+    const isUnsuccessful = part.test !== null && part.test.verdict !== 'passed';
+    const finding = report.findings.find(({ isProven, isStall }) => isProven || isStall || isUnsuccessful) ?? null;
+    const selectedObservation = isUnsuccessful
+      ? report.observationCount - 1
+      : (finding?.evidence.at(-1)?.observation ?? report.firstLeaderObservation);
+    setState({ ...shown, report, finding, selectedObservation });
   }
 
   async function showHistoryExcerpt(query: ExcerptQuery): Promise<void> {

@@ -5,6 +5,7 @@ import { buttonClassName } from '../../../kit/controls/index.ts';
 import { actions } from '../../../store/index.ts';
 import { yourRaftActions } from '../../../store/your-raft/index.ts';
 import { countLabel } from '../text.ts';
+import { kindOfFinding } from './finding-kinds.ts';
 import { LineLink, LineLinks } from './LineLink.tsx';
 import { Pager } from './Pager.tsx';
 import styles from './FindingCard.module.css';
@@ -13,17 +14,20 @@ import resultStyles from './ResultView.module.css';
 /** A longer list starts collapsed, so that the timeline stays in view. */
 const MAX_OPEN_FAULTS = 6;
 
+const KIND_NAMES = { violation: 'Violation', stall: 'Stall', warning: 'Warning' } as const;
+
 interface Props {
   readonly report: RunReport;
   readonly finding: QuotedFinding;
 }
 
-/** A violation or a warning, with the lines that show it, its likely cause and its lesson. */
+/** A violation, a stall or a warning, with the lines that show it, its likely cause and its lesson. */
 export function FindingCard({ report, finding }: Props): ReactNode {
   const { findings, omittedFindings, format } = report;
   const { check, isProven, headline, label, section, statement, evidence, cause, advice, lesson } = finding;
   const index = findings.indexOf(finding);
-  const sameKind = findings.filter((other) => other.isProven === isProven);
+  const kind = kindOfFinding(finding);
+  const sameKind = findings.filter((other) => kindOfFinding(other) === kind);
   const position = sameKind.length > 1 ? ` ${sameKind.indexOf(finding) + 1} of ${sameKind.length}` : '';
   // For two leaders in state lines, the highlighted fields already say what each line shows.
   const hasCaptions = check !== 'electionSafety' || format !== 'stateLines';
@@ -32,7 +36,7 @@ export function FindingCard({ report, finding }: Props): ReactNode {
       <div className={resultStyles.banner}>
         <h2 aria-live="polite">{headline}</h2>
         <p>
-          {isProven ? 'Violation' : 'Warning'}
+          {KIND_NAMES[kind]}
           {position} · {label}
           {section !== '' && ` (${section})`}
         </p>
@@ -76,7 +80,8 @@ export function FindingCard({ report, finding }: Props): ReactNode {
   );
 }
 
-function introduceEvidence({ isProven, evidence }: QuotedFinding): string {
+function introduceEvidence({ isProven, isStall, evidence }: QuotedFinding): string {
+  if (isStall) return evidence.length === 0 ? '' : 'The log shows why the cluster makes no progress:';
   if (!isProven) return 'The log suggests a problem, but does not prove a violation:';
   if (evidence.length === 0) return '';
   return evidence.length === 1 ? 'This line shows the violation:' : 'These lines show the violation:';
@@ -129,6 +134,12 @@ const LESSON_TOPICS: Readonly<Record<string, string>> = {
   'lost-promises': 'persistence',
   'commit-index': 'commitIndex',
   'two-majorities': 'disjoint majorities',
+  'a-majority': 'majorities',
+  'an-ordered-log': 'the replicated log',
+  'heals-itself': 'recovering from failures',
+  'slow-follower': 'slow followers',
+  'log-repair': 'fast log backtracking',
+  'normal-election': 'elections',
 };
 
 function LessonLink({ lesson }: { readonly lesson: string }): ReactNode {

@@ -1,4 +1,5 @@
 import type { MouseEvent, ReactNode } from 'react';
+import type { LinePosition } from '../../../../log-analysis/observation.ts';
 import type { ObservedLine } from '../../../../log-analysis/timeline/types.ts';
 import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 import { lineLabel } from '../text.ts';
@@ -30,4 +31,14 @@ export function LineLink({ line, className = styles.link, format = (label) => la
 /** Lists the lines that support the preceding sentence. */
 export function LineLinks({ lines }: { readonly lines: readonly ObservedLine[] }): ReactNode {
   return <>{lines.flatMap((line, i) => [i > 0 ? ', ' : ' ', <LineLink key={i} line={line} />])}</>;
+}
+
+/** Opens the log file viewer at a line. */
+export function FileLink({ position }: { readonly position: LinePosition }): ReactNode {
+  const label = useYourRaft(({ fileNames }) => lineLabel(position, fileNames));
+  return (
+    <button type="button" className={styles.link} onClick={() => yourRaftActions.viewLine(position)}>
+      {label}
+    </button>
+  );
 }

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import type { LogOverview } from '../../../../workers/log-viewer/protocol.ts';
 import { Button, Dialog, icons } from '../../../kit/controls/index.ts';
-import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
-import { countLabel, lineLabel } from '../text.ts';
+import { useYourRaft } from '../../../store/your-raft/index.ts';
+import { countLabel } from '../text.ts';
+import { FileLink } from './LineLink.tsx';
 import styles from './NotesButton.module.css';
-import resultStyles from './ResultView.module.css';
 
 interface Props {
   readonly overview: LogOverview;
@@ -31,13 +31,7 @@ export function NotesButton({ overview: { notes, omittedNotes }, clockNotes }: P
             ))}
             {notes.map((note, i) => (
               <li key={i}>
-                {note.line === 0 ? (
-                  <b>{fileNames[note.file]}</b>
-                ) : (
-                  <button type="button" className={resultStyles.link} onClick={() => yourRaftActions.viewLine(note)}>
-                    {lineLabel(note, fileNames)}
-                  </button>
-                )}
+                {note.line === 0 ? <b>{fileNames[note.file]}</b> : <FileLink position={note} />}
                 {note.count > 1 && ` and ${countLabel(note.count - 1, 'other line')}`}: {note.text}
               </li>
             ))}

@@ -1,25 +1,34 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { LogFormat } from '../../../../log-analysis/observation.ts';
+import { formatCount } from '../../../../narration/core/numbers.ts';
 import type { LogOverview, LogPart, RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import { Button, icons, ToggleGroup } from '../../../kit/controls/index.ts';
 import { closeLog, useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
+import { TEST_VERDICTS, testOutcome } from '../../../store/your-raft/test-outcome.ts';
 import { PrivacyNote } from '../PrivacyNote.tsx';
 import { countLabel, filesLabel } from '../text.ts';
+import { FINDING_KINDS, kindOfFinding } from './finding-kinds.ts';
 import { NotesButton } from './NotesButton.tsx';
 import styles from './ResultHeader.module.css';
 import resultStyles from './ResultView.module.css';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: '',
-  eventLines: 'State lines and events',
+  eventLines: '',
   etcd: 'etcd',
   etcdTrace: 'etcd trace',
   hashicorp: 'hashicorp/raft',
   recording: 'Recorded test',
 };
 
+interface Props {
+  readonly overview: LogOverview;
+  readonly part: LogPart;
+}
+
 /** Names the open log, and has the controls that choose what the page shows. */
-export function ResultHeader({ overview }: { readonly overview: LogOverview }): ReactNode {
+export function ResultHeader({ overview, part }: Props): ReactNode {
+  const { testCount, failedTestCount } = overview;
   const fileNames = useYourRaft((state) => state.fileNames);
   const report = useYourRaft((state) => state.report);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -28,7 +37,10 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
   const lineCount = overview.files.reduce((sum, file) => sum + file.lineCount, 0);
   const facts = [
     report && FORMAT_NAMES[report.format],
-    report && overview.parts.length === 1 && overview.parts[0]!.title,
+    overview.parts.length === 1 && part.type === 'run' && (part.test ? testOutcome(part.test) : part.title),
+    testCount > 1 &&
+      failedTestCount > 0 &&
+      `${formatCount(failedTestCount)} of ${countLabel(testCount, 'test')} failed`,
     report && countLabel(report.serverCount, 'server'),
     countLabel(lineCount, 'line'),
   ];
@@ -41,7 +53,7 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
         </h1>
         <p>{facts.filter(Boolean).join(' · ')}</p>
       </div>
-      <PartPicker overview={overview} />
+      <PartPicker overview={overview} part={part} />
       {report && report.findings.length > 0 && <CardPicker report={report} />}
       <NotesButton overview={overview} clockNotes={report?.clockNotes ?? []} />
       <div className={styles.spareWidth}>
@@ -52,20 +64,19 @@ export function ResultHeader({ overview }: { readonly overview: LogOverview }): 
   );
 }
 
-function PartPicker({ overview: { parts, runCount } }: { readonly overview: LogOverview }): ReactNode {
-  const shownPart = useYourRaft(({ report, history }) =>
-    parts.findIndex(({ type, index }) => index === (type === 'run' ? report?.run : history?.history)),
-  );
+function PartPicker({ overview: { parts, runCount }, part: shownPart }: Props): ReactNode {
   if (parts.length === 1) return null;
-  const labelOf = ({ type, index, title, hasViolation }: LogPart): string => {
-    const name = type === 'run' ? `Run ${index + 1} of ${runCount}` : 'Client history';
-    return `${name}${title === null ? '' : `: ${title}`}${hasViolation ? ' (violation)' : ''}`;
+  const labelOf = ({ type, index, title, hasViolation, test }: LogPart): string => {
+    // The verdict comes before the name, because a narrow menu cuts off the end.
+    const name = { run: `Run ${index + 1} of ${runCount}`, test: 'No run', history: 'Client history' }[type];
+    const outcome = [test && TEST_VERDICTS[test.verdict], hasViolation && 'violation'].filter(Boolean).join(', ');
+    return `${name}${outcome && ` (${outcome})`}${title === null ? '' : `: ${title}`}`;
   };
   return (
     <select
       className={resultStyles.select}
       aria-label="Run"
-      value={shownPart}
+      value={parts.indexOf(shownPart)}
       onChange={({ currentTarget }) => yourRaftActions.showPart(parts[Number(currentTarget.value)]!)}
     >
       {parts.map((part, i) => (
@@ -79,11 +90,10 @@ function PartPicker({ overview: { parts, runCount } }: { readonly overview: LogO
 
 function CardPicker({ report: { findings } }: { readonly report: RunReport }): ReactNode {
   const showsFinding = useYourRaft((state) => state.finding !== null);
-  const violationCount = findings.filter(({ isProven }) => isProven).length;
-  const counts = [
-    violationCount > 0 && countLabel(violationCount, 'violation'),
-    violationCount < findings.length && countLabel(findings.length - violationCount, 'warning'),
-  ];
+  const counts = FINDING_KINDS.map((kind) => {
+    const count = findings.filter((finding) => kindOfFinding(finding) === kind).length;
+    return count > 0 && countLabel(count, kind);
+  });
   return (
     <ToggleGroup
       label="Show"

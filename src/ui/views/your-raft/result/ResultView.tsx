@@ -7,20 +7,29 @@ import { HistoryCard } from './HistoryCard.tsx';
 import { LeaderChangesCard } from './LeaderChangesCard.tsx';
 import { LogFileDialog } from './LogFileDialog.tsx';
 import { ResultHeader } from './ResultHeader.tsx';
+import { StateProblemsCard } from './StateProblemsCard.tsx';
+import { TestCard } from './TestCard.tsx';
 import { VerdictsCard } from './VerdictsCard.tsx';
 import styles from './ResultView.module.css';
 
-/** The page while a log is open: one of its runs, or one of its client histories. */
+/** The page while a log is open: one of its runs, tests or client histories. */
 export function ResultView({ overview }: { readonly overview: LogOverview }): ReactNode {
+  const part = useYourRaft((state) => state.part!);
   const report = useYourRaft((state) => state.report);
   const history = useYourRaft((state) => state.history);
   const finding = useYourRaft((state) => state.finding);
   const viewedLine = useYourRaft((state) => state.viewedLine);
+  const unsuccessfulTest = part.test?.verdict === 'passed' ? null : part.test;
+  const hasOtherProblem =
+    unsuccessfulTest !== null ||
+    (report !== null && (report.stateProblems.length > 0 || report.findings.some(({ isStall }) => isStall)));
   return (
     <>
-      <ResultHeader overview={overview} />
+      <ResultHeader overview={overview} part={part} />
+      {unsuccessfulTest && <TestCard test={unsuccessfulTest} report={report} />}
+      {report && report.stateProblems.length > 0 && <StateProblemsCard problems={report.stateProblems} />}
       {report && (
-        <div key={report.run} className={styles.run}>
+        <div key={report.run} className={styles.run} data-inconclusive={hasOtherProblem || undefined}>
           {finding ? <FindingCard report={report} finding={finding} /> : <LeaderChangesCard report={report} />}
           <VerdictsCard report={report} />
           <RunPanel report={report} />

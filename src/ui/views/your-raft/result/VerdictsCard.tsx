@@ -15,13 +15,18 @@ const VERDICTS: Readonly<Record<CheckVerdict['verdict'], { readonly text: string
   cannotBeChecked: { text: 'Cannot be checked from this log', symbol: 'M6 10h8' },
 };
 
+/** A longer list scrolls, with the violated rules first, so that the timeline stays in view. */
+const MAX_VISIBLE_ROWS = 7;
+
 /** The verdict on each safety property, and on each rule that implementations often break. */
 export function VerdictsCard({ report: { verdicts, findings, format } }: { readonly report: RunReport }): ReactNode {
   const properties = verdicts.filter(({ isSafetyProperty }) => isSafetyProperty);
   const rules = verdicts.filter(({ isSafetyProperty }) => !isSafetyProperty);
   const brokenRuleCount = rules.filter(isViolated).length;
   const [tab, setTab] = useState(brokenRuleCount > 0 && !properties.some(isViolated) ? 'rules' : 'properties');
-  const shownVerdicts = tab === 'rules' ? rules : properties;
+  const listed = tab === 'rules' ? rules : properties;
+  const scrolls = listed.length > MAX_VISIBLE_ROWS;
+  const shownVerdicts = scrolls ? listed.toSorted((a, b) => Number(isViolated(b)) - Number(isViolated(a))) : listed;
   return (
     <section className={resultStyles.card} aria-label="Verdicts">
       <Tabs
@@ -36,7 +41,7 @@ export function VerdictsCard({ report: { verdicts, findings, format } }: { reado
         onChange={setTab}
       />
       <div {...tabPanelProps('verdicts', tab)} className={styles.panel}>
-        <ul>
+        <ul key={tab} {...(scrolls && { className: styles.scroller, tabIndex: 0, 'aria-label': 'Rules' })}>
           {shownVerdicts.map((verdict) => (
             <Row
               key={verdict.check}

@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react';
+import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import { FileLink } from './LineLink.tsx';
+import styles from './Notice.module.css';
+
+/** Says that a run's state lines contradict its RPCs, or that its state function failed. */
+export function StateProblemsCard({ problems }: { readonly problems: RunReport['stateProblems'] }): ReactNode {
+  return (
+    <section className={styles.notice} aria-label="State problems">
+      <h2>The recorded state can’t be trusted</h2>
+      <ul>
+        {problems.map((problem, i) => (
+          <li key={i}>
+            {problem.text} <FileLink position={problem} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react';
+import type { TestResult } from '../../../../log-analysis/observation.ts';
+import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
+import { TEST_VERDICTS } from '../../../store/your-raft/test-outcome.ts';
+import { FileLink } from './LineLink.tsx';
+import styles from './Notice.module.css';
+
+interface Props {
+  readonly test: TestResult;
+  /** Null if the test has no run. */
+  readonly report: RunReport | null;
+}
+
+/** What the test runner said about a test that failed or did not finish. */
+export function TestCard({ test, report }: Props): ReactNode {
+  const { name, verdict, message } = test;
+  return (
+    <section className={styles.notice} data-failed={verdict === 'failed' || undefined} aria-label="Test">
+      <div className={styles.heading}>
+        <h2>
+          <span translate="no">{name}</span> {TEST_VERDICTS[verdict]}
+        </h2>
+        {message.length > 0 && <samp>{message.join('\n')}</samp>}
+        <FileLink position={test} />
+      </div>
+      {report === null && <p>This test has no Raft lines in the log, so there is no run to draw or check.</p>}
+      {report?.lastState && <p>{report.lastState}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,73 @@
+/** Lists what a log contains, and chooses the part that the page opens on. */
+import type { LogAnalysis } from '../../log-analysis/analysis.ts';
+import type { TestResult } from '../../log-analysis/observation.ts';
+import { shorten } from './display-text.ts';
+import type { LogOverview, LogPart } from './protocol.ts';
+
+const MAX_LISTED_PARTS = 1000;
+const MAX_NOTES = 100;
+const MAX_TEXT_LENGTH = 400;
+
+export function summarizeLog(analysis: LogAnalysis): LogOverview {
+  const { files, runs, histories, tests, notes } = analysis;
+  const allParts = listRunsAndTests(analysis);
+  const laterProblems = allParts
+    .slice(MAX_LISTED_PARTS)
+    .filter(({ hasViolation, test }) => hasViolation || (test !== null && test.verdict !== 'passed'));
+  const historyParts = histories.map(({ file, verdict }, index): LogPart => {
+    const hasViolation = verdict.kind === 'notLinearizable';
+    return { type: 'history', index, title: files[file]!.name, hasViolation, test: null };
+  });
+  const parts = [...allParts.slice(0, MAX_LISTED_PARTS), ...laterProblems.slice(0, MAX_LISTED_PARTS), ...historyParts];
+  return {
+    files,
+    runCount: runs.length,
+    testCount: tests.length,
+    failedTestCount: tests.filter(({ verdict }) => verdict === 'failed').length,
+    parts: parts.map((part) => ({ ...part, test: part.test && shortenTest(part.test) })),
+    firstPart: chooseFirstPart(parts),
+    notes: notes.slice(0, MAX_NOTES),
+    omittedNotes: Math.max(0, notes.length - MAX_NOTES),
+  };
+}
+
+/** Puts each test without a run before the runs of the tests that follow it. */
+function listRunsAndTests({ runs, tests }: LogAnalysis): LogPart[] {
+  const testsWithRuns = new Set(runs.map(({ run }) => run.test));
+  const positions = new Map(tests.map((test, position) => [test, position]));
+  const parts: LogPart[] = [];
+  let next = 0;
+  function addTestsBefore(end: number): void {
+    for (; next < end; next++) {
+      const test = tests[next]!;
+      if (test.verdict !== 'passed' && !testsWithRuns.has(test))
+        parts.push({ type: 'test', index: next, title: test.name, hasViolation: false, test });
+    }
+  }
+  runs.forEach(({ run: { title, test = null }, checks }, index) => {
+    if (test) addTestsBefore(positions.get(test)!);
+    parts.push({ type: 'run', index, title, hasViolation: checks.findings.some(({ isProven }) => isProven), test });
+  });
+  addTestsBefore(tests.length);
+  return parts;
+}
+
+function chooseFirstPart(parts: readonly LogPart[]): number {
+  /** A test that builds several clusters ends in its last one. */
+  function findEndOfFirstTest(verdict: TestResult['verdict']): number {
+    const first = parts.find(({ test }) => test?.verdict === verdict)?.test;
+    return parts.findLastIndex(({ test }) => test === first);
+  }
+  const candidates = [
+    findEndOfFirstTest('failed'),
+    parts.findIndex(({ hasViolation }) => hasViolation),
+    findEndOfFirstTest('unfinished'),
+  ];
+  return candidates.find((position) => position >= 0) ?? 0;
+}
+
+const shortenTest = (test: TestResult): TestResult => ({
+  ...test,
+  name: shorten(test.name, MAX_TEXT_LENGTH),
+  message: test.message.map((line) => shorten(line, MAX_TEXT_LENGTH)),
+});
