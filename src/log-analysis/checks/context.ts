@@ -44,9 +44,16 @@ export function createCheckContext(run: ObservedRun, report: (report: Report) =>
   const nameOf = createServerLabeler(run.servers);
   const ignoredLines = findHalfUpdatedLines(run);
 
+  // Most event lines only pass a message, and the checks find those through the run's RPCs.
+  const positions = new Int32Array(observations.length)
+    .map((_, position) => position)
+    .filter((position) => {
+      const { role, event } = observations[position]!;
+      return run.rpcs === undefined ? !ignoredLines.has(position) : role !== undefined || event?.type !== 'messages';
+    });
+
   function forEachLine(visit: LineVisitor): void {
-    for (let position = 0; position < observations.length; position++)
-      if (ignoredLines.size === 0 || !ignoredLines.has(position)) visit(observations[position]!, position);
+    for (let i = 0; i < positions.length; i++) visit(observations[positions[i]!]!, positions[i]!);
   }
 
   function cite(position: number, predicate: string, fields: readonly StateField[]): Evidence {

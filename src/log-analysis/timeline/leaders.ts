@@ -10,7 +10,7 @@ import { indexVotes } from './votes.ts';
 
 /** Explains `timeWithoutLeader` to the user. */
 export const LEADERLESS_TIME_EXPLANATION =
-  'Measured from the line where a leader steps down or the next leader times out. A crashed leader logs nothing, so the real time can be longer.';
+  'Measured from the line where a leader steps down or the next leader times out. A log may not show when a leader failed, so the real time can be longer.';
 
 export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const { observations, times } = run;

@@ -22,11 +22,11 @@ const MARGIN = 2.1;
 /** The longest plain waits may include a pause of the whole machine, so this quantile stands for the timeout. */
 const TIMEOUT_QUANTILE = 0.95;
 
-function findWaits({ rpcs, states, forEachLine, timeAt }: RpcContext): Wait[] {
+function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
   const answered = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
   const open = new Map<ServerKey, Pick<Wait, 'start' | 'rejected'>>();
   const waits: Wait[] = [];
-  forEachLine(({ server, role, term, event, rpc: cause }, position) => {
+  run.observations.forEach(({ server, role, term, event, rpc: cause }, position) => {
     const rpc = answered.get(position);
     if (role === undefined && rpc === undefined && event?.type !== 'start') return;
     const before = states.before(server, position);

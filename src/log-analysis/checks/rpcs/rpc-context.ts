@@ -36,7 +36,7 @@ export function createRpcContext(context: CheckContext, rpcs: readonly ObservedR
     majority: Math.floor(run.servers.length / 2) + 1,
     sentIn: (server, term) => rpcsBySenderAndTerm.get(`${term} ${server}`) ?? [],
     forEachChange(visit) {
-      run.observations.forEach((after, position) => {
+      context.forEachLine((after, position) => {
         const before = after.role && states.before(after.server, position);
         if (before) visit(before, states.before(after.server, position + 1)!);
       });

@@ -44,6 +44,8 @@ export interface Cluster {
   readonly stateError: (LinePosition & { readonly text: string }) | null;
 }
 
+export type RpcId = number | string;
+
 type Stage = 'sentAt' | 'receivedAt' | 'repliedAt' | 'returnedAt';
 
 interface Call {
@@ -70,7 +72,7 @@ export class ClusterBuilder {
   readonly #observations: Mutable<Observation>[] = [];
   /** The arrivals that a later line shows together with their effect. */
   readonly #mergedArrivals = new Set<Observation>();
-  readonly #callsById = new Map<string, Call>();
+  readonly #callsById = new Map<RpcId, Call>();
   readonly #calls: Call[] = [];
   #sides: readonly (readonly ServerKey[])[] = [];
 
@@ -85,11 +87,11 @@ export class ClusterBuilder {
     return this.#lines.get(server)!.log;
   }
 
-  kindOf(rpcId: string): ObservedRpc['kind'] | undefined {
+  kindOf(rpcId: RpcId): ObservedRpc['kind'] | undefined {
     return this.#callsById.get(rpcId)?.rpc.kind;
   }
 
-  addState(state: Mutable<Observation>, rpcId: string | undefined): void {
+  addState(state: Mutable<Observation>, rpcId: RpcId | undefined): void {
     const lines = this.#lines.get(state.server)!;
     const call = rpcId === undefined ? undefined : this.#callsById.get(rpcId);
     if (call !== undefined) {
@@ -124,7 +126,7 @@ export class ClusterBuilder {
 
   send(
     source: LineSource,
-    rpcId: string,
+    rpcId: RpcId,
     rpc: Mutable<ObservedRpc>,
     type: string,
     fields: ObservedMessage['fields'],
@@ -139,7 +141,7 @@ export class ClusterBuilder {
   }
 
   /** Like the next two methods, this returns false if the RPC has not come that far. */
-  receive(source: LineSource, rpcId: string, stage: 'receivedAt' | 'returnedAt'): boolean {
+  receive(source: LineSource, rpcId: RpcId, stage: 'receivedAt' | 'returnedAt'): boolean {
     const call = this.#callsById.get(rpcId);
     const message = stage === 'receivedAt' ? call?.request : call?.reply;
     if (call === undefined || message?.to !== source.server) return false;
@@ -149,7 +151,7 @@ export class ClusterBuilder {
     return true;
   }
 
-  reply(source: LineSource, rpcId: string, reply: Partial<ObservedRpc>, fields: ObservedMessage['fields']): boolean {
+  reply(source: LineSource, rpcId: RpcId, reply: Partial<ObservedRpc>, fields: ObservedMessage['fields']): boolean {
     const call = this.#callsById.get(rpcId);
     if (call?.stages.receivedAt === undefined || call.rpc.to !== source.server) return false;
     const { id, from, to, type } = call.request;
@@ -163,7 +165,7 @@ export class ClusterBuilder {
   }
 
   /** The caller has stopped waiting for the reply. */
-  lose(rpcId: string): boolean {
+  lose(rpcId: RpcId): boolean {
     const call = this.#callsById.get(rpcId);
     const message = call?.stages.receivedAt === undefined ? call?.request : call.reply;
     if (message !== undefined)

@@ -10,9 +10,10 @@ import type {
 import { createInterner } from '../interner.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from '../state-lines/fields.ts';
 import { createLogReader } from '../state-lines/printed-log.ts';
-import { parsePrintedObject, PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
-import { type Cluster, ClusterBuilder, type LineSource, observe } from './cluster-builder.ts';
+import { PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
+import { type Cluster, ClusterBuilder, type LineSource, observe, type RpcId } from './cluster-builder.ts';
 import { convertIndexes } from './indexes.ts';
+import { parseLineObject } from './json-line.ts';
 import { fieldText, readReply, readRequest } from './rpc-fields.ts';
 import { removeUntrustedState } from './untrusted-state.ts';
 
@@ -41,22 +42,29 @@ interface Line {
 export function createEventLineReader(): FormatReader {
   const intern = createInterner();
   // A field reader is fast for one kind of line, and the kinds alternate.
-  const fieldReaders = new Map<string, ReturnType<typeof createFieldReader>>();
+  const fieldReaders = new Map<number, ReturnType<typeof createFieldReader>>();
+  const serverKeys = new Map<number, ServerKey | null | undefined>();
   const logReader = createLogReader(intern);
   const notes = new Map<string, InputNote>();
   const clustersByFile = new Map<number, ClusterBuilder[]>();
 
-  const toKey = (value: PrintedValue | undefined): ServerKey | null | undefined => {
+  function toKey(value: PrintedValue | undefined): ServerKey | null | undefined {
+    if (typeof value === 'number' && serverKeys.has(value)) return serverKeys.get(value);
     const name = toServerName(value);
-    return typeof name === 'string' ? intern(name) : name;
-  };
-  const toText = (value: PrintedValue | undefined): string => intern(fieldText('', value ?? ''));
+    const key = typeof name === 'string' ? intern(name) : name;
+    if (typeof value === 'number') serverKeys.set(value, key);
+    return key;
+  }
+  const toText = (value: PrintedValue | undefined, name = ''): string =>
+    typeof value === 'number' ? String(value) : intern(fieldText(name, value ?? ''));
+  const toRpcId = (value: PrintedValue | undefined): RpcId | undefined =>
+    typeof value === 'string' ? intern(value) : toInteger(value);
   const toFields = ({ keys, values }: PrintedObject): ObservedMessage['fields'] =>
-    keys.map((key, i) => [intern(key), intern(fieldText(key, values[i]!))]);
+    keys.map((key, i) => [intern(key), toText(values[i], key)]);
 
   function readFields(object: PrintedObject): Fields | null {
-    const kind = object.keys.join();
-    if (!fieldReaders.has(kind)) fieldReaders.set(intern(kind), createFieldReader());
+    const kind = object.keys.reduce((hash, key) => (hash * 31 + key.length) % 65_521, 0);
+    if (!fieldReaders.has(kind)) fieldReaders.set(kind, createFieldReader());
     return fieldReaders.get(kind)!(object);
   }
 
@@ -99,14 +107,14 @@ export function createEventLineReader(): FormatReader {
       nextIndex: indexes('nextIndex'),
       matchIndex: indexes('matchIndex'),
     });
-    cluster.addState(state, get('rpc') === undefined ? undefined : toText(get('rpc')));
+    cluster.addState(state, toRpcId(get('rpc')));
     return fields.log !== undefined && log === undefined ? NOTES.malformedLog : null;
   }
 
   function addRpcEvent(cluster: ClusterBuilder, event: string, { source, get }: Line): string | null {
-    const id = toText(get('rpc'));
+    const id = toRpcId(get('rpc'));
     const body = get(event === 'send' ? 'args' : 'reply');
-    if (id === '') return NOTES.incomplete;
+    if (id === undefined) return NOTES.incomplete;
     if (event === 'lost') return cluster.lose(id) ? null : NOTES.unknownRpc;
     if (event === 'receive' || event === 'return')
       return cluster.receive(source, id, event === 'receive' ? 'receivedAt' : 'returnedAt') ? null : NOTES.unknownRpc;
@@ -187,7 +195,10 @@ export function createEventLineReader(): FormatReader {
   function addLine(object: PrintedObject | undefined, file: number, line: number): string | null {
     const fields = object && readFields(object);
     if (object === undefined || !fields) return NOTES.malformed;
-    const get = (key: string): PrintedValue | undefined => object.values[object.keys.indexOf(key)];
+    const get = (key: string): PrintedValue | undefined => {
+      const position = object.keys.indexOf(key);
+      return position < 0 ? undefined : object.values[position];
+    };
     const event = get('event');
     if (event === 'cluster') return startCluster(get('servers'), file);
     const cluster = clustersByFile.get(file)!.at(-1)!;
@@ -206,7 +217,7 @@ export function createEventLineReader(): FormatReader {
       if (start < 0) return false;
       const hasCluster = clustersByFile.has(file);
       if (!hasCluster && !text.includes('cluster')) return false;
-      const object = parsePrintedObject(text, start + LINE_START.length - 1)?.object;
+      const object = parseLineObject(text, start + LINE_START.length - 1);
       if (
         !hasCluster &&
         (object?.values[object.keys.indexOf('event')] !== 'cluster' || !object.keys.includes('servers'))

@@ -22,8 +22,10 @@ const VOTE_GRANTED = /grant|^(?:is_?)?(?:voted?|agree\w*|accept\w*|success|ok)$/
 const SUCCESS = /^(?:is_?)?(?:succ\w*|accept\w*|ok)$/i;
 const PRE_VOTE = /pre_?vote/i;
 
-const valueOf = ({ keys, values }: PrintedObject, name: RegExp): PrintedValue | undefined =>
-  values[keys.findIndex((key) => name.test(key))];
+function valueOf({ keys, values }: PrintedObject, name: RegExp): PrintedValue | undefined {
+  for (let i = 0; i < keys.length; i++) if (name.test(keys[i]!)) return values[i];
+  return undefined;
+}
 
 function kindOf(method: string, args: PrintedObject): ObservedRpc['kind'] {
   if (PRE_VOTE.test(method) || valueOf(args, PRE_VOTE) === true) return 'other';

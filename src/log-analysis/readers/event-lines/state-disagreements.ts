@@ -34,8 +34,8 @@ const COMPARISONS = {
   highCommitIndex: { field: 'commitIndex', needsMajority: true },
 } as const;
 
-/** `problem` continues a sentence about the server, and is null if the state agrees. */
-type Compare = (comparison: keyof typeof COMPARISONS, problem: string | null) => void;
+/** `problem` continues a sentence about the server. */
+type Compare = (comparison: keyof typeof COMPARISONS, agrees: boolean, problem: () => string) => void;
 
 export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] {
   const tallies = new Map<keyof typeof COMPARISONS, Tally>();
@@ -44,13 +44,14 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
     const label = createServerLabeler(servers.map((key) => ({ key, name: key })));
     const compareAt =
       (position: number): Compare =>
-      (comparison, problem) => {
+      (comparison, agrees, problem) => {
         if (!tallies.has(comparison)) tallies.set(comparison, { agreements: 0, count: 0 });
         const tally = tallies.get(comparison)!;
         const { file, line, server } = observations[position]!;
         tally.count++;
-        if (problem === null) tally.agreements++;
-        else tally.first ??= { file, line, field: COMPARISONS[comparison].field, text: `${label(server)} ${problem}` };
+        if (agrees) tally.agreements++;
+        else
+          tally.first ??= { file, line, field: COMPARISONS[comparison].field, text: `${label(server)} ${problem()}` };
       };
     for (const rpc of rpcs) {
       if (rpc.kind === 'other' || rpc.term === undefined) continue;
@@ -58,13 +59,13 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
       const [before, after] = [states.before(rpc.from, rpc.sentAt), states.after(rpc.from, rpc.sentAt)];
       if (before !== undefined) compareRequest(rpc, before, after, compareAt(rpc.sentAt));
       if (rpc.isAccepted !== true) continue;
-      if (rpc.kind === 'AppendEntries')
+      if (rpc.kind === 'AppendEntries' && entryCountOf(rpc) > 0)
         compareAppend(rpc, states.during(rpc.to, rpc.receivedAt!, rpc.repliedAt!), compareAt(rpc.repliedAt!));
       if (rpc.kind !== 'RequestVote') continue;
       const votes = states.during(rpc.to, rpc.receivedAt!, rpc.repliedAt!).map(({ votedFor }) => votedFor);
       if (votes.every((vote) => vote === undefined)) continue;
-      const problem = `grants its vote to ${label(rpc.from)}, but its votedFor doesn’t say so`;
-      compareAt(rpc.repliedAt!)('vote', votes.includes(rpc.from) ? null : problem);
+      const problem = (): string => `grants its vote to ${label(rpc.from)}, but its votedFor doesn’t say so`;
+      compareAt(rpc.repliedAt!)('vote', votes.includes(rpc.from), problem);
     }
   }
   const disagreements = [...tallies].flatMap(([comparison, { agreements, count, first }]) =>
@@ -75,39 +76,38 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
 
 function compareRequest(rpc: ObservedRpc, before: ServerState, after: ServerState | undefined, compare: Compare): void {
   const { kind, term, leaderCommit } = rpc;
-  const states = [before, ...(after ? [after] : [])].filter((state) => state.term === term);
-  const shownTerm = before.term === undefined ? 'its state has no term' : `its state has term ${before.term}`;
-  compare('term', states.length > 0 ? null : `sends ${kind} in term ${term}, but ${shownTerm}`);
+  const states = (after ? [before, after] : [before]).filter((state) => state.term === term);
+  compare(
+    'term',
+    states.length > 0,
+    () =>
+      `sends ${kind} in term ${term}, but its state has ${before.term === undefined ? 'no term' : `term ${before.term}`}`,
+  );
   if (states.length === 0) return;
   if (kind === 'RequestVote') return compareLastLogIndex(rpc, states, compare);
   const leaders = states.filter(({ role }) => role === 'leader');
-  compare('role', leaders.length > 0 ? null : `sends ${kind} in term ${term}, but its state is not a leader’s`);
+  compare('role', leaders.length > 0, () => `sends ${kind} in term ${term}, but its state is not a leader’s`);
   // Without a later state, the test may have ended before the change that the request shows was printed.
   if (leaders.length === 0 || kind !== 'AppendEntries' || after?.term !== term) return;
 
-  const logProblems = leaders.map((state) => findLogProblem(rpc, state));
-  compare('log', logProblems.includes(null) ? null : logProblems[0]!);
-  const commitIndexes = leaders.flatMap(({ commitIndex }) => commitIndex ?? []);
-  if (leaderCommit === undefined || commitIndexes.length === 0) return;
-  const problem = `sends leaderCommit ${leaderCommit}, but its commitIndex is ${commitIndexes[0]}`;
-  compare('lowCommitIndex', leaderCommit > Math.max(...commitIndexes) ? problem : null);
-  compare('highCommitIndex', leaderCommit < Math.min(...commitIndexes) ? problem : null);
+  const [first, last] = [leaders[0]!, leaders.at(-1)!];
+  const logProblem = findLogProblem(rpc, first);
+  compare('log', logProblem === null || findLogProblem(rpc, last) === null, () => logProblem!);
+  // A leaderCommit of 0 may just not be filled in.
+  if (!leaderCommit || first.commitIndex === undefined || last.commitIndex === undefined) return;
+  const problem = (): string => `sends leaderCommit ${leaderCommit}, but its commitIndex is ${first.commitIndex}`;
+  compare('lowCommitIndex', leaderCommit <= Math.max(first.commitIndex, last.commitIndex), problem);
+  compare('highCommitIndex', leaderCommit >= Math.min(first.commitIndex, last.commitIndex), problem);
 }
 
 /** A snapshot index that is too high shows only here: the log grows past the end of the request. */
 function compareAppend(rpc: ObservedRpc, states: readonly ServerState[], compare: Compare): void {
   const change = states.findIndex((state) => state.rpc === rpc);
   const [before, after] = [states[change - 1]?.log, states[change]?.log];
-  if (
-    !before ||
-    !after ||
-    after.snapshotIndex === 0 ||
-    entryCountOf(rpc) === 0 ||
-    lastIndexOf(after) <= lastIndexOf(before)
-  )
-    return;
-  const problem = `appends entries up to index ${coveredIndexOf(rpc)}, but its log then ends at index ${lastIndexOf(after)}`;
-  compare('compactedLog', lastIndexOf(after) === coveredIndexOf(rpc) ? null : problem);
+  if (!before || !after || after.snapshotIndex === 0 || lastIndexOf(after) <= lastIndexOf(before)) return;
+  const problem = (): string =>
+    `appends entries up to index ${coveredIndexOf(rpc)}, but its log then ends at index ${lastIndexOf(after)}`;
+  compare('compactedLog', lastIndexOf(after) === coveredIndexOf(rpc), problem);
 }
 
 function findLogProblem(rpc: ObservedRpc, { log }: ServerState): string | null {
@@ -123,10 +123,17 @@ function findLogProblem(rpc: ObservedRpc, { log }: ServerState): string | null {
   return null;
 }
 
-/** Some implementations send the length of the log, which is harmless if all servers do. */
-function compareLastLogIndex({ logIndex }: ObservedRpc, states: readonly ServerState[], compare: Compare): void {
-  const ends = states.flatMap(({ role, log }) => (log !== undefined && role === 'candidate' ? [lastIndexOf(log)] : []));
-  if (logIndex === undefined || ends.length === 0 || states[0]!.role !== 'candidate') return;
-  const agrees = ends.some((end) => logIndex === end || logIndex === end + 1);
-  compare('log', agrees ? null : `sends lastLogIndex ${logIndex}, but its log ends at index ${ends[0]}`);
+/**
+ * Compares only a compacted log. AppendEntries shows whether any other is read correctly, and then a wrong lastLogIndex
+ * is a bug in Raft. Some implementations send the length of the log, which is harmless if all servers do.
+ */
+function compareLastLogIndex({ logIndex }: ObservedRpc, [state]: readonly ServerState[], compare: Compare): void {
+  const log = state?.role === 'candidate' ? state.log : undefined;
+  if (logIndex === undefined || log === undefined || log.snapshotIndex === 0) return;
+  const end = lastIndexOf(log);
+  compare(
+    'log',
+    logIndex === end || logIndex === end + 1,
+    () => `sends lastLogIndex ${logIndex}, but its log ends at index ${end}`,
+  );
 }

@@ -13,7 +13,7 @@ interface CliCommand {
 
 const NOTES: Readonly<Record<CliSource['kind'], string>> = {
   site: 'Needs Node.js, and downloads from this site.',
-  clone: 'Works only in a clone of the Raftarium repository.',
+  clone: 'Works only with a clone of the Raftarium repository.',
   unreachable: 'This site’s package is unreachable, so Raftarium must already be installed.',
 };
 
@@ -35,6 +35,8 @@ export function CliCommands({ commands }: { readonly commands: readonly CliComma
 function startOfCommand(source: CliSource, args: string): string {
   if (source.kind === 'site') return npxCommand(source.packageUrl);
   if (source.kind === 'unreachable') return 'raftarium';
+  // This command runs in the lab’s folder, outside the clone.
+  if (args.startsWith('record ')) return 'npm --prefix path/to/clone run raftarium --';
   // Unlike the other script, `npm start` also works if PowerShell removes the `--`.
   return args === '--classroom' ? 'npm start --' : 'npm run raftarium --';
 }

@@ -43,7 +43,7 @@ export function StartView(): ReactNode {
             <h2>For the MIT 6.5840 lab, record your tests with one command</h2>
             <p className={styles.instructions}>
               Run it in the folder that has <code>raft.go</code>, and then open <code>_raftarium/recording.log.gz</code>{' '}
-              here.
+              here. <ManualLink path="labs.html">Debugging a course lab</ManualLink>
             </p>
             <CliCommands commands={RECORD_COMMANDS} />
           </section>
