@@ -53,7 +53,7 @@ export function createCheckContext(run: ObservedRun, report: (report: Report) =>
     });
 
   function forEachLine(visit: LineVisitor): void {
-    for (let i = 0; i < positions.length; i++) visit(observations[positions[i]!]!, positions[i]!);
+    for (const position of positions) visit(observations[position]!, position);
   }
 
   function cite(position: number, predicate: string, fields: readonly StateField[]): Evidence {

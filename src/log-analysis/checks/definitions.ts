@@ -109,7 +109,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     statement: 'A server’s currentTerm never decreases, even if the server restarts.',
     isSafetyProperty: false,
     requires: ['everyTerm'],
-    causes: CAUSES_OF_LOST_STATE,
+    causes: [],
     advice: 'Check that currentTerm is persisted, and that a server adopts a message’s term only if it is higher.',
     lesson: 'lost-promises',
   },

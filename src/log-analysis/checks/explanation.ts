@@ -55,9 +55,6 @@ function explainByForcedStart(context: CheckContext, report: Report, starts: rea
 /** These causes explain only a finding in the same term. */
 const CAUSES_WITHIN_A_TERM: readonly LogCheckId[] = ['oneVotePerTerm', 'electionSafety'];
 
-/** Only something that happened to the same server explains these. */
-const RULES_OF_ONE_SERVER: readonly LogCheckId[] = ['oneVotePerTerm', 'termNeverDecreases'];
-
 function explainByEarlierReport(context: CheckContext, report: Report, reports: readonly Report[]): Explanation {
   const earlierReports = reports.filter((other) => other !== report && lastPositionOf(other) <= lastPositionOf(report));
   const causes = LOG_CHECKS[report.check].causes.flatMap((check) => {
@@ -65,7 +62,7 @@ function explainByEarlierReport(context: CheckContext, report: Report, reports: 
       (other) =>
         other.check === check &&
         (other.term === report.term || !CAUSES_WITHIN_A_TERM.includes(check)) &&
-        (other.servers[0] === report.servers[0] || !RULES_OF_ONE_SERVER.includes(report.check)),
+        (report.check !== 'oneVotePerTerm' || (other.servers[0] === report.servers[0] && other.term === report.term)),
     );
     return candidates.findLast(({ isProven }) => isProven) ?? candidates.at(-1) ?? [];
   });

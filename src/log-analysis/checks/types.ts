@@ -25,6 +25,7 @@ export type RpcRuleId =
   | 'electionNeedsMajority'
   | 'commitNeedsMajority'
   | 'ignoreOldReplies'
+  | 'adoptHigherTerms'
   | 'rejectOldRequests'
   | 'onlyLeadersAppend'
   | 'consistencyCheck'

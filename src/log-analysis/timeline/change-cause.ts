@@ -154,6 +154,7 @@ function explainChange(
   const isFromStart = Math.min(next.term ?? Infinity, clues.firstTerm ?? Infinity) <= firstElectionTerm;
   if (previous === null && clues.lostLeader === undefined && isFromStart)
     return toCause(run, 'firstElection', 'First election.');
+  if (run.rpcs !== undefined) return explainByNetwork(run, previous, next, label);
   if (timeout !== undefined) {
     const { server, event } = observations[timeout]!;
     const lostLeader =
@@ -165,4 +166,23 @@ function explainChange(
     return toCause(run, 'timeout', text, timeout);
   }
   return NOT_LOGGED;
+}
+
+/** Event lines show no timeouts, but in a lab every election starts with one, and they show the partitions. */
+function explainByNetwork(
+  run: ObservedRun,
+  previous: Leadership | null,
+  next: Leadership,
+  label: (server: ServerKey) => string,
+): LeaderChangeCause {
+  const winner = label(next.server);
+  for (let index = (previous?.observation ?? next.observation) + 1; index < next.observation; index++) {
+    const { event } = run.observations[index]!;
+    if (
+      event?.type === 'network' &&
+      event.sides.some((side) => side.includes(previous!.server) !== side.includes(next.server))
+    )
+      return toCause(run, 'timeout', `${winner} was partitioned from ${label(previous!.server)} and timed out.`, index);
+  }
+  return toCause(run, 'timeout', `${winner} timed out.`);
 }

@@ -171,8 +171,11 @@ function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boole
   if (stalledCount > 0) return `Found a stall${share(stalledCount)}, but no violation.`;
   if (analysis.histories.some(({ verdict }) => verdict.kind === 'undecided'))
     return 'No violation found, but an undecided history cannot be checked. “raftarium history --budget” searches longer.';
-  if (hasFailures) return 'The checks found no cause in this log.';
-  return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}.`;
+  const warningCount = analysis.runs.reduce((sum, { checks }) => sum + checks.findings.length, 0);
+  if (hasFailures && warningCount === 0) return 'The checks found no cause in this log.';
+  if (hasFailures) return `Found no proven cause, but ${countOf(warningCount, 'warning')}.`;
+  const warnings = warningCount > 0 ? `, but ${countOf(warningCount, 'warning')}` : '';
+  return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}${warnings}.`;
 }
 
 export function describeNotes(analysis: LogAnalysis, showsAll: boolean): string[] {

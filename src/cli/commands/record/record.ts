@@ -7,9 +7,9 @@ import { UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath, statUserPath } from '../../input.ts';
 import { DEFAULT_PAGE_URL, readNumber, readOptions, UsageError } from '../../options.ts';
-import { ownSiteUrl } from '../../own-command.ts';
+import { ownCommand, ownSiteUrl } from '../../own-command.ts';
 import type { Terminal } from '../../terminal.ts';
-import { reportFiles } from '../log/report-files.ts';
+import { reportFiles, type ReportOptions } from '../log/report-files.ts';
 import { countViolatedRuns } from '../log/text-report.ts';
 import { type AttemptOptions, recordAttempts } from './attempts.ts';
 import { requireBuild, writeOverlay } from './build.ts';
@@ -40,6 +40,7 @@ Options:
   --jobs <number>     With --repeat, run this many at the same time (default: one for each core)
   --out <file>        Write the recording to this file, compressed if it ends with .gz
                       (default: ${OWN_FOLDER}/${RECORDING_NAME})
+  --all               Don’t shorten the lists in the report
   --no-state          Don’t read the Raft struct. Record only RPCs, faults and applied entries
   --page <url>        Set the base URL of links to the web app (default: the site that this
                       program came from, or ${DEFAULT_PAGE_URL})
@@ -62,6 +63,7 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
   const ownArgs = separator < 0 ? args : args.slice(0, separator);
   const { positionals, values, flags } = readOptions(ownArgs, ['repeat', 'jobs', 'out', 'page'], terminal, [
     'no-state',
+    'all',
   ]);
   const command = parseGoTestCommand([...positionals, ...args.slice(ownArgs.length).filter((arg) => arg !== '--')]);
   const count = readNumber('--repeat', values['repeat'] ?? '1', 1, MAX_REPEATS);
@@ -93,27 +95,25 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
   }
 
   terminal.out('');
-  const hasViolation = await explainRecording(
-    shownPath(outPath),
-    values['page'] ?? ownSiteUrl() ?? DEFAULT_PAGE_URL,
-    terminal,
-  );
+  const pageUrl = values['page'] ?? ownSiteUrl() ?? DEFAULT_PAGE_URL;
+  const hasViolation = await explainRecording(shownPath(outPath), { pageUrl, showsAll: flags.has('all') }, terminal);
   if (interruption.signal.aborted) return INTERRUPTED;
   return hasPassed && !hasViolation ? 0 : 1;
 }
 
 /** Prints the report, and returns whether it has a violation. */
-async function explainRecording(name: string, pageUrl: string, terminal: Terminal): Promise<boolean> {
+async function explainRecording(name: string, options: ReportOptions, terminal: Terminal): Promise<boolean> {
   let analysis: LogAnalysis;
   try {
-    analysis = await reportFiles([name], terminal, { pageUrl });
+    analysis = await reportFiles([name], terminal, options);
   } catch (error) {
     if (!(error instanceof UnreadableInputError)) throw error;
     throw new UsageError([error.message, 'Choose fewer tests with -run, or turn off your debug output.']);
   }
   if (analysis.runs.length === 0)
     throw new UsageError('No test started a cluster, so nothing was recorded. Check the pattern after -run.');
-  terminal.out(`To step through the recording, drop ${name} on ${pageUrl}#your-raft`);
+  terminal.out(`For the whole report, run: ${ownCommand()} log --all ${name}`);
+  terminal.out(`To step through the recording, drop ${name} on ${options.pageUrl}#your-raft`);
   return countViolatedRuns(analysis) > 0;
 }
 

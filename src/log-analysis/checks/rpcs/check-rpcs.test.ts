@@ -245,3 +245,24 @@ test.each([
     expect(await findingsOf(cluster)).toEqual(findings);
   },
 );
+
+test.each([
+  [50, ['? electionTimerResets: S1 possibly doesn’t reset its election timer when it gets AppendEntries']],
+  [300, []],
+])('timing out %i ms after AppendEntries is suspicious only if that is too soon', async (delay, findings) => {
+  const cluster = new ScriptedCluster();
+  for (let term = 1; term <= 5; term++)
+    cluster
+      .elect(1 - (term % 2), term, [term % 2])
+      .replicate(1 - (term % 2), term % 2)
+      .wait(delay);
+  expect(await findingsOf(cluster)).toEqual(findings);
+});
+
+test('a leader that keeps getting replies with a higher term has to step down', async () => {
+  const cluster = clusterWithEntry().campaign(1, 2);
+  for (let i = 0; i < 3; i++) cluster.call(0, 1, 'AppendEntries', { reply: { success: false } }).wait(200);
+  expect(await findingsOf(cluster.set(0, { log: [1, 1] }))).toEqual([
+    '? adoptHigherTerms: S0 possibly ignores a higher term in replies to AppendEntries',
+  ]);
+});

@@ -1,7 +1,8 @@
 import { checkAppliedEntries } from './applied-entries.ts';
 import { checkElectionTimer } from './election-timer.ts';
-import { checkCommitMajority, checkElectionMajority, checkOldReplies } from './majorities.ts';
+import { checkCommitMajority, checkElectionMajority } from './majorities.ts';
 import { checkPersistence } from './persistence.ts';
+import { checkReplyHandlers } from './reply-handlers.ts';
 import { checkRequestHandlers } from './request-handlers.ts';
 import type { RpcContext } from './rpc-context.ts';
 
@@ -10,7 +11,7 @@ export function checkRpcs(context: RpcContext): void {
   checkPersistence(context);
   checkElectionMajority(context);
   checkCommitMajority(context);
-  checkOldReplies(context);
+  checkReplyHandlers(context);
   checkRequestHandlers(context);
   checkAppliedEntries(context);
   checkElectionTimer(context);

@@ -50,6 +50,14 @@ export const RPC_RULES: Readonly<Record<RpcRuleId, LogCheckDefinition>> = {
       'After an RPC returns, lock the mutex, and drop the reply unless currentTerm is still the term of the request.',
     lesson: 'one-leader-per-term',
   }),
+  adoptHigherTerms: rule({
+    label: 'Adopt higher terms',
+    section: 'Figure 2, All Servers',
+    statement: 'A server that sees a higher term in a request or a reply adopts it and becomes a follower.',
+    requires: ['log'],
+    advice: 'Compare the term of every reply with currentTerm, before you look at success.',
+    lesson: 'deposed-leader',
+  }),
   rejectOldRequests: rule({
     label: 'Reject requests from old terms',
     section: 'Figure 2, receiver step 1',
@@ -123,7 +131,7 @@ export const RPC_RULES: Readonly<Record<RpcRuleId, LogCheckDefinition>> = {
     label: 'Resetting the election timer',
     section: 'Figure 2, Followers',
     statement:
-      'A follower resets its election timer only when it hears from the current leader, grants a vote or starts an election.',
+      'A follower resets its election timer when, and only when, it hears from the current leader, grants a vote or starts an election.',
     requires: ['voteGranted', 'log'],
     advice:
       'Don’t reset the timer just because a request has a higher term. A candidate with an outdated log could then keep the servers that can win from starting an election.',

@@ -1,7 +1,4 @@
-/**
- * Infers that a server resets its election timer when it rejects a request. The timer is not recorded, but the waits
- * in which nothing was rejected show how long the timeout can be.
- */
+/** Infers when a server resets its election timer. The timer is not recorded, but the waits before elections show it. */
 import type { ServerKey } from '../../observation.ts';
 import type { ObservedRpc } from '../../observed-rpc.ts';
 import type { RpcContext } from './rpc-context.ts';
@@ -11,12 +8,17 @@ interface Wait {
   readonly start: number;
   readonly end: number;
   readonly duration: number;
+  /** The request that started the wait, or null if the server's own election did. */
+  readonly request: ObservedRpc | null;
   /** The last RequestVote that the server rejected in between. */
   readonly rejected: ObservedRpc | null;
 }
 
 const MIN_PLAIN_WAITS = 15;
-const MIN_LONG_WAITS = 3;
+const MIN_SUSPICIOUS_WAITS = 3;
+/** In milliseconds. A timer can expire while a request is being handled, and no timeout is as short as a heartbeat. */
+const TIMER_RACE = 5;
+const MAX_HEARTBEAT_INTERVAL = 120;
 /** A ticker that sleeps for a whole timeout and then looks back can take twice as long without any reset. */
 const MARGIN = 2.1;
 /** The longest plain waits may include a pause of the whole machine, so this quantile stands for the timeout. */
@@ -24,7 +26,7 @@ const TIMEOUT_QUANTILE = 0.95;
 
 function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
   const answered = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
-  const open = new Map<ServerKey, Pick<Wait, 'start' | 'rejected'>>();
+  const open = new Map<ServerKey, Pick<Wait, 'start' | 'request' | 'rejected'>>();
   const waits: Wait[] = [];
   run.observations.forEach(({ server, role, term, event, rpc: cause }, position) => {
     const rpc = answered.get(position);
@@ -40,15 +42,44 @@ function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
     // A leader has no running timer. Stepping down because of a reply is left out, because only requests are judged.
     const stepsDown = role === 'follower' && (before?.role === 'leader' || cause?.from === server);
     if (event?.type === 'start' || stepsDown) open.delete(server);
-    else if (startsElection || isReset) open.set(server, { start: position, rejected: null });
+    else if (startsElection || isReset) open.set(server, { start: position, request: rpc ?? null, rejected: null });
     else if (rpc?.kind === 'RequestVote' && wait) open.set(server, { ...wait, rejected: rpc });
   });
   return waits;
 }
 
 export function checkElectionTimer(context: RpcContext): void {
-  const { nameOf, cite, report, timeAt } = context;
   const waits = findWaits(context);
+  checkMissingResets(context, waits);
+  checkExtraResets(context, waits);
+}
+
+function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonly Wait[]): void {
+  const afterAppend = waits.filter(({ request }) => request?.kind === 'AppendEntries');
+  const ownTimeouts = waits.flatMap(({ request, duration }) => (request?.kind === 'AppendEntries' ? [] : duration));
+  const limit = ownTimeouts.reduce((shortest, duration) => Math.min(shortest, duration / 2), MAX_HEARTBEAT_INTERVAL);
+  const short = afterAppend.filter(({ duration }) => duration > TIMER_RACE && duration < limit);
+  if (short.length < MIN_SUSPICIOUS_WAITS || short.length * 3 < afterAppend.length) return;
+  const { start, end, duration, request } = short[0]!;
+  report({
+    check: 'electionTimerResets',
+    isProven: false,
+    headline: `${nameOf(request!.to)} possibly doesn’t reset its election timer when it gets AppendEntries`,
+    servers: [request!.to],
+    term: request!.term ?? 0,
+    evidence: [
+      cite(start, `replies to AppendEntries from its leader, ${nameOf(request!.from)}`, []),
+      cite(end, `times out only ${Math.round(duration)} ms later. The test has ${short.length} such timeouts`, [
+        'term',
+        'role',
+      ]),
+    ],
+    advice: 'Reset the timer on every AppendEntries from the current leader, even if the logs don’t match.',
+  });
+}
+
+/** The waits in which nothing was rejected show how long the timeout can be. */
+function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: readonly Wait[]): void {
   const plain = waits.flatMap(({ rejected, duration }) => (rejected === null ? [duration] : [])).sort((a, b) => a - b);
   if (plain.length < MIN_PLAIN_WAITS) return;
   const timeout = plain[Math.floor(plain.length * TIMEOUT_QUANTILE)]!;
@@ -58,8 +89,8 @@ export function checkElectionTimer(context: RpcContext): void {
     const sinceRejection = rejected === null ? 0 : timeAt(end) - timeAt(rejected.repliedAt!);
     return duration > limit && sinceRejection >= plain[0]! && sinceRejection <= limit;
   });
-  if (long.length < MIN_LONG_WAITS + plain.filter((duration) => duration > limit).length) return;
-  const { start, end, duration, rejected } = long.reduce((longest, wait) =>
+  if (long.length < MIN_SUSPICIOUS_WAITS + plain.filter((duration) => duration > limit).length) return;
+  const { start, end, duration, request, rejected } = long.reduce((longest, wait) =>
     wait.duration > longest.duration ? wait : longest,
   );
   const { to, from, term = 0, repliedAt } = rejected!;
@@ -70,11 +101,15 @@ export function checkElectionTimer(context: RpcContext): void {
     servers: [to],
     term,
     evidence: [
-      cite(start, 'has its last reason to reset the timer', []),
+      cite(
+        start,
+        `${request === null ? 'starts an election' : `accepts ${request.kind}`}, and has no reason to reset its timer afterward`,
+        [],
+      ),
       cite(repliedAt!, `rejects RequestVote from ${nameOf(from)}`, []),
       cite(
         end,
-        `times out after ${Math.round(duration)} ms, although timeouts otherwise take up to ${Math.round(timeout)} ms. This happens ${long.length} times`,
+        `times out after ${Math.round(duration)} ms, although timeouts otherwise take up to ${Math.round(timeout)} ms. The test has ${long.length} such waits`,
         ['term', 'role'],
       ),
     ],

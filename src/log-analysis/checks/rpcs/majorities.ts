@@ -1,4 +1,4 @@
-/** Checks that a leader has a majority for its election and for each commit, and that it ignores outdated replies. */
+/** Checks that a leader has a majority for its election and for each commit. */
 import { formatList, pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
@@ -110,39 +110,4 @@ export function checkElectionMajority(context: RpcContext): void {
       });
     }
   }
-}
-
-export function checkOldReplies(context: RpcContext): void {
-  const { run, states, nameOf, cite, citeRequest, report } = context;
-  context.forEachChange((before, after) => {
-    const { server, role, term = 0, rpc, log, position } = after;
-    if (rpc?.from !== server || rpc.kind === 'RequestVote' || rpc.kind === 'other' || (rpc.term ?? term) >= term)
-      return;
-    if (role !== 'leader' || before.role !== 'leader' || before.term !== term) return;
-    const peer = run.servers.findIndex(({ key }) => key === rpc.to);
-    const variable = (['matchIndex', 'nextIndex'] as const).find(
-      (name) => before[name]?.[peer] !== after[name]?.[peer],
-    );
-    const value = variable && after[variable]?.[peer];
-    if (value === undefined) return;
-    const peerLog = states.before(rpc.to, position)?.log;
-    report({
-      check: 'ignoreOldReplies',
-      // A wrong nextIndex corrects itself, and an outdated matchIndex can be true by chance.
-      isProven:
-        variable === 'matchIndex' &&
-        log !== undefined &&
-        peerLog !== undefined &&
-        !hasEntry(peerLog, value, termIn(log, value)),
-      headline: `${nameOf(server)} changed ${variable} in term ${term} because of a reply from term ${rpc.term}`,
-      servers: [server],
-      term,
-      evidence: [
-        citeRequest(rpc),
-        cite(position, `handles the reply in term ${term}, and sets ${variable} of ${nameOf(rpc.to)} to ${value}`, [
-          'term',
-        ]),
-      ],
-    });
-  });
 }

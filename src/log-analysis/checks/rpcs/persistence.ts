@@ -5,7 +5,7 @@ import type { ObservedLog, SavedState, ServerKey } from '../../observation.ts';
 import { endOf, lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
-import { firstLostIndex } from '../log-comparison.ts';
+import { entryPhrase, firstLostIndex } from '../log-comparison.ts';
 import type { Evidence } from '../types.ts';
 import { forEachCommit } from './majorities.ts';
 import { hasEntry, type RpcContext, statesWhileHandling } from './rpc-context.ts';
@@ -61,7 +61,10 @@ function citeSave({ cite, nameOf }: RpcContext, save: Save | undefined, topic: '
   if (save?.state === undefined) return [];
   const { term, votedFor, logEnd } = save.state;
   const vote = typeof votedFor === 'string' ? `a vote for ${nameOf(votedFor)}` : 'no vote';
-  const content = topic === 'vote' ? `in term ${term} with ${vote}` : `when its log ends at index ${logEnd?.index}`;
+  const content =
+    topic === 'vote'
+      ? `in term ${term} with ${vote}`
+      : `when its log ${logEnd?.index ? `ends with entry ${logEnd.index} from term ${logEnd.term}` : 'is empty'}`;
   return [cite(save.position, `saves for the last time, ${content}`, topic === 'vote' ? ['term', 'votedFor'] : [])];
 }
 
@@ -96,7 +99,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
       headline: `${nameOf(to)} acknowledged entry ${index} without saving it`,
       evidence: [
         ...citeSave(context, saves.at(-1), 'log'),
-        cite(state.position, `has entry ${index}`, ['log']),
+        cite(state.position, `has ${entryPhrase(state.log!, index)}`, ['log']),
         cite(repliedAt!, `replies with success to ${nameOf(from)}`, []),
       ],
       advice: 'Call persist() in the AppendEntries handler after you change the log, and before you reply.',
@@ -121,7 +124,10 @@ function checkCommits(context: RpcContext, findSaves: SaveFinder): void {
       term,
       evidence: [
         ...citeSave(context, findSaves(server, position, position)[0], 'log'),
-        cite(position, `is leader and advances commitIndex to ${commitIndex}`, ['role', 'commitIndex']),
+        cite(position, `is leader and advances commitIndex to ${entryPhrase(log!, commitIndex)}`, [
+          'role',
+          'commitIndex',
+        ]),
       ],
       advice: 'Call persist() in Start(), after you append the entry.',
     });

@@ -196,7 +196,7 @@ export function findUnstableLeader(ending: Ending): Stall | undefined {
     };
   });
   const { leader, follower, heard, lastContact, timeout, silence } = cases.toSorted((a, b) => a.silence - b.silence)[
-    Math.floor(cases.length / 2)
+    Math.floor(cases.length / 4)
   ]!;
   return {
     id: 'unstableLeader',
@@ -206,7 +206,7 @@ export function findUnstableLeader(ending: Ending): Stall | undefined {
       cite(lastContact, heard ? `receives AppendEntries from ${nameOf(leader)}` : 'becomes leader', []),
       cite(timeout, `becomes a candidate ${Math.round(silence)} ms later`, ['term', 'role']),
     ],
-    reason: `Typically, a follower such as ${nameOf(follower)} timed out ${Math.round(silence)} ms after ${heard ? 'it had last heard from the leader' : 'the election, without having heard from the leader'}.`,
+    reason: `For example, ${nameOf(follower)} timed out ${Math.round(silence)} ms after ${heard ? 'it had last heard from the leader' : 'the election, without having heard from the leader'}.`,
     advice:
       'If that is less than your election timeout, reset the timer on every AppendEntries from the current leader, even a rejected one. Otherwise, send heartbeats immediately after the election and then regularly, without waiting for replies.',
   };

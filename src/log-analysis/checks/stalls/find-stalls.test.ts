@@ -148,3 +148,31 @@ test.each<[string, () => ScriptedCluster]>([
 
 test('looks for no stall in a test that passed', async () =>
   expect(await stallOf(new ScriptedCluster().wait(2000), 'PASS')).toBeUndefined());
+
+test('blames the current leader for rejections, not a deposed one whose request came first', async () => {
+  const cluster = clusterWithEntry();
+  for (let i = 0; i < 20; i++) cluster.call(0, 2, 'AppendEntries');
+  cluster
+    .replicate(0, 2)
+    .elect(2, 2, [])
+    .set(1, { term: 2 })
+    .call(0, 1, 'AppendEntries', REJECTED)
+    .set(0, { role: 'follower', term: 2 });
+  repeat(cluster, () =>
+    cluster.call(2, 1, 'AppendEntries', { ...REJECTED, args: { prevLogIndex: 1, prevLogTerm: 1 } }),
+  );
+  expect(await stallOf(cluster)).toContain('In term 2, S2 was rejected 10 times');
+});
+
+test('shows the request that was being handled at a panic', async () => {
+  const cluster = clusterWithEntry();
+  cluster.print({
+    server: 1,
+    event: 'receive',
+    rpc: cluster.send(0, 1, 'AppendEntries', { prevLogIndex: 1, entries: [] }),
+  });
+  cluster.lines.push('panic: runtime error: index out of range [1] with length 1');
+  expect((await cluster.analyze('FAIL')).checks.findings).toMatchObject([
+    { headline: 'The test possibly panicked while S1 was handling AppendEntries' },
+  ]);
+});

@@ -22,9 +22,11 @@ export function findEndlessRejections(ending: Ending): Stall | undefined {
     .toSorted((a, b) => b.length - a.length);
   if (rejections.length < MIN_REJECTIONS || timeSince(rejections[0]!.sentAt) < PATIENCE) return undefined;
 
-  const countIn = (wanted: ObservedRpc): number => ending.sentIn(wanted.from, wanted.term ?? 0).length;
-  const { term } = rejections.reduce((busiest, rpc) => (countIn(rpc) > countIn(busiest) ? rpc : busiest));
-  const ofTerm = rejections.filter((rpc) => rpc.term === term);
+  const [ofTerm = []] = [...new Set(rejections.map(({ term }) => term))]
+    .map((term) => rejections.filter((rpc) => rpc.term === term))
+    .toSorted((a, b) => b.length - a.length);
+  // If leaders come and go, none of them has had the time to repair the log.
+  if (ofTerm.length < MIN_REJECTIONS) return undefined;
   const [first, last] = [ofTerm[0]!, ofTerm.at(-1)!];
   return {
     id: 'followerStaysBehind',
@@ -37,18 +39,24 @@ export function findEndlessRejections(ending: Ending): Stall | undefined {
 
 /** The requests are from one leader and term. */
 function explainRejections(
-  { states, nameOf }: Ending,
+  { states, finalState, nameOf }: Ending,
   rejections: readonly ObservedRpc[],
 ): Omit<Explanation, 'evidence'> {
   const [first, last] = [rejections[0]!, rejections.at(-1)!];
   const [leader, follower] = [nameOf(first.from), nameOf(first.to)];
   const state = states.before(last.to, last.repliedAt!);
-  if ((state?.term ?? 0) > last.term!)
+  const isOutdated = (state?.term ?? 0) > last.term!;
+  if (isOutdated && finalState(last.from)?.term === last.term)
     return {
       reason: `${follower} is in term ${state!.term}, but ${leader} keeps leading in term ${last.term}.`,
       advice: 'Put currentTerm in every reply, and step down when a reply has a higher term.',
     };
-  if (state?.log !== undefined && last.logIndex !== undefined && hasEntry(state.log, last.logIndex, last.logTerm))
+  if (
+    !isOutdated &&
+    state?.log !== undefined &&
+    last.logIndex !== undefined &&
+    hasEntry(state.log, last.logIndex, last.logTerm)
+  )
     return {
       reason: `${follower} rejects prevLogIndex ${last.logIndex}, although its log ${last.logIndex <= state.log.snapshotIndex && last.logIndex > 0 ? 'has a snapshot that covers that index' : 'matches there'}.`,
       advice:

@@ -166,3 +166,16 @@ test('without any state, the RPCs still show two leaders and the vote that cause
     cause: { text: 'S1 voted twice in term 1, for S0 and for S2.' },
   });
 });
+
+test('a partition is the cause of the next leader', async () => {
+  const { leaders } = await clusterWithEntry()
+    .print({ event: 'network', sides: [[0], [1, 2]] })
+    .elect(1, 2, [2])
+    .elect(2, 3, [1])
+    .analyze();
+  expect(leaders.changes.map(({ cause }) => cause.text)).toEqual([
+    'First election.',
+    'S1 was partitioned from S0 and timed out.',
+    'S2 timed out.',
+  ]);
+});

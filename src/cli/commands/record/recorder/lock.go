@@ -87,7 +87,7 @@ func (s *Server) reportLongHolds() {
 		mu.Lock()
 		isRunning = s.isRecorded()
 		if isRunning && text != "" {
-			s.printEvent("blocked", `,"text":%s`, quote(fmt.Sprintf("S%d has held its mutex for %d s. %s", s.id, blockedTime/time.Second, text)))
+			s.printEvent("blocked", `,"text":%s`, quote(fmt.Sprintf("S%d has held its mutex for over %d s. %s", s.id, blockedTime/time.Second, text)))
 		}
 		mu.Unlock()
 	}

@@ -1,0 +1,76 @@
+/** Checks what a leader does with a reply from another term. */
+import { termIn } from '../../observed-log.ts';
+import { hasEntry, type RpcContext } from './rpc-context.ts';
+
+/** A server has acted on a reply after this many milliseconds. */
+const REACTION_TIME = 100;
+/** A caller may have stopped waiting for a slow reply, but not for one that took less than this many milliseconds. */
+const QUICK_REPLY_TIME = 20;
+const MIN_IGNORED_REPLIES = 3;
+
+export function checkReplyHandlers(context: RpcContext): void {
+  checkOldReplies(context);
+  checkHigherTerms(context);
+}
+
+function checkOldReplies(context: RpcContext): void {
+  const { run, states, nameOf, cite, citeRequest, report } = context;
+  context.forEachChange((before, after) => {
+    const { server, role, term = 0, rpc, log, position } = after;
+    if (rpc?.from !== server || rpc.kind === 'RequestVote' || rpc.kind === 'other' || (rpc.term ?? term) >= term)
+      return;
+    if (role !== 'leader' || before.role !== 'leader' || before.term !== term) return;
+    const peer = run.servers.findIndex(({ key }) => key === rpc.to);
+    const variable = (['matchIndex', 'nextIndex'] as const).find(
+      (name) => before[name]?.[peer] !== after[name]?.[peer],
+    );
+    const value = variable && after[variable]?.[peer];
+    if (value === undefined) return;
+    const peerLog = states.before(rpc.to, position)?.log;
+    report({
+      check: 'ignoreOldReplies',
+      // A wrong nextIndex corrects itself, and an outdated matchIndex can be true by chance.
+      isProven:
+        variable === 'matchIndex' &&
+        log !== undefined &&
+        peerLog !== undefined &&
+        !hasEntry(peerLog, value, termIn(log, value)),
+      headline: `${nameOf(server)} changed ${variable} in term ${term} because of a reply from term ${rpc.term}`,
+      servers: [server],
+      term,
+      evidence: [
+        citeRequest(rpc),
+        cite(position, `handles the reply in term ${term}, and sets ${variable} of ${nameOf(rpc.to)} to ${value}`, [
+          'term',
+        ]),
+      ],
+    });
+  });
+}
+
+function checkHigherTerms({ rpcs, states, timeAt, nameOf, cite, report }: RpcContext): void {
+  const ignored = rpcs.filter(({ kind, from, term = Infinity, replyTerm = 0, sentAt, returnedAt }) => {
+    if (kind !== 'AppendEntries' || returnedAt === null || replyTerm <= term) return false;
+    if (timeAt(returnedAt) - timeAt(sentAt) > QUICK_REPLY_TIME) return false;
+    const state = states.before(from, returnedAt + 1);
+    if (state?.role !== 'leader' || state.term !== term) return false;
+    const nextChange = states.after(from, returnedAt)?.position;
+    return nextChange !== undefined && timeAt(nextChange) - timeAt(returnedAt) > REACTION_TIME;
+  });
+  if (ignored.length < MIN_IGNORED_REPLIES) return;
+  const { from, to, term = 0, replyTerm, returnedAt } = ignored[0]!;
+  report({
+    check: 'adoptHigherTerms',
+    isProven: false,
+    headline: `${nameOf(from)} possibly ignores a higher term in replies to AppendEntries`,
+    servers: [from],
+    term,
+    evidence: [
+      cite(
+        returnedAt!,
+        `receives a reply with term ${replyTerm} from ${nameOf(to)}, and remains leader in term ${term}`,
+        [],
+      ),
+    ],
+  });
+}
