@@ -91,7 +91,7 @@ function printStateProblems({ analysis, print, showsAll }: ReportContext): void 
     if (!problems.has(problem.text)) problems.set(problem.text, `  ${cite(analysis, problem)}: ${problem.text}`);
   if (problems.size === 0) return;
   const lines = [...problems.values()].slice(0, showsAll ? Infinity : MAX_STATE_PROBLEMS);
-  print('STATE PROBLEM: The state lines contradict the RPCs, so the affected fields were not checked');
+  print('STATE PROBLEM: Part of the servers’ state was not printed correctly, so it was not checked');
   for (const line of lines) print(line);
   if (lines.length < problems.size) print(`  Use --all for ${countOf(problems.size - lines.length, 'more problem')}.`);
   print('');
@@ -151,7 +151,7 @@ function concludeReport(analysis: LogAnalysis): string {
   const total = analysis.runs.length + analysis.histories.length;
   if (total === 0) return failures.join(' ');
   const hasStateProblems = analysis.runs.some(({ run }) => (run.stateProblems?.length ?? 0) > 0);
-  const caveats = hasStateProblems ? ['Some checks were off, because the state lines contradict the RPCs.'] : [];
+  const caveats = hasStateProblems ? ['Some checks were off, because of the state problem.'] : [];
   return [...failures, concludeChecks(analysis, total, failures.length > 0), ...caveats].join(' ');
 }
 

@@ -6,6 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { removeTerminalCodes } from '../../../log-analysis/input/terminal-codes.ts';
 import { pluralize } from '../../../sim/util/english.ts';
+import { UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 import { type GoTestRun, runGoTest } from './go-process.ts';
 
@@ -72,15 +73,19 @@ export async function recordAttempts(run: GoTestRun, options: AttemptOptions, te
   const pathOf = (attempt: number): string => join(run.tempFolder, `attempt-${attempt}`);
   const stopped: number[] = [];
   let [started, passed] = [0, 0];
+  let hasCluster = false;
   let failure: number | undefined;
   let lastPass: number | undefined;
   const showProgress = (): void => terminal.progress(`${passed} of ${count} runs passed, ${started - passed} running`);
 
   async function work(): Promise<void> {
-    while (started < count && !stop.aborted) {
+    while (started < count && !stop.aborted && (hasCluster || passed === 0)) {
       const attempt = ++started;
       if (count > 1) showProgress();
-      const onLine = count === 1 ? (line: string) => echo(line, terminal) : () => {};
+      const onLine = (line: string): void => {
+        hasCluster ||= line.includes(RECORDER_LINE_START);
+        if (count === 1) echo(line, terminal);
+      };
       if (await recordTo(pathOf(attempt), outPath.endsWith('.gz'), { ...run, stop }, onLine)) {
         if (lastPass !== undefined) rmSync(pathOf(lastPass));
         lastPass = attempt;
@@ -94,6 +99,12 @@ export async function recordAttempts(run: GoTestRun, options: AttemptOptions, te
   }
   await Promise.all(Array.from({ length: jobs }, work));
   terminal.progress('');
+  if (!hasCluster && failure === undefined)
+    throw new UsageError(
+      run.stop.aborted
+        ? 'Stopped before a test had started.'
+        : 'No test started a cluster, so nothing was recorded. Check the pattern after -run.',
+    );
   if (count > 1) {
     const passes = `${pluralize(passed, 'run', 'runs')} passed.`;
     terminal.out(failure === undefined ? passes : `Run ${failure} of ${count} failed, and ${passes}`);

@@ -13,5 +13,6 @@ test.each([
   ['make raft1', 'runs “go test”'],
   ['go test ./...', 'Only one package'],
   ['go test -run', '-run requires a value'],
+  ['go test --repeat 5', 'belongs before “--”'],
   ['go test -c', 'cannot be recorded with “go test -c”'],
 ])('rejects %s', (line, message) => expect(() => parseGoTestCommand(line.split(' '))).toThrow(message));

@@ -82,7 +82,7 @@ function patchNetwork(patches: Patches, { rpcFiles }: Lab): void {
     'Network.DeleteServer',
     rpcFiles,
     methodStart('Network', 'DeleteServer'),
-    ([start, network, name]) => `${start} raftarium.Crash(${network}.done, ${name});`,
+    ([start, network, name]) => `${start} defer raftarium.Crash(${network}.done, ${name});`,
   );
   patches.require(
     'Network.Cleanup',

@@ -39,7 +39,7 @@ function runGo(go: string, args: readonly string[]): string {
   if (status === 0) return stdout;
   throw new UsageError([
     ...stderr.trimEnd().split('\n'),
-    'Go cannot load the package. Run the command in the folder that has raft.go, where “go test” works.',
+    'Go cannot load the package. Run the command in the folder that has raft.go, and check that “go test” works there with this version of Go.',
   ]);
 }
 

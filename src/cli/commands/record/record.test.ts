@@ -52,6 +52,18 @@ test('finds a missing persist()', async () => {
   });
 });
 
+test('accepts a lab that has no persistence yet, and keeps its recording if the next run matches no test', async () => {
+  vi.stubEnv('BUG', 'noPersistence');
+  const recordPlain = (pattern: string) => callCli('record', '--out', 'plain.log', '--', go, 'test', '-run', pattern);
+  expect((await recordPlain('Agreement')).code).toBe(0);
+  expect(await recordPlain('Typo')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('Check the pattern after -run'),
+  });
+  expect(read('lab/raft/plain.log')).toContain('--- PASS: TestAgreement');
+  expect(read('lab/raft/plain.log')).not.toContain('"event":"save"');
+});
+
 test('says where a deadlocked server waits, and leaves no process behind after Ctrl+C', async () => {
   vi.stubEnv('BUG', 'deadlock');
   const out: string[] = [];

@@ -110,8 +110,6 @@ async function explainRecording(name: string, options: ReportOptions, terminal: 
     if (!(error instanceof UnreadableInputError)) throw error;
     throw new UsageError([error.message, 'Choose fewer tests with -run, or turn off your debug output.']);
   }
-  if (analysis.runs.length === 0)
-    throw new UsageError('No test started a cluster, so nothing was recorded. Check the pattern after -run.');
   terminal.out(`For the whole report, run: ${ownCommand()} log --all ${name}`);
   terminal.out(`To step through the recording, drop ${name} on ${options.pageUrl}#your-raft`);
   return countViolatedRuns(analysis) > 0;
@@ -132,7 +130,9 @@ function prepareFolders(ownFolder: string, outPath: string): void {
 /** Returns the text of the state file, or null if there is no moment at which the state is known to be consistent. */
 async function prepareStateFunction(lab: Lab, path: string, terminal: Terminal): Promise<string | null> {
   if (findMutex(lab.raftFiles) === undefined) {
-    terminal.err('The Raft struct has no sync.Mutex field, so only RPCs, faults and applied entries are recorded.');
+    terminal.err(
+      'Only RPCs, faults and applied entries are recorded. To record the state too, guard it with a field “mu sync.Mutex” that is not a pointer.',
+    );
     return null;
   }
   const guess = guessStateFunction(lab.raftFiles.filter((file) => !lab.testerFiles.includes(file)));
@@ -142,5 +142,9 @@ async function prepareStateFunction(lab: Lab, path: string, terminal: Terminal):
     terminal.err(`The recorder reads your Raft struct with this function. If it is wrong, edit ${shownPath(path)}.`);
     for (const line of ['', ...lines, '']) terminal.err(line);
   }
+  if (/^\s*\/\/.*not found in the struct/m.test(text.replace(/.*IsCandidate.*/, '')))
+    terminal.err(
+      `The state function is incomplete. If your struct has what its comments ask for, add that to ${shownPath(path)}.`,
+    );
   return text;
 }

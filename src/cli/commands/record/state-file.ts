@@ -10,8 +10,8 @@ const fileText = (
   packageName: string,
   code: string,
 ): string => `// Tells the recorder what the state of a server is. It is called just before the mutex is unlocked, so it must not lock.
-// Indexes are absolute, as in your RPCs. This is guess ${fingerprintOf(code)}: it follows your struct until you edit it.
-// Delete the file to get a new guess.
+// Indexes are absolute, as in your RPCs. This is guess ${fingerprintOf(code)}.
+// Unless you edit this file, it is written again when your struct changes. Delete it to get a new guess.
 package ${packageName}
 
 ${code}

@@ -1,6 +1,7 @@
 /** Checks that all servers apply the same commands, in order and once each. */
 import type { Index } from '../../../raft/core/types.ts';
-import type { ObservedRun, ServerKey } from '../../observation.ts';
+import type { ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
+import { commandIn } from '../../observed-log.ts';
 import type { RpcContext } from './rpc-context.ts';
 
 interface Progress {
@@ -17,6 +18,12 @@ function findRejectedEntry({ test, observations }: ObservedRun): number {
   return observations.findLastIndex(
     (line) => line.server === server && line.event?.type === 'apply' && line.event.index === Number(index),
   );
+}
+
+/** Whether the entries from `start` to before `end` have no command, so that a service doesn't have to get them. */
+function areNoOps(log: ObservedLog | undefined, start: Index, end: Index): boolean {
+  for (let index = start; index < end; index++) if (log === undefined || commandIn(log, index) !== '') return false;
+  return true;
 }
 
 export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, report }: RpcContext): void {
@@ -67,6 +74,7 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
       });
     if (previous === null || [previous, ...snapshots].includes(index - 1)) return;
     const isRepeat = index <= previous;
+    if (!isRepeat && areNoOps(states.before(server, position)?.log, previous + 1, index)) return;
     report({
       check: 'applyInOrder',
       isProven: true,

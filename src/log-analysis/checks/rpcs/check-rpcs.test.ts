@@ -73,6 +73,17 @@ describe('correct behavior', () => {
       () =>
         divergedCluster().call(0, 1, 'AppendEntries', { change: { role: 'follower', term: 3, votedFor: -1, log: [] } }),
     ],
+    [
+      'a no-op that the service doesn’t get',
+      () => new ScriptedCluster().set(0, { log: [1, 1], commands: ['', 'c2'] }).apply(0, 2),
+    ],
+    [
+      'a pre-vote for a server that had the last real vote',
+      () =>
+        clusterWithEntry()
+          .call(0, 1, 'RequestVote', { args: { term: 2, probe: true } })
+          .replicate(0, 1),
+    ],
     ['applying again after a restart', () => new ScriptedCluster().apply(0, 1).apply(0, 2).start(0).apply(0, 1)],
     [
       'a snapshot that the service takes, and one that it rejects',

@@ -23,7 +23,7 @@ export const RPC_RULES: Readonly<Record<RpcRuleId, LogCheckDefinition>> = {
     lesson: 'lost-promises',
   }),
   electionNeedsMajority: rule({
-    label: 'A majority elects',
+    label: 'Majority of votes',
     section: 'Figure 2, Candidates',
     statement: 'A candidate becomes leader only with votes from a majority of all servers.',
     requires: ['voteGranted'],
@@ -32,7 +32,7 @@ export const RPC_RULES: Readonly<Record<RpcRuleId, LogCheckDefinition>> = {
     lesson: 'a-majority',
   }),
   commitNeedsMajority: rule({
-    label: 'A majority commits',
+    label: 'Majority for a commit',
     section: 'Figure 2, Leaders',
     statement: 'A leader advances commitIndex to N only if a majority of all servers has entry N.',
     requires: ['log', 'commitIndex'],
@@ -90,7 +90,7 @@ export const RPC_RULES: Readonly<Record<RpcRuleId, LogCheckDefinition>> = {
     statement: 'A follower deletes entries only if one of them conflicts with an entry in the request.',
     requires: ['log'],
     advice:
-      'Requests can arrive out of order. Compare the entries one by one, and cut the log only at the first one whose term differs.',
+      'Requests can arrive out of order. Compare the entries one by one, and truncate the log only at the first one whose term differs.',
     lesson: 'figure-7',
   }),
   appendOnlyNewEntries: rule({

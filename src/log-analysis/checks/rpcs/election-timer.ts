@@ -25,11 +25,11 @@ const MARGIN = 2.1;
 const TIMEOUT_QUANTILE = 0.95;
 
 function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
-  const answered = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
+  const handled = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
   const open = new Map<ServerKey, Pick<Wait, 'start' | 'request' | 'rejected'>>();
   const waits: Wait[] = [];
   run.observations.forEach(({ server, role, term, event, rpc: cause }, position) => {
-    const rpc = answered.get(position);
+    const rpc = handled.get(position);
     if (role === undefined && rpc === undefined && event?.type !== 'start') return;
     const before = states.before(server, position);
     const wait = open.get(server);

@@ -17,21 +17,27 @@ export function forEachCommit(
   context: RpcContext,
   visit: (leader: ServerState, holders: readonly ServerKey[]) => void,
 ): void {
-  const { run, states, sentIn } = context;
+  const { run, rpcs, states } = context;
+  const replies = rpcs
+    .filter(({ kind, isAccepted, returnedAt }) => kind !== 'RequestVote' && isAccepted !== false && returnedAt !== null)
+    .sort((a, b) => b.returnedAt! - a.returnedAt!);
+  /** By term, leader and follower, the highest index that the replies so far may have acknowledged. */
+  const acknowledged = new Map<string, number>();
   context.forEachChange((before, after) => {
     const { server, role, term = 0, commitIndex = 0, log, position } = after;
     if (role !== 'leader' || before.term !== term || commitIndex <= (before.commitIndex ?? Infinity)) return;
     // A leader that installs an old snapshot learns of a commit without counting.
     if (log === undefined || commitIndex <= log.snapshotIndex || commitIndex > lastIndexOf(log)) return;
-    const mayHaveAccepted = (rpc: ObservedRpc): boolean =>
-      rpc.kind !== 'RequestVote' &&
-      rpc.isAccepted !== false &&
-      hasReturnedBy(rpc, position) &&
-      (rpc.logIndex === undefined || coveredIndexOf(rpc) >= commitIndex);
+    while ((replies.at(-1)?.returnedAt ?? Infinity) <= position) {
+      const rpc = replies.pop()!;
+      const key = `${rpc.term} ${rpc.from} ${rpc.to}`;
+      const isReadable = rpc.logIndex !== undefined && (rpc.kind !== 'AppendEntries' || rpc.entries !== undefined);
+      acknowledged.set(key, Math.max(acknowledged.get(key) ?? 0, isReadable ? coveredIndexOf(rpc) : Infinity));
+    }
     const holders = run.servers.filter(({ key }) => {
       const ownLog = key === server ? log : states.before(key, position)?.log;
       if (ownLog !== undefined && hasEntry(ownLog, commitIndex, termIn(log, commitIndex))) return true;
-      return sentIn(server, term).some((rpc) => rpc.to === key && mayHaveAccepted(rpc));
+      return (acknowledged.get(`${term} ${server} ${key}`) ?? 0) >= commitIndex;
     });
     visit(
       after,

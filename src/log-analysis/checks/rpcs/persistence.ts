@@ -65,7 +65,7 @@ function citeSave({ cite, nameOf }: RpcContext, save: Save | undefined, topic: '
     topic === 'vote'
       ? `in term ${term} with ${vote}`
       : `when its log ${logEnd?.index ? `ends with entry ${logEnd.index} from term ${logEnd.term}` : 'is empty'}`;
-  return [cite(save.position, `saves for the last time, ${content}`, topic === 'vote' ? ['term', 'votedFor'] : [])];
+  return [cite(save.position, `makes its most recent save ${content}`, topic === 'vote' ? ['term', 'votedFor'] : [])];
 }
 
 function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[]): void {
@@ -78,7 +78,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
       state === undefined ||
       state.term > term ||
       (state.term === term && (state.votedFor === undefined || state.votedFor === from));
-    if (saves.some(hasVote) || !states.some(({ votedFor }) => votedFor === from)) return;
+    if (saves.some(hasVote) || !states.some((state) => state.term === term && state.votedFor === from)) return;
     report({
       ...base,
       headline: `${nameOf(to)} granted its vote in term ${term} without saving it`,

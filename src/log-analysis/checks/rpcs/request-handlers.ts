@@ -146,7 +146,7 @@ function checkTruncation(
       acknowledgment
         ? cite(acknowledgment.repliedAt!, `acknowledges entry ${index} in its reply to another request`, [])
         : cite(before.position, `has ${entryPhrase(before.log!, index)}, like the leader`, ['log']),
-      cite(after.position, `cuts its log after index ${index - 1}`, ['log']),
+      cite(after.position, `deletes its entries from index ${index} on`, ['log']),
     ],
   });
 }

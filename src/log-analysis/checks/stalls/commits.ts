@@ -116,7 +116,7 @@ export function findUnappliedEntry(ending: Ending): Stall | undefined {
     const applied = run.observations
       .slice(start + 1)
       .flatMap((line) => (line.server === server && line.event?.type === 'apply' ? [line.event.index] : []));
-    const index = Math.max(applied.at(-1) ?? 0, states.after(server, start)?.log?.snapshotIndex ?? 0) + 1;
+    const index = applied.reduce((a, b) => Math.max(a, b), states.after(server, start)?.log?.snapshotIndex ?? 0) + 1;
     const commit = states
       .during(server, start + 1, run.observations.length)
       .find(({ commitIndex = 0 }) => commitIndex >= index);

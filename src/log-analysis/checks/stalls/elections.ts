@@ -26,11 +26,26 @@ export function findMissingLeader(ending: Ending): Stall | undefined {
     headline: `No leader for the last ${secondsText(timeSince(start))}, although ${formatList(connected.map(nameOf), 'and')} can reach each other`,
     servers: connected,
     ...(requests.length === 0
-      ? explainNoElection(ending)
+      ? (explainOtherRequests(ending, start) ?? explainNoElection(ending))
       : (explainUncountedVotes(ending, requests) ??
         explainSkippedVoter(ending, requests) ??
         explainRejections(ending, requests))),
   };
+}
+
+function explainOtherRequests({ rpcs, connected, nameOf, cite }: Ending, start: number): Explanation | undefined {
+  const requests = rpcs.filter(
+    ({ kind, from, sentAt }) => kind === 'other' && sentAt > start && connected.includes(from),
+  );
+  const last = requests.at(-1);
+  return (
+    last && {
+      reason: `No election started, although the servers sent ${pluralize(requests.length, 'request', 'requests')} outside Figure 2, such as pre-votes.`,
+      evidence: [cite(last.sentAt, `sends such a request to ${nameOf(last.to)}`, [])],
+      advice:
+        'If you use PreVote, check when a server grants a pre-vote, and that a majority of them starts an election.',
+    }
+  );
 }
 
 function explainNoElection({ connected, finalState, cite }: Ending): Explanation {
@@ -38,7 +53,9 @@ function explainNoElection({ connected, finalState, cite }: Ending): Explanation
     reason: 'None of these servers sent RequestVote in that time.',
     evidence: connected
       .flatMap((server) => finalState(server) ?? [])
-      .map(({ position, role, term }) => cite(position, `stays a ${role} in term ${term}`, ['term', 'role'])),
+      .map(({ position, role, term }) =>
+        cite(position, `stays a ${role}${term === undefined ? '' : ` in term ${term}`}`, ['term', 'role']),
+      ),
     advice:
       'Check that the election timer runs for followers and candidates, including after a restart and after a leader steps down.',
   };
@@ -87,17 +104,17 @@ function explainSkippedVoter(ending: Ending, requests: readonly ObservedRpc[]): 
   };
 }
 
-type RejectionReason = 'hasVoted' | 'hasNewerLog' | 'hasHigherTerm' | 'none';
+type RejectionReason = 'hasVoted' | 'hasNewerLog' | 'hasHigherTerm' | 'unknown' | 'none';
 
 function findRejectionReason({ from, term = 0, logIndex, logTerm }: ObservedRpc, voter: ServerState): RejectionReason {
   const ownEnd = voter.log && endOf(voter.log);
   const candidateEnd: LogEnd | undefined =
     logIndex === undefined || logTerm === undefined ? undefined : { index: logIndex, term: logTerm };
   if (voter.term! > term) return 'hasHigherTerm';
-  if (voter.term === term && voter.votedFor !== null && voter.votedFor !== from) return 'hasVoted';
-  return !ownEnd || !candidateEnd || (ownEnd.index > 0 && isMoreUpToDate(ownEnd, candidateEnd))
-    ? 'hasNewerLog'
-    : 'none';
+  if (voter.term === term && voter.votedFor !== null && voter.votedFor !== from)
+    return voter.votedFor === undefined ? 'unknown' : 'hasVoted';
+  if (!ownEnd || !candidateEnd) return 'unknown';
+  return ownEnd.index > 0 && isMoreUpToDate(ownEnd, candidateEnd) ? 'hasNewerLog' : 'none';
 }
 
 function explainRejections(ending: Ending, requests: readonly ObservedRpc[]): Explanation {
@@ -160,7 +177,7 @@ function explainRejections(ending: Ending, requests: readonly ObservedRpc[]): Ex
     reason: `None of ${electionCount} was won. Of ${pluralize(reachable.length, 'request', 'requests')}, ${rejections.length} were rejected, and ${lostCount} got no reply before the candidate had left the term.`,
     evidence: [citeRequest(requests.at(-1)!)],
     advice:
-      'If replies come too late, lengthen the election timeout. On an unreliable network, this can also be bad luck.',
+      'If most were rejected, check when the handler grants a vote. If replies come too late, lengthen the election timeout. On an unreliable network, this can also be bad luck.',
   };
 }
 

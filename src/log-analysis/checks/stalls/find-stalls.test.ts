@@ -53,6 +53,17 @@ test.each<[RegExp, () => ScriptedCluster]>([
       ),
   ],
   [
+    /No election started, although the servers sent 10 requests outside Figure 2/,
+    () => repeat(new ScriptedCluster(), (cluster) => cluster.send(0, 1, 'PreVote', {})),
+  ],
+  [
+    /None of 10 elections was won. Of 10 requests, 10 were rejected/,
+    () =>
+      repeat(new ScriptedCluster().start(1, { log: undefined }), (cluster, term) =>
+        cluster.campaign(0, term).call(0, 1, 'RequestVote', VOTE_REJECTED),
+      ),
+  ],
+  [
     /S1 possibly waits for each reply/,
     () =>
       repeat(new ScriptedCluster().print({ event: 'network', sides: [[0], [1, 2]] }), (cluster, term) =>
@@ -128,6 +139,11 @@ test.each<[string, () => ScriptedCluster]>([
   [
     'a cluster without a connected majority',
     () => new ScriptedCluster().print({ event: 'network', sides: [[0], [1], [2]] }).wait(2000),
+  ],
+  [
+    'a snapshot that the service has rejected',
+    () =>
+      committed().apply(0, 1).apply(1, 1).apply(2, 1).print({ server: 1, event: 'apply', snapshotIndex: 0 }).wait(2000),
   ],
   [
     'a cluster that has only just been reconnected',

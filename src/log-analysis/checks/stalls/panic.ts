@@ -17,11 +17,11 @@ export function explainPanic({
 }: RpcContext): Finding | undefined {
   if (run.test?.message[0]?.startsWith('panic: runtime error') !== true) return undefined;
   const endTime = timeAt(run.observations.length - 1);
-  const unanswered = rpcs.filter(
+  const pending = rpcs.filter(
     ({ receivedAt, repliedAt }) =>
       receivedAt !== null && repliedAt === null && endTime - timeAt(receivedAt) < PANIC_TIME,
   );
-  const [rpc] = unanswered.toSorted((a, b) => a.receivedAt! - b.receivedAt!);
+  const [rpc] = pending.toSorted((a, b) => a.receivedAt! - b.receivedAt!);
   const state = rpc && states.before(rpc.to, rpc.receivedAt!);
   if (rpc === undefined || state?.log === undefined) return undefined;
   const { log, position } = state;

@@ -14,10 +14,10 @@ export function findEndlessRejections(ending: Ending): Stall | undefined {
   const { rpcs, connected, lastFault, timeSince, nameOf, cite, citeRequest } = ending;
   const [rejections = []] = connected
     .map((follower) => {
-      const answered = rpcs.filter(
+      const handled = rpcs.filter(
         ({ kind, to, repliedAt }) => kind === 'AppendEntries' && to === follower && (repliedAt ?? 0) > lastFault,
       );
-      return answered.slice(answered.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1);
+      return handled.slice(handled.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1);
     })
     .toSorted((a, b) => b.length - a.length);
   if (rejections.length < MIN_REJECTIONS || timeSince(rejections[0]!.sentAt) < PATIENCE) return undefined;
@@ -60,7 +60,7 @@ function explainRejections(
     return {
       reason: `${follower} rejects prevLogIndex ${last.logIndex}, although its log ${last.logIndex <= state.log.snapshotIndex && last.logIndex > 0 ? 'has a snapshot that covers that index' : 'matches there'}.`,
       advice:
-        'Check the consistency check at index 0, at the end of the log and at the snapshot, and that the handler sets success.',
+        'Look at how the handler treats a prevLogIndex of 0, at the end of the log and in the snapshot, and check that it sets success.',
     };
   const indexes = [...new Set(rejections.flatMap(({ logIndex }) => logIndex ?? []))];
   const progress = `In term ${first.term}, ${leader} was rejected ${pluralize(rejections.length, 'time', 'times')}, and prevLogIndex`;

@@ -9,7 +9,7 @@ export function findUnresponsiveServer(ending: Ending): Stall | undefined {
 }
 
 function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, server: ServerKey): Stall | undefined {
-  const lastSignOfLife = run.observations.findLastIndex(
+  const lastActivity = run.observations.findLastIndex(
     ({ server: other, role, event }) =>
       other === server &&
       (role !== undefined ||
@@ -19,12 +19,12 @@ function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, serve
   const blocked = run.observations.findLastIndex(
     ({ server: other, event }) => other === server && event?.type === 'blocked',
   );
-  const unanswered = rpcs.filter(
-    ({ to, receivedAt, repliedAt }) => to === server && repliedAt === null && (receivedAt ?? -1) > lastSignOfLife,
+  const pending = rpcs.filter(
+    ({ to, receivedAt, repliedAt }) => to === server && repliedAt === null && (receivedAt ?? -1) > lastActivity,
   );
-  const [first] = unanswered;
+  const [first] = pending;
   const waitingTime = first === undefined ? 0 : endTime - timeAt(first.receivedAt!);
-  const event = blocked > lastSignOfLife ? run.observations[blocked]!.event : undefined;
+  const event = blocked > lastActivity ? run.observations[blocked]!.event : undefined;
   if (event === undefined && waitingTime < 2 * PATIENCE) return undefined;
   return {
     id: 'serverStopsResponding',

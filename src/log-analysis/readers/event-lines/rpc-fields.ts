@@ -20,7 +20,7 @@ const ENTRIES = /entries|^(?:logs?|entry|entrys)$/i;
 const LEADER_COMMIT = /^(?:leaders?_?)?commit/i;
 const VOTE_GRANTED = /grant|^(?:is_?)?(?:voted?|agree\w*|accept\w*|success|ok)$/i;
 const SUCCESS = /^(?:is_?)?(?:succ\w*|accept\w*|ok)$/i;
-const PRE_VOTE = /pre_?vote/i;
+const PRE_VOTE = /pre_?(?:vote|elect)|^(?:is_?)?pre$/i;
 
 function valueOf({ keys, values }: PrintedObject, name: RegExp): PrintedValue | undefined {
   for (let i = 0; i < keys.length; i++) if (name.test(keys[i]!)) return values[i];

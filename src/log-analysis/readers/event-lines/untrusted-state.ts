@@ -56,13 +56,13 @@ function inferRoles({ observations, rpcs }: Cluster): void {
     const { server, event } = observation;
     if (event?.type === 'start') states.delete(server);
     const known = states.get(server);
-    const [request, answered] = [requests.get(position), replies.get(position)];
-    const state = request ? stateOfSender(request, known) : answered && stateOfReceiver(answered, known);
+    const [request, handled] = [requests.get(position), replies.get(position)];
+    const state = request ? stateOfSender(request, known) : handled && stateOfReceiver(handled, known);
     const isVote =
-      answered?.kind === 'RequestVote' && answered.isAccepted === true && answered.term === (state ?? known)?.term;
+      handled?.kind === 'RequestVote' && handled.isAccepted === true && handled.term === (state ?? known)?.term;
     if (state !== undefined) states.set(server, state);
     if (state !== undefined || isVote) Object.assign(observation, states.get(server));
-    if (isVote) Object.assign(observation, { votedFor: answered.from, rpc: answered });
+    if (isVote) Object.assign(observation, { votedFor: handled.from, rpc: handled });
     else if (state?.role === 'candidate') observation.votedFor = server;
   });
 }

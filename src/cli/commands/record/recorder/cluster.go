@@ -45,12 +45,12 @@ type cluster struct {
 
 // A Server is one incarnation of a Raft peer, from Make to its crash.
 type Server struct {
-	id        int
-	cluster   *cluster
-	links     []*link
-	isStopped bool
-	lock      *Lock
-	readState func(*State)
+	id         int
+	cluster    *cluster
+	links      []*link
+	hasCrashed bool
+	lock       *Lock
+	readState  func(*State)
 	// The printed state, or nil before the first. The lab's mutex guards scratch.
 	state   *State
 	scratch State
@@ -70,7 +70,7 @@ func printLine(format string, args ...interface{}) {
 }
 
 func (s *Server) isRecorded() bool {
-	return s != nil && s.cluster == current && !s.isStopped
+	return s != nil && s.cluster == current && !s.hasCrashed
 }
 
 func (s *Server) printEvent(name string, format string, args ...interface{}) {
@@ -132,14 +132,14 @@ func (s *Server) Attach(raft interface{}) {
 func (s *Server) crash() {
 	if s.isRecorded() {
 		s.printEvent("crash", "")
-		s.isStopped = true
+		s.hasCrashed = true
 		s.cluster.networkChanged()
 	}
 }
 
 var trailingNumber = regexp.MustCompile(`\d+$`)
 
-// Crash is called when the tester takes a server off the network. Its name is a number, or ends with one.
+// Crash is called after the tester has taken a server off the network. Its name is a number, or ends with one.
 func Crash(network interface{}, serverName interface{}) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -149,12 +149,12 @@ func Crash(network interface{}, serverName interface{}) {
 	}
 }
 
-// Kill ends a server's lines without a crash, as the end of a test does.
+// Kill is called when the tester stops a server. Unless that server has crashed, the test is over.
 func Kill(raft interface{}) {
 	mu.Lock()
 	defer mu.Unlock()
-	if s := ownerOf(raft); s != nil {
-		s.isStopped = true
+	if ownerOf(raft).isRecorded() {
+		endCluster()
 	}
 }
 
@@ -163,9 +163,13 @@ func End(network interface{}) {
 	mu.Lock()
 	defer mu.Unlock()
 	if current != nil && current.network == network {
-		printLine(`"event":"end"`)
-		current = nil
+		endCluster()
 	}
+}
+
+func endCluster() {
+	printLine(`"event":"end"`)
+	current = nil
 }
 
 // Apply is called for each ApplyMsg that the tester receives.

@@ -122,6 +122,9 @@ func (h *holder) describe() string {
 		if !strings.HasPrefix(stack, fmt.Sprintf("goroutine %d ", h.goroutine)) {
 			continue
 		}
+		if strings.Contains(stack, ".raftariumState(") {
+			return "The state function in _raftarium/state.go waits for it. That function must not call a method that locks."
+		}
 		activity, isKnown := activities[waitReason.FindStringSubmatch(stack)[1]]
 		if !isKnown {
 			activity = "is still running"

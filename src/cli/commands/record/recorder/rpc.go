@@ -1,20 +1,13 @@
 package raftarium
 
-import (
-	"strings"
-	"time"
-)
-
-// A goroutine that changes the state this soon after its call has returned is acting on the reply.
-const replyHandlingTime = 200 * time.Millisecond
+import "strings"
 
 // An RPC is nil if it isn't recorded.
 type RPC struct {
-	id         int
-	sender     *Server
-	receiver   *Server
-	hasReply   bool
-	returnTime time.Time
+	id          int
+	sender      *Server
+	receiver    *Server
+	hasReturned bool
 }
 
 // Send is called at the start of ClientEnd.Call.
@@ -53,7 +46,6 @@ func (rpc *RPC) Reply(reply interface{}) {
 	defer mu.Unlock()
 	if rpc != nil && rpc.receiver.isRecorded() {
 		delete(current.handling, goroutine)
-		rpc.hasReply = true
 		rpc.receiver.printEvent("reply", `,"rpc":%d,"reply":%s`, rpc.id, fields)
 	}
 }
@@ -63,24 +55,24 @@ func (rpc *RPC) Return(hasSucceeded bool) {
 	goroutine := goroutineID()
 	mu.Lock()
 	defer mu.Unlock()
-	// At the end of a test, a reply can come from a server that is no longer recorded.
-	if rpc == nil || !rpc.sender.isRecorded() || (hasSucceeded && !rpc.hasReply) {
+	if rpc == nil || !rpc.sender.isRecorded() {
 		return
 	}
 	if !hasSucceeded {
 		rpc.sender.printEvent("lost", `,"rpc":%d`, rpc.id)
 		return
 	}
-	rpc.returnTime = time.Now()
+	rpc.hasReturned = true
 	current.handling[goroutine] = rpc
 	rpc.sender.printEvent("return", `,"rpc":%d`, rpc.id)
 }
 
-// handledBy returns the RPC whose request or reply the goroutine is handling, or nil.
-func (c *cluster) handledBy(goroutine int) *RPC {
+// takeHandledRPC returns the RPC whose request or reply the goroutine is handling, or nil. A reply counts only until
+// the goroutine first unlocks the mutex, because it may do other work afterward.
+func (c *cluster) takeHandledRPC(goroutine int) *RPC {
 	rpc := c.handling[goroutine]
-	if rpc != nil && !rpc.returnTime.IsZero() && time.Since(rpc.returnTime) > replyHandlingTime {
-		return nil
+	if rpc != nil && rpc.hasReturned {
+		delete(c.handling, goroutine)
 	}
 	return rpc
 }

@@ -4,10 +4,14 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"regexp"
+	"runtime"
 	"strings"
 )
 
 const unknown = math.MinInt32
+
+var testerMethod = regexp.MustCompile(`\(\*(config|rfsrv)\)`)
 
 // State is what the state function fills in. A field that it leaves alone is not printed.
 type State struct {
@@ -84,6 +88,7 @@ func (s *Server) recordState(goroutine int) {
 		s.lock.server.Store((*Server)(nil))
 		return
 	}
+	rpc := s.cluster.takeHandledRPC(goroutine)
 	state = state.withoutPlaceholder(s.cluster.applied)
 	old := s.state
 	kept := state.sharedLength(old)
@@ -99,7 +104,7 @@ func (s *Server) recordState(goroutine int) {
 	if state.IsLeader && len(state.nextIndex) > 0 {
 		line += fmt.Sprintf(`,"nextIndex":%s,"matchIndex":%s`, formatValue(state.nextIndex), formatValue(state.matchIndex))
 	}
-	if rpc := s.cluster.handledBy(goroutine); rpc != nil {
+	if rpc != nil {
 		line += fmt.Sprintf(`,"rpc":%d`, rpc.id)
 	}
 	printLine("%s", line)
@@ -166,17 +171,20 @@ func (s *State) formatLog(kept int) string {
 
 // Save is called when a persister is written. The state at that time counts as saved, whatever the lab encodes.
 func Save(persister interface{}) {
+	if caller, _, _, _ := runtime.Caller(2); testerMethod.MatchString(runtime.FuncForPC(caller).Name()) {
+		return
+	}
 	goroutine := goroutineID()
 	mu.Lock()
 	s := ownerOf(persister)
-	holdsLock := s.isRecorded() && s.lock.isHeldBy(goroutine)
+	isKnown := s.isRecorded() && s.lock.isHeldBy(goroutine)
 	mu.Unlock()
-	var state *State
-	if holdsLock {
-		// The state function can fail in the middle of an update. Then it is unknown what was saved.
-		if sample, panicValue := s.sample(); panicValue == nil {
-			state = &sample
-		}
+	// It is unknown what is saved if the mutex isn't held, or if the state function fails in the middle of an update.
+	var state State
+	if isKnown {
+		var panicValue interface{}
+		state, panicValue = s.sample()
+		isKnown = panicValue == nil
 	}
 
 	mu.Lock()
@@ -184,15 +192,11 @@ func Save(persister interface{}) {
 	if !s.isRecorded() {
 		return
 	}
-	if !holdsLock {
-		state = s.state
-	} else if state != nil {
-		*state = state.withoutPlaceholder(s.cluster.applied)
-	}
-	if state == nil {
+	if !isKnown {
 		s.printEvent("save", "")
 		return
 	}
+	state = state.withoutPlaceholder(s.cluster.applied)
 	lastIndex, lastTerm := state.SnapshotIndex+len(state.terms), state.SnapshotTerm
 	if len(state.terms) > 0 {
 		lastTerm = state.terms[len(state.terms)-1]

@@ -50,13 +50,17 @@ func startCluster(t *testing.T) *config {
 		c.disks[id] = &Persister{}
 		c.start(id)
 	}
-	t.Cleanup(func() {
-		for _, rf := range c.rafts {
-			rf.Kill()
-		}
-		c.network.Cleanup()
-	})
+	t.Cleanup(c.stop)
 	return c
+}
+
+func (c *config) stop() {
+	for id, rf := range c.rafts {
+		// Like one edition's tester, this writes to the persister itself.
+		c.disks[id].Save(c.disks[id].Read())
+		rf.Kill()
+	}
+	c.network.Cleanup()
 }
 
 func (c *config) start(id int) {

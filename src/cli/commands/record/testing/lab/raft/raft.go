@@ -81,7 +81,9 @@ func (rf *Raft) Start(command interface{}) {
 
 func (rf *Raft) persist() {
 	state, _ := json.Marshal(rf.Durable)
-	rf.disk.Save(state)
+	if bug != "noPersistence" {
+		rf.disk.Save(state)
+	}
 }
 
 func (rf *Raft) resetTimer() {
