@@ -29,7 +29,9 @@ export function checkCommittedEntries(context: CheckContext): void {
     progress.committedIndex = committedIndexIn(observation, log);
     if (progress.committedIndex < firstNewIndex) return;
 
-    const claim = { position, index: progress.committedIndex, term: progress.highestTerm };
+    // A server that fails to adopt a leader's term can have entries from a term above its own.
+    const commitTerm = Math.max(progress.highestTerm, termIn(log, progress.committedIndex) ?? 0);
+    const claim = { position, index: progress.committedIndex, term: commitTerm };
     if (claim.index > (highestClaimByTerm.get(claim.term)?.index ?? 0)) highestClaimByTerm.set(claim.term, claim);
     let hasReported = false;
     for (let index = firstNewIndex; index <= claim.index; index++) {

@@ -12,6 +12,7 @@ function safetyProperty(
 
 const CAUSES_OF_LOST_STATE: readonly LogCheckId[] = ['restoreAfterRestart', 'persistBeforeReply'];
 const CAUSES_OF_FALSE_LEADERS: readonly LogCheckId[] = [
+  'adoptHigherTerms',
   'ignoreOldReplies',
   'electionNeedsMajority',
   'onlyLeadersAppend',

@@ -10,6 +10,7 @@ type (
 	Phase uint8
 	Entries []*Item
 )
+const dLeader topic = "LEAD"
 const (
 	RoleFollower Phase = iota
 	RoleCandidate

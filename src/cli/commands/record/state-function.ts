@@ -72,10 +72,14 @@ function roleLines(files: readonly GoFile[], variables: readonly Variable[]): st
   function comparison(word: string): string | undefined {
     if (role === undefined) return undefined;
     const name = new RegExp(
-      `^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${word}s?_?(?:role|state)?$`,
+      `^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${word}[rs]?_?(?:role|state)?$`,
       'i',
     );
-    const constant = globals.find((global) => name.test(global));
+    // Debug topics have similar names, such as dLeader, so prefer one that the code uses together with the field.
+    const candidates = globals.filter((global) => name.test(global));
+    const isUsedAsRole = (global: string): boolean =>
+      files.some(({ code }) => new RegExp(`\\b${role.name}\\s*(?:[=!]?=|:)\\s*${global}\\b`).test(code));
+    const constant = candidates.find(isUsedAsRole) ?? candidates.find((global) => !/^d[A-Z]/.test(global));
     if (constant === undefined) {
       const literal = new RegExp(`\\.${role.name}\\s*=\\s*("${word}"|"${word[0]}")`, 'i');
       const value = files.map(({ text }) => literal.exec(text)?.[1]).find((found) => found !== undefined);

@@ -207,6 +207,7 @@ describe('bugs', () => {
           .replicate(0, 1)
           .replicate(0, 1, { change: { log: [1, 1] } }),
     ],
+    ['adoptHigherTerms: S0 adopted term 2 without stepping down', () => clusterWithEntry().set(0, { term: 2 })],
     ['applyInOrder: S0 applied entry 2 before entry 1', () => new ScriptedCluster().apply(0, 2)],
     ['applyInOrder: S0 applied entry 1 twice', () => new ScriptedCluster().apply(0, 1).apply(0, 1)],
     [
@@ -214,6 +215,17 @@ describe('bugs', () => {
       () => new ScriptedCluster().apply(0, 1, 'x').apply(1, 1, 'y'),
     ],
   ])('%s', async (finding, script) => expect(await findingsOf(script())).toContain(finding));
+
+  test('a stale leader that takes entries from a later term is blamed, and the new leader is not', async () => {
+    const cluster = new ScriptedCluster()
+      .elect(0, 1, [1])
+      .elect(1, 2, [2])
+      .set(1, { log: [2] })
+      .replicate(1, 2, { afterward: { commitIndex: 1 } });
+    expect(await findingsOf(cluster.replicate(1, 0, { change: { log: [2], commitIndex: 1 } }))).toEqual([
+      'adoptHigherTerms: S0 accepted AppendEntries from term 2, but stayed in term 1',
+    ]);
+  });
 
   test('an outdated snapshot is a violation if the tester says that it took it', async () => {
     const cluster = new ScriptedCluster()

@@ -1,4 +1,5 @@
 /** Checks that a leader has a majority for its election and for each commit. */
+import type { Term } from '../../../raft/core/types.ts';
 import { formatList, pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
@@ -80,14 +81,17 @@ export function checkElectionMajority(context: RpcContext): void {
           .map(({ to }) => to),
       ]).size;
       if (voteCount >= majority) continue;
+      const before = context.states.before(server, position);
+      if (before?.role === 'leader') {
+        reportMissedStepDown(context, before, position, term);
+        continue;
+      }
       const candidacy = candidates.find(term, server);
       const oldVote = requests
         .filter((rpc) => rpc.from === server && rpc.term! < term && isVote(rpc))
         .toSorted((a, b) => a.returnedAt! - b.returnedAt!)
         .at(-1);
-      const countsOldVote =
-        oldVote !== undefined &&
-        oldVote.returnedAt! > (candidacy ?? context.states.before(server, position)?.position ?? 0);
+      const countsOldVote = oldVote !== undefined && oldVote.returnedAt! > (candidacy ?? before?.position ?? 0);
       const votes = `${pluralize(voteCount, 'vote', 'votes')} of ${run.servers.length}`;
       const win = cite(position, `is leader in term ${term}, with ${votes} from that term`, ['term', 'role']);
       const base = { isProven: true, servers: [server], term };
@@ -116,4 +120,24 @@ export function checkElectionMajority(context: RpcContext): void {
       });
     }
   }
+}
+
+function reportMissedStepDown(
+  { nameOf, cite, report }: RpcContext,
+  before: ServerState,
+  position: number,
+  term: Term,
+): void {
+  report({
+    check: 'adoptHigherTerms',
+    isProven: true,
+    headline: `${nameOf(before.server)} adopted term ${term} without stepping down`,
+    servers: [before.server],
+    term,
+    evidence: [
+      cite(before.position, `is leader in term ${before.term}`, ['term', 'role']),
+      cite(position, `is still leader in term ${term}`, ['term', 'role']),
+    ],
+    advice: 'Become a follower wherever you set currentTerm to a higher term, before you unlock the mutex or return.',
+  });
 }

@@ -9,6 +9,7 @@ export function checkRequestHandlers(context: RpcContext): void {
   for (const rpc of context.rpcs) {
     if (rpc.kind === 'other' || rpc.term === undefined) continue;
     if (rpc.kind !== 'RequestVote') checkSenderIsLeader(context, rpc);
+    if (rpc.kind !== 'RequestVote' && rpc.repliedAt !== null) checkTermIsAdopted(context, rpc);
     if (rpc.isAccepted !== true || rpc.kind === 'InstallSnapshot') continue;
     const states = statesWhileHandling(context, rpc);
     if (states.length === 0 || states[0]!.position >= rpc.receivedAt!) continue;
@@ -46,6 +47,25 @@ function checkSenderIsLeader(
     servers: [from],
     term,
     evidence: [cite(state.position, `is a ${state.role} in term ${term}`, ['term', 'role']), citeRequest(rpc)],
+  });
+}
+
+function checkTermIsAdopted(context: RpcContext, rpc: ObservedRpc): void {
+  const { nameOf, cite, citeRequest, report } = context;
+  const states = statesWhileHandling(context, rpc);
+  const last = states.at(-1);
+  if (last?.rpc !== rpc || states.length < 2 || last.log === states[0]!.log || last.term! >= rpc.term!) return;
+  report({
+    check: 'adoptHigherTerms',
+    isProven: true,
+    headline: `${nameOf(rpc.to)} accepted ${rpc.kind} from term ${rpc.term}, but stayed in term ${last.term}`,
+    servers: [rpc.to],
+    term: rpc.term!,
+    evidence: [
+      citeRequest(rpc),
+      cite(last.position, `changes its log, and is still in term ${last.term}`, ['term', 'role']),
+    ],
+    advice: `In the ${rpc.kind} handler, adopt a higher term and become a follower before anything else.`,
   });
 }
 

@@ -1,16 +1,21 @@
 /** Converts an implementation's indexes to the paper's, in which the first entry has index 1 and 0 means none. */
 import type { Index } from '../../../raft/core/types.ts';
 import type { ObservedLog } from '../../observation.ts';
+import type { EntryRun } from '../../observed-rpc.ts';
 import type { Cluster, Mutable } from './cluster-builder.ts';
 
 /** Logs and applied entries need no conversion, unless there is a snapshot: both count from 1 in every lab. */
 export function convertIndexes(clusters: readonly Cluster[]): void {
-  const startsAtZero = clusters.some(({ rpcs }) =>
-    rpcs.some(({ logIndex, entries }) => logIndex === -1 && (entries?.[0]?.term ?? 0) > 0),
-  );
+  // A later request can have a prevLogIndex of -1 because of a bug in backtracking.
+  const firstWithEntries = clusters.flatMap(
+    ({ rpcs }) => rpcs.find(({ entries }) => (entries?.[0]?.term ?? 0) > 0) ?? [],
+  )[0];
+  const startsAtZero = firstWithEntries?.logIndex === -1;
   const convert = (index: Index): Index => Math.max(0, startsAtZero ? index + 1 : index);
   for (const { observations, rpcs } of clusters) {
     for (const rpc of rpcs) {
+      if (!startsAtZero && rpc.logIndex === -1 && rpc.entries !== undefined)
+        rpc.entries = withoutPlaceholder(rpc.entries);
       if (rpc.logIndex !== undefined) rpc.logIndex = convert(rpc.logIndex);
       if (rpc.leaderCommit !== undefined) rpc.leaderCommit = convert(rpc.leaderCommit);
     }
@@ -23,6 +28,10 @@ export function convertIndexes(clusters: readonly Cluster[]): void {
     if (startsAtZero) shiftSnapshots(observations);
   }
 }
+
+/** A request that starts before index 0 carries the placeholder as its first entry. */
+const withoutPlaceholder = ([first, ...rest]: readonly EntryRun[]): EntryRun[] =>
+  first === undefined || first.count === 1 ? rest : [{ ...first, count: first.count - 1 }, ...rest];
 
 function shiftSnapshots(observations: Cluster['observations']): void {
   const compactedLogs = new Set<Mutable<ObservedLog>>();

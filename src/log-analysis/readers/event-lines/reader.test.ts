@@ -89,6 +89,14 @@ test('shows indexes that start at 0 one higher', async () => {
   expect(run.rpcs!.at(-1)).toMatchObject({ logIndex: 0, leaderCommit: 1 });
 });
 
+test('keeps indexes that start at 1, even if a later request starts with the placeholder', async () => {
+  const cluster = clusterWithEntry()
+    .replicate(0, 1)
+    .replicate(0, 2, { args: { prevLogIndex: -1, entries: [0, 1] } });
+  const { run } = await cluster.analyze();
+  expect(run.rpcs!.slice(-2)).toMatchObject([0, 1].map(() => ({ logIndex: 0, entries: [{ term: 1, count: 1 }] })));
+});
+
 test.each([
   [{ server: 7, event: 'crash' }, 'not in the "cluster" event'],
   [{ server: 0, event: 'jump' }, 'no known "event"'],

@@ -46,18 +46,24 @@ func (s *Server) sample() (state State, panicValue interface{}) {
 	return s.scratch, nil
 }
 
+// Once this is known, an entry that repeats the snapshot's last command is not taken for a placeholder. The tester
+// submits a command again if it isn't committed in time.
+var compactsWithoutPlaceholder bool
+
 // withoutPlaceholder recognizes a placeholder by its term, by its missing command, or as the snapshot's own entry.
 func (s State) withoutPlaceholder(applied map[int]interface{}) State {
 	if s.SnapshotIndex <= 0 {
 		s.SnapshotIndex, s.SnapshotTerm = 0, 0
 	}
 	if !s.MayHavePlaceholder || len(s.terms) == 0 {
+		compactsWithoutPlaceholder = compactsWithoutPlaceholder || s.SnapshotIndex > 0
 		return s
 	}
 	term, command := s.terms[0], s.commands[0]
 	hasSnapshotTerm := s.SnapshotIndex > 0 && (s.SnapshotTerm <= 0 || s.SnapshotTerm == term)
-	isSnapshotEntry := s.SnapshotIndex > 0 && isSame(command, applied[s.SnapshotIndex])
+	isSnapshotEntry := s.SnapshotIndex > 0 && !compactsWithoutPlaceholder && isSame(command, applied[s.SnapshotIndex])
 	if term > 0 && !isSnapshotEntry && !(hasSnapshotTerm && command == nil) {
+		compactsWithoutPlaceholder = compactsWithoutPlaceholder || s.SnapshotIndex > 0
 		return s
 	}
 	if hasSnapshotTerm {
