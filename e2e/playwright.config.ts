@@ -11,7 +11,6 @@ if (process.env['TEST_WORKER_INDEX'] === undefined) {
 }
 const port = process.env['RAFTARIUM_PORT'];
 const baseURL = `http://127.0.0.1:${port}`;
-const vite = 'node node_modules/vite/bin/vite.js';
 
 export default defineConfig({
   outputDir: '../test-results',
@@ -37,11 +36,5 @@ export default defineConfig({
     { name: 'cross-browser', testDir: 'cross-browser' },
   ],
   // The tests run against the production build, with its Content Security Policy.
-  webServer: {
-    command: `${vite} build --logLevel warn && ${vite} preview --host 127.0.0.1 --port ${port} --strictPort`,
-    cwd: '..',
-    url: baseURL,
-    timeout: 300_000,
-    reuseExistingServer: false,
-  },
+  globalSetup: './support/serve-build.ts',
 });

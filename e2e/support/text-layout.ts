@@ -25,6 +25,21 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
   for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
   for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
 
+  /** Thousands of texts share the same few ancestors. */
+  function remember<Result>(compute: (element: Element) => Result): (element: Element) => Result {
+    const results = new Map<Element, Result>();
+    return (element) => {
+      if (!results.has(element)) results.set(element, compute(element));
+      return results.get(element)!;
+    };
+  }
+  const boxOf = remember((element) => element.getBoundingClientRect());
+  const layoutOf = remember((element) => {
+    const { overflowX, overflowY, position, display, clipPath, transform } = getComputedStyle(element);
+    const [scrollsByScript, isOverlay] = [element.matches('[data-scrolls]'), element.matches(OVERLAYS)];
+    return { overflowX, overflowY, position, display, clipPath, transform, scrollsByScript, isOverlay };
+  });
+
   const problems = new Set<string>();
   const exceedsWidth = (box: Box, limit: Box) =>
     box.left < limit.left - TOLERANCE || box.right > limit.right + TOLERANCE;
@@ -54,11 +69,10 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
       box = { left, right, top, bottom };
     };
     for (let ancestor: Element | null = element; ancestor; ancestor = ancestor.parentElement) {
-      const { overflowX, overflowY, position, display } = getComputedStyle(ancestor);
-      if (ancestor.matches('[data-scrolls]')) [scrollsX, scrollsY] = [true, true];
-      if (position === 'sticky' || ancestor.matches(OVERLAYS)) layer ??= ancestor;
-      if (display !== 'contents' && display !== 'inline')
-        clipTo(ancestor.getBoundingClientRect(), overflowX, overflowY);
+      const { overflowX, overflowY, position, display, scrollsByScript, isOverlay } = layoutOf(ancestor);
+      if (scrollsByScript) [scrollsX, scrollsY] = [true, true];
+      if (position === 'sticky' || isOverlay) layer ??= ancestor;
+      if (display !== 'contents' && display !== 'inline') clipTo(boxOf(ancestor), overflowX, overflowY);
       if (position === 'fixed') break;
     }
     clipTo({ left: 0, right: innerWidth, top: 0, bottom: innerHeight }, 'hidden', 'hidden');
@@ -68,20 +82,19 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
   /** Whether the element is hidden, or exists only for screen readers. */
   function isHidden(element: Element): boolean {
     let rendered = element;
-    while (getComputedStyle(rendered).display === 'contents') rendered = rendered.parentElement!;
+    while (layoutOf(rendered).display === 'contents') rendered = rendered.parentElement!;
     if (!rendered.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return true;
     for (let ancestor: Element | null = element; ancestor; ancestor = ancestor.parentElement)
-      if (getComputedStyle(ancestor).clipPath === 'inset(50%)') return true;
+      if (layoutOf(ancestor).clipPath === 'inset(50%)') return true;
     return false;
   }
 
   /** Returns the factor by which transforms enlarge the element on the screen. */
-  function scaleOf(element: Element | null): number {
-    if (element === null) return 1;
+  const scaleOf: (element: Element) => number = remember((element) => {
     const isSvg = element instanceof SVGGraphicsElement;
-    const { a, b } = isSvg ? element.getScreenCTM()! : new DOMMatrix(getComputedStyle(element).transform);
-    return Math.hypot(a, b) * (isSvg ? 1 : scaleOf(element.parentElement));
-  }
+    const { a, b } = isSvg ? element.getScreenCTM()! : new DOMMatrix(layoutOf(element).transform);
+    return Math.hypot(a, b) * (isSvg || element.parentElement === null ? 1 : scaleOf(element.parentElement));
+  });
 
   const lines: { name: string; node: Node; box: Box; layer: Element | null }[] = [];
   const root = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.body;
@@ -107,9 +120,12 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
     }
   }
   lines.forEach((line, i) => {
-    for (const other of lines.slice(i + 1))
+    for (let j = i + 1; j < lines.length; j++) {
+      const other = lines[j]!;
+      if (other.box.top >= line.box.bottom || other.box.bottom <= line.box.top) continue;
       if (line.node !== other.node && line.layer === other.layer && !isEmpty(intersect(line.box, other.box)))
         problems.add(`${line.name} overlaps ${other.name}`);
+    }
   });
   return [...problems];
 }

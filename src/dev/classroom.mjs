@@ -3,12 +3,11 @@
 import { pathToFileURL } from 'node:url';
 import { errorLine } from '../cli/escape-controls.mjs';
 import { readInstructorKey, readListenOptions } from '../cli/server/listen-options.mjs';
-import { modifiedTime, newestSourceTime } from './build/source-times.mjs';
+import { modifiedTime, newestSourceTime, SITE_SOURCES } from './build/source-times.mjs';
 import { installMissingPackages, repositoryRoot } from './setup/install.mjs';
 
 const root = `${repositoryRoot}/node_modules/.cache/raftarium-classroom`;
 const folder = `${root}/package/dist`;
-const SOURCES = ['src', 'public', 'docs', 'README.md', 'package.json', 'index.html', 'vite.config.ts'];
 
 /** @param {readonly string[]} args the web server's options */
 export async function serveClassroom(args) {
@@ -20,7 +19,7 @@ export async function serveClassroom(args) {
     console.error(errorLine(error));
     process.exit(2);
   }
-  if (newestSourceTime(SOURCES) > modifiedTime(`${folder}/page/sw.js`)) {
+  if (newestSourceTime(SITE_SOURCES) > modifiedTime(`${folder}/page/sw.js`)) {
     installMissingPackages();
     console.log('Building Raftarium. The next start will be faster.\n');
     const { buildPackage } = await import('./package/build.mjs');

@@ -2,6 +2,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import { repositoryRoot } from '../setup/install.mjs';
 
+export const SITE_SOURCES = ['src', 'public', 'docs', 'README.md', 'package.json', 'index.html', 'vite.config.ts'];
+
 /**
  * Returns the time of the last change to the dependencies, or to a file other than a test in the given paths.
  * @param {readonly string[]} paths files and folders, relative to the repository
