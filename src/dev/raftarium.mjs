@@ -1,6 +1,7 @@
 // `npm run raftarium -- <command>` runs the CLI from a checkout. It rebuilds the bundle first if a source file has
 // changed.
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { isAbsolute, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { asksForServer } from '../cli/server/listen-options.mjs';
 import { modifiedTime, newestSourceTime } from './build/source-times.mjs';
@@ -30,8 +31,15 @@ const args = process.argv.slice(2);
 if (asksForServer(args) && args.includes('--classroom')) await serveClassroom(args);
 else {
   if (newestSourceTime([...layers, 'src/dev/raftarium.mjs']) > modifiedTime(bundle)) await rebuild();
-  process.env['RAFTARIUM_COMMAND'] = 'npm run raftarium --';
+  process.env['RAFTARIUM_COMMAND'] = commandOfClone();
   await import(pathToFileURL(bundle).href);
+}
+
+/** A course lab is recorded from its own folder, where npm needs the path of the clone. */
+function commandOfClone() {
+  const path = relative(repositoryRoot, process.env['INIT_CWD'] ?? repositoryRoot);
+  const isOutside = path.startsWith('..') || isAbsolute(path);
+  return `npm ${isOutside ? `--prefix "${repositoryRoot}" ` : ''}run raftarium --`;
 }
 
 /** Builds into a temporary folder and then renames the file, because another process may be reading the old bundle. */
