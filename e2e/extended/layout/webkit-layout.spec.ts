@@ -18,11 +18,14 @@ test('the footer of a lesson does not reach into the padding of the scrolling el
   await page.goto('./#lesson/an-ordered-log');
   // `data-leads` marks the footer, which holds the navigation buttons.
   const footer = page.getByRole('complementary', { name: 'Lesson' }).locator('[data-leads]');
-  const overlap = await footer.evaluate((element) => {
-    let scroller = element;
-    while (getComputedStyle(scroller).overflowY !== 'auto') scroller = scroller.parentElement!;
-    const padding = Number.parseFloat(getComputedStyle(scroller).paddingRight);
-    return element.getBoundingClientRect().right - (scroller.getBoundingClientRect().right - padding);
-  });
-  expect(overlap).toBeLessThanOrEqual(0);
+  // While the lesson loads, the footer may not be inside the scrolling element yet.
+  await expect(async () => {
+    const overlap = await footer.evaluate((element) => {
+      let scroller = element;
+      while (getComputedStyle(scroller).overflowY !== 'auto') scroller = scroller.parentElement!;
+      const padding = Number.parseFloat(getComputedStyle(scroller).paddingRight);
+      return element.getBoundingClientRect().right - (scroller.getBoundingClientRect().right - padding);
+    });
+    expect(overlap).toBeLessThanOrEqual(0);
+  }).toPass({ timeout: 15_000 });
 });

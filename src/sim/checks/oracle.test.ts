@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
 import {
@@ -45,14 +46,27 @@ const MEMBERSHIP_COMMANDS = [
   'timeout',
 ];
 
+/** Vitest's matchers are too slow to run after every event, so they only report a difference. */
+function expectEqual(actual: unknown, expected: unknown): void {
+  if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
+}
+
+const entryTexts = new WeakMap<object, string>();
+const textOf = (entry: object): string =>
+  entryTexts.get(entry) ?? entryTexts.set(entry, JSON.stringify(entry)).get(entry)!;
+
 /** Also asserts that the committed entries of each log form a prefix of it. */
 function expectSameCommittedEntries(world: World, naiveEntries: ReadonlySet<string>): void {
   const logs = world.nodes.map(({ server: { persistent } }) => persistent.log.entries.slice(0, persistent.log.length));
   const flags = logs.map((log) => log.map((entry) => Number(isCommitted(world, entry))).join(''));
-  expect(flags).toEqual(
-    logs.map((log) => log.map((entry) => Number(naiveEntries.has(JSON.stringify(entry)))).join('')),
+  expectEqual(
+    flags,
+    logs.map((log) => log.map((entry) => Number(naiveEntries.has(textOf(entry)))).join('')),
   );
-  expect(flags.join()).not.toContain('01');
+  expectEqual(
+    flags.filter((flag) => flag.includes('01')),
+    [],
+  );
 }
 
 /**
@@ -96,7 +110,7 @@ function compareWithOracle(
     const reportedViolations = toArray(world.violations).map(
       ({ check, event, index, term, servers }) => `${event} ${check} ${index} ${term} ${servers.join()}`,
     );
-    expect(reportedViolations.sort()).toEqual(oracle.violations.slice(0, 200).sort());
+    expectEqual(reportedViolations.sort(), oracle.violations.slice(0, 200).sort());
     if (logMatchingFailed()) return;
     const committedRecords = toArray(world.ghostState!.committedRecords).map(
       ({ entry, commitTerm, isOnlyTreatedAsCommitted }) => ({
@@ -105,7 +119,7 @@ function compareWithOracle(
         isOnlyTreatedAsCommitted,
       }),
     );
-    expect(committedRecords).toEqual(oracle.committedRecords);
+    expectEqual(committedRecords, oracle.committedRecords);
     expectSameCommittedEntries(world, oracle.committedEntries);
   };
   if (hasTwoCandidates) {

@@ -29,15 +29,13 @@ import { predicateFor } from './predicates/index.ts';
 
 /**
  * Replays random runs, half of them with a disabled rule, and calls `onEvent` for each event until `isEnough` returns
- * true.
+ * true. Asserts that `onEvent` leaves each world unchanged.
  */
 function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
   for (let seed = 1; seed <= 300 && !isEnough(); seed++) {
     const overrides = seed % 2 === 0 ? { extraDisabledRules: ['votesForAnyLog'] as const } : {};
-    const world =
-      seed % 3 === 0
-        ? createWorld(randomClientHistory(seed / 3).end.run)
-        : createWorld(simulateFaultRun(seed, overrides).run, overrides);
+    const run = seed % 3 === 0 ? randomClientHistory(seed / 3).end.run : simulateFaultRun(seed, overrides).run;
+    const [world, undisturbed] = [0, 1].map(() => createWorld(run, seed % 3 === 0 ? {} : overrides)) as [World, World];
     const lastCommandTime = world.run.commands.at(-1)!.at;
     for (
       let event = processNextEvent(world);
@@ -46,6 +44,8 @@ function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEn
     ) {
       onEvent(world, event);
     }
+    while (undisturbed.events < world.events) processNextEvent(undisturbed);
+    expect(stateHash(world)).toBe(stateHash(undisturbed));
   }
 }
 
@@ -78,13 +78,11 @@ test(
     expect(unmetConditions.size).toBeGreaterThan(CONDITIONS.length);
     replayRandomRuns(
       (world, event) => {
-        const before = stateHash(world);
         for (const [key, { definition, args }] of unmetConditions) {
           const holds = predicateFor(definition.id)(world, event, args);
-          expect(predicateFor(definition.id)(world, event, args)).toBe(holds);
+          if (predicateFor(definition.id)(world, event, args) !== holds) expect.fail(`${key} is not repeatable`);
           if (holds) unmetConditions.delete(key);
         }
-        expect(stateHash(world)).toBe(before);
       },
       () => unmetConditions.size === 0,
     );
