@@ -192,3 +192,9 @@ test('shows the request that was being handled at a panic', async () => {
     { headline: 'The test possibly panicked while S1 was handling AppendEntries' },
   ]);
 });
+
+test('of two servers that have stopped responding, shows the one whose reason is known', async () => {
+  const cluster = clusterWithEntry();
+  cluster.print({ server: 1, event: 'receive', rpc: cluster.send(0, 1, 'AppendEntries', {}) }).wait(3000);
+  expect(await stallOf(cluster.print({ server: 2, event: 'blocked', text: 'It waits.' }))).toMatch(/^S2 .* It waits/);
+});

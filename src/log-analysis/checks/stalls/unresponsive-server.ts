@@ -5,7 +5,8 @@ const ADVICE =
   'Unlock the mutex on every path, and before you send on applyCh, wait for an RPC or sleep. Don’t call a method that locks it while you hold it.';
 
 export function findUnresponsiveServer(ending: Ending): Stall | undefined {
-  return ending.running.map((server) => checkServer(ending, server)).find((stall) => stall !== undefined);
+  const stalls = ending.running.flatMap((server) => checkServer(ending, server) ?? []);
+  return stalls.find(({ reason }) => reason !== null) ?? stalls[0];
 }
 
 function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, server: ServerKey): Stall | undefined {
