@@ -15,8 +15,7 @@ const baseURL = `http://127.0.0.1:${port}`;
 export default defineConfig({
   outputDir: '../test-results',
   fullyParallel: true,
-  // Tests spend part of their time waiting for animations and timers, and the extra worker uses that time.
-  workers: availableParallelism() + 1,
+  workers: availableParallelism(),
   forbidOnly: Boolean(process.env['CI']),
   // In CI, a flaky test doesn't block a change. The report lists it, and it still needs fixing.
   retries: process.env['CI'] ? 1 : 0,
