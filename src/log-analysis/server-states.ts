@@ -1,4 +1,5 @@
 /** Looks up a server's state at a position in a run whose observations are in the order in which they happened. */
+import { addToGroup } from '../linearizability/collections.ts';
 import { countWhile } from '../sim/util/binary-search.ts';
 import type { Observation, ServerKey } from './observation.ts';
 
@@ -19,10 +20,18 @@ export class ServerStates {
     observations.forEach(
       ({ server, role, term, votedFor, commitIndex, log, nextIndex, matchIndex, rpc, event }, position) => {
         if (role === undefined && event?.type !== 'start') return;
-        if (!this.#states.has(server)) this.#states.set(server, []);
-        this.#states
-          .get(server)!
-          .push({ position, server, role, term, votedFor, commitIndex, log, nextIndex, matchIndex, rpc });
+        addToGroup(this.#states, server, {
+          position,
+          server,
+          role,
+          term,
+          votedFor,
+          commitIndex,
+          log,
+          nextIndex,
+          matchIndex,
+          rpc,
+        });
       },
     );
   }

@@ -1,6 +1,6 @@
 /** Checks that a leader has a majority for its election and for each commit. */
 import type { Term } from '../../../raft/core/types.ts';
-import { formatList, pluralize } from '../../../sim/util/english.ts';
+import { formatList, plural, pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
@@ -10,14 +10,15 @@ import { hasEntry, type RpcContext } from './rpc-context.ts';
 const hasReturnedBy = ({ returnedAt }: ObservedRpc, position: number): boolean =>
   returnedAt !== null && returnedAt <= position;
 
-/**
- * Visits each state in which a leader has advanced commitIndex. `holders` are the leader and the servers that have the
- * entry, or that have told the leader so.
- */
-export function forEachCommit(
-  context: RpcContext,
-  visit: (leader: ServerState, holders: readonly ServerKey[]) => void,
-): void {
+/** A state in which a leader has advanced commitIndex. */
+export interface Commit {
+  readonly leader: ServerState;
+  /** The leader, and the servers that have the entry or have told the leader so. */
+  readonly holders: readonly ServerKey[];
+}
+
+export function findCommits(context: RpcContext): Commit[] {
+  const commits: Commit[] = [];
   const { run, rpcs, states } = context;
   const replies = rpcs
     .filter(({ kind, isAccepted, returnedAt }) => kind !== 'RequestVote' && isAccepted !== false && returnedAt !== null)
@@ -40,18 +41,17 @@ export function forEachCommit(
       if (ownLog !== undefined && hasEntry(ownLog, commitIndex, termIn(log, commitIndex))) return true;
       return (acknowledged.get(`${term} ${server} ${key}`) ?? 0) >= commitIndex;
     });
-    visit(
-      after,
-      holders.map(({ key }) => key),
-    );
+    commits.push({ leader: after, holders: holders.map(({ key }) => key) });
   });
+  return commits;
 }
 
-export function checkCommitMajority(context: RpcContext): void {
+export function checkCommitMajority(context: RpcContext, commits: readonly Commit[]): void {
   const { run, majority, nameOf, cite, report } = context;
-  forEachCommit(context, ({ server, term = 0, commitIndex, position }, holders) => {
-    if (holders.length >= majority) return;
-    const who = `only ${formatList(holders.map(nameOf), 'and')} ${holders.length === 1 ? 'has' : 'have'} the entry`;
+  for (const { leader, holders } of commits) {
+    if (holders.length >= majority) continue;
+    const { server, term = 0, commitIndex, position } = leader;
+    const who = `only ${formatList(holders.map(nameOf), 'and')} ${plural(holders.length, 'has', 'have')} the entry`;
     report({
       check: 'commitNeedsMajority',
       isProven: true,
@@ -62,7 +62,7 @@ export function checkCommitMajority(context: RpcContext): void {
         cite(position, `is leader and advances commitIndex to ${commitIndex}, but ${who}`, ['role', 'commitIndex']),
       ],
     });
-  });
+  }
 }
 
 export function checkElectionMajority(context: RpcContext): void {

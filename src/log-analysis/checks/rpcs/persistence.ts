@@ -7,7 +7,7 @@ import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '.
 import type { ServerState } from '../../server-states.ts';
 import { entryPhrase, firstLostIndex } from '../log-comparison.ts';
 import type { Evidence } from '../types.ts';
-import { forEachCommit } from './majorities.ts';
+import type { Commit } from './majorities.ts';
 import { hasEntry, type RpcContext, statesWhileHandling } from './rpc-context.ts';
 
 interface Save {
@@ -22,7 +22,7 @@ type SaveFinder = (server: ServerKey, start: number, end: number) => readonly Sa
 /** A leader may save just after it has unlocked its mutex. This is in milliseconds. */
 const SAVE_DELAY = 20;
 
-export function checkPersistence(context: RpcContext): void {
+export function checkPersistence(context: RpcContext, commits: readonly Commit[]): void {
   const savesByServer = new Map(context.run.servers.map(({ key }): [ServerKey, Save[]] => [key, []]));
   context.forEachLine(({ server, event }, position) => {
     if (event?.type === 'save') savesByServer.get(server)!.push({ position, state: event.state });
@@ -37,7 +37,7 @@ export function checkPersistence(context: RpcContext): void {
   if ([...savesByServer.values()].every((saves) => saves.length === 0)) return;
   for (const rpc of context.rpcs)
     if (rpc.isAccepted === true) checkReply(context, rpc, findSaves(rpc.to, rpc.receivedAt!, rpc.repliedAt!));
-  checkCommits(context, findSaves);
+  for (const commit of commits) checkCommit(context, commit, findSaves);
 }
 
 /** Whether the saved log had the entry that `log` has at the index. */
@@ -108,29 +108,27 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
 }
 
 /** A leader may send an entry before it has saved it, but its own copy then doesn't count. */
-function checkCommits(context: RpcContext, findSaves: SaveFinder): void {
+function checkCommit(context: RpcContext, { leader, holders }: Commit, findSaves: SaveFinder): void {
   const { majority, nameOf, cite, report, timeAt } = context;
-  forEachCommit(context, ({ server, term = 0, commitIndex = 0, log, position }, holders) => {
-    if (holders.length !== majority) return;
-    let end = position;
-    while (end < context.run.observations.length && timeAt(end) <= timeAt(position) + SAVE_DELAY) end++;
-    if (findSaves(server, position, end).some((save) => containsEntry(context, server, save, log!, commitIndex)))
-      return;
-    report({
-      check: 'persistBeforeReply',
-      isProven: true,
-      headline: `${nameOf(server)} counted its own copy of entry ${commitIndex} toward a majority without saving it`,
-      servers: [server],
-      term,
-      evidence: [
-        ...citeSave(context, findSaves(server, position, position)[0], 'log'),
-        cite(position, `is leader and advances commitIndex to ${entryPhrase(log!, commitIndex)}`, [
-          'role',
-          'commitIndex',
-        ]),
-      ],
-      advice: 'Call persist() in Start(), after you append the entry.',
-    });
+  const { server, term = 0, commitIndex = 0, log, position } = leader;
+  if (holders.length !== majority) return;
+  let end = position;
+  while (end < context.run.observations.length && timeAt(end) <= timeAt(position) + SAVE_DELAY) end++;
+  if (findSaves(server, position, end).some((save) => containsEntry(context, server, save, log!, commitIndex))) return;
+  report({
+    check: 'persistBeforeReply',
+    isProven: true,
+    headline: `${nameOf(server)} counted its own copy of entry ${commitIndex} toward a majority without saving it`,
+    servers: [server],
+    term,
+    evidence: [
+      ...citeSave(context, findSaves(server, position, position)[0], 'log'),
+      cite(position, `is leader and advances commitIndex to ${entryPhrase(log!, commitIndex)}`, [
+        'role',
+        'commitIndex',
+      ]),
+    ],
+    advice: 'Call persist() in Start(), after you append the entry.',
   });
 }
 

@@ -1,4 +1,6 @@
 /** What the checks of a run with RPCs get in addition. Its lines are in the order in which things happened. */
+import { addToGroup } from '../../../linearizability/collections.ts';
+import { majorityOf } from '../../../raft/core/configuration.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { pluralize } from '../../../sim/util/english.ts';
 import type { ObservedLog, ServerKey } from '../../observation.ts';
@@ -24,16 +26,12 @@ export function createRpcContext(context: CheckContext, rpcs: readonly ObservedR
   const { run, nameOf, cite } = context;
   const states = new ServerStates(run.observations);
   const rpcsBySenderAndTerm = new Map<string, ObservedRpc[]>();
-  for (const rpc of rpcs) {
-    const key = `${rpc.term} ${rpc.from}`;
-    if (!rpcsBySenderAndTerm.has(key)) rpcsBySenderAndTerm.set(key, []);
-    rpcsBySenderAndTerm.get(key)!.push(rpc);
-  }
+  for (const rpc of rpcs) addToGroup(rpcsBySenderAndTerm, `${rpc.term} ${rpc.from}`, rpc);
   return {
     ...context,
     rpcs,
     states,
-    majority: Math.floor(run.servers.length / 2) + 1,
+    majority: majorityOf(run.servers),
     sentIn: (server, term) => rpcsBySenderAndTerm.get(`${term} ${server}`) ?? [],
     forEachChange(visit) {
       context.forEachLine((after, position) => {

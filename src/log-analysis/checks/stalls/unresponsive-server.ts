@@ -10,12 +10,11 @@ export function findUnresponsiveServer(ending: Ending): Stall | undefined {
 }
 
 function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, server: ServerKey): Stall | undefined {
-  const lastActivity = run.observations.findLastIndex(
-    ({ server: other, role, event }) =>
-      other === server &&
-      (role !== undefined ||
-        event?.type === 'start' ||
-        (event?.type === 'messages' && event.sent[0]?.type.endsWith(' reply'))),
+  const lastActivity = rpcs.reduce(
+    (last, { to, repliedAt }) => (to === server ? Math.max(last, repliedAt ?? last) : last),
+    run.observations.findLastIndex(
+      ({ server: other, role, event }) => other === server && (role !== undefined || event?.type === 'start'),
+    ),
   );
   const blocked = run.observations.findLastIndex(
     ({ server: other, event }) => other === server && event?.type === 'blocked',

@@ -12,8 +12,8 @@ import type {
 import { endOf } from '../../observed-log.ts';
 import type { ObservedRpc } from '../../observed-rpc.ts';
 import { createServerLabeler } from '../../server-label.ts';
-
-export type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
+import { LOSS_TEXT } from '../loss-text.ts';
+import type { Mutable } from '../mutable.ts';
 
 /** What every line has. */
 export type LineSource = Pick<Observation, 'file' | 'line' | 'time' | 'server'>;
@@ -168,8 +168,7 @@ export class ClusterBuilder {
   lose(rpcId: RpcId): boolean {
     const call = this.#callsById.get(rpcId);
     const message = call?.stages.receivedAt === undefined ? call?.request : call.reply;
-    if (message !== undefined)
-      message.loss ??= this.#findObstacle(message.from, message.to) ?? 'dropped by the network';
+    if (message !== undefined) message.loss ??= this.#findObstacle(message.from, message.to) ?? LOSS_TEXT.loss;
     return call !== undefined;
   }
 
@@ -203,9 +202,9 @@ export class ClusterBuilder {
   }
 
   #findObstacle(from: ServerKey, to: ServerKey): string | undefined {
-    if (!this.#lines.get(to)!.isRunning) return 'the receiver was down';
+    if (!this.#lines.get(to)!.isRunning) return LOSS_TEXT.down;
     const areSeparated = this.#sides.some((side) => side.includes(from) !== side.includes(to));
-    return areSeparated ? 'blocked by a partition' : undefined;
+    return areSeparated ? LOSS_TEXT.cut : undefined;
   }
 }
 

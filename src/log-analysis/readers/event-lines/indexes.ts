@@ -2,7 +2,8 @@
 import type { Index } from '../../../raft/core/types.ts';
 import type { ObservedLog } from '../../observation.ts';
 import type { EntryRun } from '../../observed-rpc.ts';
-import type { Cluster, Mutable } from './cluster-builder.ts';
+import type { Mutable } from '../mutable.ts';
+import type { Cluster } from './cluster-builder.ts';
 
 /** Logs and applied entries need no conversion, unless there is a snapshot: both count from 1 in every lab. */
 export function convertIndexes(clusters: readonly Cluster[]): void {

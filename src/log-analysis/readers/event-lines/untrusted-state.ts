@@ -13,21 +13,20 @@ export function removeUntrustedState(clusters: readonly Cluster[]): NonNullable<
   const isWrong = (...fields: readonly ComparedField[]): boolean =>
     disagreements.some(({ field }) => fields.includes(field));
   const hasNoState = Boolean(error) || isWrong('term', 'role');
+  const dropsVote = hasNoState || isWrong('votedFor');
+  const dropsCommitIndex = hasNoState || isWrong('commitIndex');
+  const dropsLog = hasNoState || isWrong('log');
   for (const cluster of clusters) {
     for (const observation of cluster.observations) {
       if (hasNoState)
         Object.assign(observation, { term: undefined, role: undefined, nextIndex: undefined, matchIndex: undefined });
-      if (hasNoState || isWrong('votedFor')) observation.votedFor = undefined;
-      if (hasNoState || isWrong('commitIndex')) observation.commitIndex = undefined;
-      if (hasNoState || isWrong('log')) observation.log = undefined;
+      if (dropsVote) observation.votedFor = undefined;
+      if (dropsCommitIndex) observation.commitIndex = undefined;
+      if (dropsLog) observation.log = undefined;
       const { event } = observation;
-      if (event?.type !== 'save' || event.state === undefined || !(hasNoState || isWrong('votedFor', 'log'))) continue;
+      if (event?.type !== 'save' || event.state === undefined || !(dropsVote || dropsLog)) continue;
       const { term, votedFor, logEnd } = event.state;
-      const state = {
-        term,
-        votedFor: isWrong('votedFor') ? undefined : votedFor,
-        logEnd: isWrong('log') ? undefined : logEnd,
-      };
+      const state = { term, votedFor: dropsVote ? undefined : votedFor, logEnd: dropsLog ? undefined : logEnd };
       observation.event = { type: 'save', state: hasNoState ? undefined : state };
     }
     if (cluster.observations.every(({ role }) => role === undefined)) inferRoles(cluster);

@@ -4,7 +4,7 @@ import type { LockstepInput } from '../../../formats/lockstep/protocol.ts';
 import { parseRecordingLine, type RecordedEvent } from '../../../formats/lockstep/recording.ts';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { isInteger, isRecord } from '../../../sim/util/validation.ts';
-import { LOSS_TEXT } from './observer.ts';
+import { LOSS_TEXT } from '../loss-text.ts';
 
 const ALL_SERVER_IDS = Array.from({ length: MAX_SERVER_ID }, (_, i) => i + 1);
 

@@ -2,19 +2,11 @@
 import type { LockstepInput, LockstepMessage, LockstepState } from '../../../formats/lockstep/protocol.ts';
 import type { RecordedEvent, RecordedStep } from '../../../formats/lockstep/recording.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { LossReason } from '../../../sim/state/types.ts';
 import type { Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRun } from '../../observation.ts';
-
-export const LOSS_TEXT: Readonly<Record<LossReason, string>> = {
-  loss: 'dropped by the network',
-  dropped: 'dropped by the network',
-  cut: 'blocked by a partition',
-  down: 'the receiver was down',
-};
+import { LOSS_TEXT } from '../loss-text.ts';
+import type { Mutable } from '../mutable.ts';
 
 const NOOP_TEXT = 'no-op';
-
-type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 export class RecordingObserver {
   readonly #file: number;

@@ -1,8 +1,9 @@
 import type { RoleName, Term } from '../../../raft/core/types.ts';
 import type { Observation } from '../../observation.ts';
+import type { Mutable } from '../mutable.ts';
 
 /** The observation from a state line. The reader corrects some fields after it has seen the whole input. */
-export type StateLine = { -readonly [Field in keyof Observation]: Observation[Field] } & { term: Term; role: RoleName };
+export type StateLine = Mutable<Observation> & { term: Term; role: RoleName };
 
 /** Adds a note about a line. Notes with the same text are counted as one. */
 export type AddNote = (text: string, file: number, line: number) => void;
