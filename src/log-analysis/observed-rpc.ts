@@ -40,3 +40,6 @@ export function termInRequest({ logIndex, logTerm, entries = [] }: ObservedRpc, 
   let end = logIndex;
   return entries.find(({ count }) => index <= (end += count))?.term;
 }
+
+/** Names the request in a sentence. */
+export const requestNameOf = ({ kind }: ObservedRpc): string => (kind === 'other' ? 'a request' : kind);

@@ -1,6 +1,6 @@
 /** Infers when a server resets its election timer. The timer is not recorded, but the waits before elections show it. */
 import type { ServerKey } from '../../observation.ts';
-import type { ObservedRpc } from '../../observed-rpc.ts';
+import { type ObservedRpc, requestNameOf } from '../../observed-rpc.ts';
 import type { RpcContext } from './rpc-context.ts';
 
 /** From the last reason to reset the timer until the server becomes a candidate. */
@@ -103,7 +103,7 @@ function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: r
     evidence: [
       cite(
         start,
-        `${request === null ? 'starts an election' : `accepts ${request.kind}`}, and has no reason to reset its timer afterward`,
+        `${request === null ? 'starts an election' : `replies to ${requestNameOf(request)}`}, and has no reason to reset its timer afterward`,
         [],
       ),
       cite(repliedAt!, `rejects RequestVote from ${nameOf(from)}`, []),

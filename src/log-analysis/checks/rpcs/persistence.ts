@@ -175,7 +175,7 @@ interface Loss {
 
 const findUnsavedState = (old: ServerState, { term = 0 }: ServerState): Loss | null =>
   term < (old.term ?? 0) && old.role !== 'candidate'
-    ? { field: 'term', what: 'its term, because it never saves', how: `in term ${term}` }
+    ? { field: 'term', what: 'its term, because it had never saved', how: `in term ${term}` }
     : null;
 
 function findUnrestoredState(

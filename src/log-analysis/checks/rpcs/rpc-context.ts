@@ -5,7 +5,7 @@ import type { Index, Term } from '../../../raft/core/types.ts';
 import { pluralize } from '../../../sim/util/english.ts';
 import type { ObservedLog, ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
-import { entryCountOf, type ObservedRpc } from '../../observed-rpc.ts';
+import { entryCountOf, type ObservedRpc, requestNameOf } from '../../observed-rpc.ts';
 import { type ServerState, ServerStates } from '../../server-states.ts';
 import type { CheckContext } from '../context.ts';
 import type { Evidence } from '../types.ts';
@@ -41,7 +41,11 @@ export function createRpcContext(context: CheckContext, rpcs: readonly ObservedR
     },
     timeAt: (position) => run.observations[position]!.time!,
     citeRequest: (rpc) =>
-      cite(rpc.sentAt, `sends ${rpc.kind} to ${nameOf(rpc.to)} in term ${rpc.term}${detailsOf(rpc)}`, []),
+      cite(
+        rpc.sentAt,
+        `sends ${requestNameOf(rpc)} to ${nameOf(rpc.to)}${rpc.term === undefined ? '' : ` in term ${rpc.term}`}${detailsOf(rpc)}`,
+        [],
+      ),
   };
 }
 

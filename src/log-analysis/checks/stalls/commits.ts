@@ -12,7 +12,7 @@ function checkLeader(
   ending: Ending,
   { server, term = 0, commitIndex, log, matchIndex, position }: ServerState,
 ): Stall | undefined {
-  const { majority, sentIn, timeSince, nameOf, cite } = ending;
+  const { majority, sentIn, endTime, timeAt, timeSince, nameOf, cite } = ending;
   if (log === undefined || commitIndex === undefined) return undefined;
   let index = commitIndex + 1;
   while (index <= lastIndexOf(log) && termIn(log, index) !== term) index++;
@@ -40,7 +40,7 @@ function checkLeader(
       ...replies.map(({ to, returnedAt }) =>
         cite(
           returnedAt!,
-          `learns that ${nameOf(to)} has entry ${index}, ${secondsText(timeSince(returnedAt!))} before the end`,
+          `learns that ${nameOf(to)} has entry ${index}, ${secondsText(endTime - timeAt(returnedAt!))} before the end`,
           [],
         ),
       ),

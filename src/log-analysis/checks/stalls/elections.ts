@@ -2,12 +2,12 @@
 import { formatList, pluralize } from '../../../sim/util/english.ts';
 import type { LogEnd } from '../../observation.ts';
 import { endOf } from '../../observed-log.ts';
-import type { ObservedRpc } from '../../observed-rpc.ts';
+import { type ObservedRpc, requestNameOf } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { isMoreUpToDate } from '../log-comparison.ts';
 import { type Ending, type Explanation, PATIENCE, secondsText, type Stall } from './ending.ts';
 
-/** Losing this many leaders without a fault is no accident. */
+/** A correct cluster can lose a leader or two to dropped heartbeats. */
 const MIN_LOST_LEADERS = 3;
 
 export function findMissingLeader(ending: Ending): Stall | undefined {
@@ -156,7 +156,7 @@ function explainRejections(ending: Ending, requests: readonly ObservedRpc[]): Ex
   if (outdated.length > split.length && outdated.length * 3 > reachable.length) {
     const rpc = outdated.at(-1)!;
     return {
-      reason: `In ${electionCount}, most candidates had outdated logs. The servers that could win, such as ${nameOf(rpc.to)}, rarely timed out.`,
+      reason: `In ${electionCount}, ${outdated.length} of ${pluralize(reachable.length, 'request', 'requests')} came from a candidate with a less up-to-date log than the voter’s. The servers with newer logs, such as ${nameOf(rpc.to)}, possibly time out too rarely.`,
       evidence: citeRejection(rpc, ', because its own log is more up to date'),
       advice:
         'Reset the election timer only when you grant a vote, not when you reject a request or adopt a higher term.',
@@ -217,10 +217,10 @@ export function findUnstableLeader(ending: Ending): Stall | undefined {
   ]!;
   return {
     id: 'unstableLeader',
-    headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSince(0))}, without a crash or a partition`,
+    headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSince(0))}, although no server crashed and the network did not change`,
     servers: connected,
     evidence: [
-      cite(lastContact, heard ? `receives AppendEntries from ${nameOf(leader)}` : 'becomes leader', []),
+      cite(lastContact, heard ? `receives ${requestNameOf(heard)} from ${nameOf(leader)}` : 'becomes leader', []),
       cite(timeout, `becomes a candidate ${Math.round(silence)} ms later`, ['term', 'role']),
     ],
     reason: `For example, ${nameOf(follower)} timed out ${Math.round(silence)} ms after ${heard ? 'it had last heard from the leader' : 'the election, without having heard from the leader'}.`,

@@ -44,7 +44,7 @@ test.each<[RegExp, () => ScriptedCluster]>([
       ),
   ],
   [
-    /most candidates had outdated logs. The servers that could win, such as S0, rarely timed out/,
+    /9 of 9 requests came from a candidate with a less up-to-date log than the voter’s. The servers with newer logs, such as S0, possibly time out too rarely/,
     () =>
       repeat(clusterWithEntry(), (cluster, round) =>
         cluster
@@ -197,4 +197,12 @@ test('of two servers that have stopped responding, shows the one whose reason is
   const cluster = clusterWithEntry();
   cluster.print({ server: 1, event: 'receive', rpc: cluster.send(0, 1, 'AppendEntries', {}) }).wait(3000);
   expect(await stallOf(cluster.print({ server: 2, event: 'blocked', text: 'It waits.' }))).toMatch(/^S2 .* It waits/);
+});
+
+test('calls an RPC that Figure 2 doesn’t have a request', async () => {
+  const cluster = clusterWithEntry();
+  cluster.print({ server: 1, event: 'receive', rpc: cluster.send(0, 1, 'Ping', {}) }).wait(3000);
+  expect((await cluster.analyze('FAIL')).checks.findings[0]!.evidence[0]!.text).toMatch(
+    /^S1 receives a request from S0/,
+  );
 });

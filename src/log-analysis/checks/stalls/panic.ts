@@ -1,4 +1,5 @@
 import { lastIndexOf } from '../../observed-log.ts';
+import { requestNameOf } from '../../observed-rpc.ts';
 import type { RpcContext } from '../rpcs/rpc-context.ts';
 import type { Finding } from '../types.ts';
 
@@ -32,7 +33,7 @@ export function explainPanic({
     section: 'Figure 2',
     statement: 'A request can be outdated, or refer to any index.',
     isProven: false,
-    headline: `The test possibly panicked while ${nameOf(rpc.to)} was handling ${rpc.kind}`,
+    headline: `The test possibly panicked while ${nameOf(rpc.to)} was handling ${requestNameOf(rpc)}`,
     servers: [rpc.to],
     evidence: [
       citeRequest(rpc),

@@ -1,8 +1,9 @@
 import type { ServerKey } from '../../observation.ts';
+import { requestNameOf } from '../../observed-rpc.ts';
 import { type Ending, PATIENCE, secondsText, type Stall } from './ending.ts';
 
 const ADVICE =
-  'Unlock the mutex on every path, and before you send on applyCh, wait for an RPC or sleep. Don’t call a method that locks it while you hold it.';
+  'Unlock the mutex on every path. Never hold it while you send on applyCh, wait for an RPC, sleep, or call a method that locks it.';
 
 export function findUnresponsiveServer(ending: Ending): Stall | undefined {
   const stalls = ending.running.flatMap((server) => checkServer(ending, server) ?? []);
@@ -35,7 +36,7 @@ function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, serve
         ? [
             cite(
               first.receivedAt!,
-              `receives ${first.kind} from ${nameOf(first.from)}, and has not replied ${secondsText(waitingTime)} later`,
+              `receives ${requestNameOf(first)} from ${nameOf(first.from)}, and has not replied ${secondsText(waitingTime)} later`,
               [],
             ),
           ]

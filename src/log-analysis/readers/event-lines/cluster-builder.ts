@@ -18,7 +18,7 @@ import type { Mutable } from '../mutable.ts';
 /** What every line has. */
 export type LineSource = Pick<Observation, 'file' | 'line' | 'time' | 'server'>;
 
-/** All observations have the same properties, which makes the checks several times faster. */
+/** All observations have the same properties, which makes the checks faster. */
 export const observe = ({ file, line, time, server }: LineSource, event?: ObservedEvent): Mutable<Observation> => ({
   file,
   line,
