@@ -79,7 +79,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     const deletionRow = cluster.eventList
       .getByRole('row')
       .filter({ hasText: new RegExp(`S[${firstLeader}${secondLeader}] (steps down and )?deletes entr`) });
-    await expect(deletionRow.getByRole('button', { name: /AE-3/ }).first()).toBeVisible();
+    await expect(deletionRow.getByRole('button', { name: 'Open rule: Conflict truncation' }).first()).toBeVisible();
   });
 
   await test.step('all followers time out together, so the vote is split', async () => {

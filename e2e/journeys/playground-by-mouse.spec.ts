@@ -50,7 +50,7 @@ test('elections, a crash, a partition with two leaders, healing and a split vote
     await cluster.tab('Events').click();
     const deletionPattern = new RegExp(`S[${secondLeader}${neighbor}] (steps down and )?deletes entr`);
     const deletionRow = cluster.eventList.getByRole('row').filter({ hasText: deletionPattern });
-    await deletionRow.first().getByRole('button', { name: /AE-3/ }).click();
+    await deletionRow.first().getByRole('button', { name: 'Open rule: Conflict truncation' }).click();
     const rules = page.getByRole('tabpanel', { name: 'Settings' });
     await expect(rules.getByRole('button', { name: /AE-3/, expanded: true })).toBeVisible();
     await expect(rules.getByText('§5.3').filter({ visible: true }).first()).toBeVisible();

@@ -1,7 +1,7 @@
 /** Writes multiple-choice questions in GIFT, the text format that Moodle imports. */
-import { RULES } from '../raft/catalog/index.ts';
 import { escapeHtml } from './html.ts';
 import { type AnswerOption, type MultipleChoiceQuestion, optionText } from './multiple-choice.ts';
+import { withoutRuleIds } from './prose.ts';
 
 export interface GiftCategory {
   /** The category's name, preceded by the names of its parents. */
@@ -10,11 +10,6 @@ export interface GiftCategory {
 }
 
 const MAX_NAME_LENGTH = 80;
-
-const RULE_ID = `(?:${Object.keys(RULES).join('|')})`;
-const RULE_CITATION = `rules? ${RULE_ID}(?:(?:,| and) ${RULE_ID})*`;
-/** Matches the rule in "(§5.2, rule EL-3)", and all of " (rule LL-2)". */
-const CITED_RULES = new RegExp(String.raw`, ${RULE_CITATION}(?=\))| \(${RULE_CITATION}\)`, 'g');
 
 /** Moodle reads a question as multiple choice only if it has both a correct and a wrong option. */
 export const fitsGift = ({ answers }: MultipleChoiceQuestion): boolean =>
@@ -48,9 +43,6 @@ function writeOption(option: AnswerOption): string {
     .join(' ');
   return `  ${right ? '=' : '~'}${toHtml(optionText(option))}${feedback && ` #${toHtml(withoutRuleIds(feedback))}`}`;
 }
-
-/** Only Raftarium can show the rule behind an id. The paper's section stays. */
-const withoutRuleIds = (text: string): string => text.replaceAll(CITED_RULES, '');
 
 const collapseSpaces = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 

@@ -104,9 +104,9 @@ describe('switching a rule during a run', () => {
       const { rejection, marks } = executeCommand(world, 'setRule', args);
       return rejection === null ? marks & (EventMark.userAction | EventMark.fault) : commandRejectionText(rejection);
     };
-    expect(switchRule(turnOn)).toBe('The current-term commit rule (CM-1) is already on.');
+    expect(switchRule(turnOn)).toBe('The current-term commit rule is already on.');
     expect(switchRule(turnOff)).toBe(EventMark.userAction | EventMark.fault);
-    expect(switchRule(turnOff)).toBe('The current-term commit rule (CM-1) is already off.');
+    expect(switchRule(turnOff)).toBe('The current-term commit rule is already off.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
     expect(switchRule(turnOn)).toBe(EventMark.userAction);
     expect(world.options.rules).toBe(rules);
@@ -117,7 +117,7 @@ describe('switching a rule during a run', () => {
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
     const { rejection } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(commandRejectionText(rejection!)).toBe(
-      'The comparison of log lengths (RV-3) is already off, and these two rules cannot be off at the same time. Turn that rule back on first.',
+      'The comparison of log lengths is already off, and these two rules cannot be off at the same time. Turn that rule back on first.',
     );
     expect(world.disabledRules).toEqual(['comparesTerm']);
   });

@@ -4,6 +4,7 @@ import { parse } from 'jsonc-parser';
 import type { Page } from 'playwright/test';
 import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
 import { PAGE_PATHS } from '../../../src/formats/link/page-paths.ts';
+import { RULE_ID } from '../../../src/formats/prose.ts';
 import { findUntranslatableText } from '../../../src/ui/testing/untranslatable-text.ts';
 import { expect, test } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
@@ -17,9 +18,19 @@ const SIZES = [
 // Without motion, a view reaches its final layout in the frame after a resize.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
+/** Runs in the page. */
+function findRuleIds(pattern: string): string[] {
+  const labels = [...document.querySelectorAll('[title], [aria-label]')].map(
+    (element) => `${element.getAttribute('title')} ${element.ariaLabel}`,
+  );
+  return [document.body.innerText, ...labels].join(' ').match(new RegExp(pattern, 'g')) ?? [];
+}
+
 /** Returns the text problems of the open page at every size, each labeled with the link and the size. */
 async function problemsAtEverySize(page: Page, link: string): Promise<string[]> {
   const problems = (await page.evaluate(findUntranslatableText)).map((problem) => `${link}: ${problem}`);
+  // Students see a rule's name. Only Search and the list of rules show its id.
+  for (const id of await page.evaluate(findRuleIds, RULE_ID)) problems.push(`${link}: shows the rule id ${id}`);
   // Resizing is slow, so start with the current size if it is the last one.
   for (const size of page.viewportSize()!.width === SIZES.at(-1)!.width ? SIZES.toReversed() : SIZES) {
     await page.setViewportSize(size);

@@ -1,6 +1,7 @@
 /** Checks on the teaching text of the lessons, the quiz, the glossary and the scenario library. */
 import { expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
+import { proseToPlainText, RULE_ID } from '../../formats/prose.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { sentencesIn } from '../testing/general-statements.ts';
 import { LESSONS, type LessonStep, SYLLABUS_TOPICS, tour } from './index.ts';
@@ -48,6 +49,16 @@ test('no text says that a server commits an entry', () => {
   const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
   const sentences = sentencesIn([LESSONS, tour, QUIZ, PROOF_CAPTIONS, GLOSSARY, scenarios]);
   expect(sentences.filter((sentence) => /\bS\d+ (?:ha[sd] |have )?commit(?:s|ted)\b/.test(sentence))).toEqual([]);
+});
+
+test('text cites a rule by its id only in a form that slides and handouts can leave out', () => {
+  const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
+  // An id by itself, or in the JSON of a run, is data.
+  const isProse = (text: string): boolean => text.includes(' ') && !text.includes('"');
+  const sentences = sentencesIn([LESSONS, tour, QUIZ, PROOF_CAPTIONS, GLOSSARY, scenarios]).filter(isProse);
+  const hasRuleId = (text: string): boolean => new RegExp(RULE_ID).test(text);
+  expect(sentences.some(hasRuleId)).toBe(true);
+  expect(sentences.map(proseToPlainText).filter(hasRuleId)).toEqual([]);
 });
 
 // Figure 8 refutes this sentence, unless it is limited to an entry that the leader created.

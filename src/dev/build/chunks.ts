@@ -36,7 +36,7 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'ui/components/question/(TickOrCross|answers|text)',
       'ui/components/text/as-sentence',
       'ui/geometry/picture/text',
-      'formats/(link/payload/(base64url|deflate)|scenario/file/limits)',
+      'formats/(link/payload/(base64url|deflate)|prose|scenario/file/limits)',
       'narration/(linearizability/operation-text|rules/disabled-rules)',
     ),
   },

@@ -21,7 +21,7 @@ const leaderState = (name: string) =>
       ([follower, value]) => `${leader} is the leader, and its ${name} for ${follower} is ${value}.`,
     ),
   );
-const ruleName = (id: RuleId): string => `The rule “${RULES[id].name}” (${id})`;
+const ruleName = (id: RuleId): string => `The rule “${RULES[id].name}”`;
 
 const ROLE_TEXTS: Readonly<Record<string, string>> = {
   down: 'down',

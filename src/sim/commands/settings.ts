@@ -113,10 +113,10 @@ export const SETTING_COMMANDS = [
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', nonDefaultIsFault: true },
     ],
     sentence: ({ rule, state }) => `You turn ${state} the ${disabledRuleName(rule)}.`,
-    summary: ({ rule, state }) => `Rule ${state}: ${MUTANTS[rule].requirementName}`,
+    summary: ({ rule, state }) => `Rule ${state}: ${disabledRuleName(rule)}`,
     shortSummary: ({ state }) => `Rule ${state}`,
   }),
 ] as const;
 
-/** The name of a rule that can be disabled, without an article: "election restriction (RV-3)". */
-export const disabledRuleName = (id: MutantId): string => `${MUTANTS[id].requirementName} (${MUTANTS[id].rule})`;
+/** The name of a rule that can be disabled, without an article: "election restriction". */
+export const disabledRuleName = (id: MutantId): string => MUTANTS[id].requirementName;

@@ -1,3 +1,4 @@
+import { withoutRuleIds } from '../../../formats/prose.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { Button } from '../../kit/controls/index.ts';
 import { getCurrentStoryStepIndex, useStore } from '../../store/index.ts';
@@ -16,8 +17,8 @@ export function EmbedCaption() {
       <div tabIndex={story.length > 0 ? 0 : undefined}>
         {story.map(({ note, question }, i) => (
           <p key={i} data-current={i === currentStep || undefined}>
-            <SubscriptText text={note} />{' '}
-            <b>{question && question.text !== note && <SubscriptText text={question.text} />}</b>
+            <SubscriptText text={withoutRuleIds(note)} />{' '}
+            <b>{question && question.text !== note && <SubscriptText text={withoutRuleIds(question.text)} />}</b>
           </p>
         ))}
       </div>

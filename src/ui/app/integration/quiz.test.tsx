@@ -29,7 +29,7 @@ test('an answer links to its rule and to a run, and the quiz continues with the 
   expect(heading()).toHaveFocus();
   await user.click(within(quiz()).getByRole('radio', { name: /to keep a stable leader/ }));
   await press('Enter');
-  await user.click(button(/^Open rule: .*\(EL-7\)$/, quiz()));
+  await user.click(button('Open rule: Timing requirement', quiz()));
   expect(within(quiz()).getByRole('status')).toHaveTextContent(
     'The broadcast time should be much shorter than the election timeout',
   );

@@ -12,7 +12,7 @@ const assessmentText = {
   joint: (oldVoters: string, newVoters: string) =>
     `This change uses joint consensus. C_old,new needs majorities of both {${oldVoters}} and {${newVoters}}. Then C_new needs only a majority of {${newVoters}}.`,
   withoutJointConsensus:
-    'The requirement for overlapping majorities (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
+    'The requirement for overlapping majorities is turned off, so this change takes one step. The old and new majorities may be disjoint.',
   catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
 } as const;
 

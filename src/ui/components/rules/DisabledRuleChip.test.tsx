@@ -6,7 +6,7 @@ import { DisabledRuleChip } from './DisabledRuleChip.tsx';
 test('appears only while a rule is turned off, and names the rule', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
   renderView(<DisabledRuleChip />, { disabledRules: ['commitsByCount'] });
-  expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(
+  expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule' })).toHaveAccessibleDescription(
     'Open this rule in Settings',
   );
   renderView(<DisabledRuleChip />, { disabledRules: ['forgetsVote', 'commitsByCount'] });

@@ -3,6 +3,7 @@
  * without a DOM. All lengths are slide units: the pixels of a 1280x720 slide.
  */
 import { max, sum } from 'd3';
+import { proseToPlainText } from '../../../formats/prose.ts';
 import { MAX_VIEW_HEIGHT, MIN_SCALE, MIN_VIEW_HEIGHT, stacksViews } from '../../geometry/picture/picture-size.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../geometry/picture/text.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
@@ -25,9 +26,9 @@ export const MARGIN: Readonly<Record<SlideForm, number>> = { full: 36, short: 20
 /** `lineWidth` is about a tenth too wide for ordinary sentences, which would waste lines. */
 const WIDTH_CORRECTION = 0.95;
 
-/** The width of text as a slide draws it, without backticks. */
+/** The width of text as a slide draws it, without markup. */
 export const slideTextWidth = (text: string, fontSize: number, isBold = false): number =>
-  WIDTH_CORRECTION * lineWidth(text.replaceAll('`', ''), fontSize, isBold);
+  WIDTH_CORRECTION * lineWidth(proseToPlainText(text), fontSize, isBold);
 
 export interface TextRun {
   readonly text: string;

@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseProse, proseToPlainText } from './Prose.tsx';
-
-const parse = (text: string) => parseProse(text, (id) => id === 'RV-3');
+import { parseProse as parse } from './Prose.tsx';
 
 describe('parsing lesson text', () => {
   test('recognizes servers, terms, rule ids and code', () =>
@@ -10,14 +8,17 @@ describe('parsing lesson text', () => {
       ' wins term ',
       { kind: 'term', term: 12 },
       ', by ',
-      { kind: 'rule', rule: 'RV-3', before: '', after: ':' },
+      { kind: 'rule', rule: 'RV-3', name: 'Election restriction', before: '', after: ':' },
       ' ',
       { kind: 'code', text: 'x=8' },
       '.',
     ]));
 
   test('keeps the parentheses around a rule id together with it', () =>
-    expect(parse('It wins (RV-3).')).toEqual(['It wins ', { kind: 'rule', rule: 'RV-3', before: '(', after: ').' }]));
+    expect(parse('It wins (RV-3).')).toEqual([
+      'It wins ',
+      { kind: 'rule', rule: 'RV-3', name: 'Election restriction', before: '(', after: ').' },
+    ]));
 
   test('leaves text alone that only resembles a rule id, a server or a term', () =>
     expect(parse('ISO-8601, USB3, AS3, terms 4 and a term.')).toEqual(['ISO-8601, USB3, AS3, terms 4 and a term.']));
@@ -30,7 +31,4 @@ describe('parsing lesson text', () => {
     });
     expect(pieces.join('')).toBe(text);
   });
-
-  test('removes backticks for screen readers', () =>
-    expect(proseToPlainText('A client writes `x=8`.')).toBe('A client writes x=8.'));
 });

@@ -1,9 +1,8 @@
-/** Labels for rules: the name comes first, and the id second. */
+/** Labels for rules. Only Search and the list of rules show a rule's id. */
 import { ruleText } from '../../../narration/rules/catalog.ts';
 import type { RuleId } from '../../../raft/index.ts';
 
-/** Returns a label such as "Election restriction (RV-3)". */
-export const ruleLabel = (id: RuleId): string => `${ruleText(id)!.name} (${id})`;
+export const ruleName = (id: RuleId): string => ruleText(id)!.name;
 
 /** The tooltip or accessible name of a button that opens a rule in Settings > Rules. */
-export const openRuleLabel = (id: RuleId): string => `Open rule: ${ruleLabel(id)}`;
+export const openRuleLabel = (id: RuleId): string => `Open rule: ${ruleName(id)}`;

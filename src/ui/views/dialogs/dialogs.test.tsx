@@ -114,7 +114,7 @@ describe('the membership dialog', () => {
     // Three servers exist, and joint consensus is skipped.
     const { text } = assessMembershipChange(currentMembers, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
     expect(text).toMatch(
-      /\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./,
+      /majorities is turned off, so this change takes one step\. The old and new majorities may be disjoint\./,
     );
   });
 });

@@ -21,7 +21,7 @@ export const About = () => (
         In Search of an Understandable Consensus Algorithm
       </a>
       , by Diego Ongaro and John Ousterhout. “Dissertation” means Diego Ongaro’s{' '}
-      <cite>Consensus: Bridging Theory and Practice</cite>. Rule ids such as CM-1 are Raftarium’s own.
+      <cite>Consensus: Bridging Theory and Practice</cite>. The ids in the list of rules are Raftarium’s own.
     </p>
     <h2>Reproducible runs</h2>
     <p>

@@ -74,10 +74,10 @@ describe('the lesson panel', () => {
     expect(submitButton()).toHaveAttribute('aria-disabled', 'true');
     expect(view.innerHTML).not.toContain('had its vote');
   });
-  test('formats terms and rule ids in the text', () => {
+  test('formats terms and rules in the text', () => {
     const view = renderPanel(lessonInPhase('asking'));
     expect(view.querySelector('[data-term="4"]')).toBeInTheDocument();
-    expect(screen.getByRole('button', { name: 'Open rule: Election restriction (RV-3)' })).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Open rule: Election restriction' })).toBeVisible();
   });
   test('marks the chosen option', () => {
     const view = renderPanel({ ...lessonInPhase('asking'), answerDraft: { kind: 'choice', option: 0 } });

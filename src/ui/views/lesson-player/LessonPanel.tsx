@@ -9,7 +9,7 @@ import { selectLesson, currentLessonStep } from '../../components/question/lesso
 import { questionText } from '../../components/question/text.ts';
 import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
 import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
-import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
+import { proseToPlainText } from '../../../formats/prose.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
 import { StepClaims } from './StepClaims.tsx';
@@ -101,15 +101,15 @@ function requestFocusOnNavigation({ target }: { readonly target: EventTarget }):
 const RULES = new Map(ruleGroups().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));
 const close = () => actions.openRule('');
 
-/** Summarizes the rule whose id the user clicked in the lesson text. */
+/** Summarizes the rule whose name the user clicked in the lesson text. */
 function RuleCard() {
   const id = useStore((state) => state.selectedRule);
   const rule = id === '' ? undefined : RULES.get(id);
   if (!rule) return null;
   return (
-    <section className={styles.rule} aria-live="polite" aria-label={proseText.openRule(rule.id)}>
+    <section className={styles.rule} aria-live="polite" aria-label={`Rule: ${rule.name}`}>
       <div>
-        <h3>{`${rule.name} (${rule.section}, ${rule.id})`}</h3>
+        <h3>{`${rule.name} (${rule.section})`}</h3>
         <p>
           <SubscriptText text={rule.line} />
         </p>

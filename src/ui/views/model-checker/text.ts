@@ -11,9 +11,8 @@ import type {
 } from '../../store/model-checker/index.ts';
 
 export const stepCountText = (count: number): string => pluralize(count, 'step', 'steps');
-/** Returns a name such as "election restriction (RV-3)", which can follow "the" in a sentence. */
-export const ruleName = (id: MutantId): string =>
-  `${disabledRuleText(id).requirementName} (${disabledRuleText(id).rule})`;
+/** Returns a name such as "election restriction", which can follow "the" in a sentence. */
+export const ruleName = (id: MutantId): string => disabledRuleText(id).requirementName;
 
 export const modelCheckerText = {
   title: 'Model checker',

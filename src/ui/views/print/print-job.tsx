@@ -2,6 +2,7 @@
 import { parse } from 'jsonc-parser';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { proseToPlainText } from '../../../formats/prose.ts';
 import { toPlainText } from '../../../formats/scenario/values/plain-text.ts';
 import { actionName, formatClock } from '../../../narration/index.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
@@ -135,7 +136,7 @@ export function metadataFromScenarioText(text: string): HandoutMetadata {
   return {
     goal: stringField('goal'),
     misconception: stringField('misconception'),
-    correction: stringField('correction'),
+    correction: proseToPlainText(stringField('correction')),
     instructorNotes: stringField('teacher'),
     minutes: typeof minutes === 'number' ? minutes : 0,
     sections: Array.isArray(sections) ? sections.filter((section) => typeof section === 'string') : [],

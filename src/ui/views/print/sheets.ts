@@ -6,7 +6,7 @@ import { formatClock } from '../../../narration/core/numbers.ts';
 import type { OpenScenario } from '../../store/index.ts';
 import { correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { questionText } from '../../components/question/text.ts';
-import { proseToPlainText } from '../../components/text/Prose.tsx';
+import { proseToPlainText } from '../../../formats/prose.ts';
 import { handoutText } from './text.ts';
 
 export interface HandoutStep {
@@ -42,8 +42,12 @@ export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
 export function handoutStepsOfScenario(story: OpenScenario['story']): readonly HandoutStep[] {
   return story.map(({ moment, note, question }) => ({
     time: handoutText.time(formatClock(moment.now)),
-    note,
-    question: question && { ...question, options: question.answers.map(({ text }) => text) },
+    note: proseToPlainText(note),
+    question: question && {
+      text: proseToPlainText(question.text),
+      options: question.answers.map(({ text }) => text),
+      answers: question.answers.map((answer) => ({ ...answer, because: proseToPlainText(answer.because) })),
+    },
   }));
 }
 

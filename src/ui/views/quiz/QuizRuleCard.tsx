@@ -8,7 +8,7 @@ import styles from './Quiz.module.css';
 
 const close = () => actions.openRule('');
 
-/** Summarizes the rule whose id the user clicked in an explanation. */
+/** Summarizes the rule whose name the user clicked in an explanation. */
 export function QuizRuleCard() {
   const id = useStore((state) => state.selectedRule);
   // `rule.line` is the statement of the rule.
@@ -20,7 +20,7 @@ export function QuizRuleCard() {
       {rule && (
         <div className={styles.rule}>
           <p>
-            <b>{`${rule.name} (${rule.section}, ${id}):`}</b> <SubscriptText text={rule.line} />
+            <b>{`${rule.name} (${rule.section}):`}</b> <SubscriptText text={rule.line} />
           </p>
           <IconButton variant="quiet" label={quizText.closeRule} onClick={close}>
             <icons.Cross />

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
+import { withoutRuleIds } from '../../../formats/prose.ts';
 import { questionText } from '../../components/question/text.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
-import { ruleLabel } from '../../components/text/rule-label.ts';
+import { ruleName } from '../../components/text/rule-label.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { actions, type LibraryCard } from '../../store/index.ts';
 import styles from './ScenarioPanel.module.css';
@@ -30,7 +31,7 @@ export function AboutScenario({ name }: { readonly name: string }) {
           </ol>
         </div>
       )}
-      <LabeledText label={scenarioPanelText.rules} text={rules.map(ruleLabel).join(', ')} />
+      <LabeledText label={scenarioPanelText.rules} text={rules.map(ruleName).join(', ')} />
       <LabeledText label={scenarioPanelText.sections} text={sections.join(', ')} />
     </details>
   );
@@ -40,7 +41,7 @@ function LabeledText({ label, text }: { readonly label: string; readonly text: s
   if (text === '') return null;
   return (
     <p>
-      <b>{label}</b> <SubscriptText text={text} />
+      <b>{label}</b> <SubscriptText text={withoutRuleIds(text)} />
     </p>
   );
 }

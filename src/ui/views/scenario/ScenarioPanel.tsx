@@ -1,3 +1,4 @@
+import { withoutRuleIds } from '../../../formats/prose.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import {
   goToStoryStep,
@@ -83,7 +84,7 @@ function StepContent({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioSto
       )}
       {step.note !== '' && (
         <p>
-          <SubscriptText text={step.note} />
+          <SubscriptText text={withoutRuleIds(step.note)} />
         </p>
       )}
       {step.question && <StepQuestion key={`${step.index} ${step.question.text}`} question={step.question} />}
@@ -110,7 +111,9 @@ function Announcement({ step, isOffScenario }: ScenarioStoryPosition) {
   const playing = useStore((state) => state.playing);
   return (
     <p role="status" className="visually-hidden">
-      {playing || isOffScenario || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ')}
+      {playing || isOffScenario || !step
+        ? ''
+        : withoutRuleIds([step.note, step.question?.text].filter(Boolean).join(' '))}
     </p>
   );
 }

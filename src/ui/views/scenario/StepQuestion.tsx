@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { withoutRuleIds } from '../../../formats/prose.ts';
 import type { ScenarioQuestion } from '../../../formats/scenario/types.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { questionText } from '../../components/question/text.ts';
@@ -39,7 +40,7 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
     <div ref={root} className={styles.question} onKeyDown={onKeyDown}>
       {question.text !== '' && (
         <h3>
-          <SubscriptText text={question.text} />
+          <SubscriptText text={withoutRuleIds(question.text)} />
         </h3>
       )}
       {chosenOption !== null && (
@@ -82,7 +83,7 @@ function ExplainedOptions(props: {
             </b>{' '}
             {i === props.chosenOption && <small>{questionText.yourAnswer}</small>}
             <p className={styles.quiet}>
-              <SubscriptText text={explanation} />
+              <SubscriptText text={withoutRuleIds(explanation)} />
             </p>
           </div>
         </li>

@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import { ruleGroups } from '../../../narration/index.ts';
-import { ruleLabel } from '../../components/text/rule-label.ts';
+import { ruleName } from '../../components/text/rule-label.ts';
 import { actions, type LibraryCard, type OpenLesson } from '../../store/index.ts';
 import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { pageEntries } from './page-entries.ts';
@@ -65,7 +65,7 @@ export const buildSearchEntries = ({
       return {
         kind: 'rule',
         id: `rule/${id}`,
-        title: ruleLabel(id),
+        title: `${ruleName(id)} (${id})`,
         secondaryText: box,
         texts: [line, section],
         parentId: id,

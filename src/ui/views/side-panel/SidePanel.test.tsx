@@ -21,7 +21,7 @@ describe('the Events tab', () => {
   test('lists events newest first, each with its reason and rule', () => {
     const panelText = text();
     expect(panelText).toMatch(
-      /1\.283 S3 votes for S4 S3 has no record of another vote.*RV-3.*1\.270 S4 becomes a candidate in term 4.*EL-1/,
+      /1\.283 S3 votes for S4 S3 has no record of another vote.*Election restriction.*1\.270 S4 becomes a candidate in term 4.*Election start/,
     );
     expect(panelText).toContain('2 of 141');
   });

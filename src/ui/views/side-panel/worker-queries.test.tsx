@@ -123,9 +123,9 @@ describe('the list of rules', () => {
     expect(text(boxes())).not.toContain('is turned off');
     const menus = screen
       .getAllByRole('button', { name: /^Turn .* on or off$/ })
-      .map((button) => /\((.*)\)/.exec(button.getAttribute('aria-label')!)![1]);
-    expect(menus).toContain('RV-3');
-    expect(menus).not.toContain('PS-4');
+      .map((button) => /^Turn (.*) on or off$/.exec(button.getAttribute('aria-label')!)![1]);
+    expect(menus).toContain('Election restriction');
+    expect(menus).not.toContain('Volatile state');
     expect(new Set(menus).size).toBe(menus.length);
   });
   test('shows a dash instead of zero for a rule that is not counted', () =>

@@ -6,8 +6,8 @@ import { trimLesson } from '../../../content/plans/trimming.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
 import type { SlidesSource } from '../../components/file-export/slides-pdf.tsx';
 import type { CatalogContent } from '../../components/page/catalog-content.ts';
-import { proseToPlainText } from '../../components/text/Prose.tsx';
-import { ruleLabel } from '../../components/text/rule-label.ts';
+import { proseToPlainText } from '../../../formats/prose.ts';
+import { ruleName } from '../../components/text/rule-label.ts';
 import { presentPlan } from './plan/plan-actions.ts';
 import { planText } from './plan/text.ts';
 import { teachText } from './text.ts';
@@ -92,7 +92,7 @@ const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
   fragment: card.name,
   facts: teachText.scenarioFacts(card.servers),
   activities: { title: teachText.thingsToTry, items: card.tasks },
-  references: [...card.sections, ...card.rules.map(ruleLabel)],
+  references: [...card.sections, ...card.rules.map(ruleName)],
   slidesSource: { scenario: card.name },
   openLabel: teachText.openPaused,
   open: () => actions.openScenario(card.name, { playing: false }),

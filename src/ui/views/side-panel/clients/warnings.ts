@@ -12,7 +12,7 @@ const labels = {
   noStickiness:
     'Leader stickiness is off, so lease reads fall back to ReadIndex. You can turn it on under Protocol options.',
   staleLeaseReads:
-    'Reads can be stale: leader stickiness is off. Leases normally require leader stickiness, but that rule (LL-2) is turned off too.',
+    'Reads can be stale: leader stickiness is off. Leases normally require leader stickiness, but that rule is turned off too.',
 } as const;
 
 /** The notes that are shown next to settings. */

@@ -18,6 +18,7 @@ import { EventButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';
 
 const labels = {
+  rule: 'Rule',
   list: 'Events, newest first',
   times: (count: number) => `, ${count} times`,
 
@@ -155,7 +156,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
               onFocus={() => onFocus({ row: row.id, column: 1 })}
               onClick={() => openRule(row.id, sentence.rule as RuleId)}
             >
-              <span className={styles.chip}>{sentence.rule}</span>
+              <span className={styles.chip}>{labels.rule}</span>
             </button>
           )}
         </div>

@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { openRuleLabel } from '../../../components/text/rule-label.ts';
 import { sampleState } from '../../../testing/scene.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import { catalog, type State } from '../../../store/index.ts';
@@ -17,7 +18,8 @@ test('shows each server option as a switch with its rule and help text', () => {
   const options = catalog.options.filter(({ group }) => group !== 'clients');
   for (const { label, rule, help } of options) {
     const row = within(screen.getByRole('switch', { name: label }).closest('li')!);
-    for (const text of [`Rule ${rule}`, help]) expect(row.getByText(wholeText(text))).toBeVisible();
+    expect(row.getByRole('button', { name: openRuleLabel(rule) })).toBeVisible();
+    expect(row.getByText(wholeText(help))).toBeVisible();
   }
   expect(screen.getAllByRole('switch')).toHaveLength(options.length);
 });

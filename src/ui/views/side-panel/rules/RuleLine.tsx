@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { ruleLabel } from '../../../components/text/rule-label.ts';
+import { ruleName } from '../../../components/text/rule-label.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { icons } from '../../../kit/controls/index.ts';
@@ -90,7 +90,7 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
         <TextButton
           key={mutant}
           className={styles.needed}
-          aria-label={`${labels.isRuleNeeded(shortName)} ${ruleLabel(id)}`}
+          aria-label={`${labels.isRuleNeeded(shortName)} ${ruleName(id)}`}
           onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: mutant } })}
         >
           <SubscriptText text={labels.isRuleNeeded(shortName)} />
@@ -135,7 +135,7 @@ function RuleSwitch({ rule, mutants, disabledRules }: SwitchProps) {
     <>
       <TextButton
         className={styles.more}
-        aria-label={labels.menu(ruleLabel(rule))}
+        aria-label={labels.menu(ruleName(rule))}
         aria-haspopup="menu"
         aria-expanded={menuPosition !== null}
         onClick={({ currentTarget }) => {
@@ -148,7 +148,7 @@ function RuleSwitch({ rule, mutants, disabledRules }: SwitchProps) {
       <RejectionMessage text={rejection} />
       {menuPosition && (
         <LazyMenu
-          label={ruleLabel(rule)}
+          label={ruleName(rule)}
           items={mutants.map(({ id, requirementName: shortName }) => {
             const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
             return { id, label, content: <SubscriptText text={label} /> };

@@ -8,7 +8,7 @@ import { RejectionMessage } from './parts.tsx';
 import styles from './OptionSwitches.module.css';
 
 const labels = {
-  rule: (id: string) => `Rule ${id}`,
+  rule: 'Open rule',
   on: 'On',
   off: 'Off',
 } as const;
@@ -45,8 +45,8 @@ function Switch({ label, rule, help, on, onChange }: SwitchProps) {
     <li>
       <div>
         <label htmlFor={id}>{label}</label>
-        <button type="button" title={openRuleLabel(rule)} onClick={() => actions.openRule(rule)}>
-          {labels.rule(rule)}
+        <button type="button" aria-label={openRuleLabel(rule)} onClick={() => actions.openRule(rule)}>
+          {labels.rule}
         </button>
         <p id={`${id}-help`}>
           <SubscriptText text={help} />

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { type ResolvedItem, withStepShown } from '../../../../content/plans/resolve.ts';
-import { proseToPlainText } from '../../../components/text/Prose.tsx';
+import { proseToPlainText } from '../../../../formats/prose.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { Button, icons } from '../../../kit/controls/index.ts';
 import { planActions } from '../../../store/plans/index.ts';

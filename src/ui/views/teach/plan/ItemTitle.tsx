@@ -1,7 +1,7 @@
 import { toItemLink } from '../../../../content/plans/links.ts';
 import type { ResolvedItem } from '../../../../content/plans/resolve.ts';
 import type { PlanItem } from '../../../../formats/plan/types.ts';
-import { proseToPlainText } from '../../../components/text/Prose.tsx';
+import { proseToPlainText } from '../../../../formats/prose.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { planText } from './text.ts';
 import styles from './ItemList.module.css';

@@ -1,7 +1,7 @@
 /** Lists what can be added to a plan, and finds the entries that match a query. */
 import type { PlanItem } from '../../../../formats/plan/types.ts';
 import type { CatalogContent } from '../../../components/page/catalog-content.ts';
-import { proseToPlainText } from '../../../components/text/Prose.tsx';
+import { proseToPlainText } from '../../../../formats/prose.ts';
 import { containsAllTerms, searchTermsOf } from '../../../components/text/text-search.ts';
 import type { SavedScenario } from '../../../store/index.ts';
 import { planText } from './text.ts';

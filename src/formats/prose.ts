@@ -1,0 +1,15 @@
+/**
+ * The markup in the text of lessons, the quiz and scenarios: backticks around code, and rule ids as citations. An id
+ * only says which rule to link to. Readers never see it.
+ */
+
+export const RULE_ID = String.raw`\b[A-Z]{2}-\d{1,2}\b`;
+const RULE_LIST = `(?:rules? )?${RULE_ID}(?:(?:,| and) ${RULE_ID})*`;
+/** Matches the rule in "(§5.2, rule EL-3)", and all of " (LL-2)". */
+export const RULE_CITATION = new RegExp(String.raw`, ${RULE_LIST}(?=\))| \(${RULE_LIST}\)`, 'g');
+
+/** For text that can't link to a rule. The paper's section stays. */
+export const withoutRuleIds = (text: string): string => text.replaceAll(RULE_CITATION, '');
+
+/** Removes all markup, for slides, paper and screen readers. */
+export const proseToPlainText = (text: string): string => withoutRuleIds(text).replaceAll('`', '');
