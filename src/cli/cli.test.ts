@@ -103,7 +103,7 @@ describe('run', () => {
   test('prints the configuration only if the membership has changed', async () => {
     const steps = [{ do: 'deliverAll' }, { do: 'add S4 learner' }, { do: 'deliverAll' }];
     const { out } = await callCli('run', files.writeFile('members.json', scenarioText({}, steps)));
-    expect(out).toContain('\nConfiguration: S1–3, learner S4\n');
+    expect(out).toContain('\nConfiguration: {S1, S2, S3}, learner S4\n');
     expect((await callCli('run', '#cluster?seed=1')).out).not.toContain('Configuration:');
   });
 

@@ -24,7 +24,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
   await page.keyboard.press('ArrowLeft');
   await expect(roleOption('S4 (new)', 'Voter')).toBeChecked();
   await expect(dialog.getByRole('status')).toHaveText(
-    /^This change uses joint consensus\..* needs majorities of both \{S1–3\} and \{S1–5\}/,
+    /^This change uses joint consensus\..* needs majorities of both \{S1, S2, S3\} and \{S1, S2, S3, S4, S5\}/,
   );
   await expectAccessible(page);
   await dialog.getByRole('button', { name: 'Apply', exact: true }).press('Enter');
@@ -43,9 +43,13 @@ test('the dialog grows a cluster from three to five servers through joint consen
 
   // Screen readers announce a server's configuration with its log.
   const logs = page.getByRole('grid', { name: 'Logs of all servers' });
-  await expect(logs.getByRole('rowheader', { name: /^S3, .*Its configuration is S1–3 and S1–5/ })).toHaveCount(1);
+  await expect(
+    logs.getByRole('rowheader', { name: /^S3, .*Its configuration is \{S1, S2, S3\} and \{S1, S2, S3, S4, S5\}/ }),
+  ).toHaveCount(1);
   await cluster.pressUntil('ArrowRight', async () => (await step.count()) === 0);
-  await expect(logs.getByRole('rowheader', { name: /^S3, .*Its configuration is S1–5\./ })).toHaveCount(1);
+  await expect(
+    logs.getByRole('rowheader', { name: /^S3, .*Its configuration is \{S1, S2, S3, S4, S5\}\./ }),
+  ).toHaveCount(1);
 });
 
 test('disjoint majorities are shown side by side, and safety holds with the rule turned on', async ({ page }) => {

@@ -17,8 +17,8 @@ test('a question is printed with the logs that it is about, and the page stays w
   await page.getByRole('button', { name: 'Print a handout' }).click();
   await expect(handout).toBeAttached();
   await page.emulateMedia({ media: 'print' });
-  // The cells run together: S3, then term 1 with x=1, and term 2 with x=A.
-  await expect(handout.getByRole('row', { name: 'S3' })).toHaveText('S31x=12x=A');
+  // The entries of S3 run together: term 1 with x=1, and term 2 with x=A.
+  await expect(handout.locator('[data-draws="log:3"]')).toHaveText('1x=12x=A');
   await expect(handout.getByRole('heading', { name: 'Answer key' })).toBeVisible();
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
   await page.emulateMedia({ media: 'screen' });
@@ -34,5 +34,5 @@ test('printing from the browser’s menu omits the logs if they are from a diffe
     await expect(handout).toHaveCount(1, { timeout: 500 });
   }).toPass();
   await expect(handout).toContainText('Will entry 2 be safe then?');
-  await expect(handout.locator('table')).toHaveCount(0);
+  await expect(handout.locator('figure')).toHaveCount(0);
 });

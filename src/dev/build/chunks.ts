@@ -16,7 +16,8 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'drawing',
     test: matching(
-      'ui/geometry/logs/(cells|cut-corners|table)',
+      'ui/geometry/logs/(cells|table)',
+      'ui/kit/glyphs/EntryGlyph',
       'ui/geometry/timeline/(partition-bands|role-bars)',
       'ui/components/(incoming-snapshot|quorum/configuration-names|timeline/text)',
     ),

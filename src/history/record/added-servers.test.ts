@@ -73,7 +73,7 @@ describe('a run that adds servers', () => {
 
   test('completes every membership change without a violation', () => {
     expect(history.world.nodes.length).toBe(7);
-    expect(configurationText(currentConfiguration(history.world))).toBe('S3–7');
+    expect(configurationText(currentConfiguration(history.world))).toBe('{S3, S4, S5, S6, S7}');
     expect(history.world.violations.length).toBe(0);
     expect(history.world.events).toBeGreaterThan(3000);
   });
@@ -142,12 +142,12 @@ describe('a run that adds servers', () => {
     // `outgoing` is C_old during joint consensus, and is empty otherwise.
     const nonJointPeriods = configurations.filter(({ configuration }) => configuration.outgoing.length === 0);
     expect(nonJointPeriods.map(({ configuration }) => configurationText(configuration))).toEqual([
-      'S1–3',
-      'S1–4',
-      'S1–6',
-      'S1–7',
-      'S2–7',
-      'S3–7',
+      '{S1, S2, S3}',
+      '{S1, S2, S3, S4}',
+      '{S1, S2, S3, S4, S5, S6}',
+      '{S1, S2, S3, S4, S5, S6, S7}',
+      '{S2, S3, S4, S5, S6, S7}',
+      '{S3, S4, S5, S6, S7}',
     ]);
   });
 });
@@ -164,9 +164,9 @@ test('two branches can each add a different server with the same id', () => {
   advance(shownHistory(branches), 2000 * MS);
   const learnerBranch = branches.shownId;
   expect(learnerBranch).not.toBe(voterBranch);
-  expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–3, learner S4');
+  expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('{S1, S2, S3}, learner S4');
   expect(compareBranches(branches, voterBranch)).not.toBeNull();
   showBranch(branches, voterBranch);
-  expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('S1–4');
+  expect(configurationText(currentConfiguration(shownHistory(branches).world))).toBe('{S1, S2, S3, S4}');
   expect(leaderOf(shownHistory(branches).world)).toBeGreaterThan(0);
 });

@@ -5,7 +5,7 @@ import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { clientCommandText } from '../state/command-text.ts';
 import type { SimNode } from '../state/node.ts';
 import type { World } from '../state/world.ts';
-import { serversText } from '../util/english.ts';
+import { serverSet, serversText } from '../util/english.ts';
 
 /**
  * Returns the configuration of the leader with the highest term, or the newest configuration in any log if there is no
@@ -54,10 +54,14 @@ export function memberStatusIn({ voters, outgoing, learners }: Configuration, id
   return learners.includes(id) ? 'learner' : 'none';
 }
 
-/** Formats a configuration: `S1–3`, `S1–3, learner S4`, or `S1–3 and S3–5` during joint consensus. */
+/** Formats a configuration: `{S1, S2}`, `{S1, S2}, learner S3`, or `{S1, S2} and {S2, S3}` during joint consensus. */
 export function configurationText({ voters, outgoing, learners }: Configuration): string {
   const votersText =
-    outgoing.length === 0 ? serversText(voters) : `${serversText(outgoing)} and ${serversText(voters)}`;
+    outgoing.length > 0
+      ? `${serverSet(outgoing)} and ${serverSet(voters)}`
+      : voters.length > 0
+        ? serverSet(voters)
+        : 'none';
   if (learners.length === 0) return votersText;
   return `${votersText}, ${learners.length === 1 ? 'learner' : 'learners'} ${serversText(learners)}`;
 }

@@ -44,24 +44,24 @@ describe('a requested membership change', () => {
     const singleServerWorld = settledWorld(defaultRun(1, 3));
     expect([tryCommand(singleServerWorld, 'addServer'), tryCommand(singleServerWorld, 'addServer')]).toEqual(['', '']);
     wait(singleServerWorld, 1000);
-    expect(members(singleServerWorld)).toBe('S1–5');
+    expect(members(singleServerWorld)).toBe('{S1, S2, S3, S4, S5}');
     const jointWorld = settledWorld(defaultRun(1, 3));
     expect(tryCommand(jointWorld, 'changeMembers', { voters: [5, 4, 3, 2, 1] })).toBe('');
     wait(jointWorld, 1000);
-    expect(members(jointWorld)).toBe('S1–5');
+    expect(members(jointWorld)).toBe('{S1, S2, S3, S4, S5}');
   });
 
   test('adds a learner, promotes it and demotes it again', () => {
     const world = settledWorld(defaultRun(1, 3));
     tryCommand(world, 'addServer', { as: 'learner' });
     wait(world, 500);
-    expect(members(world)).toBe('S1–3, learner S4');
+    expect(members(world)).toBe('{S1, S2, S3}, learner S4');
     tryCommand(world, 'promote', { server: 4 });
     wait(world, 500);
-    expect(members(world)).toBe('S1–4');
+    expect(members(world)).toBe('{S1, S2, S3, S4}');
     tryCommand(world, 'demote', { server: 4 });
     wait(world, 500);
-    expect(members(world)).toBe('S1–3, learner S4');
+    expect(members(world)).toBe('{S1, S2, S3}, learner S4');
   });
 
   test('replaces a crashed server by adding the new server before removing the old one (MC-14)', () => {
@@ -76,8 +76,8 @@ describe('a requested membership change', () => {
     }
     const remainingVoters = [1, 2, 3, 4].filter((id) => id !== crashedServer);
     expect(configurationHistory).toEqual([
-      'S1–3',
-      'S1–4',
+      '{S1, S2, S3}',
+      '{S1, S2, S3, S4}',
       configurationText({ voters: remainingVoters, outgoing: [], learners: [] }),
     ]);
   });
@@ -88,7 +88,7 @@ describe('a requested membership change', () => {
     wait(world, 500);
     expect(tryCommand(world, 'replaceServer', { server: 4 })).toBe('');
     wait(world, 1000);
-    expect(members(world)).toBe('S1–3, learner S5');
+    expect(members(world)).toBe('{S1, S2, S3}, learner S5');
   });
 
   test('is queued if it is requested during joint consensus', () => {
@@ -111,11 +111,11 @@ describe('a requested membership change', () => {
       advanceTo(world, world.now);
       executeCommand(world, fault, { server: 4 });
       wait(world, 2000);
-      expect(members(world)).toBe('S1–3');
+      expect(members(world)).toBe('{S1, S2, S3}');
       // The leader has aborted the change and accepts new requests.
       expect(tryCommand(world, 'addServer')).toBe('');
       wait(world, 1000);
-      expect(members(world)).toBe('S1–3, S5');
+      expect(members(world)).toBe('{S1, S2, S3, S5}');
     },
   );
 });
@@ -214,10 +214,10 @@ test('an isolated leader accepts a membership change, but the change never takes
   executeCommand(world, 'partition', { sides: [[oldLeader]] });
   wait(world, 1000);
   expect(tryCommand(world, 'removeServer', { server: nonLeader(world), leader: oldLeader })).toBe('');
-  expect(members(world)).toBe('S1–3');
+  expect(members(world)).toBe('{S1, S2, S3}');
   executeCommand(world, 'healAll', {});
   wait(world, 1000);
-  expect(members(world)).toBe('S1–3');
+  expect(members(world)).toBe('{S1, S2, S3}');
   expect(world.violations.length).toBe(0);
 });
 
@@ -231,7 +231,7 @@ test('a new server starts on the leader’s side of a partition', () => {
   executeCommand(world, 'partition', { sides: [minority] });
   tryCommand(world, 'addServer');
   wait(world, 1000);
-  expect(members(world)).toBe('S1–6');
+  expect(members(world)).toBe('{S1, S2, S3, S4, S5, S6}');
   // `log.change` is the latest configuration entry in a log.
   for (const id of minority) expect(world.nodes[id - 1]!.server.persistent.log.change).toBeNull();
 });

@@ -195,7 +195,7 @@ describe('running until a condition stops', () => {
     executeCommand(world, 'changeMembers', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
     const event = runUntil(world, 'membersChange', {});
     expect([4, 5, 6].map((server) => predicateAt('becomesVoter', server)(world, event))).toEqual([false, true, true]);
-    expect(configurationText(currentConfiguration(world))).toBe('S1–3, S5, S6, learner S4');
+    expect(configurationText(currentConfiguration(world))).toBe('{S1, S2, S3, S5, S6}, learner S4');
     executeCommand(world, 'removeServer', { server: leaderOf(world), leader: 0 });
     expect(predicateAt('becomesVoter', 0)(world, runUntil(world, 'membersChange', {}))).toBe(false);
   });

@@ -8,6 +8,7 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
+import { ClientShape } from '../../kit/glyphs/index.ts';
 import { SlidingStrip } from '../time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../time-axis/use-translate-x.ts';
 import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
@@ -169,7 +170,9 @@ export const ClientRows = memo(function ClientRows({
               onClick={() => actions.select({ kind: 'client', client })}
               {...cellProps(i, 0)}
             >
-              <b>C{client}</b>
+              <svg width="38" height="22" viewBox="-19 -11 38 22">
+                <ClientShape id={client} width={38} height={22} fontSize={14} />
+              </svg>
             </span>
             {barsByRow[i]!.map(({ bar }, j) => (
               <span

@@ -1,77 +1,49 @@
 import type { ComponentProps } from 'react';
 import type { Term } from '../../../raft/core/types.ts';
-import type { EntryState } from '../../geometry/logs/cells.ts';
-import { cutCornersBottomStripPath, cutCornersPath } from '../../geometry/logs/cut-corners.ts';
+import { cx } from '../../kit/controls/cx.ts';
+import { type EntryLook, EntryShape } from '../../kit/glyphs/EntryGlyph.tsx';
 import { FaultGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './EntryBox.module.css';
 
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
 interface EntryBoxProps extends ComponentProps<'span'> {
-  readonly term: Term;
-  /** Shown after the term, unless it is empty. */
+  readonly look: EntryLook;
+  readonly term?: Term | undefined;
+  /** Follows the term. For a snapshot, this is its label. */
   readonly command?: string;
-  /** How safe the entry is, or undefined if that is unknown. 'removed' means that it will be overwritten. */
-  readonly state: EntryState | undefined;
-  /** Adds the stop sign of an entry that will be overwritten. */
-  readonly willBeOverwritten?: boolean;
-  /** The size of the box, for a configuration entry only: its outline has two cut corners. */
-  readonly cutCornersSize?: Size | undefined;
-  /** Sets the size and position. The custom properties that it can set are listed in the style sheet. */
-  readonly className: string | undefined;
+  readonly isConfiguration?: boolean;
+  /** Adds a stop sign. */
+  readonly willBeOverwritten?: boolean | undefined;
+  /** The size in pixels. If a class changes the size, the shape is stretched. */
+  readonly width?: number;
+  readonly height?: number;
+  /** Leaves out the term's number, in a legend. */
+  readonly isSwatch?: boolean;
 }
 
-/** One log entry. Its color shows the term, and its fill and border show how safe it is. */
+/** `EntryShape` with its text, for a log that is laid out in HTML. */
 export function EntryBox(props: EntryBoxProps) {
-  const {
-    term,
-    command = '',
-    state,
-    willBeOverwritten = state === 'removed',
-    cutCornersSize,
-    className,
-    ...attributes
-  } = props;
+  const { look, term, command, isConfiguration, willBeOverwritten, isSwatch, className, ...rest } = props;
+  const { width = 36, height = 32, ...attributes } = rest;
   return (
-    <span
-      {...attributes}
-      className={`${styles.entry} ${className}`}
-      data-term={termColorSlot(term)}
-      data-entry-state={state}
-      data-cut={cutCornersSize && ''}
-    >
-      {cutCornersSize && <CutCornersOutline {...cutCornersSize} />}
+    <span {...attributes} className={cx(styles.entry, className)} data-term={termColorSlot(term ?? 0)} data-look={look}>
+      <svg {...{ width, height }} viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" aria-hidden="true">
+        <EntryShape {...{ look, term, isConfiguration, width, height }} />
+      </svg>
       <span className={styles.text} translate="no">
-        <b>{term}</b>
-        {command !== '' && (
+        {term !== undefined && !isSwatch && <b>{term}</b>}
+        {command && (
           <span>
             <SubscriptText text={command} />
           </span>
         )}
       </span>
       {willBeOverwritten && (
-        <span className={styles.stop} data-stop="">
-          <FaultGlyph kind="circledCross" size={16} />
+        <span className={styles.stop}>
+          <FaultGlyph kind="circledCross" size={isSwatch ? 14 : 16} />
         </span>
       )}
     </span>
-  );
-}
-
-/** The filled part of an entry that is on a majority, as a fraction of its height. */
-const BOTTOM_STRIP_FRACTION = 0.2;
-
-function CutCornersOutline(size: Size) {
-  const box = { x: 0, y: 0, ...size };
-  return (
-    <svg {...size}>
-      <path d={cutCornersPath(box)} />
-      <path d={cutCornersBottomStripPath(box, BOTTOM_STRIP_FRACTION)} />
-    </svg>
   );
 }

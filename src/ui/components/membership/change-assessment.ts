@@ -1,5 +1,5 @@
 /** Describes the steps from the current configuration to the one that the user has chosen. */
-import { serverNames, serversText } from '../../../narration/index.ts';
+import { serverNames, serverSet } from '../../../narration/index.ts';
 import type { PlannedConfiguration } from './planned-configuration.ts';
 
 const assessmentText = {
@@ -10,7 +10,7 @@ const assessmentText = {
   learnersOnly: 'This change takes one step. Learners don’t count toward a majority, so the quorums stay the same.',
   singleServer: 'This is a single-server change. It takes one step, because the old and new majorities always overlap.',
   joint: (oldVoters: string, newVoters: string) =>
-    `This change uses joint consensus. C_old,new needs majorities of both {${oldVoters}} and {${newVoters}}. Then C_new needs only a majority of {${newVoters}}.`,
+    `This change uses joint consensus. C_old,new needs majorities of both ${oldVoters} and ${newVoters}. Then C_new needs only a majority of ${newVoters}.`,
   withoutJointConsensus:
     'The requirement for overlapping majorities is turned off, so this change takes one step. The old and new majorities may be disjoint.',
   catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
@@ -53,7 +53,7 @@ export function assessMembershipChange(
         ? assessmentText.singleServer
         : skipsJointConsensus
           ? assessmentText.withoutJointConsensus
-          : assessmentText.joint(serversText(currentMembers.voters), serversText(targetMembers.voters));
+          : assessmentText.joint(serverSet(currentMembers.voters), serverSet(targetMembers.voters));
   return {
     isPossible: true,
     text: stepsText + (addedVoters.length > 0 ? assessmentText.catchUp(serverNames(addedVoters)) : ''),

@@ -37,10 +37,10 @@ test('lists the voters again once no member uses C_old,new, even if a removed se
   ]);
   expect(namesOf({ ...members, configurationByServer: [-1, 0, 1, 1, 1, 1] })).toEqual([
     'C_old,new',
-    'S3–5',
-    'S3–5',
-    'S3–5',
-    'S3–5',
+    '{S3, S4, S5}',
+    '{S3, S4, S5}',
+    '{S3, S4, S5}',
+    '{S3, S4, S5}',
   ]);
 });
 

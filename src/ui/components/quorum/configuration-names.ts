@@ -1,6 +1,6 @@
 /** Names the configuration that a server uses. During joint consensus, these are the paper's names. */
 import { range } from 'd3';
-import { configurationText, serversText } from '../../../narration/index.ts';
+import { configurationText, serverSet } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { State } from '../../store/index.ts';
 
@@ -8,7 +8,7 @@ const configurationLabels = { old: 'C_old', joint: 'C_old,new', new: 'C_new', no
 
 type Members = State['membership'];
 
-/** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the list of voters. */
+/** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the set of voters. */
 export function configurationName(members: Members, id: number): string {
   const ownConfiguration = members.configurationsInUse[members.configurationByServer[id] ?? -1]?.configuration;
   if (ownConfiguration === undefined) return '';
@@ -19,7 +19,7 @@ export function configurationName(members: Members, id: number): string {
   const joint = findJointConfiguration(members);
   const isSame = (ids: readonly number[]) => String(ids) === String(voters);
   if (joint && isSame(joint.outgoing)) return configurationLabels.old;
-  return joint && isSame(joint.voters) ? configurationLabels.new : serversText(voters);
+  return joint && isSame(joint.voters) ? configurationLabels.new : serverSet(voters);
 }
 
 /**

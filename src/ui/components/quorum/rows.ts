@@ -24,7 +24,7 @@ function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
   const hasQuorum = agreeingServers.length >= quorumSize;
   return {
     name: quorumRowText.groups[group],
-    note: serversText(members),
+    note: `{${serversText(members)}}`,
     members,
     agreedServers: agreeingServers,
     countText: quorumRowText.agreedCount(agreeingServers.length, members.length),

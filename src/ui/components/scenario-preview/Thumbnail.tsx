@@ -1,9 +1,8 @@
 import { useRef } from 'react';
 import { cx } from '../../kit/controls/index.ts';
+import { EntryShape } from '../../kit/glyphs/EntryGlyph.tsx';
 import { RoleShape } from '../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
-import { cutCornersPath } from '../../geometry/logs/cut-corners.ts';
-import { lastColumns, type LogTableCell, logOfServer, logRowCells } from '../../geometry/logs/table.ts';
+import { lastColumns, logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import type { ScenarioPreview, ServerState } from '../../store/index.ts';
 import { type PreviewRequest, usePreview } from './use-preview.ts';
 import styles from './Thumbnail.module.css';
@@ -63,11 +62,14 @@ function LogRows({ servers, logs }: ScenarioPreview) {
     return (
       <g key={server.id}>
         <ServerMark server={server} x={left + 0.4 * columnPitch} y={y} radius={Math.min(6.5, 0.44 * height)} />
-        {logRowCells(logOfServer(logs, server.id, server.snapshotIndex), columns).map((cell, column) => (
-          <Cell
-            key={cell.index}
-            cell={cell}
-            box={{ x: left + (column + 1) * columnPitch, y: y - height / 2, width: columnPitch - 3, height }}
+        {logRowCells(logOfServer(logs, server.id, server.snapshotIndex), columns).map(({ state, entry }, column) => (
+          <EntryShape
+            key={column}
+            look={state}
+            term={entry?.term}
+            isConfiguration={entry?.kind === 'configuration'}
+            {...{ x: left + (column + 1) * columnPitch, y: y - height / 2, width: columnPitch - 2, height }}
+            scale={0.8}
           />
         ))}
       </g>
@@ -89,16 +91,5 @@ function ServerMark(props: {
     <g transform={`translate(${props.x} ${props.y}) scale(${props.radius / ROLE_RADIUS})`}>
       <RoleShape role={role} status={status} term={currentTerm} membership={nonVoterStatus} radius={ROLE_RADIUS} />
     </g>
-  );
-}
-
-function Cell(props: { readonly cell: LogTableCell; readonly box: Parameters<typeof cutCornersPath>[0] }) {
-  const { state, entry } = props.cell;
-  const look = entry?.isCommitStatusUnknown && state !== 'committed' ? 'starting' : state;
-  const attributes = { className: styles.cell, 'data-state': look, 'data-term': termColorSlot(entry?.term ?? 0) };
-  return entry?.kind === 'configuration' ? (
-    <path {...attributes} d={cutCornersPath(props.box)} />
-  ) : (
-    <rect {...attributes} {...props.box} rx={2.5} />
   );
 }

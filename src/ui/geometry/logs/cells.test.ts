@@ -1,13 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  entryState,
-  entryAt,
-  hasUnsafeCommitIndex,
-  shortCommand,
-  shortEntryText,
-  fullEntryText,
-  type LogWindowData,
-} from './cells.ts';
+import { commandTexts, entryAt, hasUnsafeCommitIndex, type LogWindowData } from './cells.ts';
 import { visibleIndexRange } from './table.ts';
 
 /** Builds a log window from one string of terms per server. Entries up to index `lastCommittedIndex` are committed. */
@@ -48,44 +40,20 @@ describe('log columns', () => {
 });
 
 test.each([
-  ['x=4', 'x4'],
-  ['y=12', 'y12'],
-  ['name=4', 'name=4'],
-  ['x=1000', 'x=1000'],
-  ['del x', '−x'],
-  ['x+1', 'x+'],
-  ['', '–'],
-])('shortens the command "%s" to "%s"', (command, text) => expect(shortCommand(command)).toBe(text));
+  ['{S1, S2, S3}', '{S1–3}'],
+  ['{S1, S3, S5}', '{S1, S3, S5}'],
+  ['{S1, S2, S3}, learner S4', '{S1–3}+'],
+  ['{S1–11, S13}', '{S1–11, S13}'],
+])('shortens the configuration "%s" to "%s"', (command, text) =>
+  expect(commandTexts({ command, kind: 'configuration' })).toEqual([command, text, 'config']),
+);
 
 test.each([
-  ['S1–3', 'S1–3'],
-  ['S1, S3, S5', 'S1,3,5'],
-  ['S1–3, learner S4', 'S1–3+'],
-])('always shortens the configuration "%s" to "%s"', (command, text) => {
-  const entry = { command, kind: 'configuration' } as const;
-  expect(shortEntryText(entry)).toBe(text);
-  expect(fullEntryText(entry)).toBe(text);
-});
-
-test.each([
-  ['joint', 'S1–3 and S3–5, learners S6, S7', 'C_old,new'],
-  ['new', 'S3–5', 'C_new'],
-] as const)('labels the %s entry of a change by joint consensus with its name', (jointPhase, command, text) => {
-  const entry = { command, kind: 'configuration', jointPhase } as const;
-  expect(shortEntryText(entry)).toBe(text);
-  expect(fullEntryText(entry)).toBe(text);
-});
-
-test('derives an entry’s state, and doesn’t reveal a future overwrite while verdicts are hidden', () => {
-  const entry = { index: 1, term: 1, command: '', committed: false, isOnMajority: false, willBeOverwritten: false };
-  // `open` means uncommitted, and `removed` means that the entry will be overwritten. Passing `false` hides that
-  // verdict.
-  expect(entryState(entry)).toBe('open');
-  expect(entryState({ ...entry, isOnMajority: true })).toBe('majority');
-  expect(entryState({ ...entry, isOnMajority: true, committed: true })).toBe('committed');
-  expect(entryState({ ...entry, willBeOverwritten: true })).toBe('removed');
-  expect(entryState({ ...entry, willBeOverwritten: true }, false)).toBe('open');
-});
+  ['joint', '{S1, S2, S3} and {S3, S4, S5}', 'C_old,new'],
+  ['new', '{S3, S4, S5}', 'C_new'],
+] as const)('labels the %s entry of a change by joint consensus with its name', (jointPhase, command, text) =>
+  expect(commandTexts({ command, kind: 'configuration', jointPhase })[0]).toBe(text),
+);
 
 test('finds an entry by server and index, but only within the window', () => {
   const window = logs(['1 1 2', '1 1'], 0, 4);

@@ -1,5 +1,7 @@
 /** Determines the text and state of each cell of the log table. */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import { serversText } from '../../../sim/util/english.ts';
+import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';
 
 export interface LogEntryData {
   readonly index: Index;
@@ -40,68 +42,32 @@ export interface LogColumnLayout {
 /** The space between two cells, in pixels. */
 export const CELL_GAP = 5;
 
-/**
- * Shortens a command to fit in a cell: `x=4` becomes x4, `del x` −x, `x+1` x+, `get x` x?, and a no-op becomes a dash.
- */
-export function shortCommand(command: string): string {
-  if (command === '') return '–';
-  const setMatch = /^(\w{1,2})=(-?\w{1,2})$/.exec(command);
-  if (setMatch) return `${setMatch[1]}${setMatch[2]}`;
-  const deleteMatch = /^del (\S+)$/.exec(command);
-  if (deleteMatch) return `−${deleteMatch[1]}`;
-  return command.replace(/^get (\S+)$/, '$1?').replace(/\+1$/, '+');
-}
-
-/** Shortens a list of members to `S1–3` or `S1,3`. A plus sign stands for learners. */
-export function shortConfiguration(members: string): string {
-  return members.replace(/, learner.*$/, '+').replaceAll(', S', ',');
-}
-
 type EntryContent = Pick<LogEntryData, 'command' | 'kind' | 'duplicateOfIndex' | 'jointPhase'>;
 
 export const JOINT_ENTRY_NAMES = { joint: 'C_old,new', new: 'C_new' } as const;
 
-const configurationEntryText = ({ command, jointPhase }: EntryContent): string =>
-  jointPhase ? JOINT_ENTRY_NAMES[jointPhase] : shortConfiguration(command);
+/** Shortens the configuration `{S1, S2, S3}` to `{S1–3}`. A plus sign stands for learners. */
+export const shortConfiguration = (text: string): string =>
+  text
+    .replace(/, learner.*$/, '+')
+    .replaceAll(/\{[S\d, ]+\}/g, (set) => `{${serversText(set.match(/\d+/g)!.map(Number))}}`);
 
 /**
- * Returns a text's width in monospace characters. C_old,new counts for less than its length, because its subscript is
- * narrower.
+ * Returns the ways to write an entry's command, longest first. A long write is named instead of being cut off, and a
+ * duplicate has an asterisk.
  */
-export const widthInCharacters = (text: string): number => (text === JOINT_ENTRY_NAMES.joint ? 5.5 : text.length);
-/**
- * Marks a duplicate with an asterisk. Also abbreviates `register`, which would otherwise be too long for any command to
- * be shown in full.
- */
-const withDuplicateMark = (text: string, { duplicateOfIndex }: EntryContent): string =>
-  text === 'register' ? 'reg' : duplicateOfIndex === undefined ? text : `${text}*`;
-/** Returns an entry's text for a cell that has room for the full command. Configurations are always shortened. */
-export const fullEntryText = (entry: EntryContent): string =>
-  entry.kind === 'configuration' ? configurationEntryText(entry) : withDuplicateMark(entry.command, entry);
-export const shortEntryText = (entry: EntryContent): string =>
-  entry.kind === 'configuration' ? fullEntryText(entry) : withDuplicateMark(shortCommand(entry.command), entry);
-
-/** 'removed' will be overwritten. 'majority' is uncommitted but on a majority, and 'open' is on fewer servers. */
-export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
-/**
- * How safe an entry is. Without `showsVerdicts`, an entry that will be overwritten is not marked. A lesson turns that
- * off while the mark would reveal an answer.
- */
-export function entryState(
-  { committed, isOnMajority, willBeOverwritten }: LogEntryData,
-  showsVerdicts = true,
-): EntryState {
-  if (committed) return 'committed';
-  if (willBeOverwritten && showsVerdicts) return 'removed';
-  return isOnMajority ? 'majority' : 'open';
+export function commandTexts({ command, kind, jointPhase, duplicateOfIndex }: EntryContent): readonly string[] {
+  if (jointPhase) return [JOINT_ENTRY_NAMES[jointPhase], jointPhase === 'joint' ? 'joint' : 'config'];
+  if (kind === 'configuration') return [command, shortConfiguration(command), 'config'];
+  if (command === '') return ['no-op', 'noop'];
+  if (command === 'register') return [command, 'reg'];
+  const key = /^([^=]+)=/.exec(command)?.[1];
+  const texts = key === undefined ? [command] : [command, `set ${key}`, 'set'];
+  return duplicateOfIndex === undefined ? texts : texts.map((text) => `${text}*`);
 }
 
-/**
- * Returns the state to describe in text. An entry from the starting logs is not called uncommitted, unless it will be
- * removed.
- */
-export const spokenEntryState = ({ isCommitStatusUnknown }: LogEntryData, state: EntryState): EntryState | 'starting' =>
-  isCommitStatusUnknown && state !== 'removed' ? 'starting' : state;
+export const entryState = ({ committed, isCommitStatusUnknown }: LogEntryData): EntryState =>
+  committed ? 'committed' : isCommitStatusUnknown ? 'unknown' : 'uncommitted';
 
 export function entryAt(window: LogWindowData, server: ServerId, index: Index): LogEntryData | undefined {
   if (index < window.first || index > window.last) return undefined;

@@ -1,7 +1,7 @@
 /** The column layout of the log table. As the logs grow, the cells narrow, then drop their commands, and then scroll. */
 import type { Index } from '../../../raft/core/types.ts';
 import { textWidth } from '../text-width.ts';
-import { CELL_GAP, fullEntryText, type LogColumnLayout, type LogEntryData, type LogWindowData } from './cells.ts';
+import { CELL_GAP, commandTexts, type LogColumnLayout, type LogEntryData, type LogWindowData } from './cells.ts';
 
 export interface LogColumns extends LogColumnLayout {
   /** Whether cells show only the term, without the command. */
@@ -24,6 +24,8 @@ interface ColumnOptions {
   readonly reservedWidth?: number;
   /** Whether any log starts with a snapshot. */
   readonly hasSnapshot?: boolean;
+  /** Enlarges the cells, for text that is larger by this factor. */
+  readonly scale?: number;
 }
 
 /** All lengths are in pixels. */
@@ -36,16 +38,16 @@ const CELL_WIDTHS = {
 };
 
 export function logColumns(availableWidth: number, window: LogWindowData, options: ColumnOptions): LogColumns {
-  const { commands, isStacked = false, reservedWidth = 0, hasSnapshot = false } = options;
+  const { commands, isStacked = false, reservedWidth = 0, hasSnapshot = false, scale = 1 } = options;
   const { entries, longestLogLength } = window;
   const limits = CELL_WIDTHS[isStacked ? 'stacked' : 'inline'];
   const termWidth = String(Math.max(0, ...entries.map(({ term }) => term))).length * DIGIT_WIDTH;
   const widthFor = (command: string) =>
-    Math.floor(textWidth(command.replace('_', ''), COMMAND_FONT_SIZE)) + (isStacked ? 3 : termWidth + 11);
-  const termCell = termWidth + limits.termPadding;
+    Math.floor(scale * (textWidth(command.replace('_', ''), COMMAND_FONT_SIZE) + (isStacked ? 3 : termWidth + 11)));
+  const termCell = Math.ceil(scale * (termWidth + limits.termPadding));
   const commandCell = Math.min(
-    limits.max,
-    Math.max(termCell, widthFor(NO_OP), ...entries.map((entry) => widthFor(commandVariants(entry)[0]!))),
+    Math.floor(scale * limits.max),
+    Math.max(termCell, widthFor('no-op'), ...entries.map((entry) => widthFor(requiredText(entry)))),
   );
   const firstVisibleIndex = (cell: number) => longestLogLength - countFittingColumns(availableWidth, cell) + 1;
   const importantIndex = hasSnapshot ? 1 : firstConflictIndex(window);
@@ -63,7 +65,7 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
   // An empty column after the last entry shows where the next one goes.
   const stretchedColumns = Math.min(countFittingColumns(usableWidth, minCell), usedColumns + (canReserve ? 0 : 1));
   const cellWidth = Math.min(
-    Math.max(limits.comfortable, minCell),
+    Math.max(Math.floor(scale * limits.comfortable), minCell),
     Math.floor((usableWidth + CELL_GAP) / stretchedColumns) - CELL_GAP,
   );
   return {
@@ -71,20 +73,13 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
     columnPitch: cellWidth + CELL_GAP,
     cellWidth,
     termsOnly,
-    commandOf: (entry) => (termsOnly ? '' : (commandVariants(entry).find((text) => widthFor(text) <= cellWidth) ?? '')),
+    commandOf: (entry) => (termsOnly ? '' : (commandTexts(entry).find((text) => widthFor(text) <= cellWidth) ?? '')),
   };
 }
 
-const NO_OP = 'no-op';
-
-/** Returns the ways to write an entry's command, longest first. A long write is named instead of being cut off. */
-function commandVariants(entry: LogEntryData): readonly string[] {
-  const text = fullEntryText(entry) || NO_OP;
-  if (entry.kind === 'configuration') return [text, 'config'];
-  const key = /^([^=]+)=/.exec(text)?.[1];
-  const duplicateMark = entry.duplicateOfIndex === undefined ? '' : '*';
-  return key === undefined ? [text] : [text, `set ${key}${duplicateMark}`, `set${duplicateMark}`];
-}
+/** The text that a cell makes room for. Configurations and `register` are rare, so they don't widen all cells in full. */
+const requiredText = (entry: LogEntryData): string =>
+  commandTexts(entry)[entry.command === 'register' || (entry.kind === 'configuration' && !entry.jointPhase) ? 1 : 0]!;
 
 const countFittingColumns = (availableWidth: number, cell: number): number =>
   Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));

@@ -26,14 +26,14 @@ interface ClientSurroundings {
 
 type Size = Pick<ClientPlacement, 'statusLineCount'> & { readonly width: number; readonly height: number };
 
-const NAME_SIZE = { width: 52, height: 24 };
+const NAME_SIZE = { width: 72, height: 24 };
 /** The candidate sizes, from largest to smallest. */
 const SIZES: readonly Size[] = [
   { width: 148, height: 62, statusLineCount: 2 },
   { width: 124, height: 62, statusLineCount: 2 },
   { width: 124, height: 44, statusLineCount: 1 },
   { width: 100, height: 44, statusLineCount: 1 },
-  { ...NAME_SIZE, statusLineCount: 0 },
+  { width: 52, height: 24, statusLineCount: 0 },
 ];
 /** More clients than this go in a list, because the servers' labels need the other corners. */
 const MAX_CORNER_CLIENTS = 2;
@@ -74,8 +74,8 @@ function cornerPlacements(id: number, { width, height, statusLineCount }: Size, 
   const upperTop = frame.top + (frame.bottom - frame.top >= ROOMY_HEIGHT ? 2 * MARGIN : MARGIN / 2);
   const tops = statusLineCount === 0 ? [frame.bottom - MARGIN - height, upperTop] : [upperTop];
   return cross(tops, [frame.left + MARGIN, frame.right - MARGIN - width], (top, left) => {
-    const nameLeft = left + (width - NAME_SIZE.width) / 2;
-    const nameBox = { left: nameLeft, right: nameLeft + NAME_SIZE.width, top, bottom: top + NAME_SIZE.height };
+    const inset = Math.max(0, (width - NAME_SIZE.width) / 2);
+    const nameBox = { left: left + inset, right: left + width - inset, top, bottom: top + NAME_SIZE.height };
     return { id, left, top, right: left + width, bottom: top + height, nameBox, statusLineCount };
   });
 }

@@ -1,13 +1,14 @@
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
 import { useTermColorSlot } from './use-term-color-slot.ts';
 import { InlineGlyph } from './InlineGlyph.tsx';
 import { diamondDashes, outlinePath, type RoleOutline } from './outlines.ts';
+import { TermBulletShape } from './TermBullet.tsx';
 import styles from './glyphs.module.css';
 
 export type GlyphRole = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 export type GlyphStatus = 'up' | 'down' | 'paused';
 
-export const OUTLINE_OF_ROLE: Readonly<Record<GlyphRole, RoleOutline>> = {
+const OUTLINE_OF_ROLE: Readonly<Record<GlyphRole, RoleOutline>> = {
   follower: 'circle',
   preCandidate: 'diamond',
   candidate: 'diamond',
@@ -23,49 +24,118 @@ interface ShapeProps {
   readonly membership?: 'learner' | 'none' | 'outgoing' | undefined;
 }
 
-/** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
-export const RoleShape = memo(function RoleShape({ role, status, term, radius, membership }: ShapeProps) {
-  const colorSlot = useTermColorSlot(term);
-  if (status === 'down') {
-    const armLength = radius * 0.95;
-    return (
-      <g data-status="down" fill="none">
-        <circle className={`${styles.sunken} ${styles.line}`} r={radius} strokeWidth="1.8" strokeDasharray="4 3" />
-        <path
-          className={styles.danger}
-          d={`M${-armLength},${-armLength} ${armLength},${armLength}M${armLength},${-armLength} ${-armLength},${armLength}`}
-          strokeWidth="2.2"
-        />
-      </g>
-    );
-  }
-  if (membership === 'learner' && role === 'follower') {
-    return (
-      <g data-term={colorSlot} data-role={role} data-status={status} className={styles.termLine}>
-        <circle className={status === 'paused' ? styles.hatch : styles.surface} r={radius * 0.66} strokeWidth="2.4" />
-        <circle r={radius * 1.12} fill="none" strokeWidth="2" strokeDasharray="0.1 3.6" strokeLinecap="round" />
-      </g>
-    );
-  }
-  const isPale = membership === 'none' && role === 'follower';
-  // The diamond and the crown extend beyond the radius, so scale them down to match the circle.
-  const scale = role === 'follower' ? 1 : role === 'leader' ? 0.94 : 0.86;
+const isFilled = ({ role, status }: ShapeProps): boolean =>
+  status === 'up' && (role === 'candidate' || role === 'leader');
+const isLearner = ({ role, status, membership }: ShapeProps): boolean =>
+  membership === 'learner' && role === 'follower' && status !== 'down';
+
+/** The outline that shows a server's role and status. One path draws every role, so that it morphs when they change. */
+function Outline(props: ShapeProps) {
+  const { role, status, radius, membership } = props;
+  const isDown = status === 'down';
+  const isPale = isDown || (membership === 'none' && role === 'follower');
   // A pre-candidate is hollow like a follower, because it hasn't started a new term.
   const isHollow = role === 'follower' || role === 'preCandidate';
-  const fill = status === 'paused' ? styles.hatch : isHollow ? styles.surface : styles.termFill;
+  const fill = { down: styles.sunken, paused: styles.hatch, up: isHollow ? styles.surface : styles.termFill }[status];
+  const arm = 0.95 * radius;
   return (
-    <path
-      data-term={colorSlot}
+    <>
+      <path
+        className={`${styles.role} ${fill} ${isPale ? styles.line : isHollow ? styles.termLine : styles.inkOutline}`}
+        // A server that is down is always a circle, because it has no role.
+        d={outlinePath(isDown ? 'circle' : OUTLINE_OF_ROLE[role], radius)}
+        strokeWidth={isHollow && !isPale ? Math.max(2.4, 0.1 * radius) : Math.max(1.6, 0.065 * radius)}
+        {...(isDown ? { strokeDasharray: '5 4' } : role === 'preCandidate' && diamondDashes(radius < 18 ? 3 : 5))}
+      />
+      {isDown && (
+        <path
+          className={styles.danger}
+          d={`M${-arm},${-arm} ${arm},${arm}M${arm},${-arm} ${-arm},${arm}`}
+          strokeWidth={Math.max(2.2, 0.07 * radius)}
+        />
+      )}
+      {isLearner(props) && (
+        <circle
+          className={`${styles.noFill} ${styles.termLine}`}
+          r={Math.max(radius + 4.6, 1.28 * radius)}
+          strokeWidth={Math.max(2, 0.1 * radius)}
+          strokeDasharray={`0.1 ${Math.max(3.6, 0.21 * radius)}`}
+          strokeLinecap="round"
+        />
+      )}
+    </>
+  );
+}
+
+/** The diamond and the crown extend beyond their radius, so an icon shrinks them to match the circle. */
+const ICON_SCALES = { follower: 1, leader: 0.94, candidate: 0.86, preCandidate: 0.86 } as const;
+
+/** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
+export const RoleShape = memo(function RoleShape(props: ShapeProps) {
+  const role = props.status === 'down' ? undefined : props.role;
+  const radius = props.radius * (isLearner(props) ? 0.66 : ICON_SCALES[role ?? 'follower']);
+  return (
+    <g
+      data-term={useTermColorSlot(props.term)}
       data-role={role}
-      data-status={status}
-      className={`${fill} ${isPale ? styles.line : isHollow ? styles.termLine : styles.inkOutline}`}
-      d={outlinePath(OUTLINE_OF_ROLE[role], radius * scale)}
-      strokeWidth={isHollow && !isPale ? 2.6 : 1.6}
-      {...(role === 'preCandidate' && diamondDashes(3))}
-      transform={role === 'leader' ? `translate(0 ${radius * 0.18})` : undefined}
-    />
+      data-status={props.status}
+      transform={role === 'leader' ? `translate(0 ${0.19 * radius})` : undefined}
+    >
+      <Outline {...props} radius={radius} />
+    </g>
   );
 });
+
+interface ServerShapeProps extends ShapeProps {
+  readonly id: number;
+  readonly minFontSize?: number;
+  /** Replaces the term's bullet, for a view that needs it elsewhere. */
+  readonly bullet?: ReactNode;
+}
+
+/** A smaller server shows a two-digit id without the S. */
+const MIN_RADIUS_FOR_LONG_NAME = 16;
+
+/** Draws a server, centered on (0, 0). The outline shows its role, and the bullet shows its term. */
+export function ServerShape({ id, minFontSize = 13, bullet, ...shape }: ServerShapeProps) {
+  const { role, status, term, radius } = shape;
+  const name = id > 9 && radius < MIN_RADIUS_FOR_LONG_NAME ? String(id) : `S${id}`;
+  const fontSize = Math.max(minFontSize, (id > 9 ? 0.66 : 0.77) * radius);
+  const outline = status === 'down' ? 'circle' : OUTLINE_OF_ROLE[role];
+  const nameY = outline === 'crown' ? 0.1 * radius : 0;
+  // The bullet keeps off the name, even on a small server or with a three-digit term.
+  const bulletOffset = (isFar: boolean) => Math.max(14, (isFar ? 1 : 0.87) * radius);
+  return (
+    <g data-term={useTermColorSlot(term)}>
+      <Outline {...shape} />
+      {status !== 'up' && (
+        <ellipse
+          className={status === 'down' ? styles.sunken : styles.surface}
+          cy={nameY}
+          rx={0.38 * name.length * fontSize}
+          ry={0.56 * fontSize}
+        />
+      )}
+      <text
+        className={isFilled(shape) ? styles.textOnTermFill : styles.inkText}
+        y={nameY + 0.36 * fontSize}
+        fontSize={fontSize}
+        textAnchor="middle"
+        data-name=""
+      >
+        {name}
+      </text>
+      {bullet ?? (
+        <TermBulletShape
+          term={term}
+          radius={Math.max(9, 0.35 * radius)}
+          x={bulletOffset(outline !== 'circle')}
+          y={bulletOffset(outline === 'diamond' || term > 99)}
+        />
+      )}
+    </g>
+  );
+}
 
 /** `RoleShape` as a standalone inline icon. */
 export const RoleGlyph = memo(function RoleGlyph(

@@ -72,7 +72,12 @@ describe('an added server', () => {
     await flushPromises();
     expect(state()).toMatchObject({ branch: 2, serverCount: 5, comparedBranch: 1 });
     const { differences } = (await actions.fetchBranchComparison(1))!;
-    expect(differences).toContainEqual({ what: 'members', servers: [], a: 'S1–5', b: 'S1–6' });
+    expect(differences).toContainEqual({
+      what: 'members',
+      servers: [],
+      a: '{S1, S2, S3, S4, S5}',
+      b: '{S1, S2, S3, S4, S5, S6}',
+    });
     expect(differences).toContainEqual({ what: 'status', servers: [6], a: 'not added', b: 'up' });
     actions.showBranch(1);
     await flushPromises();

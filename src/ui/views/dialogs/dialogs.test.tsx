@@ -96,7 +96,7 @@ describe('the membership dialog', () => {
       [1, 2, 3, 4, 5],
       [],
       true,
-      /^This change uses joint consensus\. C_old,new needs majorities of both \{S1–3\} and \{S1–5\}/,
+      /^This change uses joint consensus\. C_old,new needs majorities of both \{S1, S2, S3\} and \{S1, S2, S3, S4, S5\}/,
     ],
     ['replacing two voters', [3, 4, 5], [], true, /joint consensus\..* Before the change, S4 and S5 must catch up/],
     ['adding a learner', [1, 2, 3], [4], true, /^This change takes one step\. Learners don’t count/],

@@ -6,7 +6,7 @@ import { range } from 'd3';
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import { MessageGlyph } from '../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, type Selection, useStore, type State } from '../../store/index.ts';
 import {
@@ -181,13 +181,11 @@ function Entries() {
               key={index}
               type="button"
               className={styles.cell}
-              data-term={termColorSlot(term)}
               aria-label={lessonPlayerText.entry(server, index, term, command)}
               aria-pressed={draft?.kind === 'entry' && draft.server === server && draft.index === index}
               onClick={() => actions.draftAnswer({ kind: 'entry', server, index })}
             >
-              <small>#{index}</small>
-              {term}
+              <EntryBox look="unknown" term={term} command={`#${index}`} width={44} height={44} />
             </button>
           ))}
         </div>

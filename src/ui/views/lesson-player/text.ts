@@ -62,7 +62,7 @@ export const lessonPlayerText = {
     several ? 'Select one or more servers, here or in the picture.' : 'Select a server, here or in the picture.',
   messages: 'Select a message, here or in the picture.',
   noMessages: 'No messages are in flight.',
-  entries: 'Select an entry, here or in the picture. Each box shows an entry’s index (#) and its term.',
+  entries: 'Select an entry, here or in the picture. Each box shows an entry’s term and its index (#).',
   noEntries: 'The logs are empty.',
   entry: (id: number, index: number, term: number, command: string) =>
     `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,

@@ -3,7 +3,7 @@ import { max, range } from 'd3';
 import { useId, useState } from 'react';
 import { Button, IconButton } from '../../kit/controls/index.ts';
 import { TermBullet } from '../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { MAX_ANSWER_LOG_LENGTH, parseLogAnswer, termsOfLogAnswer } from '../../components/question/answers.ts';
 import { lessonPlayerText } from './text.ts';
@@ -44,14 +44,12 @@ export function LogAnswerField({ server, correctAnswer }: { readonly server: num
           aria-describedby={`${id} how`}
           onChange={({ currentTarget }) => write(currentTarget.value)}
         />
-        <ol className={styles.cells} aria-hidden="true">
+        <div className={styles.cells} aria-hidden="true">
           {log.map((term, i) => (
-            <li key={i} data-term={termColorSlot(term)}>
-              {term}
-            </li>
+            <EntryBox key={i} look="unknown" term={term} />
           ))}
-          {log.length < MAX_ANSWER_LOG_LENGTH && <li />}
-        </ol>
+          {log.length < MAX_ANSWER_LOG_LENGTH && <EntryBox look="missing" />}
+        </div>
         <p role="status" className="visually-hidden">
           {lessonPlayerText.logCells(log)}
         </p>

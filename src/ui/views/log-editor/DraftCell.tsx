@@ -4,25 +4,26 @@ import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import styles from './LogEditor.module.css';
 
 /**
- * Draws an entry as the log view does: with a colored base if it is on a majority, and dashed otherwise. Safety has
- * separate marks: a frame around a safe entry, and a stop sign on an entry that will be deleted.
+ * Logs that a user typed in have no history, so every entry's commitment is unknown. Safety has separate marks: a frame
+ * around a safe entry, and a stop sign on an entry that will be overwritten.
  */
 export function DraftCell(props: {
   readonly term: Term;
-  /** The analyzed range that contains the entry, or undefined if there is no analysis. */
-  readonly range: Pick<EntrySafetyRange, 'status' | 'isOnMajority'> | undefined;
+  /** Undefined if there is no analysis. */
+  readonly status: EntrySafetyRange['status'] | undefined;
   /** Whether this entry makes the logs impossible. */
   readonly isInvalid?: boolean;
+  readonly size?: { readonly width: number; readonly height: number };
 }) {
-  // The state 'open' means that the entry is not on a majority, and the status 'removed' that it will be deleted.
-  const { term, range, isInvalid = false } = props;
+  const { term, status, isInvalid = false, size } = props;
   return (
     <EntryBox
       className={styles.cell}
+      look="unknown"
       term={term}
-      state={range && (range.isOnMajority ? 'majority' : 'open')}
-      willBeOverwritten={range?.status === 'removed'}
-      data-fate={range?.status}
+      willBeOverwritten={status === 'removed'}
+      {...size}
+      data-fate={status}
       data-wrong={isInvalid || undefined}
     />
   );

@@ -190,7 +190,7 @@ function EntrySafetyList({ ranges }: { readonly ranges: readonly EntrySafetyRang
         {analysisLines(ranges).map((range) => (
           <li key={`${range.firstIndex} ${range.holders.join(' ')}`}>
             <span aria-hidden="true">
-              <DraftCell term={range.term} range={range} />
+              <DraftCell term={range.term} status={range.status} />
             </span>
             <p>
               <b>{logEditorText.safetyStatus[range.status]}:</b> {logEditorText.describeRange(range)}

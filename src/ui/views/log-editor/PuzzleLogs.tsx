@@ -34,9 +34,7 @@ export function PuzzleLogs(props: { readonly puzzle: LogPuzzle; readonly logs: r
                 </th>
                 {indexes.map((index) => (
                   <td key={index}>
-                    {index <= log.length && (
-                      <EntryBox className={styles.entry} term={log[index - 1]!} state={undefined} />
-                    )}
+                    {index <= log.length && <EntryBox className={styles.entry} term={log[index - 1]!} look="unknown" />}
                   </td>
                 ))}
                 <td>{currentTerm}</td>

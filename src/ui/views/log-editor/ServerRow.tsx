@@ -76,7 +76,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
           <DraftCell
             key={i}
             term={term}
-            range={rangeAt(ranges, id, firstIndex + i)}
+            status={rangeAt(ranges, id, firstIndex + i)?.status}
             isInvalid={problem?.index === firstIndex + i}
           />
         ))}

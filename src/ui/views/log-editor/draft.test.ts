@@ -32,11 +32,13 @@ test('Figure 8(c): summarizes which servers can win and which entries may be los
   );
 });
 
-test('Figure 7: entries 1 to 9 of its leader are safe, and conflicting entries will be deleted', () => {
+test('Figure 7: entries 1 to 9 of its leader are safe, and conflicting entries will be overwritten', () => {
   const summary = analysisSummary(analyzeDraft(exampleDrafts.figure7));
   expect(summary).toContain('S1, S2, S4 and S5 can win');
   expect(summary).toContain('Safe: entries 1 to 9. Every future leader will have these entries.');
-  expect(summary).toContain('Will be deleted: entries 4 to 11, stored on S7. A different entry at index 4 is safe.');
+  expect(summary).toContain(
+    'Will be overwritten: entries 4 to 11, stored on S7. A different entry at index 4 is safe.',
+  );
 });
 
 test('a server that is down is neither a candidate nor a voter', () => {

@@ -169,13 +169,11 @@ export const logEditorText = {
   analysis: 'Analysis',
   safetyHeading: 'Which entries are safe',
   /** The label for each status of an entry: `open` means that a future leader may or may not have it. */
-  safetyStatus: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<
+  safetyStatus: { safe: 'Safe', open: 'May be lost', removed: 'Will be overwritten' } satisfies Record<
     EntrySafetyStatus,
     string
   >,
   safeMeaning: 'An entry is safe if no future leader can overwrite it.',
-  onMajority: 'On a majority',
-  notOnMajority: 'Not on a majority',
   noEntries: 'There are no entries yet.',
   describeRange: (range: EntrySafetyRange) => {
     const { status, firstIndex, lastIndex, holders, isOnMajority, electableWithoutEntries } = range;

@@ -1,12 +1,10 @@
 import { memo } from 'react';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
-import { cutCornersPath } from '../../geometry/logs/cut-corners.ts';
-import { FaultGlyph } from '../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
+import type { EntryLook } from '../../kit/glyphs/EntryGlyph.tsx';
 import { type LegendItem, type LegendSource, PROGRESS_ITEMS, useLegend } from './legend-items.ts';
 import styles from './LogLegend.module.css';
-import { Hatching } from './snapshots.tsx';
 import { logsText } from './text.ts';
 
 interface LegendProps extends LegendSource {
@@ -16,19 +14,25 @@ interface LegendProps extends LegendSource {
 }
 
 /** These items explain a text in a cell, so their label includes the mark. */
-const TEXT_ITEMS: readonly LegendItem[] = ['noop', 'register', 'duplicate'];
+const TEXT_ITEMS: readonly LegendItem[] = ['register', 'duplicate'];
 /** The footer of the logs always has room for this many lines. */
 const RESERVED_LINES = 3;
-const CONFIGURATION_OUTLINE = cutCornersPath({ x: 0.7, y: 0.7, width: 20.6, height: 13.6 });
+const ENTRY_LOOKS: Readonly<Partial<Record<LegendItem, EntryLook>>> = {
+  committed: 'committed',
+  uncommitted: 'uncommitted',
+  unknown: 'unknown',
+  overwritten: 'uncommitted',
+  missing: 'missing',
+  configuration: 'committed',
+  snapshot: 'snapshot',
+};
 
 /** The legend below the logs. It explains only the marks that are currently visible. */
 export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ...source }: LegendProps) {
-  const { items: allItems, hasUnknownCommitStatus } = useLegend(source);
+  const allItems = useLegend(source);
   const items = form === 'minimal' ? allItems.filter(({ item }) => item !== 'missing') : allItems;
-  const labelOf = (item: LegendItem): string => {
-    if (item === 'match' || item === 'next') return logsText.legend[item](source.leader);
-    return logsText.legend[item === 'open' && hasUnknownCommitStatus ? 'minority' : item];
-  };
+  const labelOf = (item: LegendItem): string =>
+    item === 'match' || item === 'next' ? logsText.legend[item](source.leader) : logsText.legend[item];
   // If the lines suffice, the entries go in the first column and the progress marks in the second.
   const entryCount = items.filter(({ item }) => !PROGRESS_ITEMS.some((other) => other === item)).length;
   const lineCount =
@@ -49,16 +53,8 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
 });
 
 function Swatch({ item, term }: { readonly item: LegendItem; readonly term: number }) {
-  return (
-    <i data-item={item} data-term={termColorSlot(term)}>
-      {item === 'removed' && <FaultGlyph kind="circledCross" size={14} />}
-      {item === 'snapshot' && <Hatching />}
-      {(item === 'match' || item === 'next') && <IndexPointer kind={item} />}
-      {item === 'configuration' && (
-        <svg width="22" height="15">
-          <path d={CONFIGURATION_OUTLINE} />
-        </svg>
-      )}
-    </i>
-  );
+  const look = ENTRY_LOOKS[item];
+  if (!look) return <i data-item={item}>{(item === 'match' || item === 'next') && <IndexPointer kind={item} />}</i>;
+  const marks = { isConfiguration: item === 'configuration', willBeOverwritten: item === 'overwritten' };
+  return <EntryBox {...{ look, term }} {...marks} width={22} height={15} isSwatch data-item={item} />;
 }

@@ -4,13 +4,7 @@ import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
 import { createEntryMarksSelector, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
-import {
-  CELL_GAP,
-  type LogEntryData,
-  entryAt,
-  spokenEntryState,
-  JOINT_ENTRY_NAMES,
-} from '../../geometry/logs/cells.ts';
+import { CELL_GAP, type LogEntryData, entryAt, JOINT_ENTRY_NAMES } from '../../geometry/logs/cells.ts';
 import { configurationText, configurationKnownTo } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
 import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
@@ -92,6 +86,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         <RowName id={id} progress={progress} snapshotIndex={snapshotIndex} />
       </span>
       <LogPrefix
+        height={rows.cellHeight}
         {...{ id, visible, originIndex, progress, snapshotIndex, showsApplied }}
         gridPosition={`${rowNumber}:1`}
         tabIndex={tabIndexFor(1)}
@@ -116,7 +111,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               entryAt(window, id, index)?.term === selectedEntry.term),
         };
         // The entry is covered by the server's snapshot.
-        if (state === 'covered')
+        if (state === 'snapshot')
           return (
             <CoveredCell
               key={index}
@@ -139,19 +134,13 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             key={index}
             {...cellProps}
             {...styleProps}
-            accessibleName={logsText.entry(
-              index,
-              id,
-              entry.term,
-              spokenContent(entry),
-              spokenEntryState(entry, state),
-              index <= lastApplied,
-            )}
+            accessibleName={logsText.entry(id, entry, spokenContent(entry), index <= lastApplied)}
             term={entry.term}
             command={layout.commandOf(entry)}
             isConfiguration={entry.kind === 'configuration'}
             height={rows.cellHeight}
             state={state}
+            willBeOverwritten={entry.willBeOverwritten}
           />
         );
       })}

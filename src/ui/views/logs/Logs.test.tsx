@@ -23,33 +23,36 @@ describe('the logs', () => {
   test('distinguish committed, uncommitted and missing entries', () => {
     show();
     expect(count('[data-state="committed"]')).toBe(24);
-    // `open` means uncommitted.
-    expect(count('[data-state="open"]')).toBe(3);
+    expect(count('[data-state="uncommitted"]')).toBe(3);
     expect(count('[data-state="missing"]')).toBe(8);
   });
 
-  test('mark an entry on a majority that is not committed', () => {
-    const entries = sampleState.logs.entries.map((entry) =>
-      entry.index === 6 ? { ...entry, isOnMajority: true } : entry,
-    );
-    show({ logs: { ...sampleState.logs, entries } });
-    expect(count('[data-state="majority"]')).toBe(2);
+  test('draw neither an entry on a majority nor one from the starting logs as committed', () => {
+    const showEntry6With = (changes: Partial<State['logs']['entries'][number]>) => {
+      const entries = sampleState.logs.entries.map((entry) => (entry.index === 6 ? { ...entry, ...changes } : entry));
+      show({ logs: { ...sampleState.logs, entries } });
+    };
+    showEntry6With({ isOnMajority: true });
+    expect(count('[data-state="uncommitted"]')).toBe(3);
     expect(cell('Entry 6 on S1, term 3, set x to 4, on a majority, not committed.')).toBeVisible();
+    showEntry6With({ isOnMajority: true, isCommitStatusUnknown: true });
+    expect(count('[data-state="unknown"]')).toBe(2);
+    expect(cell('Entry 6 on S1, term 3, set x to 4, commitment unknown.')).toBeVisible();
   });
 
   test('have a legend that lists only the visible symbols, in their term colors', () => {
     const legendItems = () =>
-      [...document.querySelectorAll<HTMLElement>('[data-item][data-term]')].map(({ dataset }) => [
+      [...document.querySelectorAll<HTMLElement>('[data-item]')].map(({ dataset }) => [
         dataset['item'],
         dataset['term'],
       ]);
     show();
     expect(legendItems()).toEqual([
       ['committed', '3'],
-      ['open', '3'],
+      ['uncommitted', '3'],
       ['missing', '0'],
-      ['commitIndex', '0'],
-      ['applied', '0'],
+      ['commitIndex', undefined],
+      ['applied', undefined],
     ]);
     expect(screen.getByRole('link', { name: /Committed/ })).toHaveAttribute('href', '#help/legend');
     // Every commitIndex is still 0.
@@ -60,7 +63,7 @@ describe('the logs', () => {
     });
     expect(legendItems()).toEqual([
       ['committed', '3'],
-      ['open', '3'],
+      ['uncommitted', '3'],
       ['missing', '0'],
     ]);
   });

@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { type CSSProperties, memo, useMemo, useRef } from 'react';
 import { useSize } from '../../hooks/use-size.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { projectorColumns, projectorRows, fitCommandFont } from '../../geometry/logs/projector-layout.ts';
+import { logColumns } from '../../geometry/logs/columns.ts';
 import { centeredRow } from '../../geometry/logs/rows.ts';
 import { LogLegend } from './LogLegend.tsx';
 import { useVisibleLogs } from './use-visible-logs.ts';
@@ -14,9 +14,12 @@ import { useSideColumn } from './side-column.ts';
 /** All lengths are in pixels. This size is assumed until the table's space has been measured. */
 const DEFAULT_SIZE = { width: 500, height: 268 };
 const HEADER_HEIGHT = 26;
+const ROW_HEIGHT = { min: 26, max: 52 };
 const ROW_LABEL_WIDTH = 82;
 const MARGIN = 14;
 const LABEL_FONT_SIZE = 15;
+/** The text grows with higher cells, so that five servers have terms of about 48 px on a 1080p projector. */
+const UNSCALED_CELL_HEIGHT = 24;
 
 /** The logs in the projector view, sized to be readable from the back of a classroom. */
 export const ProjectorLogs = memo(function ProjectorLogs() {
@@ -27,18 +30,24 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   const sideColumn = useSideColumn(LABEL_FONT_SIZE);
   const showsStateMachines = sideColumn?.kind === 'stateMachine';
   const availableWidth = Math.max(60, width - ROW_LABEL_WIDTH - MARGIN - (sideColumn?.width ?? 0));
-  const sizes = useMemo(
-    () =>
-      fitCommandFont(availableWidth, logWindow, projectorRows(height - HEADER_HEIGHT, serverCount), showsStateMachines),
-    [availableWidth, logWindow, height, serverCount, showsStateMachines],
-  );
-  const { rowHeight, cellHeight, termFontSize, commandFontSize } = sizes;
-  const rows = useMemo(() => centeredRow(rowHeight, cellHeight), [rowHeight, cellHeight]);
-  const layout = useMemo(() => projectorColumns(availableWidth, logWindow, sizes), [availableWidth, logWindow, sizes]);
-  const visible = useVisibleLogs(logWindow, layout, commandFontSize);
+  const sharedHeight = Math.floor((height - HEADER_HEIGHT) / Math.max(1, serverCount));
+  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, sharedHeight));
+  const rows = useMemo(() => centeredRow(rowHeight, Math.round(0.76 * rowHeight)), [rowHeight]);
+  const { scale, layout } = useMemo(() => {
+    const largest = Math.max(1, rows.cellHeight / UNSCALED_CELL_HEIGHT);
+    const choices = [largest, (largest + 1) / 2, 1].map((scale) => ({
+      scale,
+      layout: logColumns(availableWidth, logWindow, { commands: 'ifAllFit', scale }),
+    }));
+    // The text shrinks before the commands are dropped. Terms alone don't explain a client's response.
+    const commands = showsStateMachines ? 'always' : 'never';
+    const fallback = { scale: largest, layout: logColumns(availableWidth, logWindow, { commands, scale: largest }) };
+    return choices.find(({ layout }) => !layout.termsOnly) ?? fallback;
+  }, [availableWidth, logWindow, rows, showsStateMachines]);
+  const visible = useVisibleLogs(logWindow, layout, 13 * scale);
   const fontSizes = {
-    '--term-size': `${termFontSize}px`,
-    '--command-size': `${commandFontSize}px`,
+    '--term-size': `${17 * scale}px`,
+    '--command-size': `${13 * scale}px`,
     '--label-size': `${LABEL_FONT_SIZE}px`,
   };
   return (

@@ -1,6 +1,6 @@
 import { memo } from 'react';
-import type { EntryState } from '../../geometry/logs/cells.ts';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
+import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';
 import styles from './cells.module.css';
 
 export interface GridCellProps {
@@ -29,6 +29,7 @@ interface EntryCellProps extends GridCellProps {
   readonly isConfiguration: boolean;
   readonly height: number;
   readonly state: EntryState;
+  readonly willBeOverwritten: boolean;
   /** 'hollow' means that the server applied the entry, but then lost its state machine in a crash. */
   readonly applied: 'no' | 'yes' | 'hollow';
   /** Whether the user selected the entry, either to inspect it or to answer a question. */
@@ -38,7 +39,8 @@ interface EntryCellProps extends GridCellProps {
 }
 
 export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
-  const { term, command, isConfiguration, width, height, state, applied, selected, isHighlighted } = props;
+  const { term, command, isConfiguration, width, height, state, willBeOverwritten, applied, selected, isHighlighted } =
+    props;
   return (
     <div
       {...gridCell(props)}
@@ -50,8 +52,8 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
       <EntryBox
         className={styles.box}
         aria-hidden="true"
-        {...{ term, command, state }}
-        cutCornersSize={isConfiguration ? { width, height } : undefined}
+        look={state}
+        {...{ term, command, isConfiguration, willBeOverwritten, width, height }}
       />
     </div>
   );
@@ -81,9 +83,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
 export const MissingCell = memo(function MissingCell(props: GridCellProps & { readonly height: number }) {
   return (
     <div {...gridCell(props)} data-state="missing">
-      <svg className={styles.box} aria-hidden="true">
-        <rect x="0.6" y="0.6" width={Math.max(0, props.width - 1.2)} height={props.height - 1.2} rx="3" />
-      </svg>
+      <EntryBox className={styles.box} look="missing" width={props.width} height={props.height} />
     </div>
   );
 });

@@ -14,13 +14,10 @@ import type { VisibleLogs } from './use-visible-logs.ts';
 /** The items that mark how far a log has progressed, as opposed to those that describe its entries. */
 export const PROGRESS_ITEMS = ['commitIndex', 'unsafeCommitIndex', 'lostInCrash', 'applied', 'match', 'next'] as const;
 
-/**
- * The legend's items, in order. Among the entries, `open` is on less than a majority, `majority` is on a majority but
- * not committed, and `removed` will be overwritten. `register` is the command that starts a client session.
- */
+/** The legend's items, in order. `register` is the command that starts a client session. */
 const LEGEND_ITEMS = [
-  ...(['committed', 'majority', 'open', 'removed', 'missing', 'configuration', 'snapshot', 'arriving'] as const),
-  ...(['noop', 'register', 'duplicate'] as const),
+  ...(['committed', 'uncommitted', 'unknown', 'overwritten', 'missing', 'configuration', 'snapshot'] as const),
+  ...(['arriving', 'register', 'duplicate'] as const),
   ...PROGRESS_ITEMS,
 ];
 export type LegendItem = (typeof LEGEND_ITEMS)[number];
@@ -32,13 +29,6 @@ export interface LegendSource {
   /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
   readonly leader: number;
   readonly showsApplied: boolean;
-}
-
-interface Legend {
-  /** Each item with the highest term that is drawn in its style, so that it matches the newest entries. */
-  readonly items: readonly { readonly item: LegendItem; readonly term: number }[];
-  /** Whether an entry is from the starting logs, so that nobody knows if it was committed. */
-  readonly hasUnknownCommitStatus: boolean;
 }
 
 const selectRowMarks =
@@ -62,14 +52,14 @@ const selectRowMarks =
     };
   };
 
-export function useLegend(source: LegendSource): Legend {
+/** Returns each item with the highest term that is drawn in its style, so that it matches the newest entries. */
+export function useLegend(source: LegendSource): readonly { readonly item: LegendItem; readonly term: number }[] {
   const { serverIds, visible, layout } = source;
   // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
   const showsVerdicts = useStore(selectShowsVerdicts);
   const rowMarks = useStore(useShallow(selectRowMarks(source)));
   const termByItem = new Map<LegendItem, number>();
   const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
-  let hasUnknownCommitStatus = false;
   for (const id of serverIds) {
     const snapshotIndex = visible.snapshotIndexes[id] ?? 0;
     const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, visible.first) : null;
@@ -77,16 +67,15 @@ export function useLegend(source: LegendSource): Legend {
     if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).whole) add('snapshot');
     const log = logOfServer(visible.window, id, snapshotIndex);
     for (const { state, entry } of logRowCells(log, visible, showsVerdicts)) {
-      if (state !== 'covered') add(state, entry?.term);
+      if (state !== 'snapshot') add(state, entry?.term);
       if (!entry) continue;
       const command = layout.commandOf(entry);
-      if (entry.isCommitStatusUnknown) hasUnknownCommitStatus = true;
-      if (entry.kind === 'configuration') add('configuration');
-      if (command === '–') add('noop');
+      if (entry.willBeOverwritten) add('overwritten', entry.term);
+      if (entry.kind === 'configuration') add('configuration', entry.term);
       if (command === 'reg') add('register');
       if (command !== '' && entry.duplicateOfIndex !== undefined) add('duplicate');
     }
   }
   const shownItems = LEGEND_ITEMS.filter((item) => rowMarks[item] ?? termByItem.has(item));
-  return { items: shownItems.map((item) => ({ item, term: termByItem.get(item) ?? 0 })), hasUnknownCommitStatus };
+  return shownItems.map((item) => ({ item, term: termByItem.get(item) ?? 0 }));
 }

@@ -1,5 +1,6 @@
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
 import { formatEntryRange } from '../../../narration/index.ts';
 import { textWidth } from '../../geometry/text-width.ts';
@@ -19,13 +20,6 @@ export function snapshotBlockText(lastIndex: number, width: number, fontSize: nu
   return { text: fitsFullLabel ? logsText.snapshot(lastIndex) : formatEntryRange(lastIndex), whole: fitsFullLabel };
 }
 
-/** Fills its positioned parent with diagonal lines. */
-export const Hatching = () => (
-  <svg className={styles.hatching}>
-    <rect width="100%" height="100%" />
-  </svg>
-);
-
 /** Identifies a log row. `originIndex` is the log index at x = 0. */
 interface RowPosition {
   readonly id: number;
@@ -38,6 +32,7 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'gridPosition'
   /** The last index in the server's snapshot, or 0 if it has none. */
   readonly snapshotIndex: number;
   readonly showsApplied: boolean;
+  readonly height: number;
 }
 
 /** Draws the start of a log as one block, if it is in a snapshot or has scrolled out of view. */
@@ -48,14 +43,25 @@ export function LogPrefix({
   progress,
   snapshotIndex,
   showsApplied,
+  height,
   ...cell
 }: LogPrefixProps) {
   // `mergedColumnCount` is the number of columns that summarize the entries before index `first`.
   const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, originIndex) : null;
-  if (mergedColumnCount === 0)
-    return block && <Block text={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text} {...block} />;
+  // The cells on top of the block have the accessible names.
+  const snapshot = block && (
+    <span className={styles.block} style={block} aria-hidden="true">
+      <EntryBox
+        look="snapshot"
+        command={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text}
+        width={block.width}
+        height={height}
+      />
+    </span>
+  );
+  if (mergedColumnCount === 0) return snapshot;
   const lastHidden = Math.min(first - 1, lastIndex);
   const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
   // A crashed server's mark is 'hollow': the server applied the entries, but then lost its state machine.
@@ -63,9 +69,7 @@ export function LogPrefix({
   const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlierEntries(id);
   return (
     <>
-      {block ? (
-        <Block text={snapshotBlockText(snapshotIndex, block.width, visible.fontSize).text} {...block} />
-      ) : (
+      {snapshot ?? (
         <span className={styles.entries} style={bounds} aria-hidden="true">
           {lastHidden > 0 && formatEntryRange(lastHidden)}
         </span>
@@ -79,22 +83,6 @@ export function LogPrefix({
     </>
   );
 }
-
-interface BlockProps {
-  readonly text: string;
-  readonly left: number;
-  readonly width: number;
-}
-
-/** Hidden from screen readers, because the cells on top of the block have the accessible names. */
-const Block = ({ text, left, width }: BlockProps) => (
-  <span className={styles.block} style={{ left, width }} aria-hidden="true">
-    <span className={styles.sheet}>
-      <Hatching />
-      <span className={styles.range}>{text}</span>
-    </span>
-  </span>
-);
 
 export const useIncomingSnapshot = (id: number) =>
   useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));

@@ -1,5 +1,7 @@
 /** The text of the logs view. */
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
+import { ENTRY_LABELS, entryStateText } from '../../components/log-entry/text.ts';
+import type { LogEntryData } from '../../geometry/logs/cells.ts';
 import { formatCount, formatEntryRange, pluralize } from '../../../narration/index.ts';
 
 const SPOKEN_FORMS = [
@@ -16,15 +18,6 @@ export function spokenCommand(command: string): string {
   const match = SPOKEN_FORMS.find(({ form }) => form.test(command));
   return match ? command.replace(match.form, match.spoken) : command;
 }
-
-/** The status of an entry. `open` is not on a majority, and `removed` is certain to be overwritten. */
-const states = {
-  committed: 'committed',
-  majority: 'on a majority, not committed',
-  open: 'not committed',
-  removed: 'not committed',
-  starting: 'from the initial logs',
-} as const;
 
 const entriesUpTo = (lastIndex: number): string =>
   lastIndex === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(lastIndex)}`;
@@ -71,8 +64,8 @@ export const logsText = {
     status === 'down'
       ? `S${id}, down.`
       : `S${id}, ${status === 'up' ? '' : `${status}, `}commitIndex ${commitIndex}, lastApplied ${lastApplied}.`,
-  entry: (index: number, id: number, term: number, command: string, state: keyof typeof states, applied: boolean) =>
-    `Entry ${index} on S${id}, term ${term}, ${spokenCommand(command)}, ${states[state]}${applied ? ', applied' : ''}${state === 'removed' ? ', will be overwritten' : ''}.`,
+  entry: (id: number, entry: LogEntryData, command: string, isApplied: boolean) =>
+    `Entry ${entry.index} on S${id}, term ${entry.term}, ${spokenCommand(command)}, ${entryStateText(entry)}${isApplied ? ', applied' : ''}${entry.willBeOverwritten ? ', will be overwritten' : ''}.`,
   missing: (index: number, id: number) => `S${id} has no entry ${index}.`,
   snapshot: (lastIndex: number) => `snapshot ${formatEntryRange(lastIndex)}`,
   inSnapshot: (lastIndex: number) => `${entriesUpTo(lastIndex)}, in a snapshot.`,
@@ -88,16 +81,12 @@ export const logsText = {
   legendHints: {
     committed:
       'An entry is committed as soon as the leader that created it has replicated it on a majority. Each server finds out later, and then advances its commitIndex.',
+    unknown: 'The starting logs don’t record whether this entry was committed.',
     commitIndex: 'The highest index that this server knows to be committed. Later entries may already be committed.',
   } as Readonly<Record<string, string>>,
   legend: {
-    committed: 'Committed',
-    majority: 'On a majority',
-    removed: 'Will be overwritten',
-    open: 'Not committed',
-    minority: 'Not on a majority',
+    ...ENTRY_LABELS,
     configuration: 'Configuration',
-    noop: '– No-op',
     duplicate: '* Duplicate, not executed',
     register: 'reg: New session',
     missing: 'Missing',

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { Fragment } from 'react';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { icons } from '../../kit/controls/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
 import { analyzeDraft, createDraftRow } from '../log-editor/draft.ts';
 import { practiceText } from './text.ts';
 import styles from './SamplePuzzle.module.css';
@@ -35,11 +35,7 @@ export function SamplePuzzle() {
               <b>S{id}</b>{' '}
               {indexes.map((index) => {
                 const term = log[index - 1];
-                return (
-                  <span key={index} className={styles.entry} data-term={term && termColorSlot(term)}>
-                    {term}{' '}
-                  </span>
-                );
+                return <EntryBox key={index} look={term ? 'unknown' : 'missing'} term={term} />;
               })}
               <span className={styles.verdict} data-wins={canWin}>
                 {canWin ? <icons.Check /> : <icons.Cross />}

@@ -1,9 +1,8 @@
 /** The pictures on the cards of the Practice page. They are decorative, so each card hides its picture from screen readers. */
 import { linkHorizontal, range, scaleLinear } from 'd3';
 import { TIMEOUT_RANGES } from '../../../content/experiment/random-timeouts/settings.ts';
-import { ServerSymbol } from '../../components/server-symbol/ServerSymbol.tsx';
 import { icons } from '../../kit/controls/index.ts';
-import { FaultShape } from '../../kit/glyphs/index.ts';
+import { FaultShape, ServerShape } from '../../kit/glyphs/index.ts';
 import { practiceText } from './text.ts';
 import styles from './illustrations.module.css';
 
@@ -29,9 +28,9 @@ export const GameIllustration = () => (
       <strong>{practiceText.game.sampleViolation}</strong>
     </div>
     <svg width="116" height="60" viewBox="-24 -30 116 60">
-      <ServerSymbol id={1} role="leader" status="up" term={2} radius={21} />
+      <ServerShape id={1} role="leader" status="up" term={2} radius={20} />
       <g transform="translate(64 0)">
-        <ServerSymbol id={3} role="leader" status="up" term={2} radius={21} />
+        <ServerShape id={3} role="leader" status="up" term={2} radius={20} />
       </g>
     </svg>
   </div>

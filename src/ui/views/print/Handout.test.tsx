@@ -6,11 +6,9 @@ import { runScenario } from '../../../formats/scenario/index.ts';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { parseValidScenario } from '../../../formats/scenario/testing/scenarios.ts';
 import { sampleState } from '../../testing/scene.ts';
-import type { State } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { withoutTextWrappers } from '../../testing/text-wrappers.ts';
 import { type HandoutMetadata, Handout } from './Handout.tsx';
-import { PrintedLogs } from './PrintedLogs.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
 
@@ -42,7 +40,9 @@ function sheets(steps: readonly HandoutStep[], metadata: HandoutMetadata = empty
   return {
     studentText: textOf(studentText),
     answerKeyText: textOf(answerKeyText),
-    hasGraphics: studentText.includes('<svg'),
+    logsMarkup: /The logs at.*?<\/figure>/s.exec(studentText)![0],
+    // The first graphic is the picture of the logs.
+    hasGraphics: studentText.split('<svg').length > 2,
   };
 }
 
@@ -77,7 +77,7 @@ function expectAnswersOnlyInKey(steps: readonly HandoutStep[], metadata: Handout
     expect(studentText).not.toContain(text);
   }
   expect(studentText).not.toContain('S4 is about to win');
-  expect(hasGraphics, 'the student sheet must have no check marks, pictures or QR codes').toBe(false);
+  expect(hasGraphics, 'the student sheet must have no check marks, cluster or QR code').toBe(false);
 }
 
 describe('students get the questions, and only the answer key has the answers', () => {
@@ -107,28 +107,9 @@ test('printed questions have no click instructions or markup', () => {
   for (const { text, options } of texts) expect([text, ...options].join(' ')).not.toMatch(/click|`|[.?!]\. /i);
 });
 
-test('a compacted log shows its snapshot and stays aligned with the other logs', () => {
-  const servers = sampleState.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
-  const cells = (logs: State['logs']) =>
-    renderToStaticMarkup(<PrintedLogs {...sampleState} servers={servers} logs={logs} />)
-      .split('<tr>')
-      .slice(2)
-      .map((row) =>
-        [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, attributes = '', text = '']) => [
-          attributes,
-          textOf(text),
-        ]),
-      );
-  const [firstRow, secondRow] = cells(sampleState.logs);
-  expect(firstRow![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);
-  expect([firstRow!.length, secondRow!.length]).toEqual([5, 7]);
-  // A snapshot that ends before the first printed index gets a column of its own.
-  const [withSnapshot, withoutSnapshot] = cells({
-    ...sampleState.logs,
-    first: 5,
-    rows: sampleState.logs.rows.map((row) => row.slice(4)),
-  });
-  expect(withSnapshot![0]).toEqual([' data-snapshot="" colSpan="1"', 'snapshot 1–3']);
-  expect(withoutSnapshot![0]).toEqual(['', '1–4']);
-  expect([withSnapshot!.length, withoutSnapshot!.length]).toEqual([4, 4]);
+test('the logs show which entries are committed only if the handout has no questions', () => {
+  const drawsCommitment = (steps: readonly HandoutStep[]) => /committed/.test(sheets(steps).logsMarkup);
+  const steps = handoutStepsOfLesson(LESSONS.find(({ steps }) => steps.some(({ question }) => question))!);
+  expect(drawsCommitment(steps)).toBe(false);
+  expect(drawsCommitment(steps.map((step) => ({ ...step, question: null })))).toBe(true);
 });

@@ -2,9 +2,8 @@ import type { LibraryCard } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnswerSheet } from './AnswerSheet.tsx';
-import { type PrintedClusterState, PrintedCluster } from './PrintedCluster.tsx';
 import { HandoutFooter, type HandoutLink } from './HandoutFooter.tsx';
-import { type PrintedLogsState, PrintedLogs } from './PrintedLogs.tsx';
+import { PrintedCluster, PrintedLogs, type PrintedState } from './HandoutPictures.tsx';
 import { PrintedPicture } from './PrintedPicture.tsx';
 import styles from './print.module.css';
 import { type StudentSheet, studentSheetOf, type HandoutStep } from './sheets.ts';
@@ -23,14 +22,14 @@ export interface HandoutProps extends HandoutLink {
   /** The headline at the current time. It is omitted from handouts with questions. */
   readonly headline: string;
   /** The current state of the cluster. It is omitted from handouts with questions. */
-  readonly cluster: PrintedClusterState;
+  readonly cluster: PrintedState;
   /** The space-time diagram to print instead of the cluster, or null if the diagram isn't on screen. */
   readonly diagram: SVGSVGElement | null;
   /**
    * The logs at the first question, or the current logs if there are no questions. Null if the logs at the question are
    * unavailable.
    */
-  readonly logs: PrintedLogsState | null;
+  readonly logs: PrintedState | null;
 }
 
 /** A printable sheet for students. If it has questions, an answer key follows on a separate sheet. */
@@ -65,7 +64,7 @@ function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutPr
   return (
     <>
       <StepList notes={notes} />
-      {logs && <PrintedLogs {...logs} />}
+      {logs && <PrintedLogs state={logs} hidesVerdicts />}
       {questions.map(({ text, options }, i) => (
         <section key={i} className={styles.question}>
           {i === 1 && <p>{handoutText.runContinues}</p>}
@@ -122,9 +121,9 @@ function ExplanationSheet({
         <figcaption>
           <SubscriptText text={headline} />
         </figcaption>
-        {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster {...cluster} />}
+        {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster state={cluster} />}
       </figure>
-      {logs && <PrintedLogs {...logs} />}
+      {logs && <PrintedLogs state={logs} hidesVerdicts={false} />}
       <StepList notes={notes} />
       <HandoutFooter link={link} linkTarget={linkTarget} />
       <WritingLines title={handoutText.notes} lines={6} />

@@ -8,10 +8,11 @@ import { actionName, formatClock } from '../../../narration/index.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
 import { actions, isLocalUrl, type OpenLesson, type OpenScenario, type State, useStore } from '../../store/index.ts';
 import { drawExportImage } from '../../components/image-export/composition.ts';
+import { TermPatterns } from '../../kit/glyphs/index.ts';
 import { firstQuestionMoment, isAtMoment, fetchLogsAt } from './question-moment.ts';
 import type { HandoutLink } from './HandoutFooter.tsx';
 import { type HandoutMetadata, Handout } from './Handout.tsx';
-import type { PrintedLogsState } from './PrintedLogs.tsx';
+import type { PrintedState } from './HandoutPictures.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
 
@@ -78,7 +79,7 @@ function shareableLink(hash: string, linkTarget: HandoutLink['linkTarget']): Han
 let removeHandout: (() => void) | null = null;
 
 /** Renders the handout into the page until printing ends. `questionLogs` holds the logs at the first question. */
-function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLogs: PrintedLogsState | null): void {
+function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLogs: PrintedState | null): void {
   removeHandout?.();
   const state = useStore.getState();
   const { scenario, lesson, serverCount, clock, headline } = state;
@@ -87,20 +88,24 @@ function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLog
   const container = document.createElement('div');
   container.dataset['handout'] = '';
   container.translate = false;
-  document.body.append(container);
+  // Shapes use the first patterns in the document, and the app's own are not rendered in print.
+  document.body.prepend(container);
   const root = createRoot(container);
   flushSync(() =>
     root.render(
-      <Handout
-        {...link}
-        metadata={metadata}
-        title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(serverCount)}
-        steps={steps}
-        headline={handoutText.figureCaption(formatClock(clock), headline.text)}
-        cluster={state}
-        diagram={hasQuestions ? null : drawExportImage('spaceTime', { usesTermPatterns: true, caption: null })}
-        logs={hasQuestions ? questionLogs : state}
-      />,
+      <>
+        <TermPatterns />
+        <Handout
+          {...link}
+          metadata={metadata}
+          title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(serverCount)}
+          steps={steps}
+          headline={handoutText.figureCaption(formatClock(clock), headline.text)}
+          cluster={state}
+          diagram={hasQuestions ? null : drawExportImage('spaceTime', { usesTermPatterns: true, caption: null })}
+          logs={hasQuestions ? questionLogs : state}
+        />
+      </>,
     ),
   );
   removeHandout = () => {

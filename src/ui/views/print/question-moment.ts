@@ -9,7 +9,7 @@ import {
   type State,
   useStore,
 } from '../../store/index.ts';
-import type { PrintedLogsState } from './PrintedLogs.tsx';
+import type { PrintedState } from './HandoutPictures.tsx';
 
 /**
  * Returns the point at which the first question is asked, or null if that point is unreachable or on another branch.
@@ -36,7 +36,7 @@ export const isAtMoment = ({ eventCount, clock }: Pick<State, 'eventCount' | 'cl
   eventCount === moment.events && clock === moment.now;
 
 /** Seeks to `moment`, captures the state, and seeks back. Returns null if the seek fails. */
-export async function fetchLogsAt(moment: Moment): Promise<PrintedLogsState | null> {
+export async function fetchLogsAt(moment: Moment): Promise<PrintedState | null> {
   const originalState = useStore.getState();
   if (isAtMoment(originalState, moment)) return originalState;
   await goTo(moment);

@@ -1,4 +1,4 @@
-import { pluralize, formatEntryRange } from '../../../narration/index.ts';
+import { pluralize } from '../../../narration/index.ts';
 
 export const handoutText = {
   productName: 'Raftarium',
@@ -11,20 +11,6 @@ export const handoutText = {
   teacherNotes: 'Teaching notes:',
   figureCaption: (clock: string, headline: string) => `At ${clock} s: ${headline}`,
   logs: (clock: string) => `The logs at ${clock} s. The number in each entry is its term.`,
-  index: 'Index',
-  configuration: 'Configuration',
-  noop: 'no-op',
-  snapshot: (last: number) => `snapshot ${formatEntryRange(last)}`,
-  server: (id: number, status: 'up' | 'down' | 'paused') => (status === 'up' ? `S${id}` : `S${id}, ${status}`),
-  role: {
-    leader: 'Leader',
-    preCandidate: 'Pre-candidate',
-    candidate: 'Candidate',
-    follower: 'Follower',
-    down: 'Down',
-    paused: 'Paused',
-  },
-  term: (term: number) => `term ${term}`,
   steps: 'Step by step',
   time: (clock: string) => `${clock} s`,
   question: (n: number, total: number) => (total === 1 ? 'Question' : `Question ${n} of ${total}`),

@@ -3,10 +3,10 @@ import { clientStatusLine, selectClientName } from '../../components/clients/cli
 import { clientLineY, type DiagramLayout } from '../../geometry/spacetime/rows.ts';
 import { firstThatFits } from '../../geometry/text-width.ts';
 import type { Micros } from '../../../sim/state/types.ts';
+import { ClientShape } from '../../kit/glyphs/index.ts';
 import { type State, useStore } from '../../store/index.ts';
 import type { DiagramLayerProps } from './diagram.ts';
 import styles from './SpaceTime.module.css';
-import { spaceTimeText } from './text.ts';
 
 /**
  * Selects the time of the first write on this branch. It is null if there is no write, or if the clients are drawn as
@@ -65,9 +65,8 @@ export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
     <>
       <span className="visually-hidden">{name}</span>
       <svg className={styles.clientHead} width={gutter} height={clientRowHeight} aria-hidden="true">
-        <g transform={`translate(${gutter / 2} ${y})`} textAnchor="middle" data-selected={selected || undefined}>
-          <rect x="-25" y={-0.28 * clientRowHeight} width="50" height={0.56 * clientRowHeight} rx="4" />
-          <text y="4.8">{spaceTimeText.client}</text>
+        <g transform={`translate(${gutter / 2} ${y})`} data-selected={selected || undefined}>
+          <ClientShape id={1} width={38} height={0.56 * clientRowHeight} fontSize={14} />
         </g>
       </svg>
     </>

@@ -32,7 +32,6 @@ export const spaceTimeText = {
   timerSet: 'timer set',
   timerExpired: 'expired',
   expiresAt: (at: number) => `expires at ${seconds(at)}`,
-  client: 'Client',
   event: (id: number, server: number, at: number) =>
     `Event ${id} at ${server === CLIENT_ROW_ID ? 'the client' : `S${server}`}, ${seconds(at)}.`,
   describedEvent: (sentence: string, at: number) => `${sentence} At ${seconds(at)}.`,

@@ -88,7 +88,7 @@ describe('servers', () => {
 
   test('show their term as a number as well as a color', () => {
     const html = draw({ ...withServer(makeServer(5, { currentTerm: 12 })) });
-    expect(html).toContain('data-term="4" data-role="follower"');
+    expect(html).toContain('<g data-term="4"><path');
     expect(html).toContain('>12</text>');
   });
 
@@ -229,18 +229,18 @@ describe('messages', () => {
   test('from a client start at the client, which shows its status', () => {
     const changes = { messages: [makeMessage(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
     const html = draw({ ...changes, input: { clientCount: 1 } });
-    for (const text of ['Client', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
+    for (const text of ['Client C1', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
     expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
     // The message is still drawn if there is no room for the client.
     const htmlWithoutClient = draw(changes);
     expect(htmlWithoutClient).toContain('data-kind="clientRequest"');
-    expect(htmlWithoutClient).not.toContain('>Client<');
+    expect(htmlWithoutClient).not.toContain('>Client C1<');
   });
 
   test('from a client have no status line when viewing as a server', () => {
     const perspective = { viewAs: 3, beliefs: new Map(), diffLabels: new Map() };
     const html = draw({ perspective, input: { clientCount: 1 } });
-    expect(html).toContain('>Client<');
+    expect(html).toContain('>Client C1<');
     expect(html).not.toContain('to S1');
   });
 
@@ -369,7 +369,7 @@ test('shows a pending disk write next to its server only while paused', () => {
   const iconOffset = (id: number) => {
     const html = draw(withServer(makeServer(id, { pendingWriteCount: 1 })));
     const xOf = (pattern: RegExp) => Number(pattern.exec(html)![1]);
-    const tokenX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><path[^>]*></path><text[^>]*>S${id}<`));
+    const tokenX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><g[^>]*><path[^>]*></path><text[^>]*>S${id}<`));
     return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - tokenX;
   };
   expect(iconOffset(2)).toBeLessThan(0);

@@ -1,11 +1,11 @@
 /** The text of the cluster view, except for the Membership tool. A list holds alternatives, longest first. */
+import { SERVER_LABELS } from '../../components/text/server-labels.ts';
 import { pluralize, plural } from '../../../narration/index.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
 
 export const stageText = {
   stage: 'Cluster',
   targets: 'Servers and messages',
-  client: 'Client',
   responseFrom: (server: number) => [`response from S${server}`, `from S${server}`],
   noResponseYet: ['no response yet', 'waiting'],
   viewingAs: (id: number) => `Viewing as S${id}`,
@@ -26,14 +26,14 @@ export const stageText = {
     `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
   selectionOnly: 'Select a server to see its messages.',
 
-  role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
+  role: SERVER_LABELS,
   /** A server's place in the configuration, when it isn't an ordinary voter. */
   membership: {
     /** The server's status after the chosen membership change. */
     planned: { voter: 'will join', learner: 'will be a learner', none: 'will leave' },
-    learner: 'Learner',
+    learner: SERVER_LABELS.learner,
     newServer: 'New server',
-    none: 'Non-member',
+    none: SERVER_LABELS.nonMember,
     catchingUp: (round: number) => [`catching up, round ${round}`, 'catching up'],
     notVoting: ['not a voter', ''],
     learnerStatus: ['receives all entries', 'gets all entries'],
@@ -45,8 +45,8 @@ export const stageText = {
   /** The short label of a pre-candidate. */
   preVote: 'PreVote',
   staleLeader: 'Stale leader',
-  down: 'Down',
-  paused: 'Paused',
+  down: SERVER_LABELS.down,
+  paused: SERVER_LABELS.paused,
   /** The server is paused, but its clock keeps running. */
   stalled: 'Stalled',
   crashedAt: (at: string) => [`crashed at ${at}`, `since ${at}`, at],
@@ -176,7 +176,6 @@ export const stageText = {
   hint: ['Double-click to crash it.', 'Double-click it.'],
   hintTouch: ['Double-tap to crash it.', 'Double-tap it.'],
 
-  clientName: (id: number) => `C${id}`,
   linkName: (a: number, b: number) => `Link between S${a} and S${b}`,
   healClient: (client: number) => `Heal C${client}’s links`,
   healDirection: (from: number, to: number) => `Heal the link from S${from} to S${to}`,

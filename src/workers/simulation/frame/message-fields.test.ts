@@ -97,6 +97,6 @@ test('a snapshot chunk has the field names of Figure 13, and its data is shorten
   const data = '["x","1"],'.repeat(40);
   const body = { type: 'InstallSnapshotRequest', term: 3, leaderId: 1, ...chunk, data } as const;
   const fields = Object.fromEntries(messageFields({ ...envelopeFields, body }));
-  expect(fields).toMatchObject({ ...chunk, lastConfig: 'S1–3', term: 3, leaderId: 1 });
+  expect(fields).toMatchObject({ ...chunk, lastConfig: '{S1, S2, S3}', term: 3, leaderId: 1 });
   expect(fields['data']).toMatch(/^\["x","1"\],.*… \(400 characters\)$/);
 });

@@ -226,7 +226,7 @@ export const jointConsensus: Lesson = {
           'S1 deletes the C_old,new entry because it conflicts with S2’s entry 2. A server uses the latest configuration in its log (§6, MC-2), so S1 falls back to C_old.',
         answerSlide: {
           headline: 'C_old,new is overwritten, so S1 returns to C_old',
-          caption: 'S1 deleted its conflicting entry 2, so it uses C_old, which is S1–3, again.',
+          caption: 'S1 deleted its conflicting entry 2, so it uses C_old, which is {S1, S2, S3}, again.',
         },
       },
       claims: [],

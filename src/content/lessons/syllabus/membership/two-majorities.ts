@@ -33,7 +33,7 @@ export const disjointMajorities: Lesson = {
       text: 'S4 and S5 have caught up with the leader’s log, and S1 has appended entry 2. Entry 2 is a configuration entry: it replaces the old configuration, C_old, with the five-server configuration C_new. So far, only S1 and S4 have entry 2. The configuration that each server uses is shown next to its log.',
       slide: {
         headline: 'Only S1 and S4 have the new configuration',
-        caption: 'C_old is S1–3, and C_new is S1–5.',
+        caption: 'C_old is {S1, S2, S3}, and C_new is {S1, S2, S3, S4, S5}.',
         focus: { views: ['logs'], entries: [{ index: 2 }], fields: ['configuration'] },
       },
       question: {

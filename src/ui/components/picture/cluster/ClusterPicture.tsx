@@ -4,6 +4,7 @@ import { newPath } from '../../../geometry/paths.ts';
 import { CLIENT_SIZE, type ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
 import { lineHeightOf } from '../../../geometry/picture/text.ts';
 import { boxCenter, type Point } from '../../../geometry/plane.ts';
+import { ClientShape } from '../../../kit/glyphs/index.ts';
 import { Description } from '../parts/Description.tsx';
 import { Dimmed } from '../parts/Dimmed.tsx';
 import { isServerInFocus } from '../parts/focus.ts';
@@ -28,8 +29,10 @@ export function ClusterPicture(props: PictureViewProps) {
       {scene.servers.map((server) => (
         <Server key={server.id} scene={scene} server={server} layout={drawing.layout} />
       ))}
-      {[...drawing.clients].map(([id, position]) => (
-        <Client key={id} id={id} {...position} />
+      {[...drawing.clients].map(([id, { x, y }]) => (
+        <g key={id} transform={`translate(${x} ${y})`} data-draws={`client:${id}`} aria-hidden="true">
+          <ClientShape id={id} {...CLIENT_SIZE} fontSize={24} />
+        </g>
       ))}
       {drawing.messages.map((drawn) => (
         <MessageArrow key={drawn.message.id} {...drawn} />
@@ -69,17 +72,6 @@ function TimerRing({ x, y, radius, shareLeft }: Point & { readonly radius: numbe
       <circle className={styles.timerTrack} cx={x} cy={y} r={radius} />
       <path className={styles.timer} d={arc.toString()} />
     </>
-  );
-}
-
-function Client({ id, x, y }: Point & { readonly id: number }) {
-  const { width, height } = CLIENT_SIZE;
-  return (
-    <g data-draws={`client:${id}`}>
-      <rect className={styles.client} x={x - width / 2} y={y - height / 2} width={width} height={height} rx={8} />
-      <PictureText x={x} y={y - 15} text="Client" size={22} anchor="middle" tone="muted" />
-      <PictureText x={x} y={y + 15} text={`C${id}`} size={26} anchor="middle" isBold />
-    </g>
   );
 }
 

@@ -1,9 +1,9 @@
 import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
+import { commandTexts } from '../../../geometry/logs/cells.ts';
 import { cellBox, columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
-import { commandTexts } from './entry-text.ts';
-import { EntryShape } from './EntryShape.tsx';
+import { PictureEntry } from './PictureEntry.tsx';
 
 interface DeletedEntriesProps {
   /** At least one entry, in index order. */
@@ -26,7 +26,7 @@ export function DeletedEntries({ entries, label, columns, showsCommands, top, he
   return (
     <>
       {entries.map((entry) => (
-        <EntryShape
+        <PictureEntry
           key={entry.index}
           term={entry.term}
           commands={showsCommands ? commandTexts(entry) : []}

@@ -5,9 +5,9 @@ import { lineWidth } from '../../../geometry/picture/text.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
-import { EntryShape } from './EntryShape.tsx';
 import styles from './logs.module.css';
 import { showsConsistencyChecks } from './message-notes.ts';
+import { PictureEntry } from './PictureEntry.tsx';
 
 interface MessageLaneProps {
   /** The latest AppendEntries to the server. */
@@ -62,7 +62,7 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
   return (
     <>
       {entries.map(({ index, term, text }) => (
-        <EntryShape
+        <PictureEntry
           key={index}
           term={term}
           commands={[text || 'no-op']}

@@ -3,13 +3,14 @@ import type { Index } from '../../../../raft/core/types.ts';
 import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { entryAt, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import { commandTexts, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import { cellBox, type LogColumns, MIN_WIDTH_FOR_TWO_ENTRIES } from '../../../geometry/picture/logs/grid.ts';
 import { type Box, insetBox } from '../../../geometry/plane.ts';
+import type { EntryLook } from '../../../kit/glyphs/EntryGlyph.tsx';
 import { Target } from '../parts/Target.tsx';
-import { commandTexts, describeEntry, entryLook } from './entry-text.ts';
-import { type EntryLook, EntryShape } from './EntryShape.tsx';
+import { describeEntry } from './description.ts';
 import styles from './logs.module.css';
+import { PictureEntry, rectOf } from './PictureEntry.tsx';
 import { SnapshotBlock } from './SnapshotBlock.tsx';
 
 interface RowCellsProps {
@@ -27,8 +28,6 @@ interface RowCellsProps {
 /** The share of a cell's width that a replaced entry keeps. */
 const DELETED_SHARE = 0.44;
 
-const rectOf = ({ left, top, right, bottom }: Box) => ({ x: left, y: top, width: right - left, height: bottom - top });
-
 /** One server's log: its snapshot, its entries, and empty slots after them. */
 export function RowCells(props: RowCellsProps) {
   const { scene, server, columns, y, height, deletedEntries, showsCommands, hidesVerdicts } = props;
@@ -43,8 +42,11 @@ export function RowCells(props: RowCellsProps) {
     (focus.entries ?? []).some((entry) => entry.index === index && (entry.server ?? id) === id);
   const drawEntry = (entry: LogEntryData, look: EntryLook, box: Box) => {
     const isConfiguration = entry.kind === 'configuration';
-    const commands = showsCommands || isConfiguration ? commandTexts(entry) : [];
-    return <EntryShape term={entry.term} {...{ commands, look, isConfiguration, box }} />;
+    const commands =
+      showsCommands || isConfiguration
+        ? commandTexts(hidesVerdicts ? { ...entry, duplicateOfIndex: undefined } : entry)
+        : [];
+    return <PictureEntry term={entry.term} {...{ commands, look, isConfiguration, box }} />;
   };
   const snapshotBox = { ...boxAt(columns.first), right: boxAt(Math.min(snapshotIndex, columns.last)).right };
   return (
@@ -67,7 +69,7 @@ export function RowCells(props: RowCellsProps) {
         const deleted = deletedEntries.find((candidate) => candidate.index === index);
         if (entry === undefined) {
           if (deleted) return <g key={index}>{drawEntry(deleted, 'deleted', box)}</g>;
-          return <rect key={index} className={styles.emptySlot} {...rectOf(box)} rx={6} />;
+          return <PictureEntry key={index} look="missing" box={box} />;
         }
         const isShared = deleted !== undefined && columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES;
         const divider = box.left + DELETED_SHARE * columns.cellWidth;
@@ -80,7 +82,7 @@ export function RowCells(props: RowCellsProps) {
           >
             <g data-draws={`entry:${id}:${index}`}>
               {isShared && drawEntry(deleted, 'deleted', { ...box, right: divider - 2 })}
-              {drawEntry(entry, entryLook(entry), isShared ? { ...box, left: divider + 2 } : box)}
+              {drawEntry(entry, entryState(entry), isShared ? { ...box, left: divider + 2 } : box)}
             </g>
           </Target>
         );

@@ -2,11 +2,12 @@ import type { ServerState } from '../../../../workers/simulation/frame/types.ts'
 import type { LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import { formatEntryRange } from '../../../../narration/index.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
-import { type Box, boxCenter } from '../../../geometry/plane.ts';
+import { type Box, boxAround, boxCenter } from '../../../geometry/plane.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { storeTexts } from '../state/field-values.ts';
 import { entryRangeText } from '../parts/entry-range-text.ts';
 import styles from './logs.module.css';
+import { PictureEntry, rectOf } from './PictureEntry.tsx';
 
 interface SnapshotBlockProps {
   readonly server: ServerState;
@@ -36,16 +37,21 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
   ];
   const title = height >= MIN_HEIGHT_FOR_TWO_LINES ? fitting(titles, 26, true) : undefined;
   const oneLine = fitting([`Snapshot of ${range}: ${content}`, `Snapshot ${range}`, range], 22, true) ?? '';
+  const detail = fitting(details, 22, false) ?? '';
+  const labelSize =
+    title === undefined
+      ? { width: lineWidth(oneLine, 22, true), height: Math.min(28, height - 8) }
+      : { width: Math.max(lineWidth(title, 26, true), lineWidth(detail, 22)), height: Math.min(60, height - 8) };
   return (
     <g data-draws={`field:snapshot:${server.id}`}>
-      <rect className={styles.snapshot} x={box.left + 4} y={box.top} width={width} height={height} rx={6} />
-      <rect className={styles.snapshot} x={box.left} y={box.top + 4} width={width} height={height} rx={6} />
+      <PictureEntry look="snapshot" box={box} />
+      <rect className={styles.backing} {...rectOf(boxAround({ x: x - 2, y: y + 2 }, labelSize))} />
       {title === undefined ? (
         <PictureText x={x - 2} y={y + 2} text={oneLine} size={22} anchor="middle" isBold />
       ) : (
         <>
           <PictureText x={x - 2} y={y - 12} text={title} size={26} anchor="middle" isBold />
-          <PictureText x={x - 2} y={y + 18} text={fitting(details, 22, false) ?? ''} size={22} anchor="middle" />
+          <PictureText x={x - 2} y={y + 18} text={detail} size={22} anchor="middle" />
         </>
       )}
     </g>

@@ -4,15 +4,15 @@ import { formatList, serversText } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Application, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { entryAt } from '../../../geometry/logs/cells.ts';
+import { commandTexts, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { selectLatestOperation } from '../../clients/client-status.ts';
+import { ENTRY_LABELS } from '../../log-entry/text.ts';
 import { clientLabel } from '../parts/client-text.ts';
 import { describeServer } from '../parts/server-text.ts';
 import type { Tone } from '../parts/tones.ts';
 import { describeValue, FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
 import { entryRangeText } from '../parts/entry-range-text.ts';
-import { describeEntry } from './entry-text.ts';
 import { messageSummaries } from './message-notes.ts';
 
 export interface FooterLine {
@@ -24,6 +24,13 @@ export interface FooterLine {
 }
 
 const CLIENT_TEXT_SIZE = 28;
+
+/** Describes an entry for screen readers, such as "entry 2, term 1, x=1, committed". */
+export function describeEntry(entry: LogEntryData, hidesVerdicts: boolean): string {
+  const state = entryState(entry);
+  const status = hidesVerdicts || state === 'unknown' ? '' : `, ${ENTRY_LABELS[state].toLowerCase()}`;
+  return `entry ${entry.index}, term ${entry.term}, ${commandTexts({ ...entry, duplicateOfIndex: undefined })[0]}${status}`;
+}
 
 export function logClientLines(scene: Scene, hidesVerdicts: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {

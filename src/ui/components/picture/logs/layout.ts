@@ -2,6 +2,7 @@
 import { sum } from 'd3';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { commandTexts } from '../../../geometry/logs/cells.ts';
 import { fitsCommand } from '../../../geometry/picture/logs/entry-texts.ts';
 import {
   cellBox,
@@ -22,7 +23,6 @@ import { printedFields } from '../state/field-values.ts';
 import { chooseTableServers, omittedServersText } from '../state/shown-servers.ts';
 import { type ColumnLayout, hasDeletedEntries, layOutColumns } from './column-layout.ts';
 import { logClientLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
-import { commandTexts } from './entry-text.ts';
 import { messageSummaries } from './message-notes.ts';
 import { POINTER_FIELDS, type RowPointer, rowPointers } from './row-pointers.ts';
 

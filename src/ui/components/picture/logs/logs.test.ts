@@ -88,7 +88,7 @@ test('the state table tells what has changed, and what a crash has lost', async 
   const scene = await sceneOfScenario('leader-crash-entry-survives', 'both-committed', { focus, since: 'on-majority' });
   const description = describePicture(scene);
   expect(description).toContain(
-    'S1, crashed, term 1. currentTerm: 1. votedFor: S1. log: 1 entry. State machine: lost in crash.',
+    'S1, down, term 1. currentTerm: 1. votedFor: S1. log: 1 entry. State machine: lost in crash.',
   );
   expect(description).toContain('log: 2 entries (was 1 entry). State machine: x=1, y=2 (was empty).');
 });

@@ -1,20 +1,14 @@
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
+import { SERVER_LABELS } from '../../text/server-labels.ts';
 
 type Server = Pick<ServerState, 'id' | 'role' | 'status' | 'currentTerm' | 'nonVoterStatus'>;
 
-const ROLES = {
-  follower: 'Follower',
-  preCandidate: 'Pre-candidate',
-  candidate: 'Candidate',
-  leader: 'Leader',
-} as const;
-
-/** Names a server's role or status, such as "Leader" or "Crashed". */
+/** Names a server's role or status, such as "Leader" or "Down". */
 export function roleLabel({ role, status, nonVoterStatus }: Server): string {
-  if (status === 'down') return 'Crashed';
-  if (status === 'paused') return `Paused ${ROLES[role].toLowerCase()}`;
-  if (role === 'follower' && nonVoterStatus === 'learner') return 'Learner';
-  return role === 'follower' && nonVoterStatus === 'none' ? 'Not a member' : ROLES[role];
+  if (status === 'down') return SERVER_LABELS.down;
+  if (status === 'paused') return `Paused ${SERVER_LABELS[role].toLowerCase()}`;
+  if (role === 'follower' && nonVoterStatus === 'learner') return SERVER_LABELS.learner;
+  return role === 'follower' && nonVoterStatus === 'none' ? SERVER_LABELS.nonMember : SERVER_LABELS[role];
 }
 
 /** Describes a server's symbol for screen readers: "S1, leader, term 2". */

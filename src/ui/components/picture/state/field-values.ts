@@ -1,10 +1,11 @@
 /** The values of a server's variables as text, for the state table and for the columns beside the logs. */
 import type { FocusField } from '../../../../formats/focus.ts';
-import { pluralize, serversText } from '../../../../narration/index.ts';
+import { pluralize, serverSet } from '../../../../narration/index.ts';
 import type { KeyValues, ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { pendingReadsTexts } from '../../pending-reads.ts';
 import { configurationName } from '../../quorum/configuration-names.ts';
+import { shortConfiguration } from '../../../geometry/logs/cells.ts';
 import { votersName } from '../tally/rows.ts';
 
 /** The election timer has no value to print. The cluster view draws it. */
@@ -95,9 +96,9 @@ function configurationTexts({ membership, tally: { change } }: Scene, { id }: Se
   const { voters = [], outgoing = [] } =
     membership.configurationsInUse[membership.configurationByServer[id] ?? -1]?.configuration ?? {};
   if (voters.length === 0 || outgoing.length > 0) return [name];
-  const list = serversText(voters);
+  const list = serverSet(voters);
   const label = name === list ? votersName(voters, change) : name;
-  return label.startsWith('C_') ? [`${label} = ${list}`, name] : [name];
+  return label.startsWith('C_') ? [`${label} = ${shortConfiguration(list)}`, label] : [list, shortConfiguration(list)];
 }
 
 export const logLengthText = (lastIndex: number): string =>

@@ -7,6 +7,7 @@ import { MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { Arrow } from '../parts/Arrow.tsx';
+import { ClientShape } from '../../../kit/glyphs/index.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
@@ -35,18 +36,15 @@ export function clientHeadLayer(
   y: number,
 ): Layer {
   const top = y - clientPitch / 2;
+  const width = right + margin >= MIN_WIDE_PLOT ? 110 : 46;
   const hasRule = serverIds.length > 0 || top > clientsTop + 1;
   return {
     shapes: (
       <>
         {hasRule && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}
-        <PictureText
-          x={margin}
-          y={y}
-          text={right + margin >= MIN_WIDE_PLOT ? `Client C${client}` : `C${client}`}
-          isBold
-          draws={`client:${client}`}
-        />
+        <g transform={`translate(${margin + width / 2} ${y})`} data-draws={`client:${client}`} aria-hidden="true">
+          <ClientShape id={client} width={width} height={32} fontSize={22} />
+        </g>
       </>
     ),
   };

@@ -14,6 +14,7 @@ export interface EntryText {
 
 const MIN_HEIGHT_FOR_TWO_LINES = 58;
 const PADDING = 4;
+const TEXT_GAP = 10;
 
 export const fitsCommand = (term: Term, commands: readonly string[], box: Box): boolean =>
   placeEntryTexts(term, commands, box).length > 1;
@@ -22,34 +23,21 @@ export const fitsCommand = (term: Term, commands: readonly string[], box: Box): 
 export function placeEntryTexts(term: Term, commands: readonly string[], box: Box): readonly EntryText[] {
   const { x, y } = boxCenter(box);
   const [width, height] = [box.right - box.left - 2 * PADDING, box.bottom - box.top];
-  const termTexts = [`term ${term}`, String(term)];
-  const widthOf = (text: string, isBold: boolean) => lineWidth(text, MIN_TEXT_SIZE, isBold);
-  const command = commands.find((text) => widthOf(text, true) <= width);
-  const subscriptHeight = command?.startsWith('C_') ? 8 : 0;
-  if (command !== undefined && height >= MIN_HEIGHT_FOR_TWO_LINES) {
-    const termText = termTexts.find((text) => widthOf(text, false) <= width) ?? String(term);
-    // Without the word "term", the number has to stand out by its size.
-    const isBare = termText === String(term);
-    const size = isBare
-      ? MIN_TEXT_SIZE
-      : fittingTextSize(command, width, Math.min(36, height - 33 - subscriptHeight), true);
+  const termText = String(term);
+  const isStacked = height >= MIN_HEIGHT_FOR_TWO_LINES;
+  const termSize = fittingTextSize(termText, width, Math.min(36, (isStacked ? 0.44 : 0.64) * height), true);
+  const termWidth = isStacked ? 0 : lineWidth(termText, termSize, true) + TEXT_GAP;
+  const command = commands.find((text) => termWidth + lineWidth(text, MIN_TEXT_SIZE) <= width);
+  if (command !== undefined) {
+    const size = fittingTextSize(command, width - termWidth, Math.floor(0.82 * termSize));
+    const [dx, dy] = isStacked ? [0, 0.21 * height] : [(lineWidth(command, size) + TEXT_GAP) / 2, 0];
+    // A subscript needs room below the command.
+    const lift = isStacked && command.startsWith('C_') ? 3 : 0;
     return [
-      { x, y: y - 0.22 * height, text: termText, size: isBare ? Math.min(34, 0.42 * height) : 22, isBold: isBare },
-      { x, y: y + (isBare ? 0.24 : 0.17) * height, text: command, size, isBold: !isBare },
+      { x: x - dx, y: y - dy, text: termText, size: termSize, isBold: true },
+      { x: x + termWidth / 2, y: y + dy - lift, text: command, size, isBold: false },
     ];
   }
-  for (const text of commands) {
-    for (const termText of termTexts) {
-      const termWidth = widthOf(termText, false) + 10;
-      if (termWidth + widthOf(text, true) > width) continue;
-      const size = fittingTextSize(text, width - termWidth, Math.min(30, 0.66 * height), true);
-      const commandWidth = lineWidth(text, size, true);
-      return [
-        { x: x - commandWidth / 2 - 5, y, text: termText, size: MIN_TEXT_SIZE, isBold: false },
-        { x: x + termWidth / 2, y, text, size, isBold: true },
-      ];
-    }
-  }
-  const size = fittingTextSize(String(term), width, Math.min(36, 0.64 * height), true);
-  return [{ x, y, text: String(term), size, isBold: true }];
+  const size = fittingTextSize(termText, width, Math.min(36, 0.64 * height), true);
+  return [{ x, y, text: termText, size, isBold: true }];
 }

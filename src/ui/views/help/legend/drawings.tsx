@@ -1,10 +1,15 @@
 /** The frames in which the legend draws its marks. Every drawing is centered on (0, 0). */
 import type { ComponentProps, ReactNode } from 'react';
 import { EntryBox } from '../../../components/log-entry/EntryBox.tsx';
-import { ServerSymbol } from '../../../components/server-symbol/ServerSymbol.tsx';
 import { Lifeline } from '../../../components/timeline/shapes.tsx';
 import type { RoleBar } from '../../../geometry/timeline/role-bars.ts';
-import { FaultShape, type FaultGlyphKind, type MessageGlyphKind, MessageShape } from '../../../kit/glyphs/index.ts';
+import {
+  FaultShape,
+  type FaultGlyphKind,
+  type MessageGlyphKind,
+  MessageShape,
+  ServerShape,
+} from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import styles from './drawings.module.css';
 
@@ -35,7 +40,7 @@ export const TallDrawing = ({ children }: { readonly children: ReactNode }) => (
   <Drawing height={56}>{children}</Drawing>
 );
 
-interface ServerDrawingProps extends Partial<ComponentProps<typeof ServerSymbol>> {
+interface ServerDrawingProps extends Partial<ComponentProps<typeof ServerShape>> {
   /** The radius of the election timer's ring. A server without a timer has no ring. */
   readonly timerRadius?: number;
   readonly children?: ReactNode;
@@ -49,7 +54,7 @@ export const ServerDrawing = ({ timerRadius, children, ...server }: ServerDrawin
         <circle r={timerRadius} pathLength={100} strokeDasharray="76 100" />
       </g>
     )}
-    <ServerSymbol id={1} role="follower" status="up" term={SAMPLE_TERM} radius={SERVER_RADIUS} {...server} />
+    <ServerShape id={1} role="follower" status="up" term={SAMPLE_TERM} radius={SERVER_RADIUS} {...server} />
     {children}
   </TallDrawing>
 );
@@ -91,21 +96,16 @@ export const PlacedFault = ({ kind, x = 0, y = 0 }: PlacedFaultProps) => (
   </g>
 );
 
-export const ENTRY_SIZE = { width: 45, height: 28 };
-
-/** A log entry of term 1. `marker` adds the bar after it or the line below it. */
-export function EntryDrawing({
-  marker,
-  ...entry
-}: Pick<ComponentProps<typeof EntryBox>, 'state' | 'cutCornersSize'> & {
+interface EntryDrawingProps extends ComponentProps<typeof EntryBox> {
+  /** Adds the bar after the entry, or the line below it. */
   readonly marker?: 'commitIndex' | 'applied';
-}) {
-  return (
-    <span className={styles.entryFrame} data-marker={marker}>
-      <EntryBox term={1} className={styles.entry} {...entry} />
-    </span>
-  );
 }
+
+export const EntryDrawing = ({ marker, ...entry }: EntryDrawingProps) => (
+  <span className={styles.entryFrame} data-marker={marker}>
+    <EntryBox width={45} height={28} {...entry} />
+  </span>
+);
 
 const LIFELINE_HEIGHTS = { follower: 3, candidate: 10, leader: 12, paused: 8 };
 

@@ -1,4 +1,4 @@
-import { MessageShape } from '../../../kit/glyphs/index.ts';
+import { ClientShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import { Drawing, LinkDrawing, MessageDrawing, PlacedFault } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
@@ -96,10 +96,7 @@ export const networkMarks: LegendGroup = {
       name: 'Client',
       drawing: (
         <Drawing>
-          <rect className={styles.solid} x="-18" y="-11" width="36" height="22" rx="3" />
-          <text className={styles.labelOnSolid} y="4.5">
-            C1
-          </text>
+          <ClientShape id={1} width={72} height={24} fontSize={13.5} />
         </Drawing>
       ),
       definition:

@@ -22,7 +22,7 @@ export const otherMarks: LegendGroup = {
     {
       name: 'CheckQuorum',
       drawing: (
-        <ServerDrawing role="leader" radius={15}>
+        <ServerDrawing role="leader" radius={14}>
           <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
           <path className={styles.future} d={quorumRing.remainingArcs.path} />
         </ServerDrawing>
@@ -34,8 +34,8 @@ export const otherMarks: LegendGroup = {
     {
       name: 'Leader lease',
       drawing: (
-        <ServerDrawing role="leader" radius={22}>
-          <rect className={styles.lease} x="-15" y="15" width="20" height="4" />
+        <ServerDrawing role="leader" radius={19}>
+          <rect className={styles.lease} x="-15" y="11" width="20" height="4" />
         </ServerDrawing>
       ),
       definition:

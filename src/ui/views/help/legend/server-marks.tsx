@@ -44,28 +44,28 @@ export const serverMarks: LegendGroup = {
     },
     {
       name: 'Pre-candidate',
-      drawing: <ServerDrawing role="preCandidate" timerRadius={26} />,
+      drawing: <ServerDrawing role="preCandidate" radius={17} timerRadius={26} />,
       definition:
         'With PreVote, a server whose election timer expires first asks whether a majority would vote for it. It does not increment its term until they agree (dissertation §9.6).',
       example: 'back-with-prevote',
     },
     {
       name: 'Candidate',
-      drawing: <ServerDrawing role="candidate" timerRadius={26} />,
+      drawing: <ServerDrawing role="candidate" radius={17} timerRadius={26} />,
       definition:
         'A candidate has started a new term, voted for itself and sent RequestVote to the other servers. It becomes leader if a majority votes for it (§5.2).',
       example: 'normal-election',
     },
     {
       name: 'Leader',
-      drawing: <ServerDrawing role="leader" radius={19} />,
+      drawing: <ServerDrawing role="leader" />,
       definition:
         'The leader appends client commands to its log and replicates them to the followers. Each term has at most one leader, but a stale leader of an earlier term may still be running (§5.2).',
       example: 'log-replication',
     },
     {
       name: 'Learner',
-      drawing: <ServerDrawing membership="learner" radius={20} />,
+      drawing: <ServerDrawing membership="learner" />,
       definition:
         'A learner is etcd’s term for a non-voting member (dissertation §4.2.1). It receives log entries but does not count toward any majority and starts no elections.',
       example: 'learner',

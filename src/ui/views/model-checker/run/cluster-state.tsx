@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { RoleGlyph, TermBullet } from '../../../kit/glyphs/index.ts';
-import { shortEntryText } from '../../../geometry/logs/cells.ts';
+import { commandTexts, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import { firstThatFits } from '../../../geometry/text-width.ts';
 import type { RunDiagramCluster } from '../../../store/model-checker/index.ts';
 import { EntryBox } from '../../../components/log-entry/EntryBox.tsx';
 import { columnIndexes, logRowCells } from '../../../geometry/logs/table.ts';
@@ -31,6 +32,8 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
   const { count, columnSpacing: columnPitch, hasCommands } = props.columns;
   const firstIndex = Math.max(1, longestLogLength - count + 1);
   const columns = { first: firstIndex, last: firstIndex + count - 1 };
+  const commandOf = (entry: LogEntryData) =>
+    hasCommands ? firstThatFits(commandTexts(entry), columnPitch - 14 - 9 * String(entry.term).length, 13) : '';
   return (
     <div style={{ '--pitch': `${columnPitch}px` } as CSSProperties}>
       <div className={styles.indices} aria-hidden="true">
@@ -42,20 +45,18 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
         const entryAt = (index: number) => server.entries.find((entry) => entry.index === index);
         return (
           <div key={server.id} className={styles.row} role="img" aria-label={runPictureText.log(server)}>
-            {logRowCells({ snapshotIndex: 0, entryAt }, columns).map(({ index, state, entry }) =>
-              entry ? (
-                <EntryBox
-                  key={index}
-                  className={styles.entry}
-                  term={entry.term}
-                  command={hasCommands ? shortEntryText(entry) : ''}
-                  state={state}
-                  willBeOverwritten={entry.willBeOverwritten}
-                />
-              ) : (
-                <span key={index} className={styles.missing} />
-              ),
-            )}
+            {logRowCells({ snapshotIndex: 0, entryAt }, columns).map(({ index, state, entry }) => (
+              <EntryBox
+                key={index}
+                look={state}
+                term={entry?.term}
+                command={entry ? commandOf(entry) : ''}
+                isConfiguration={entry?.kind === 'configuration'}
+                willBeOverwritten={entry?.willBeOverwritten}
+                width={columnPitch - 3}
+                height={26}
+              />
+            ))}
           </div>
         );
       })}

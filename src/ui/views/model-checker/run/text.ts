@@ -1,19 +1,13 @@
 /** The text of the run diagram. */
-import { entryState } from '../../../geometry/logs/cells.ts';
+import { entryStateText } from '../../../components/log-entry/text.ts';
+import { SERVER_LABELS } from '../../../components/text/server-labels.ts';
 import type { RunDiagramServer } from '../../../store/model-checker/index.ts';
 
-const ROLES = { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' };
-const STATES = {
-  committed: 'committed',
-  removed: 'will be deleted',
-  majority: 'on a majority',
-  open: 'not on a majority',
-};
-
 export const runPictureText = {
-  server: ({ status, role, term }: RunDiagramServer) => `${status === 'up' ? ROLES[role] : status}, term ${term}`,
+  server: ({ status, role, term }: RunDiagramServer) =>
+    `${SERVER_LABELS[status === 'up' ? role : status].toLowerCase()}, term ${term}`,
   log: ({ id, entries }: RunDiagramServer) =>
-    `S${id}’s log: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[entryState(entry)]}`).join('; ') || 'no entries to show'}`,
+    `S${id}’s log: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${entryStateText(entry)}${entry.willBeOverwritten ? ', will be overwritten' : ''}`).join('; ') || 'no entries to show'}`,
   steps: 'Steps of the run',
   afterStep: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
   step: (step: number, isKeyStep: boolean) => `Step ${step}${isKeyStep ? ' (key step)' : ''}`,

@@ -91,7 +91,9 @@ describe('a server', () => {
     const snapshotState = { servers: sampleServers.map((item, id) => changedServers.get(id) ?? item) };
     const panelText = inspect({ kind: 'server', server: 1 }, snapshotState);
     expect(panelText).toContain('log[] 2 entries after entry 5');
-    expect(panelText).toMatch(/lastIncludedIndex 5 lastIncludedTerm 2 Configuration S1–5 Contents 1 key-value pair/);
+    expect(panelText).toMatch(
+      /lastIncludedIndex 5 lastIncludedTerm 2 Configuration {S1, S2, S3, S4, S5} Contents 1 key-value pair/,
+    );
     expect(panelText).toContain('Sending to S5 snapshot 1–5, chunk 3 of 4');
     expect(inspect({ kind: 'server', server: 5 }, snapshotState)).toContain(
       'Receiving snapshot 1–5 from S1, chunks received: 2 of 4',

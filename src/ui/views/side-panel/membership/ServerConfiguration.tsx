@@ -83,7 +83,7 @@ function membershipStatus({ role, nonVoterStatus }: ServerState, isNew: boolean)
 }
 
 /**
- * Describes each configuration that differs from this server's, along with the servers that use it: "S4 and S5: S1–3".
+ * Describes each configuration that differs from this server's, along with the servers that use it: "S4 and S5: {S1, S2, S3}".
  */
 function otherConfigurations(
   { configurationByServer, configurationsInUse: knownConfigurations }: State['membership'],

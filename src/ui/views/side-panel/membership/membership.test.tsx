@@ -96,7 +96,7 @@ describe('the membership section', () => {
       waitsFor: 'MC-7',
     } as const;
     expect(readText(<MembershipSection />, { membership: { ...jointMembership, change: pendingChange } })).toContain(
-      'Requested configuration: S1–3 and S3–5, then S1–3. The change is on hold until S4 and S5 have caught up with the leader’s log.',
+      'Requested configuration: {S1, S2, S3} and {S3, S4, S5}, then {S1, S2, S3}. The change is on hold until S4 and S5 have caught up with the leader’s log.',
     );
   });
   test('explains that a change needs a leader', () => {
@@ -165,9 +165,11 @@ describe('a server’s configuration section', () => {
     const configurationOf = (server: ServerState) =>
       readText(<ServerConfiguration server={server} />, { membership: jointMembership });
     const sectionText = configurationOf(makeServer(4));
-    expect(sectionText).toContain('this server uses S1–3 other servers use S1, S2 and S3: S1–3 and S3–5');
+    expect(sectionText).toContain(
+      'this server uses {S1, S2, S3} other servers use S1, S2 and S3: {S1, S2, S3} and {S3, S4, S5}',
+    );
     expect(configurationOf(makeServer(2, { nonVoterStatus: 'outgoing' }))).toMatch(
-      /S1–3 and S3–5, from entry 5 .*only in C old , counted until C new takes effect/,
+      /\{S1, S2, S3\} and \{S3, S4, S5\}, from entry 5 .*only in C old , counted until C new takes effect/,
     );
     expect(configurationOf(makeServer(6, { nonVoterStatus: 'learner' }))).toBe('');
     expect(configurationOf(makeServer(4, { nonVoterStatus: 'learner' }))).toMatch(

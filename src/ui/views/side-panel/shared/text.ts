@@ -1,5 +1,6 @@
 /** Text shared by several tabs of the side panel. */
 import { formatList } from '../../../../narration/index.ts';
+import { SERVER_LABELS } from '../../../components/text/server-labels.ts';
 
 const server = (id: number) => `S${id}`;
 
@@ -10,6 +11,6 @@ export const sidePanelText = {
   serverOrNone: (id: number) => (id === 0 ? sidePanelText.none : server(id)),
   none: 'none',
   changed: 'changed',
-  role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
+  role: SERVER_LABELS,
   goToPoint: 'Go to this point',
 } as const;

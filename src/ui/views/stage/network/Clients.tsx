@@ -9,9 +9,10 @@ import {
 } from '../../../components/clients/client-status.ts';
 import type { ClientPlacement } from '../../../geometry/stage/client-placement.ts';
 import { segmentsPath } from '../../../geometry/paths.ts';
-import { type Box, boxCenter } from '../../../geometry/plane.ts';
+import { boxCenter } from '../../../geometry/plane.ts';
 import { routePath } from '../../../geometry/stage/routes.ts';
 import { firstThatFits } from '../../../geometry/text-width.ts';
+import { ClientShape } from '../../../kit/glyphs/index.ts';
 import { type ClientOperationState, type State, useStore } from '../../../store/index.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
 import styles from './Clients.module.css';
@@ -42,7 +43,7 @@ interface ClientsProps {
 
 const NAME_FONT_SIZE = 13.5;
 
-/** Draws the clients. They use a neutral color, because they have no term. */
+/** Draws the clients, each with its status. */
 export const Clients = memo(function Clients({ stageLayout, selectedClientId, isDimmed }: ClientsProps) {
   const clientOperations = useStore((state) => state.clientOperations);
   const isSingleClient = !useStore(selectClientsAreNumbered);
@@ -53,6 +54,7 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
     const wrongResponse = wrongResponseLine(conflict, operation);
     const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(nameBox);
+    const [width, height] = [nameBox.right - nameBox.left, nameBox.bottom - nameBox.top];
     return (
       <g
         key={id}
@@ -63,11 +65,19 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
         data-outcome={operation?.outcome}
         data-unknown={isDimmed || undefined}
       >
-        <rect className={styles.token} {...rectOf(nameBox, 0)} />
-        {selectedClientId === id && <rect className={styles.selected} {...rectOf(nameBox, 4)} />}
-        <text className={styles.name} x={x} y={y + NAME_FONT_SIZE * 0.35} fontSize={NAME_FONT_SIZE}>
-          {isSingleClient ? stageText.client : stageText.clientName(id)}
-        </text>
+        <g transform={`translate(${x} ${y})`}>
+          <ClientShape id={id} width={width} height={height} fontSize={NAME_FONT_SIZE} />
+        </g>
+        {selectedClientId === id && (
+          <rect
+            className={styles.selected}
+            x={nameBox.left - 4}
+            y={nameBox.top - 4}
+            width={width + 8}
+            height={height + 8}
+            rx="9"
+          />
+        )}
         {isWrong && (
           <g className={styles.alarm} transform={`translate(${nameBox.right - 1} ${nameBox.top + 1})`}>
             <circle r="7.5" />
@@ -87,14 +97,6 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
       </g>
     );
   });
-});
-
-const rectOf = ({ left, top, right, bottom }: Box, margin: number) => ({
-  x: left - margin,
-  y: top - margin,
-  width: right - left + 2 * margin,
-  height: bottom - top + 2 * margin,
-  rx: 5 + margin,
 });
 
 function responseSourceTexts({ outcome, target }: ClientOperationState): readonly string[] {

@@ -40,12 +40,12 @@ test('shows a new server’s catch-up round, and a removed server’s usual stat
     'catching up, round 2',
     'not a voter',
   ]);
-  expect(labelsOf(nonMember, { current: configuration })).toEqual(['Non-member', 'following S1', undefined]);
-  // The Candidate role takes priority over the Non-member label.
+  expect(labelsOf(nonMember, { current: configuration })).toEqual(['Not a member', 'following S1', undefined]);
+  // The Candidate role takes priority over the label “Not a member”.
   expect(labelsOf(makeServer(5, { nonVoterStatus: 'none', role: 'candidate' }), { current: configuration })).toEqual([
     'Candidate',
     'has 0 votes, needs 3',
-    'non-member',
+    'not a member',
   ]);
 });
 

@@ -1,4 +1,4 @@
-/** Label text and icon styles for servers that aren't ordinary voters (MC-2, LN-1). */
+/** Label text for servers that aren't ordinary voters (MC-2, LN-1). */
 import { range } from 'd3';
 import {
   type PlannedConfiguration,
@@ -10,13 +10,6 @@ import type { ServerState, State } from '../../../store/index.ts';
 import { stageText } from '../text.ts';
 
 type Membership = Pick<State, 'membership'>;
-
-/** A learner's icon has a dotted ring, and a non-member's icon is pale. */
-export type MembershipStyle = 'learner' | 'nonMember' | undefined;
-
-export function membershipStyleOf({ nonVoterStatus }: ServerState): MembershipStyle {
-  return nonVoterStatus === 'none' ? 'nonMember' : nonVoterStatus === 'learner' ? 'learner' : undefined;
-}
 
 /** Returns the label that replaces "Follower" for a learner or a non-member, or '' to use the role. */
 export function membershipLabel({ id, role, nonVoterStatus }: ServerState, { membership }: Membership): string {

@@ -6,7 +6,7 @@ import type { Selection, ServerState } from '../../../store/index.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
 import { LeaseBar } from './LeaseBar.tsx';
-import { membershipStyleOf, quorumKnownTo } from './membership-status.ts';
+import { quorumKnownTo } from './membership-status.ts';
 import { ServerLabels } from './ServerLabels.tsx';
 import type { SnapshotLabel } from './snapshot-notes.ts';
 import { SnapshotTransfers } from './SnapshotTransfers.tsx';
@@ -35,7 +35,7 @@ const shapeProps = (server: ServerState, { stageLayout, roles, perspective }: La
   role: roles[server.id]!,
   status: server.status,
   term: server.currentTerm,
-  membershipStyle: membershipStyleOf(server),
+  membership: server.nonVoterStatus,
   isDimmed: isDimmed(server.id, perspective),
 });
 

@@ -12,7 +12,7 @@ import { canWin } from '../../../../narration/state/cluster-status.ts';
 import { quorumStatusForServer, quorumStatusForCluster, isCut } from '../../../../narration/state/cluster-view.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { readStatusLines } from './read-status-lines.ts';
-import { membershipStyleOf, quorumKnownTo, membershipLine, membershipLabel } from './membership-status.ts';
+import { quorumKnownTo, membershipLine, membershipLabel } from './membership-status.ts';
 import { stageText } from '../text.ts';
 
 export type StageCluster = Pick<State, 'servers' | 'serverCount' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
@@ -91,7 +91,12 @@ function roleLines(server: ServerState, cluster: StageCluster, context: ServerSt
     const line = followerLine(server, cluster, context);
     const secondLine = ignoredCandidates.length > 0 ? stageText.ignoring(ignoredCandidates) : logStart;
     if (membershipText.length === 0) return [line, secondLine];
-    return [membershipText, membershipStyleOf(server) ? stageText.membership.notVoting : secondLine];
+    return [
+      membershipText,
+      server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none'
+        ? stageText.membership.notVoting
+        : secondLine,
+    ];
   }
   // The target of a leadership transfer, or 0 for none.
   const { transferee = 0 } = server;

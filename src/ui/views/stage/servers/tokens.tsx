@@ -1,20 +1,10 @@
 import { memo, useEffect, useMemo, useState } from 'react';
-import {
-  diamondDashes,
-  OUTLINE_OF_ROLE,
-  outlinePath,
-  TermBulletShape,
-  type GlyphRole,
-  type GlyphStatus,
-  DiskWriteShape,
-} from '../../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../../kit/term-colors.ts';
+import { DiskWriteShape, type GlyphRole, type GlyphStatus, ServerShape } from '../../../kit/glyphs/index.ts';
 import type { ServerState } from '../../../store/index.ts';
 import { type StageLayout, serverClearance, timerRingRadius } from '../layout/arrangement.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import { QuorumRing } from './QuorumRing.tsx';
 import styles from './servers.module.css';
-import type { MembershipStyle } from './membership-status.ts';
 
 interface ServerShapeProps {
   readonly id: number;
@@ -25,8 +15,7 @@ interface ServerShapeProps {
   readonly hasWideTimerRing: boolean;
   readonly role: GlyphRole;
   readonly status: GlyphStatus;
-  /** The style for a learner or a non-member. */
-  readonly membershipStyle: MembershipStyle;
+  readonly membership: ServerState['nonVoterStatus'];
   /** Whether to dim the server, because the user is viewing as a different one. */
   readonly isDimmed: boolean;
 }
@@ -37,64 +26,20 @@ interface ServerIconProps extends ServerShapeProps {
   readonly sideLetter: string;
 }
 
-const MIN_FONT_SIZE = 13;
-/** A smaller icon shows a two-digit id without the S. */
-const MIN_RADIUS_FOR_LONG_NAME = 16;
-/** On a small icon, this distance keeps the bullet off the server's name. */
-const MIN_BULLET_OFFSET = 14;
-
-/** Draws a server. The shape shows its role, and the bullet shows its term. */
+/** Draws a server at its place in the ring. */
 export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
-  const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membershipStyle, isDimmed } = props;
-  const isDown = status === 'down';
+  const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membership, isDimmed } = props;
   // Shrink the leader's crown slightly so that it fits inside the timer ring.
-  const outlineScale = role === 'leader' && hasWideTimerRing ? 0.92 : 1;
-  const isDiamond = isElecting(role) && !isDown;
-  // Move the bullet down if it would cover the server's name, as a three-digit term would.
-  const lowersBullet = isDiamond || term > 99;
-  const nameSize = Math.max(MIN_FONT_SIZE, (id > 9 ? 0.66 : 0.77) * r);
-  const name = id > 9 && r < MIN_RADIUS_FOR_LONG_NAME ? id : `S${id}`;
-  const bulletOffset = (isLowered: boolean) => Math.max(MIN_BULLET_OFFSET, (isLowered ? 1 : 0.87) * r);
+  const radius = role === 'leader' && hasWideTimerRing ? 0.92 * r : r;
   return (
     <g
       className={styles.token}
-      data-term={termColorSlot(term)}
       data-role={role}
       data-status={status}
-      data-look={membershipStyle}
       data-unknown={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
-      {/* A crashed server is always a circle, because it has no role. */}
-      <path
-        className={styles.outline}
-        d={outlinePath(isDown ? 'circle' : OUTLINE_OF_ROLE[role], r * outlineScale)}
-        strokeWidth={Math.max(1.6, (isDown || role === 'leader' || role === 'candidate' ? 0.065 : 0.1) * r)}
-        {...(role === 'preCandidate' && !isDown && diamondDashes(5))}
-      />
-      {isDown && (
-        <path
-          className={styles.cross}
-          d={`M${-0.95 * r},${-0.95 * r} ${0.95 * r},${0.95 * r}M${0.95 * r},${-0.95 * r} ${-0.95 * r},${0.95 * r}`}
-          strokeWidth={0.07 * r}
-        />
-      )}
-      {status !== 'up' && (
-        <rect className={styles.clear} x={-0.6 * r} y={-0.37 * r} width={1.2 * r} height={0.74 * r} />
-      )}
-      <text
-        className={styles.id}
-        y={(role === 'leader' && !isDown ? 0.1 * r : 0) + 0.36 * nameSize}
-        fontSize={nameSize}
-      >
-        {name}
-      </text>
-      <TermBulletShape
-        term={term}
-        radius={Math.max(9, 0.35 * r)}
-        x={bulletOffset(isDiamond || role === 'leader')}
-        y={bulletOffset(lowersBullet)}
-      />
+      <ServerShape {...{ id, role, status, term, radius, membership }} />
       {sideLetter !== '' && (
         <g transform={`translate(${-0.95 * r} ${-r})`}>
           <rect className={styles.letterBox} x="-9.5" y="-9.5" width="19" height="19" rx="4" />
@@ -108,7 +53,6 @@ export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
 });
 
 interface ServerBackdropProps extends ServerShapeProps {
-  readonly term: number;
   /** Whether the server is inside a group outline. */
   readonly isInsideOutline: boolean;
   /** The highlight: selected by the user, caught in the partition lasso, or different in the compared branch. */
@@ -133,10 +77,9 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
     hasWideTimerRing,
     role,
     status,
-    term,
     isInsideOutline,
     highlight,
-    membershipStyle,
+    membership,
     isDimmed,
     replyCount,
     voterCount,
@@ -159,10 +102,7 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
       {highlight !== 'none' && (
         <circle className={styles[highlight]} cy={hasCrown ? -0.1 * r : 0} r={highlightRadius} />
       )}
-      {status !== 'down' && role !== 'leader' && membershipStyle !== 'learner' && <Timer {...timer} />}
-      {membershipStyle === 'learner' && (
-        <circle className={styles.learner} r={timer.radius} data-term={termColorSlot(term)} />
-      )}
+      {status !== 'down' && role !== 'leader' && membership !== 'learner' && <Timer {...timer} />}
       {status !== 'down' && role === 'leader' && replyCount > 0 && (
         // Center the ring on the crown.
         <g transform={`translate(0 ${-0.13 * r})`}>

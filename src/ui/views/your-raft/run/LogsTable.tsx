@@ -94,14 +94,14 @@ function LogCells({
     <>
       {snapshotColumns > 0 && (
         <td colSpan={snapshotColumns}>
-          <span
-            className={styles.snapshot}
+          <EntryBox
             role="img"
             aria-label={runText.snapshotThrough(snapshotIndex)}
             title={runText.snapshotThrough(snapshotIndex)}
-          >
-            {snapshotColumns * 3 >= entryCount && <span>{runText.snapshot}</span>}
-          </span>
+            look="snapshot"
+            command={snapshotColumns * 3 >= entryCount ? runText.snapshot : ''}
+            width={48 * snapshotColumns}
+          />
         </td>
       )}
       {entries.map(({ index, term, command }) => {
@@ -111,12 +111,11 @@ function LogCells({
         return (
           <td key={index} data-applied={isApplied || undefined}>
             <EntryBox
-              className={styles.entry}
               role="img"
               aria-label={description}
               title={description}
               term={term}
-              state={isFilled ? 'committed' : undefined}
+              look={isFilled ? 'committed' : 'unknown'}
               command={showsCommands ? elide(command ?? '', MAX_COMMAND_LENGTH) : ''}
             />
           </td>

@@ -1,0 +1,15 @@
+import { entryState, type LogEntryData } from '../../geometry/logs/cells.ts';
+
+/** The names of an entry's states, and of its stop sign. */
+export const ENTRY_LABELS = {
+  committed: 'Committed',
+  uncommitted: 'Not committed',
+  unknown: 'Commitment unknown',
+  overwritten: 'Will be overwritten',
+} as const;
+
+/** Names an entry's state for screen readers, which can't count its replicas at a glance. */
+export function entryStateText(entry: LogEntryData): string {
+  const state = entryState(entry);
+  return `${state === 'uncommitted' && entry.isOnMajority ? 'on a majority, ' : ''}${ENTRY_LABELS[state].toLowerCase()}`;
+}

@@ -1,0 +1,64 @@
+import type { Focus } from '../../../formats/focus.ts';
+import { formatClock } from '../../../narration/index.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { Picture } from '../../components/picture/Picture.tsx';
+import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
+import type { State } from '../../store/index.ts';
+import { handoutText } from './text.ts';
+
+/** The parts of the state that the pictures of a handout need. */
+export type PrintedState = Pick<State, 'logs' | 'servers' | 'clock' | 'network' | 'membership' | 'run' | 'serverCount'>;
+
+/** In a picture's units. Across an A4 page, its smallest text then has 11 pt. */
+const WIDTH = 1020;
+const CLUSTER_HEIGHT = 440;
+/** The height of the indexes and the notes around the rows of the logs. */
+const LOGS_MARGIN = 90;
+
+export const PrintedCluster = ({ state }: { readonly state: PrintedState }) => (
+  <Picture scene={sceneOf(state, { views: ['cluster'] })} width={WIDTH} height={CLUSTER_HEIGHT} hidesVerdicts />
+);
+
+/** Next to a question, the logs don't show which entries are committed, because that could reveal the answer. */
+export function PrintedLogs({
+  state,
+  hidesVerdicts,
+}: {
+  readonly state: PrintedState;
+  readonly hidesVerdicts: boolean;
+}) {
+  const { logs, serverCount, clock } = state;
+  if (logs.longestLogLength === 0) return null;
+  const entries = hidesVerdicts
+    ? logs.entries.map((entry) => ({ ...entry, committed: false, isCommitStatusUnknown: true as const }))
+    : logs.entries;
+  const focus: Focus = { views: ['logs'], fields: selectHasMembershipChanged(state) ? ['configuration'] : [] };
+  const scene = sceneOf({ ...state, logs: { ...logs, entries } }, focus);
+  const height = LOGS_MARGIN + serverCount * (serverCount <= 7 ? 68 : 33);
+  return (
+    <figure>
+      <figcaption>{handoutText.logs(formatClock(clock))}</figcaption>
+      <Picture {...{ scene, height, hidesVerdicts }} width={WIDTH} />
+    </figure>
+  );
+}
+
+/** Printing from the browser's menu can't wait for the worker, so this scene has the state but no recent events. */
+function sceneOf({ clock, logs, network, membership, ...state }: PrintedState, focus: Focus): Scene {
+  const servers = state.servers.slice(1);
+  const noChanges = { deletedEntries: [], consistencyChecks: [], failedCheckCount: 0, conflictingApplication: null };
+  return {
+    ...{ focus, now: clock, servers, earlierServers: servers, logs, network, membership },
+    logDetails: servers.map(() => ({ ...noChanges, snapshotStore: [] })),
+    activity: servers.map(() => ({ electionTimer: null, recentOutcomes: [] })),
+    messages: [],
+    hasOmittedMessages: false,
+    tally: { decisions: [], change: null },
+    lastingTerms: [],
+    timeline: null,
+    clientOperations: [],
+    linearizability: null,
+    violations: [],
+    disabledRules: [],
+  };
+}
