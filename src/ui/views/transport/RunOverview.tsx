@@ -27,7 +27,7 @@ const END_INSET = 22;
 const MIN_FRAME_WIDTH = 12;
 /** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
-const MOVING_PARTS = ['future', 'frame', 'playhead'] as const;
+const MOVING_PARTS = ['future', 'frame', 'line', 'playhead'] as const;
 
 const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
   overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
@@ -53,10 +53,16 @@ export const RunOverview = memo(function RunOverview() {
     return {
       future: Math.round(end * scale),
       frame: Math.round(Math.max(-START_INSET, Math.min(plotWidth + END_INSET - frameWidth, frameStart))),
+      line: Math.round(now * scale),
       playhead: Math.round(now * scale),
     };
   }, [framedAxis, scale, plotWidth, frameWidth]);
-  const { future: futureRef, frame: frameRef, playhead: playheadRef } = useTranslateX(MOVING_PARTS, getPositions);
+  const {
+    future: futureRef,
+    frame: frameRef,
+    line: lineRef,
+    playhead: playheadRef,
+  } = useTranslateX(MOVING_PARTS, getPositions);
   const drag = useDrag(framedAxis, scale, frameWidth);
   return (
     <div ref={element} className={styles.overview} data-tour="overview" {...useSlider(timeline)} {...drag}>
@@ -64,6 +70,8 @@ export const RunOverview = memo(function RunOverview() {
         <OverviewBars timeline={timeline} scale={scale} span={span} />
         <i ref={futureRef} className={styles.future} />
         <i ref={frameRef} className={styles.frame} hidden={framedAxis === null} style={{ width: frameWidth }} />
+        {/* The playhead's line passes behind the marks, so that it never strikes out a term. */}
+        <i ref={lineRef} className={styles.playheadLine} />
         <OverviewMarks timeline={timeline} scale={scale} />
         {/* A lesson covers everything to the right of `data-now`, so that the overview gives no answer away. */}
         <i ref={playheadRef} className={styles.playhead} data-now="" />
