@@ -1,9 +1,9 @@
 /**
- * Curves the route from a client to a server around the other servers, because a route through a server would seem to
- * end there.
+ * Curves the route from a client to a server around labels and the other servers. A route through a server would seem
+ * to end there.
  */
 import { range, sum } from 'd3';
-import { type Box, distance, distanceToBox, distanceToSegment, type Point } from '../plane.ts';
+import { type Box, distance, distanceToBox, distanceToSegment, type Point, segmentIntersectsBox } from '../plane.ts';
 import { SERVER_CLEARANCE_RADII } from './ring.ts';
 import { routeSegments, pointOnRoute, createRoute, type MessageRoute } from './routes.ts';
 
@@ -34,8 +34,11 @@ const OUTSIDE_COST = 2000;
 
 /** Returns the best curved route, or null if the straight route is clear. */
 export function findDetour(input: DetourInput): MessageRoute | null {
-  const { from, to, serverPositions, serverRadius } = input;
-  if (serverPositions.every((p) => distanceToSegment(p, from, to) >= serverRadius * MIN_CLEARANCE_RADII)) return null;
+  const { from, to, serverPositions, serverRadius, obstacles } = input;
+  const isClear =
+    serverPositions.every((p) => distanceToSegment(p, from, to) >= serverRadius * MIN_CLEARANCE_RADII) &&
+    !obstacles.some((box) => segmentIntersectsBox(from, to, box));
+  if (isClear) return null;
   let best = { route: null as MessageRoute | null, cost: Infinity };
   for (const fraction of CURVE_HEIGHTS) {
     const route = curvedRoute(input, fraction);

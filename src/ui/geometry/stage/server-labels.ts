@@ -45,6 +45,8 @@ interface LabelPlacementInput {
   readonly obstacles: readonly Box[];
   /** The strip that is drawn between the sides of a partition, or null if there is none. */
   readonly partitionBand: PartitionBand | null;
+  /** The centers of the clients. Labels avoid the lines from them to their servers if that costs no text. */
+  readonly clientPositions?: readonly Point[];
   /** The font scale, which is 1 on a laptop. */
   readonly fontScale: number;
   /** Group outlines run `outlineRadius` pixels from these segments. Labels avoid them if possible. */
@@ -79,6 +81,7 @@ const COST = {
   above: 38,
   facingCenter: 120,
   nearLink: 40,
+  onClientLine: 40,
   onLink: 110,
   onOutline: 80,
   missingLineOfTallLabel: 160,
@@ -159,12 +162,14 @@ function totalCostOf(id: number, { slot, baseCost }: Candidate, input: LabelPlac
   if (!looksAttached(slot, server, peers)) return Infinity;
   const facesCenter = distance(boxCenter(slot), center) < distance(server, center) - serverRadius;
   const isNearLink = (gap: number) => peers.some((peer) => segmentIntersectsBox(server, peer, slot, gap));
+  const isOnClientLine = input.clientPositions?.some((client) => segmentIntersectsBox(client, server, slot));
   const isOnOutline = outlineCenterlines.some(({ a, b }) => segmentDistanceToBox(a, b, slot) < outlineRadius);
   return (
     baseCost +
     (facesCenter ? COST.facingCenter : 0) +
     (isNearLink(LINK_CLEARANCE) ? COST.nearLink : 0) +
     (isNearLink(0) ? COST.onLink : 0) +
+    (isOnClientLine ? COST.onClientLine : 0) +
     (isOnOutline ? COST.onOutline : 0) +
     (tallIds.includes(id) ? COST.missingLineOfTallLabel * (3 - slot.lineCount) : 0)
   );

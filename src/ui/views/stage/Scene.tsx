@@ -5,7 +5,7 @@ import type { StageLayout, LinkShape } from './layout/arrangement.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
 import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
 import { placeEndedMessage } from './network/EndedMessage.tsx';
-import { LinkFaults } from './network/LinkFaults.tsx';
+import { LinkFaultLabels, LinkFaults } from './network/LinkFaults.tsx';
 import { MessagesInFlight } from './network/MessagesInFlight.tsx';
 import { GroupAreas, GroupOutlines, groupOutlinesOf } from './membership/group-outlines.tsx';
 import { DisjointMajorityLabels, type DisjointLabelPlacements } from './membership/DisjointMajorityLabels.tsx';
@@ -17,7 +17,7 @@ import { ServerBackdrops, ServerIcons } from './servers/server-layers.tsx';
 import type { SnapshotLabel } from './servers/snapshot-notes.ts';
 import styles from './Stage.module.css';
 import type { StageCluster } from './servers/status-lines.ts';
-import { placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
+import { NoReplyText, placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
 import type { ServerPerspective } from './servers/use-server-perspective.ts';
 
 /** The props that the drawing and its interactive controls share. */
@@ -53,7 +53,7 @@ export interface SceneProps extends StageContent {
 
 const NO_MESSAGES: readonly MessageInFlight[] = [];
 
-/** Draws the cluster in layers: links and timers, servers and labels, messages, and clients. */
+/** Draws the cluster in layers: links and timers, messages' lines, servers and labels, messages' glyphs, and clients. */
 export const Scene = memo(function Scene(props: SceneProps) {
   const {
     stageLayout: baseLayout,
@@ -98,20 +98,11 @@ export const Scene = memo(function Scene(props: SceneProps) {
           />
           <LinkFaults linkFaults={linkFaults} />
           <BlockedMessages blocked={blockedMessages} stageLayout={stageLayout} />
-          <UnansweredRequests marks={unansweredLayout.marks} label={unansweredLayout.label} />
+          <UnansweredRequests marks={unansweredLayout.marks} />
           <PendingRequestLines stageLayout={stageLayout} />
         </g>
         <ServerBackdrops {...serverLayerProps} {...{ selection, lassoedServers, groupOutlines, animator }} />
         <GroupOutlines outlines={groupOutlines} />
-      </svg>
-      <svg className={styles.layer} aria-hidden="true">
-        <ServerIcons
-          {...serverLayerProps}
-          snapshotLabels={snapshotLabels}
-          ignoredRequests={unansweredLayout.marks}
-          allowsHint={showsGlyphs}
-        />
-        {props.disjointLabels && <DisjointMajorityLabels {...props.disjointLabels} />}
       </svg>
       <MessagesInFlight
         stageLayout={stageLayout}
@@ -122,7 +113,21 @@ export const Scene = memo(function Scene(props: SceneProps) {
         viewAs={viewAs}
         showsGlyphs={showsGlyphs}
         animator={animator}
-      />
+      >
+        <svg className={styles.layer} aria-hidden="true">
+          <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
+            <LinkFaultLabels linkFaults={linkFaults} />
+            {unansweredLayout.label && <NoReplyText {...unansweredLayout.label} />}
+          </g>
+          <ServerIcons
+            {...serverLayerProps}
+            snapshotLabels={snapshotLabels}
+            ignoredRequests={unansweredLayout.marks}
+            allowsHint={showsGlyphs}
+          />
+          {props.disjointLabels && <DisjointMajorityLabels {...props.disjointLabels} />}
+        </svg>
+      </MessagesInFlight>
       {/* Clients are drawn above the messages, so that a message's line never crosses a client's name. */}
       <svg className={styles.layer} aria-hidden="true">
         <Clients

@@ -18,7 +18,7 @@ import {
   separatingBand,
   trimBand,
 } from '../../../geometry/stage/partition.ts';
-import { type Box, insetBox, type Point } from '../../../geometry/plane.ts';
+import { type Box, boxAround, boxCenter, insetBox, type Point } from '../../../geometry/plane.ts';
 import { layOutRing, SERVER_CLEARANCE_RADII, type RingLayout } from '../../../geometry/stage/ring.ts';
 import { linkShapes } from './link-shapes.ts';
 
@@ -130,6 +130,14 @@ export const serverClearance = (
   id: number,
 ): number => ring.serverRadius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
 
+/** Returns the space of each server's icon, of the term at its lower right, and of its partition side's letter. */
+export const serverIconBoxes = ({ positions, ring: { serverRadius: r }, sideLetters }: StageLayout): readonly Box[] =>
+  positions.slice(1).flatMap(({ x, y }, i) => {
+    const square = (offset: number, size: number) =>
+      boxAround({ x: x + offset, y: y + offset }, { width: size, height: size });
+    return [square(0, 2 * r), square(r, 20), ...(sideLetters[i + 1] ? [square(-r, 20)] : [])];
+  });
+
 /** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
 export const MAX_OUTLINE_RADIUS = 1.65;
 
@@ -173,7 +181,7 @@ function layOutWithClients(input: StageLayoutInput, singleClientForm: ClientForm
       serverClearanceRadius: ring.serverRadius * timerRingRadius(true),
     });
   const fontScale = compact ? 0.94 : ring.serverRadius > 34 || showsDetails ? 1.1 : 1;
-  const drawing = { frame, compact, ring, positions, partitionBand, fontScale };
+  const drawing = { frame, compact, ring, positions, partitionBand, fontScale, clients };
   const obstacles = bandHealButton ? [...fixedBoxes, bandHealButton] : fixedBoxes;
   const { labelSlots, captions } = layOutText(input, drawing, obstacles);
   const occupiedBoxes = [...obstacles, ...filledSlots(labelSlots), ...captions.filter((box) => box !== null)];
@@ -182,7 +190,6 @@ function layOutWithClients(input: StageLayoutInput, singleClientForm: ClientForm
     showsDetails,
     wideRingServers: [],
     labelSlots,
-    clients,
     occupiedBoxes,
     toolBoxes,
     bandHealButton,
@@ -246,7 +253,10 @@ function bandBetween(
   return band && trimBand(band, obstacles);
 }
 
-type Drawing = Pick<StageLayout, 'frame' | 'compact' | 'ring' | 'positions' | 'partitionBand' | 'fontScale'>;
+type Drawing = Pick<
+  StageLayout,
+  'frame' | 'compact' | 'ring' | 'positions' | 'partitionBand' | 'fontScale' | 'clients'
+>;
 
 const filledSlots = (slots: readonly LabelSlot[]) => slots.filter(({ lineCount }) => lineCount > 0);
 
@@ -271,6 +281,7 @@ function layOutLabels(input: StageLayoutInput, drawing: Drawing, obstacles: read
     tallIds: ring.mode === 'ring' ? (input.candidates ?? []) : [],
     ids: labelsAll ? range(1, size + 1) : ring.mode === 'grid' ? [] : labeledServers,
     obstacles,
+    clientPositions: drawing.clients.map(({ nameBox }) => boxCenter(nameBox)),
     outlineCenterlines: groups.flatMap((ids) => {
       const members = pointsOf(ids, positions);
       const nonMembers = positions.slice(1).filter((p) => !members.includes(p));

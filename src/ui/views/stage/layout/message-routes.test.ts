@@ -58,6 +58,21 @@ test('an unobstructed route is straight, and a response or a lost message follow
   expect(pointOnRoute(lostRoute, lostRoute.length)).toEqual(pointOnRoute(requestRoute, requestRoute.length / 2));
 });
 
+test('a client’s route to a server on the minority side crosses no label or caption', () => {
+  const partition = {
+    sides: [
+      [1, 5],
+      [2, 3, 4],
+    ],
+    showsClientNumbers: false,
+    clientCount: 1,
+  };
+  const stageLayout = layOutStage({ ...HEALTHY_CLUSTER, ...stages['the Playground of a laptop'], ...partition });
+  const segments = routeSegments(routeBetween({ ...DELIVERED_MESSAGE, from: 0, to: 1 }, stageLayout)!);
+  const texts = [...stageLayout.labelSlots, ...stageLayout.sideCaptions];
+  expect(texts.filter((box) => segments.some(({ a, b }) => segmentIntersectsBox(a, b, box!)))).toEqual([]);
+});
+
 test('the routes from the second column of clients pass between the clients in the first', () => {
   const { clients } = layOutStage({ ...HEALTHY_CLUSTER, ...stages['a small laptop'], clientCount: 20 });
   const secondColumn = clients.filter(({ messageAnchor, nameBox }) => messageAnchor!.x < nameBox.left);

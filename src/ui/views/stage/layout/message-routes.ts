@@ -51,7 +51,7 @@ export function routeBetween(
 /** Routes are needed on every frame, and finding a detour is expensive. */
 const detourCache = new WeakMap<StageLayout, Map<string, MessageRoute | null>>();
 
-/** Returns a curved route between a client and a server that avoids other servers, or null if none is in the way. */
+/** Returns a curved route between a client and a server that avoids servers and labels, or null if none is in the way. */
 function cachedDetour(
   client: ClientPlacement,
   from: number,
@@ -67,7 +67,7 @@ function cachedDetour(
 }
 
 function detourTo(server: number, client: ClientPlacement, stageLayout: StageLayout): MessageRoute | null {
-  const { positions, ring, labelSlots, clients, toolBoxes, frame } = stageLayout;
+  const { positions, ring, labelSlots, sideCaptions, clients, toolBoxes, frame } = stageLayout;
   // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
   const [center, to] = [client.messageAnchor ?? boxCenter(client.nameBox), positions[server]!];
@@ -80,6 +80,7 @@ function detourTo(server: number, client: ClientPlacement, stageLayout: StageLay
     obstacles: [
       ...toolBoxes,
       ...labelSlots.filter(({ lineCount }) => lineCount > 0),
+      ...sideCaptions.filter((box) => box !== null),
       ...clients.filter((other) => other !== client).map(({ nameBox }) => nameBox),
     ],
     frame,

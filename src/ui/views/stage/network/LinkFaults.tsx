@@ -24,29 +24,35 @@ export function useLinkFaults(
   }, [network, baseLayout]);
 }
 
-/** Draws each flaky or slow direction as a labeled arrow, and each cut client link with a stop sign. */
-export const LinkFaults = memo(function LinkFaults({ linkFaults }: { readonly linkFaults: readonly LinkFaultArrow[] }) {
-  return linkFaults.map(({ from, to, client, route, text, box }) => {
-    const { x, y } = boxCenter(box);
-    return (
-      <g key={`${client} ${from} ${to}`}>
-        <g
-          fill="none"
-          transform={`translate(${route.from.x} ${route.from.y}) rotate(${(route.angle * 180) / Math.PI})`}
-        >
-          <path className={text ? styles.degraded : styles.manyCut} d={localRoutePath(route)} />
-          {text && <path className={styles.keyline} d={`M${route.length - 9},-5l9,5 -9,5`} />}
-        </g>
-        <g transform={`translate(${x} ${y})`}>
-          {text ? (
-            <text className={styles.amount} y="4.5" fontSize={LINK_FAULT_FONT_SIZE} textAnchor="middle">
-              {text}
-            </text>
-          ) : (
-            <FaultShape kind="circledCross" unit={8} />
-          )}
-        </g>
-      </g>
-    );
-  });
+interface Props {
+  readonly linkFaults: readonly LinkFaultArrow[];
+}
+
+/** Draws each flaky or slow direction as an arrow, and each cut client link as a dashed line. */
+export const LinkFaults = memo(function LinkFaults({ linkFaults }: Props) {
+  return linkFaults.map(({ from, to, client, route, text }) => (
+    <g
+      key={`${client} ${from} ${to}`}
+      fill="none"
+      transform={`translate(${route.from.x} ${route.from.y}) rotate(${(route.angle * 180) / Math.PI})`}
+    >
+      <path className={text ? styles.degraded : styles.manyCut} d={localRoutePath(route)} />
+      {text && <path className={styles.keyline} d={`M${route.length - 9},-5l9,5 -9,5`} />}
+    </g>
+  ));
+});
+
+/** Draws each arrow's label, and a stop sign on each cut client link. */
+export const LinkFaultLabels = memo(function LinkFaultLabels({ linkFaults }: Props) {
+  return linkFaults.map(({ from, to, client, text, box }) => (
+    <g key={`${client} ${from} ${to}`} transform={`translate(${boxCenter(box).x} ${boxCenter(box).y})`}>
+      {text ? (
+        <text className={styles.amount} y="4.5" fontSize={LINK_FAULT_FONT_SIZE} textAnchor="middle">
+          {text}
+        </text>
+      ) : (
+        <FaultShape kind="circledCross" unit={8} />
+      )}
+    </g>
+  ));
 });

@@ -1,5 +1,5 @@
 import { sort } from 'd3';
-import { memo, useMemo } from 'react';
+import { memo, type ReactNode, useMemo } from 'react';
 import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { byLabelPriority, chooseLabeledMessages, labelGroupOf } from '../../../geometry/message-priority.ts';
@@ -7,9 +7,10 @@ import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { routeProgress } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
+import { placeRestingGlyphs } from '../../../geometry/stage/resting-glyphs.ts';
 import { placeStationaryLabels } from '../../../geometry/stage/resting-labels.ts';
 import { type MessageInFlight, useStore } from '../../../store/index.ts';
-import type { StageLayout } from '../layout/arrangement.ts';
+import { serverIconBoxes, type StageLayout } from '../layout/arrangement.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import type { SnapshotLabel } from '../servers/snapshot-notes.ts';
 import { routeBetween } from '../layout/message-routes.ts';
@@ -32,6 +33,8 @@ interface MessagesInFlightProps {
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly showsGlyphs: boolean;
   readonly animator: StageAnimator;
+  /** The layer with the servers and labels, which goes above the messages' lines and below their glyphs. */
+  readonly children: ReactNode;
 }
 
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
@@ -58,29 +61,36 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     });
     return layOutQueues(list, selectedMessageId);
   }, [messages, stageLayout, reducedMotion, selectedMessageId]);
-  // While paused, place all labels together, so that none overlaps a server, a route or another label.
-  const pausedLabels = useMemo(() => {
-    if (Number.isNaN(pausedTime) || !showsGlyphs || !hasRoomForLabels) return null;
+  // While paused, place all glyphs and then all labels together, so that none of them covers text.
+  const paused = useMemo(() => {
+    if (Number.isNaN(pausedTime) || !showsGlyphs) return null;
     const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
     const list = selectedFirst.flatMap((message) => {
-      const { id, sentAt, deliverAt } = message;
+      const { id, from, to, client, sentAt, deliverAt } = message;
       const route = routeBetween(message, stageLayout);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
       if (!route || (collapsedIds.has(id) && !collapsedCounts.has(id))) return [];
       const routeDistance = route.length * (routeFractions.get(id) ?? routeProgress(sentAt, deliverAt, pausedTime));
       const labelWidth =
-        collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
+        !hasRoomForLabels || collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
           ? 0
           : textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
-      return [{ id, group: labelGroupOf(message), route, routeDistance, labelWidth }];
+      return [{ id, lane: `${from} ${to} ${client}`, group: labelGroupOf(message), route, routeDistance, labelWidth }];
     });
     const { positions, ring, occupiedBoxes, frame } = stageLayout;
-    return placeStationaryLabels(list, {
+    const glyphs = placeRestingGlyphs(list, [...occupiedBoxes, ...serverIconBoxes(stageLayout)]);
+    const placed = list.map((item) => {
+      const { routeDistance, isSmall } = glyphs.get(item.id)!;
+      return { ...item, routeDistance, labelWidth: isSmall ? 0 : item.labelWidth };
+    });
+    const labels = placeStationaryLabels(placed, {
       serverPositions: positions.slice(1),
       serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
       occupiedBoxes,
       frame,
     });
+    const fractions = new Map(placed.map(({ id, route, routeDistance }) => [id, routeDistance / (route.length || 1)]));
+    return { glyphs, labels, fractions };
   }, [
     messages,
     snapshotLabels,
@@ -99,24 +109,27 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     message,
     isDimmed: viewAs !== 0 && message.from !== viewAs,
   });
+  const isSmall = (id: number) => paused?.glyphs.get(id)?.isSmall;
   const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));
   // Draw the counts last, so that they are above the other messages.
   const drawOrder = [...separateMessages, ...routedMessages.filter(({ id }) => collapsedIds.has(id))];
   return (
     <>
       <svg className={stageStyles.layer} aria-hidden="true">
-        {endedPlacement && <EndedMessage {...endedPlacement} />}
         {showsGlyphs
           ? separateMessages.map((message) => (
               <MessageTrail
                 key={message.id}
                 {...routeProps(message)}
                 reducedMotion={reducedMotion}
+                restingPlace={paused?.glyphs.get(message.id)}
                 animator={animator}
               />
             ))
           : routedMessages.map((message) => <MessageLine key={message.id} {...routeProps(message)} />)}
+        {endedPlacement && <EndedMessage {...endedPlacement} />}
       </svg>
+      {props.children}
       <div className={stageStyles.layer} aria-hidden="true">
         {showsGlyphs &&
           drawOrder.map((message) => {
@@ -125,18 +138,18 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
               <MovingMessage
                 key={id}
                 {...routeProps(message)}
-                collapsedCount={collapsedIds.has(id) ? (collapsedCounts.get(id) ?? 0) : null}
+                collapsedCount={isSmall(id) ? 0 : collapsedIds.has(id) ? (collapsedCounts.get(id) ?? 0) : null}
                 isLabeled={
                   !collapsedIds.has(id) &&
                   !hasSnapshotLabel(message, snapshotLabels) &&
-                  (pausedLabels
-                    ? pausedLabels.has(id)
+                  (paused
+                    ? paused.labels.has(id)
                     : hasRoomForLabels && (labeledIds.has(id) || id === selectedMessageId))
                 }
-                pausedLabel={pausedLabels?.get(id) ?? null}
+                pausedLabel={paused?.labels.get(id) ?? null}
                 isSelected={id === selectedMessageId}
                 manual={isManualClock}
-                fixedFraction={routeFractions.get(id) ?? null}
+                fixedFraction={(paused?.fractions ?? routeFractions).get(id) ?? null}
                 animator={animator}
               />
             );

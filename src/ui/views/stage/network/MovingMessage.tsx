@@ -13,7 +13,7 @@ export const MESSAGE_LABEL_SIZE = 13;
 export const SELECTION_RING_RADIUS = 20;
 
 interface MovingMessageProps extends RouteProps {
-  /** Null if the message has a glyph. Otherwise, the count to show, or 0 if another message shows the count. */
+  /** Null if the message has a glyph. Otherwise, the count to show, or 0 to show nothing. */
   readonly collapsedCount: number | null;
   readonly isLabeled: boolean;
   /** The label's placement while paused. */
@@ -76,7 +76,9 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
       <svg ref={glyph} className={styles.mover} data-unknown={isDimmed || undefined}>
         {/* The trail must not show through a dimmed glyph. */}
         {isDimmed && !isCollapsed && <circle className={styles.plate} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
-        {isSelected && <circle className={styles.selection} r={SELECTION_RING_RADIUS} />}
+        {isSelected && (
+          <circle className={isCollapsed ? styles.endedRoute : styles.selection} r={SELECTION_RING_RADIUS} />
+        )}
         {!isCollapsed && (
           <MessageShape
             kind={kind}

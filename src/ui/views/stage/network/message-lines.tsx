@@ -1,5 +1,6 @@
 /** The lines along the routes of messages. */
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
+import type { RestingPlace } from '../../../geometry/stage/resting-glyphs.ts';
 import { pointOnRoute, type MessageRoute, routePath, TRAIL_DASH, TRAIL_GAP } from '../../../geometry/stage/routes.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
@@ -47,14 +48,17 @@ export const MessageLine = memo(function MessageLine(props: RouteProps) {
 
 interface MessageTrailProps extends RouteProps {
   readonly reducedMotion: boolean;
+  /** The message's place while paused. If there is no room for its glyph, an arrowhead stands in for it. */
+  readonly restingPlace: RestingPlace | undefined;
   readonly animator: StageAnimator;
 }
 
 /** Draws a line behind a message's glyph and a dotted line ahead of it. With reduced motion, it draws an arrow. */
 export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps) {
-  const { message, reducedMotion, animator } = props;
+  const { message, reducedMotion, restingPlace, animator } = props;
   const route = useRoute(props);
   const path = routePath(route);
+  const tipDistance = restingPlace?.isSmall ? restingPlace.routeDistance + 5 : reducedMotion ? route.length : null;
   const root = useRef<SVGGElement>(null);
   const background = useRef<SVGPathElement>(null);
   const line = useRef<SVGPathElement>(null);
@@ -74,14 +78,16 @@ export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps)
       <path className={reducedMotion ? undefined : styles.ahead} d={path} strokeDasharray={dashesOf(message)} />
       <path ref={background} className={styles.under} d={path} />
       <path ref={line} d={path} />
-      {reducedMotion && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
+      {tipDistance !== null && (
+        <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route, tipDistance)} />
+      )}
     </g>
   );
 });
 
-/** Returns the transform for an arrowhead at the end of a route. */
-function tipOf(route: MessageRoute): string {
-  const [beforeTip, tip] = [pointOnRoute(route, route.length - 1), pointOnRoute(route, route.length)];
+/** Returns the transform for an arrowhead at a distance along a route. */
+function tipOf(route: MessageRoute, routeDistance: number): string {
+  const [beforeTip, tip] = [pointOnRoute(route, routeDistance - 1), pointOnRoute(route, routeDistance)];
   const degrees = (Math.atan2(tip.y - beforeTip.y, tip.x - beforeTip.x) * 180) / Math.PI;
   return `translate(${tip.x} ${tip.y}) rotate(${degrees})`;
 }

@@ -1,7 +1,7 @@
 /**
  * Draws vote requests that were ignored because of leader stickiness (CQ-3), for as long as the candidate is waiting.
  */
-import { memo, useEffect, useState } from 'react';
+import { memo, type ReactNode, useEffect, useState } from 'react';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import { segmentsPath } from '../../../geometry/paths.ts';
 import {
@@ -158,24 +158,18 @@ function placeLabel(
 }
 
 /** Drawn in the network layer, because a candidate can't know that its request was ignored. */
-export const UnansweredRequests = memo(function UnansweredRequests({
-  marks,
-  label,
-}: Omit<UnansweredLayout, 'stageLayout'>) {
-  return (
-    <>
-      {marks.map(({ from, to, term, start, dot }) => (
-        <g key={`${from} ${to}`} data-term={termColorSlot(term)}>
-          {start && <path className={styles.under} d={segmentsPath([{ a: start, b: dot }])} />}
-          {start && <path className={styles.ignored} d={segmentsPath([{ a: start, b: dot }])} />}
-          <circle className={styles.dot} cx={dot.x} cy={dot.y} r={DOT_RADIUS} />
-        </g>
-      ))}
-      {label && (
-        <text className={styles.noAnswer} x={label.at.x} y={label.at.y} textAnchor="middle">
-          {stageText.noReply}
-        </text>
-      )}
-    </>
-  );
+export const UnansweredRequests = memo(function UnansweredRequests({ marks }: Pick<UnansweredLayout, 'marks'>) {
+  return marks.map(({ from, to, term, start, dot }) => (
+    <g key={`${from} ${to}`} data-term={termColorSlot(term)}>
+      {start && <path className={styles.under} d={segmentsPath([{ a: start, b: dot }])} />}
+      {start && <path className={styles.ignored} d={segmentsPath([{ a: start, b: dot }])} />}
+      <circle className={styles.dot} cx={dot.x} cy={dot.y} r={DOT_RADIUS} />
+    </g>
+  ));
 });
+
+export const NoReplyText = ({ at }: NoReplyLabel): ReactNode => (
+  <text className={styles.noAnswer} {...at} textAnchor="middle">
+    {stageText.noReply}
+  </text>
+);

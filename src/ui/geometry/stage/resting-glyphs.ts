@@ -1,0 +1,62 @@
+/** Slides the glyphs of paused messages along their routes, so that they cover neither text nor each other. */
+import { range } from 'd3';
+import { type Box, distance, distanceToBox, type Point } from '../plane.ts';
+import { type MessageRoute, pointOnRoute } from './routes.ts';
+
+export interface RestingGlyph {
+  readonly id: number;
+  /** The messages in one lane keep their order. */
+  readonly lane: string;
+  readonly route: MessageRoute;
+  /** The true distance along the route, in pixels. */
+  readonly routeDistance: number;
+}
+
+/** The moves to try, in pixels, shortest first. */
+const SLIDES = [0, ...range(3, 73, 3).flatMap((slide) => [-slide, slide])];
+/** A glyph never slides forward past this fraction of its route, where it would seem to be arriving. */
+const MAX_FRACTION = 0.7;
+/** The space that a whole glyph needs around its center, and then that of the arrowhead that replaces it. */
+const SIZES = [
+  { radius: 13.4, isSmall: false },
+  { radius: 6, isSmall: true },
+];
+
+export interface RestingPlace {
+  readonly routeDistance: number;
+  readonly isSmall: boolean;
+}
+
+/**
+ * Returns each glyph's place by id. Pass the glyphs in order of priority. One that has no room even when it is small
+ * keeps its true place.
+ */
+export function placeRestingGlyphs(
+  glyphs: readonly RestingGlyph[],
+  obstacles: readonly Box[],
+): ReadonlyMap<number, RestingPlace> {
+  const places = new Map(glyphs.map(({ id, routeDistance }) => [id, { routeDistance, isSmall: true }]));
+  const placed = new Map<RestingGlyph, { readonly to: number; readonly at: Point; readonly radius: number }>();
+  for (const { radius, isSmall } of SIZES)
+    for (const glyph of glyphs.filter((glyph) => !placed.has(glyph))) {
+      const { id, lane, route, routeDistance } = glyph;
+      const maxDistance = Math.max(routeDistance, MAX_FRACTION * route.length);
+      const others = [...placed];
+      const to = SLIDES.map((slide) => routeDistance + slide).find((to) => {
+        if (to < 0 || to > maxDistance) return false;
+        const at = pointOnRoute(route, to);
+        return (
+          obstacles.every((box) => distanceToBox(at, box) >= radius) &&
+          others.every(
+            ([other, place]) =>
+              distance(at, place.at) >= radius + place.radius &&
+              (other.lane !== lane || (routeDistance - other.routeDistance) * (to - place.to) >= 0),
+          )
+        );
+      });
+      if (to === undefined) continue;
+      placed.set(glyph, { to, at: pointOnRoute(route, to), radius });
+      places.set(id, { routeDistance: to, isSmall });
+    }
+  return places;
+}
