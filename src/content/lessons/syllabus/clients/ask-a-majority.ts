@@ -61,10 +61,10 @@ export const readIndexLesson: Lesson = {
         hint: 'Which leader can replicate an entry to a majority?',
         decidingMarker: 'served',
         observationQuestion: {
-          text: 'What happened to C1’s read?',
+          text: 'What happened to the read that S1 received?',
           answers: [
             { text: 'It returned 1.' },
-            { text: 'It is in two logs, and C1 is still waiting.', right: true },
+            { text: 'It is in two logs, and S1 has not responded.', right: true },
             { text: 'S1 rejected it.' },
           ],
         },
@@ -128,7 +128,7 @@ export const readIndexLesson: Lesson = {
         hint: 'Which servers can S1 reach?',
         decidingMarker: 'waits',
         observationQuestion: {
-          text: 'Which followers replied to S1’s heartbeats?',
+          text: 'Which followers replied to S1?',
           answers: [{ text: 'None of them.' }, { text: 'Just S2.', right: true }, { text: 'All four.' }],
         },
         because:

@@ -85,7 +85,7 @@ export const splitVote: Lesson = {
         hint: 'Count the servers that have not voted in term 1 yet.',
         decidingMarker: 'nobody-wins',
         observationQuestion: {
-          text: 'How did S4 respond to S1’s RequestVote?',
+          text: 'How did S4 respond when S1 asked for its vote?',
           answers: [
             { text: 'S4 voted for S1 as well as S3.' },
             { text: 'S4 denied its vote.', right: true },

@@ -90,7 +90,7 @@ export const majorities: Lesson = {
         },
         decidingMarker: 'committed-2',
         observationQuestion: {
-          text: 'When did S1 advance commitIndex to 2?',
+          text: 'When did S1 learn that x=2 was committed?',
           answers: [
             { text: 'When the first follower replied.' },
             { text: 'When both S2 and S3 had replied.', right: true },

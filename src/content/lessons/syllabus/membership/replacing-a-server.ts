@@ -181,7 +181,7 @@ export const replacingAServer: Lesson = {
         hint: 'Which server no longer has x=1?',
         decidingMarker: 's2-leads',
         observationQuestion: {
-          text: 'Does the new leader have x=1 in its log?',
+          text: 'Has the new leader stored x=1?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because:

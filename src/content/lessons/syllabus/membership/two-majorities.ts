@@ -159,7 +159,7 @@ export const disjointMajorities: Lesson = {
       id: 'with-the-rule',
       startMarker: 'two-leaders',
       jumpsToMarker: true,
-      text: 'The two runs shown side by side are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
+      text: 'The two runs in the picture are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
       slide: {
         headline: 'Joint consensus prevents the second leader',
         caption: 'S4 uses C_new, so three of five votes make it a second leader of term 2.',

@@ -84,12 +84,8 @@ export const clusterSizes: Lesson = {
         hint: 'How many servers make up more than half of a two-server cluster?',
         decidingMarker: 'not-stored',
         observationQuestion: {
-          text: 'What happened to S1’s AppendEntries RPCs to S2?',
-          answers: [
-            { text: 'S2 received them and stored x=2.' },
-            { text: 'They were lost, and S1 kept retrying.', right: true },
-            { text: 'S1 sent none, because S2 is down.' },
-          ],
+          text: 'Which servers have stored x=2?',
+          answers: [{ text: 'Both servers.' }, { text: 'Only S1.', right: true }, { text: 'Neither server.' }],
         },
         because:
           'S1 has stored x=2, but the entry cannot be committed until S2 stores it too (§5.3). A two-server cluster cannot tolerate any failures.',

@@ -73,7 +73,7 @@ export const slowFollower: Lesson = {
         hint: 'S1’s own copy counts toward the majority.',
         decidingMarker: 'first-commit',
         observationQuestion: {
-          text: 'How many copies of entry 1 did S1 know about when it advanced commitIndex to 1?',
+          text: 'How many copies of x=1 did S1 know about when it learned that x=1 was committed?',
           answers: [{ text: 'Two.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because:
