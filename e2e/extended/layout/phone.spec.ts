@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright/test';
+import { expectAccessible } from '../../support/axe.ts';
 import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
@@ -84,6 +85,36 @@ async function tapMenuItem(page: Page, menuButton: string, item: string | RegExp
   await page.getByRole('button', { name: menuButton, exact: true }).tap();
   await page.getByRole('menuitem', { name: item }).tap();
 }
+
+test('a lesson shows the view that its question is about, and a switch offers the other one', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#lesson/an-ordered-log/two-writes');
+  const picture = page.getByRole('group', { name: 'Picture', exact: true });
+  const part = (name: string) => page.getByRole('radiogroup', { name: 'Part of the picture' }).getByLabel(name);
+  await expect(part('Logs')).toBeChecked();
+  await expect(picture).toContainText('Index');
+  await expect(page.getByText('More text above')).toBeVisible();
+
+  await part('Timeline').tap();
+  await expect(picture).toContainText('Order of events');
+  await expect(picture).not.toContainText('Index');
+  await part('Timeline').press('ArrowRight');
+  await expect(picture).toContainText('Index');
+  await page.getByRole('button', { name: 'Show hint' }).tap();
+  await expect(page.getByText(/^Hint:/)).toBeInViewport({ ratio: 1 });
+  await expectAccessible(page);
+
+  const learn = page.getByRole('link', { name: 'Learn' });
+  await expect(learn).toBeHidden();
+  await page.getByRole('button', { name: 'Full cluster' }).tap();
+  await expect(learn).toBeVisible();
+
+  await page.goto('./#lesson/back-with-term-17/summary');
+  await expect(picture).toContainText('Without PreVote');
+  await part('Second run').tap();
+  await expect(picture).toContainText('With PreVote');
+  await expect(picture).not.toContainText('Without PreVote');
+});
 
 test('stepping, Why? and the space-time diagram work by touch', async ({ page }) => {
   const cluster = new ClusterPage(page);

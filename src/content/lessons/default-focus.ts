@@ -43,7 +43,8 @@ export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows
 type Cues<Value> = readonly (readonly [pattern: RegExp, value: Value])[];
 
 // Each pattern below matches the words that call for one view, field or message.
-const ABOUT_LOGS = /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
+export const ABOUT_LOGS =
+  /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
 const ABOUT_LOG_CONTENTS = /\blogs?\b(?! Matching)|\bentr(y|ies)\b/i;
 /** The logs and the timeline can draw a partition, but not single links. */
 const ABOUT_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;

@@ -77,7 +77,7 @@ function Workspace() {
   const isOnDetour = useStore((state) => state.detour !== null);
   const assignmentLink = useStore((state) => state.scenario?.assignment);
   return (
-    <div className={styles.workspace}>
+    <div className={styles.workspace} data-page={page}>
       {page === 'run' && (
         <a href="#transport" className={styles.skip} onClick={skipToPlaybackControls}>
           {appText.skip}

@@ -2,7 +2,11 @@ import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 
 import { LastingTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
+import {
+  currentLessonStep,
+  selectShowsVerdicts,
+  selectLessonPhase,
+} from '../../components/question/lesson-selectors.ts';
 import { TourPointer } from '../../components/tour/TourPointer.tsx';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
@@ -27,6 +31,11 @@ export function LessonLayout() {
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
   const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
+  // The tour has no slides. It points at the app's bars, so they must stay.
+  const isTaskWithSlide = useStore(({ lesson }) => {
+    const step = lesson && currentLessonStep(lesson);
+    return Boolean(step?.task && step.slide);
+  });
   const [lastingTerms, setLastingTerms] = useState(NO_TERMS);
   const withPictureColors = (text: ReactNode) => (
     <LastingTermsContext value={slide === null ? NO_TERMS : lastingTerms}>{text}</LastingTermsContext>
@@ -35,7 +44,7 @@ export function LessonLayout() {
     <PlaygroundFrame
       className={styles.lesson}
       headline={withPictureColors(<LessonHeadline />)}
-      picture={slide && <LessonPicture slide={slide} onLastingTerms={setLastingTerms} />}
+      picture={slide && phase && <LessonPicture slide={slide} phase={phase} onLastingTerms={setLastingTerms} />}
       panelKind="lesson"
       panel={withPictureColors(<LessonPanel />)}
       transport={<Transport />}
@@ -43,6 +52,7 @@ export function LessonLayout() {
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       // Set while a question is open, so that the style sheet hides whatever would reveal the answer.
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
+      data-fills-screen={slide !== null || isTaskWithSlide || undefined}
       style={{ '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >
       <OutcomeAnnouncement />

@@ -10,14 +10,14 @@ import type { PictureViewProps } from './types.ts';
 
 const INITIAL_BOX = { width: 1280, height: 440 };
 
-type Props = FetchedScene & Pick<PictureViewProps, 'hidesVerdicts'>;
+export type FittedPictureProps = FetchedScene & Pick<PictureViewProps, 'hidesVerdicts' | 'half'>;
 
 /** Fills its parent with a picture whose text stays readable. If the parent is too small for that, the picture scrolls. */
-export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
+export function FittedPicture({ scene, isOutdated, hidesVerdicts, half }: FittedPictureProps) {
   const root = useRef<HTMLDivElement>(null);
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
-  const { width, height, scale } = fitPicture(box, scene === null ? 1 : countPictureParts(scene));
+  const { width, height, scale } = fitPicture(box, scene === null || half !== undefined ? 1 : countPictureParts(scene));
   const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
   const scrolls = sizeOnScreen.width > box.width || sizeOnScreen.height > box.height;
   return (
@@ -34,7 +34,7 @@ export function FittedPicture({ scene, isOutdated, hidesVerdicts }: Props) {
       onKeyDown={hasTargets ? (event) => moveRovingFocus(event, '[role=button]', 'vertical') : undefined}
     >
       <div style={sizeOnScreen} data-picture="picture">
-        {scene && <Picture scene={scene} width={width} height={height} hidesVerdicts={hidesVerdicts} />}
+        {scene && <Picture scene={scene} width={width} height={height} hidesVerdicts={hidesVerdicts} half={half} />}
       </div>
     </div>
   );

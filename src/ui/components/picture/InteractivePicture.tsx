@@ -1,20 +1,15 @@
 import { type ReactNode, useMemo } from 'react';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
-import type { FetchedScene } from '../../hooks/use-scene.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { actions, type Selection, type State, useStore } from '../../store/index.ts';
 import { entriesOfServer, isSameMessageRef, messageRefOf } from '../question/answers.ts';
 import { selectPickedAnswer } from '../question/lesson-selectors.ts';
-import { FittedPicture } from './FittedPicture.tsx';
+import { FittedPicture, type FittedPictureProps } from './FittedPicture.tsx';
 import { TargetContext, type TargetHandler } from './parts/Target.tsx';
 import type { PictureTarget } from './types.ts';
 
-interface Props extends FetchedScene {
-  readonly hidesVerdicts: boolean;
-}
-
 /** A picture of the open run. Clicking a server, an entry or a message selects it, as in the Playground's own views. */
-export function InteractivePicture(props: Props) {
+export function InteractivePicture(props: FittedPictureProps) {
   return (
     <SelectableTargets>
       <FittedPicture {...props} />

@@ -15,4 +15,6 @@ export interface PictureViewProps {
   readonly height: number;
   /** Set while a question is open. The view then omits conclusions, such as "no majority" or "stale". */
   readonly hidesVerdicts: boolean;
+  /** Draws only this half of a split view, counted from 0. */
+  readonly half?: number | undefined;
 }

@@ -1,5 +1,6 @@
 import { useShallow } from 'zustand/shallow';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
+import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { lessonHeadline } from './headlines.ts';
@@ -9,17 +10,20 @@ import { lessonPlayerText } from './text.ts';
 
 /** The headline during a lesson, and the button that switches between the step's picture and the full cluster. */
 export function LessonHeadline() {
-  const hasPicture = useStore(selectShownSlide) !== null;
+  const slide = useStore(selectShownSlide);
   const isPictureShown = useStore((state) => state.isPictureShown);
   const headline = useStore(useShallow(lessonHeadline));
-  const runNotice = useStore(selectRunNotice);
+  // A phone shows two runs one at a time, and has no room to say why the status is hidden.
+  const isBrief = useLayout() === 'phone' && isPictureShown;
+  const runNotice = useStore((state) => (isBrief && slide?.comparison ? '' : selectRunNotice(state)));
+  const detail = isBrief && !headline.isViolation ? '' : headline.detail;
   return (
     <>
-      <StatusHeadline {...headline} detail={`${runNotice} ${headline.detail}`.trim()} />
+      <StatusHeadline {...headline} detail={`${runNotice} ${detail}`.trim()} />
       <p className="visually-hidden" aria-live="polite">
         {runNotice}
       </p>
-      {hasPicture && (
+      {slide !== null && (
         <Button className={styles.pictureSwitch} onClick={() => actions.setPictureShown(!isPictureShown)}>
           {isPictureShown ? lessonPlayerText.showCluster : lessonPlayerText.showPicture}
         </Button>

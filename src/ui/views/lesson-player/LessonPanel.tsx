@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { IconButton, icons } from '../../kit/controls/index.ts';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
 import { ruleGroups } from '../../../narration/index.ts';
@@ -34,6 +34,9 @@ const PHASES = {
   ended: LessonSummary,
 } as const;
 
+/** The step's text starts this many pixels down, below the heading of the phase. */
+const TEXT_TOP = 32;
+
 /** The panel next to the cluster view in which the user reads a lesson and answers its questions. */
 export function LessonPanel() {
   const openLesson = useStore(selectLesson);
@@ -45,6 +48,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const { phase } = position;
   const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
+  const [isScrolled, setScrolled] = useState(false);
   const positionKey = `${lesson.id} ${position.step} ${phase}`;
   useEffect(() => {
     scroller.current?.scrollTo(0, 0);
@@ -57,8 +61,12 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={requestFocusOnNavigation}>
-      <LessonHeader openLesson={openLesson} />
-      <div ref={scroller} className={styles.scroller}>
+      <LessonHeader openLesson={openLesson} hasTextAbove={isScrolled} />
+      <div
+        ref={scroller}
+        className={styles.scroller}
+        onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > TEXT_TOP)}
+      >
         <div className={styles.body}>
           <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
             {headingText(openLesson)}

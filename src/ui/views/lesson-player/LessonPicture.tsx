@@ -1,24 +1,51 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import { picturePartsOf, type PicturePartName, relevantPartOf } from '../../../content/lessons/picture-parts.ts';
+import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { useScene } from '../../hooks/use-scene.ts';
+import { useLayout } from '../../hooks/use-screen.ts';
+import { ToggleGroup } from '../../kit/controls/index.ts';
 import { useStore } from '../../store/index.ts';
 import { liveSceneQuery } from '../../store/lessons/slide-queries.ts';
+import styles from './LessonPicture.module.css';
+import { lessonPlayerText } from './text.ts';
 
 interface Props {
   readonly slide: Slide;
+  readonly phase: LessonPhase;
   /** Reports the terms that decide the picture's term colors, so that the text next to it can use the same colors. */
   readonly onLastingTerms: (terms: readonly number[]) => void;
 }
 
-/** The picture of a slide of the open lesson. It follows the run. */
-export function LessonPicture({ slide, onLastingTerms }: Props) {
+/** The picture of a slide of the open lesson. It follows the run. A phone shows one part of it, and offers the other. */
+export function LessonPicture({ slide, phase, onLastingTerms }: Props) {
+  const isPhone = useLayout() === 'phone';
+  const parts = useMemo(() => (isPhone ? picturePartsOf(slide) : []), [isPhone, slide]);
+  // The user's choice lasts until the lesson moves on.
+  const [choice, setChoice] = useState<{ slide: Slide; phase: LessonPhase; name: PicturePartName } | null>(null);
+  const partName = choice?.slide === slide && choice.phase === phase ? choice.name : relevantPartOf(slide, phase);
+  const { focus, half } = parts.find(({ name }) => name === partName) ?? { focus: slide.focus };
   const runs = useStore((state) => state.lesson?.runs);
-  const fetchedScene = useScene(useMemo(() => (runs ? liveSceneQuery(slide, runs) : null), [slide, runs]));
+  const query = useMemo(() => (runs ? liveSceneQuery({ ...slide, focus }, runs) : null), [slide, focus, runs]);
+  const fetchedScene = useScene(query);
   const settledScene = fetchedScene.isOutdated ? null : fetchedScene.scene;
   useEffect(() => {
     if (settledScene !== null) onLastingTerms(settledScene.lastingTerms);
   }, [settledScene, onLastingTerms]);
-  return <InteractivePicture {...fetchedScene} hidesVerdicts={!useStore(selectShowsVerdicts)} />;
+  return (
+    <div className={styles.picture} data-step-picture="">
+      <InteractivePicture {...fetchedScene} half={half} hidesVerdicts={!useStore(selectShowsVerdicts)} />
+      {parts.length > 1 && (
+        <ToggleGroup
+          className={styles.parts}
+          label={lessonPlayerText.picturePart}
+          choices={parts.map(({ name }) => ({ value: name, label: lessonPlayerText.pictureParts[name] }))}
+          value={partName}
+          onChange={(name) => setChoice({ slide, phase, name })}
+        />
+      )}
+    </div>
+  );
 }

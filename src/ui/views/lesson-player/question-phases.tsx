@@ -11,8 +11,11 @@ import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { ShowOfHands } from './ShowOfHands.tsx';
 import { requestPanelFocus } from './pending-focus.ts';
 import { AnswerInput } from './AnswerInput.tsx';
+import { Prompt } from './Prompt.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
+
+const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** Asks the question. The run stays paused before the deciding event until the user answers. */
 export function QuestionPhase({
@@ -28,12 +31,11 @@ export function QuestionPhase({
       <p className={styles.text}>
         <Prose text={text} />
       </p>
-      <h3 className={styles.question}>
-        <Prose text={questionText} />
-      </h3>
-      <AnswerInput prompt={prompt} usesLetterLabels={isUngraded} />
+      <Prompt text={questionText}>
+        <AnswerInput prompt={prompt} usesLetterLabels={isUngraded} />
+      </Prompt>
       {showsHint && hint !== undefined && (
-        <p className={styles.hint} role="status">
+        <p ref={scrollIntoView} className={styles.hint} role="status">
           <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
       )}
@@ -140,10 +142,9 @@ export function ObservationPhase({ openLesson: { position }, step: { question },
   return (
     <>
       {position.observationAnswers.length > 0 && <p className={styles.note}>{lessonPlayerText.tryAgainAfterReplay}</p>}
-      <h3 className={styles.question}>
-        <Prose text={text} />
-      </h3>
-      <OptionButtons options={answers} onChoose={choose} />
+      <Prompt text={text}>
+        <OptionButtons options={answers} onChoose={choose} />
+      </Prompt>
       {children}
     </>
   );

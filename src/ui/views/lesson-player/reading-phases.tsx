@@ -9,6 +9,7 @@ import { Prose } from '../../components/text/Prose.tsx';
 import { SettingRow, settingEffectNotes } from '../side-panel/shared/SettingRow.tsx';
 import { loadExplanation, LATEST_KEY_EVENT } from '../side-panel/why/explanation.ts';
 import { ExplanationView } from '../side-panel/why/ExplanationView.tsx';
+import { Prompt } from './Prompt.tsx';
 import { StepFooter, ContinueButton, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
@@ -74,10 +75,7 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
       <p className={styles.text}>
         <Prose text={text} />
       </p>
-      <h3 className={styles.question}>
-        <Prose text={task.instruction} />
-      </h3>
-      {task.settings && <TaskSettings ids={task.settings} />}
+      <Prompt text={task.instruction}>{task.settings && <TaskSettings ids={task.settings} />}</Prompt>
       <div role="status">
         {showsHint && (
           <p className={styles.hint}>

@@ -23,10 +23,13 @@ const MAX_TITLE_SIZE = 30;
 const MIN_SHARED_LINE_SIZE = 24;
 
 /** Draws two runs with the same views at the same scale: side by side, or above each other in a narrow box. */
-export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, Views }: Props) {
+export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, half, Views }: Props) {
   const halves = halvesOf(scene, comparison);
+  const shownHalves = halves.filter((_, i) => half === undefined || i === half);
   const isStacked = stacksViews(width);
-  const box = isStacked ? { width, height: height / 2 } : { width: width / 2, height };
+  const box = isStacked
+    ? { width, height: height / shownHalves.length }
+    : { width: width / shownHalves.length, height };
   // A term's color depends on the lasting terms, and it must be the same in both halves.
   const lastingTerms = [...new Set([...scene.lastingTerms, ...comparison.scene.lastingTerms])].sort((a, b) => a - b);
   const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
@@ -34,7 +37,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
   return (
     // Only one of the runs is open, so a click in a half couldn't select what it points at.
     <TargetContext value={null}>
-      {halves.map(({ scene: halfScene, title, outcome }, i) => (
+      {shownHalves.map(({ scene: halfScene, title, outcome }, i) => (
         <g key={i} transform={`translate(${isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`})`}>
           <rect className={styles.heading} width={box.width} height={heading.height} />
           <Description text={hidesVerdicts || outcome.text === '' ? title : `${title}: ${outcome.text}`} {...box} />
@@ -50,7 +53,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
             />
           )}
           <g transform={`translate(0 ${heading.height})`}>
-            <OtherHalfContext value={halves[1 - i]!.scene}>
+            <OtherHalfContext value={halves[1 - (half ?? i)]!.scene}>
               <Views
                 scene={{ ...halfScene, focus, lastingTerms }}
                 width={box.width}

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { findLesson } from './index.ts';
+import { picturePartsOf, relevantPartOf } from './picture-parts.ts';
+import type { LessonPhase } from './player.ts';
+import { slidesOf } from './slides.ts';
+
+function slideOf(path: string, phase: LessonPhase) {
+  const [id, stepId] = path.split('/');
+  const lesson = findLesson(id!)!;
+  const slides = slidesOf(lesson).filter(({ step }) => lesson.steps[step]!.id === stepId);
+  return slides.at(phase === 'asking' ? 0 : -1)!;
+}
+
+test('two tallies are one part, and the safety argument is a part of its own', () => {
+  expect(picturePartsOf(slideOf('safety-argument/overlap', 'reading'))).toMatchObject([
+    { name: 'argument', focus: { views: [] } },
+    { name: 'replicas', focus: { views: ['replicas', 'votes'] } },
+  ]);
+});
+
+test.each<[string, LessonPhase, string]>([
+  ['an-ordered-log/two-writes', 'observing', 'logs'],
+  ['deaf-leader/deaf', 'asking', 'logs'],
+  ['deaf-leader/deaf', 'watching', 'cluster'],
+  ['deaf-leader/deaf', 'explaining', 'logs'],
+  ['bug-of-2015/refused', 'reading', 'votes'],
+  ['minority-partition/cut', 'reading', 'cluster'],
+  ['safety-argument/five-properties', 'reading', 'argument'],
+  ['safety-argument/election-safety', 'asking', 'cluster'],
+  ['back-with-term-17/summary', 'reading', 'firstRun'],
+])('%s, while %s, is about the part %s', (path, phase, part) => {
+  expect(relevantPartOf(slideOf(path, phase), phase)).toBe(part);
+});

@@ -1,0 +1,52 @@
+/** Divides a slide's picture into parts for a screen that has room for only one, and finds the part that matters. */
+import type { Focus, FocusView } from '../../formats/focus.ts';
+import { ABOUT_LOGS } from './default-focus.ts';
+import type { LessonPhase } from './player.ts';
+import type { Slide } from './slides.ts';
+
+export type PicturePartName = FocusView | 'argument' | 'firstRun' | 'secondRun';
+
+export interface PicturePart {
+  readonly name: PicturePartName;
+  /** A part draws the focus's messages, clients and fields itself, because no other view is next to it. */
+  readonly focus: Focus;
+  /** The half of a split view, counted from 0. */
+  readonly half?: number;
+}
+
+const TALLY_VIEWS: ReadonlySet<FocusView> = new Set(['votes', 'replicas', 'acknowledgments']);
+
+/** Lists the parts in the order in which a slide draws them. */
+export function picturePartsOf({ focus, comparison }: Pick<Slide, 'focus' | 'comparison'>): readonly PicturePart[] {
+  if (comparison) return (['firstRun', 'secondRun'] as const).map((name, half) => ({ name, focus, half }));
+  const { argument, views, ...details } = focus;
+  // Two tallies share their columns, so they are one part.
+  const groups = views.every((view) => TALLY_VIEWS.has(view)) ? [views] : views.map((view) => [view]);
+  return [
+    ...(argument ? [{ name: 'argument', focus: { views: [], argument } } as const] : []),
+    ...groups.map((group) => ({ name: group[0] ?? 'cluster', focus: { ...details, views: group } })),
+  ];
+}
+
+const CUES: readonly (readonly [words: RegExp, part: PicturePartName])[] = [
+  [ABOUT_LOGS, 'logs'],
+  [/\belect|\bvote/i, 'votes'],
+];
+
+/** Returns the part that the open question mentions, or else the headline. By default, that is the first view. */
+export function relevantPartOf(slide: Slide, phase: LessonPhase): PicturePartName {
+  const names = picturePartsOf(slide).map(({ name }) => name);
+  // If no property is being explained, the step is about the argument as a whole.
+  if (slide.focus.argument?.every(({ status }) => status !== 'current')) return 'argument';
+  const subject = subjectOf(slide, phase);
+  const cue = CUES.find(([words, name]) => names.includes(name) && words.test(subject));
+  return cue?.[1] ?? names.find((name) => name !== 'argument')!;
+}
+
+function subjectOf({ kind, headline, question }: Slide, phase: LessonPhase): string {
+  if (question !== null && kind === 'question') return question.text;
+  const observation = question?.observationQuestion;
+  if (!observation || phase === 'explaining' || phase === 'ended') return headline;
+  // The student watches the outcome in the part that the next question is about.
+  return [observation, ...observation.answers].map(({ text }) => text).join(' ');
+}
