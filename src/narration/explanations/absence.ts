@@ -118,7 +118,7 @@ function commitUnknown(
   } satisfies Record<typeof blocker, () => readonly RichText[]>;
   return {
     headline: strings.commitUnknownTitle(server, index),
-    reasons: [strings.isCommitted(index), ...sentencesByBlocker[blocker]()],
+    reasons: sentencesByBlocker[blocker](),
     serverNotes: missingReplicaNotes(diagnosis, now, strings),
   };
 }

@@ -304,10 +304,9 @@ describe('the explanation of an uncommitted entry', () => {
     ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, obstacle: '', ownTermIndex: 0 },
     missing: [{ server: 3, because: 'requestInFlight', at: 5000 }],
   };
-  const committedSentence = 'Entry 6 is committed.';
   test('says how a server will learn that the entry is committed', () => {
     expect(diagnosisLines(commitUnknown)).toEqual([
-      `${committedSentence} S1 knows that the entry is committed and will inform S3 through leaderCommit.`,
+      'S1 knows that the entry is committed and will inform S3 through leaderCommit.',
       'S3: the message arrives in 5 ms',
     ]);
     const awaitsNextHeartbeat = { server: 3, because: 'awaitsNextHeartbeat', at: 5000 } as const;
@@ -325,30 +324,27 @@ describe('the explanation of an uncommitted entry', () => {
         obstacle: 'unreached',
         missing: [{ server: 3, because: 'cut', at: Infinity }],
       }),
-    ).toEqual([
-      `${committedSentence} S1 knows that the entry is committed but can’t inform S3.`,
-      'S3: unreachable from S1',
-    ]));
+    ).toEqual(['S1 knows that the entry is committed but can’t inform S3.', 'S3: unreachable from S1']));
   test('says that the leader is waiting for acknowledgments or for an entry from its own term', () => {
     const reply = { server: 4, because: 'responseInFlight', at: 5000 } as const;
     expect(diagnosisLines({ ...commitUnknown, obstacle: 'awaitingResponses', missing: [reply] })).toEqual([
-      `${committedSentence} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
+      'S1 hasn’t yet received acknowledgments of the entry from a majority.',
       'S4: the reply arrives in 5 ms',
     ]);
     expect(diagnosisLines({ ...commitUnknown, obstacle: 'olderTerm', ownTermIndex: 7, missing: [] })).toEqual([
-      `${committedSentence} The entry is from term 2, but S1 is the leader of term 4. ` +
+      'The entry is from term 2, but S1 is the leader of term 4. ' +
         'A leader advances commitIndex only to an entry from its own term (§5.4.2). S1 must therefore wait until a majority has acknowledged entry 7.',
     ]);
   });
   test('says that no leader can announce that the entry is committed', () => {
     const uninformedServer = { server: 3, because: 'commitIndexNotSent', at: Infinity } as const;
     expect(diagnosisLines({ ...commitUnknown, leader: 0, obstacle: 'noLeader', missing: [uninformedServer] })).toEqual([
-      `${committedSentence} Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.`,
+      'Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.',
       'S3: stored the entry but never received a leaderCommit that covers it',
     ]);
     const lostUpdate = { ...uninformedServer, because: 'commitIndexMessageLost' } as const;
     expect(diagnosisLines({ ...commitUnknown, obstacle: 'leaderLacksEntry', missing: [lostUpdate] })).toEqual([
-      `${committedSentence} S1, the leader of term 4, doesn’t have the entry, so it can’t announce that the entry is committed.`,
+      'S1, the leader of term 4, doesn’t have the entry, so it can’t announce that the entry is committed.',
       'S3: stored the entry, but the message with the new leaderCommit was lost',
     ]);
     const lostInCrash = { ...uninformedServer, because: 'commitIndexLostInCrash' } as const;

@@ -185,9 +185,7 @@ export const EXPLANATION_TEXT = {
   },
   missingReplyLabel,
 
-  commitUnknownTitle: (server: ServerId, index: Index): RichText =>
-    say`${S(server)} does not know that entry ${index} is committed`,
-  isCommitted: (index: Index): RichText => say`Entry ${index} is committed.`,
+  commitUnknownTitle: STATE_TEXT.unknownCommit,
   noLeaderToAnnounce: say`Followers rely on the leader to tell them that an entry is committed, and there is no leader right now.`,
   leaderMissingEntry: (leader: ServerId, leaderTerm: Term): RichText =>
     say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have the entry, so it can’t announce that the entry is committed.`,

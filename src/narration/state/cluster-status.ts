@@ -25,7 +25,10 @@ import {
 } from './cluster-view.ts';
 
 /** The parts of the state that the assessment uses. */
-type StatusView = Pick<ClusterView, 'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
+export type StatusView = Pick<
+  ClusterView,
+  'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'
+>;
 
 function networkOf(view: StatusView): Connectivity {
   const cuts = new Set(view.network.cuts.map(([from, to]) => `${from} ${to}`));
@@ -101,6 +104,10 @@ const positionOf = ({ first: firstIndex, rows }: StatusView['logs'], id: ServerI
 
 const termOf = (logs: StatusView['logs'], id: ServerId, index: Index): Term =>
   logs.entries[positionOf(logs, id, index)]?.term ?? 0;
+
+/** Whether the picture shows a server's entry as committed, whatever the server knows. */
+export const isCommittedAt = ({ logs }: StatusView, id: ServerId, index: Index): boolean =>
+  logs.entries[positionOf(logs, id, index)]?.committed === true;
 
 /** Whether a server's log is a proper prefix of the leader's log, as far as the visible part of the logs shows. */
 export const isBehind = ({ logs }: StatusView, leader: ServerView, { lastIndex, lastTerm }: ServerView): boolean =>

@@ -80,7 +80,7 @@ export interface MessageView {
 export interface LogView {
   readonly first: Index;
   readonly last: Index;
-  readonly entries: readonly { readonly index: Index; readonly term: Term }[];
+  readonly entries: readonly { readonly index: Index; readonly term: Term; readonly committed: boolean }[];
   /**
    * For each server id and each index from `first` to `last`, the entry's position in `entries`, or -1 if there is no
    * entry.

@@ -126,17 +126,19 @@ describe('the headline', () => {
 
   test('says when an entry will be committed, unless a rule is turned off', () => {
     const view = cluster(fiveServers(leader(1, 1, 1)), { logs: ['1 1', '1 1', '1', '1', '1'] });
-    expect(headlineOf(view).detail).toBe('Entry 2 is on 2 of 5 servers. It will be committed once 3 servers store it.');
+    expect(headlineOf(view).detail).toBe(
+      'Entry 2 from term 1 is stored on 2 of 5 servers. It will be committed once 3 store it.',
+    );
     expect(headlineOf({ ...view, disabledRules: ['commitsByCount'] }).detail).toBe(
-      'Entry 2 is stored on 2 of 5 servers.',
+      'Entry 2 from term 1 is stored on 2 of 5 servers.',
     );
   });
 
   test('names the leader and says how far its log is replicated', () => {
     const logs = ['1 1', '1 1', '1 1', '1', '1'];
     const servers = fiveServers(leader(1, 1, 1));
-    expect(headlineText(cluster(servers, { logs }))).toBe(
-      'S1 is the leader of term 1. Entry 2 is stored on 3 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
+    expect(headlineText(cluster(servers, { logs, committed: 2 }))).toBe(
+      'S1 is the leader of term 1. Entry 2 is committed, but S1 doesn’t know it yet.',
     );
     const fullyReplicated = cluster(fiveServers(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
     expect(headlineText(fullyReplicated)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
@@ -146,6 +148,18 @@ describe('the headline', () => {
     expect(headlineText(cluster(servers))).toBe('S1 is the leader of term 1. All logs are empty.');
     const leftoverEntry = cluster(servers, { logs: ['', '', '', '', '1'] });
     expect(headlineText(leftoverEntry)).toBe('S1 is the leader of term 1. S5’s log differs from S1’s.');
+  });
+
+  test('names the committed entries that a new, isolated or paused leader doesn’t know about', () => {
+    const logs = ['1 1 2', '1 1', '1 1', '1', '1'];
+    const detailOf = (first: ServerView, network = partitionInto([1, 2, 3, 4, 5])) =>
+      headlineOf(cluster(fiveServers(first), { logs, committed: 2, network })).detail;
+    expect(detailOf(leader(1, 2))).toBe(
+      'Entries 1 and 2 are committed, but S1 doesn’t know it yet. S1 can’t advance commitIndex until a majority stores entry 3 from term 2.',
+    );
+    const note = /^Entry 2 is committed, but S1 doesn’t know it yet\. /;
+    expect(detailOf(leader(1, 2, 1), partitionInto([1], [2, 3, 4, 5]))).toMatch(note);
+    expect(detailOf({ ...leader(1, 2, 1), status: 'paused' })).toMatch(note);
   });
 
   test('mentions a pending disk write, and a shorter log that conflicts with the leader’s', () => {
@@ -183,7 +197,7 @@ describe('the headline', () => {
       disabledRules: ['commitsByCount'],
     });
     expect(headlineText(olderTermView)).toBe(
-      'S1 is the leader of term 4. Entry 1 is stored on 5 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
+      'S1 is the leader of term 4. Entry 1 from term 1 is stored on 5 of 5 servers, but S1 hasn’t advanced commitIndex yet.',
     );
 
     const network = partitionInto([1, 2], [3, 4]);
@@ -342,10 +356,11 @@ describe('the headline', () => {
     );
     const storedByMajority = cluster([leader(1), follower(2), follower(3)], {
       logs: ['1', '1', ''],
+      committed: 1,
       isManualClock: true,
     });
     expect(headlineOf(storedByMajority).detail).toBe(
-      'The clock is stopped. Entry 1 is stored on 2 of 3 servers, but S1 hasn’t received enough acknowledgments yet.',
+      'Entry 1 is committed, but S1 doesn’t know it yet. The clock is stopped.',
     );
     const allDown = cluster([1, 2, 3].map(downServer), { isManualClock: true, choiceCount: 0 });
     expect(headlineText(allDown)).toBe(

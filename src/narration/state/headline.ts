@@ -12,9 +12,15 @@ import { mayStillWin, unavailableVoters } from './election-prospects.ts';
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, say } from '../core/parts.ts';
-import { replicationText } from './replication-headline.ts';
+import { replicationText, unknownCommitText } from './replication-headline.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
-import { leaderCommitProgress, leaderOf, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
+import {
+  isCommittedAt,
+  leaderCommitProgress,
+  leaderOf,
+  serverReachability,
+  whyLeaderIsIsolated,
+} from './cluster-status.ts';
 import {
   quorumStatusForServer,
   quorumStatusForCluster,
@@ -46,17 +52,13 @@ export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEX
     waitingHeadline(view, overview, strings);
   // The user chooses the next event only at the end of the recorded run. Earlier states get the normal headline.
   const isUsersTurn = view.isManualClock === true && (view.timeBeforeEnd ?? 0) === 0 && !stateHeadline.isViolation;
-  const result = isUsersTurn ? manualClockHeadline(view, overview, stateHeadline, strings) : stateHeadline;
-  return { ...result, detail: withPosition(view, result.detail, strings) };
+  const result = isUsersTurn ? manualClockHeadline(view, stateHeadline, strings) : stateHeadline;
+  const detail = result.isViolation ? result.detail : `${unknownCommitText(view)} ${result.detail}`.trim();
+  return { ...result, detail: withPosition(view, detail, strings) };
 }
 
 /** Under the manual clock, the headline asks the user to choose, and the supporting line describes the state. */
-function manualClockHeadline(
-  view: ClusterView,
-  overview: Overview,
-  { term, text }: Headline,
-  strings: StateMessages,
-): Headline {
+function manualClockHeadline(view: ClusterView, { term, text }: Headline, strings: StateMessages): Headline {
   const { choiceCount } = view;
   const leader = leaderOf(view);
   // If the leader has entries to commit, saying what it needs is more useful than saying that it is the leader.
@@ -64,7 +66,7 @@ function manualClockHeadline(
     leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === '';
   const status =
     hasWorkingLeader && leader.lastIndex > leader.commitIndex
-      ? commitRequirementText(view, overview, leader, strings)
+      ? commitRequirementText(view, leader, strings)
       : say`${text}.`;
   return headline(
     term,
@@ -73,14 +75,9 @@ function manualClockHeadline(
   );
 }
 
-function commitRequirementText(
-  view: ClusterView,
-  overview: Overview,
-  leader: ServerView,
-  strings: StateMessages,
-): RichText {
+function commitRequirementText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const progress = leaderCommitProgress(view, leader);
-  return progress.needs === 'replicas'
+  return progress.needs === 'replicas' && !isCommittedAt(view, leader.id, progress.nextToCommit.index)
     ? strings.needsReplicas(leader.id, leader.currentTerm, progress.nextToCommit, view.serverCount)
     : replicationText(view, leader, strings);
 }

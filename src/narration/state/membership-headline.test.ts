@@ -54,7 +54,7 @@ test('in joint consensus, an entry needs two majorities, and the headline names 
     'Entry 2 still needs both majorities. It is stored on 1 of 3 voters in C_old and 0 of 3 in C_new.',
   );
   expect(headlineFor('2 2', '2 2', '2 2', '2 2', '2')).toBe(
-    'S1 is the leader of term 2. Entry 2 is stored on 3 of 3 voters in C_old and 2 of 3 in C_new, but S1 hasn’t received enough acknowledgments yet.',
+    'S1 is the leader of term 2. Entry 2 from term 2 is stored on 3 of 3 voters in C_old and 2 of 3 in C_new, but S1 hasn’t advanced commitIndex yet.',
   );
 });
 
@@ -75,7 +75,7 @@ test('once the leader has appended C_new, only that majority counts', () => {
   const membership = { ...sharedConfiguration(configurationOf([1, 4, 5]), 5, 2), step };
   const view = cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { membership, logs: ['2 2', '2', '2', '2', '2'] });
   expect(headlineText(view)).toBe(
-    'S1 now needs only a majority of C_new. Entry 2 is on 1 of 3 voters. It will be committed once 2 voters store it.',
+    'S1 now needs only a majority of C_new. Entry 2 from term 2 is stored on 1 of 3 voters. It will be committed once 2 store it.',
   );
 });
 
@@ -87,7 +87,9 @@ test('learners and removed servers do not count toward a majority', () => {
     headlineText(
       cluster(servers, { membership: sharedConfiguration(configuration, 5), logs: ['2', '', '', '2', '2'] }),
     ),
-  ).toBe('S1 is the leader of term 2. Entry 1 is on 1 of 3 voters. It will be committed once 2 voters store it.');
+  ).toBe(
+    'S1 is the leader of term 2. Entry 1 from term 2 is stored on 1 of 3 voters. It will be committed once 2 store it.',
+  );
   expect(headlineText(cluster(servers, { membership: sharedConfiguration(configuration, 5), logs }))).toMatch(
     /stored on 2 of 3 voters, but S1/,
   );

@@ -1,7 +1,7 @@
 /** Headlines for a leader during a membership change (§6, diss. §4). */
 import { isVoterIn } from '../../raft/core/configuration.ts';
 import type { LeaderActivity } from './leader-activity.ts';
-import { leaderCommitProgress } from './cluster-status.ts';
+import { isCommittedAt, leaderCommitProgress } from './cluster-status.ts';
 import type { StateMessages } from './state-text.ts';
 import { replicationText } from './replication-headline.ts';
 import { type ClusterView, configurationKnownTo, type ServerView } from './cluster-view.ts';
@@ -40,7 +40,7 @@ function jointConsensusActivity(
   if (step?.isJoint && step.decidingConfiguration === 'new')
     return { text: strings.usesNewConfiguration(leader.id), detail: replicationText(view, leader, strings) };
   const progress = leaderCommitProgress(view, leader);
-  if (progress.needs !== 'replicas') return undefined;
+  if (progress.needs !== 'replicas' || isCommittedAt(view, leader.id, progress.nextToCommit.index)) return undefined;
   const { index, joint } = progress.nextToCommit;
   return joint && { text: strings.needsJointMajority(index, joint), detail: strings.jointReplicas(joint) };
 }

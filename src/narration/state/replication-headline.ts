@@ -1,27 +1,44 @@
 /** The headline's second sentence while a leader is replicating its log. */
 import { membersIn } from '../../raft/core/configuration.ts';
-import type { RichText } from '../core/parts.ts';
-import { isBehind, leaderCommitProgress } from './cluster-status.ts';
+import type { EntryReplication } from '../../sim/analysis/commit-progress.ts';
+import { plainText, type RichText, say } from '../core/parts.ts';
+import { isBehind, isCommittedAt, leaderCommitProgress, leaderOf, type StatusView } from './cluster-status.ts';
 import { type ClusterView, configurationKnownTo, serversOf, type ServerView } from './cluster-view.ts';
-import type { StateMessages } from './state-text.ts';
+import { STATE_TEXT, type StateMessages } from './state-text.ts';
 
-/** Says how far the leader's log is replicated, and what the leader needs to commit more. */
+/** Names the committed entries that the leader's commitIndex doesn't cover. Returns '' if there are none. */
+export function unknownCommitText(view: StatusView): string {
+  const leader = leaderOf(view) ?? serversOf(view).find(({ role, status }) => role === 'leader' && status === 'paused');
+  if (leader === undefined) return '';
+  const first = Math.max(leader.commitIndex + 1, view.logs.first);
+  let last = first - 1;
+  while (isCommittedAt(view, leader.id, last + 1)) last++;
+  return last < first ? '' : `${plainText(STATE_TEXT.unknownCommit(leader.id, first, last))}.`;
+}
+
+/**
+ * Says how far the leader's log is replicated, and what the leader needs to commit more. It doesn't count the replicas of
+ * a committed entry, which `unknownCommitText` describes.
+ */
 export function replicationText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const { serverCount } = view;
   const { id, lastIndex, commitIndex } = leader;
   if (serversOf(view).every((server) => server.lastIndex === 0)) return strings.noEntries;
   const progress = leaderCommitProgress(view, leader);
+  const olderEntryText = (entry: EntryReplication, need: RichText): RichText =>
+    isCommittedAt(view, id, entry.index) ? need : say`${strings.entryReplicas(entry, serverCount)} ${need}`;
+  if ('nextToCommit' in progress && isCommittedAt(view, id, progress.nextToCommit.index)) return [];
   switch (progress.needs) {
     case 'nothing':
       return followersText(view, leader, strings);
     case 'unknown':
       return strings.uncommitted(lastIndex - commitIndex);
     case 'currentTermEntry':
-      return strings.needsOwnEntry(id, progress.earlierTermEntry, serverCount);
+      return olderEntryText(progress.earlierTermEntry, strings.needsOwnEntry(id));
     case 'replicas': {
       const { nextToCommit: nextEntry, earlierTermEntry } = progress;
       if (earlierTermEntry !== null)
-        return strings.waitsForOwnTermMajority(id, earlierTermEntry, serverCount, nextEntry);
+        return olderEntryText(earlierTermEntry, strings.waitsForOwnTermMajority(id, nextEntry));
       // With a rule turned off, the leader's count may not be what commits the entry.
       const isPlainMajority = !nextEntry.joint && (view.disabledRules ?? []).length === 0;
       return isPlainMajority && nextEntry.agreedCount > 0

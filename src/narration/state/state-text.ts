@@ -87,8 +87,11 @@ const storageText = (entry: EntryReplication, clusterSize: number): string =>
     : entry.agreedCount === 0
       ? `hasn’t been written to disk by any ${quorumNoun(entry, clusterSize, 1)} yet`
       : `is stored on ${formatCountOfTotal(entry, clusterSize)}`;
-const olderEntryText = (entry: EntryReplication, clusterSize: number): RichText =>
+/** Includes the term, because other logs may have a different entry at the same index. */
+const entryReplicas = (entry: EntryReplication, clusterSize: number): RichText =>
   say`Entry ${entry.index} from term ${T(entry.term)} ${storageText(entry, clusterSize)}`;
+const entryRange = (first: Index, last: Index): string =>
+  first === last ? `Entry ${last}` : `Entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 const jointConsensusNote = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
 
 interface Tally {
@@ -215,10 +218,8 @@ export const STATE_TEXT = {
         ? ' The leader will send a newer snapshot next.'
         : lastIndex <= snapshotIndex
           ? ''
-          : lastIndex === snapshotIndex + 1
-            ? ` Entry ${lastIndex} will follow in AppendEntries.`
-            : ` Entries ${snapshotIndex + 1} ${lastIndex === snapshotIndex + 2 ? 'and' : 'to'} ${lastIndex} will follow in AppendEntries.`;
-    return say`The snapshot covers ${snapshotIndex === 1 ? 'entry 1' : `entries 1 ${snapshotIndex === 2 ? 'and' : 'to'} ${snapshotIndex}`}.${followUpNote}`;
+          : ` ${entryRange(snapshotIndex + 1, lastIndex)} will follow in AppendEntries.`;
+    return say`The snapshot covers ${entryRange(1, snapshotIndex).toLowerCase()}.${followUpNote}`;
   },
   remainsLeader: (leader: ServerId, rival: ServerId): RichText =>
     say`${S(rival)} is requesting pre-votes, but ${S(leader)} remains the leader`,
@@ -243,22 +244,19 @@ export const STATE_TEXT = {
   oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
     say`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,
   noEntries: say`All logs are empty.`,
-  entryReplicas: (entry: EntryReplication, clusterSize: number): RichText =>
-    say`Entry ${entry.index} ${storageText(entry, clusterSize)}.`,
+  entryReplicas: (entry: EntryReplication, clusterSize: number): RichText => say`${entryReplicas(entry, clusterSize)}.`,
   /** For an entry from the leader's own term, while the leader obeys all rules. */
   entryAwaitsMajority: (entry: EntryReplication, clusterSize: number): RichText =>
-    say`Entry ${entry.index} is on ${formatCountOfTotal(entry, clusterSize)}. It will be committed once ${entry.needed} ${quorumNoun(entry, clusterSize, entry.needed)} store it.`,
-  needsOwnEntry: (leader: ServerId, olderEntry: EntryReplication, clusterSize: number): RichText =>
-    say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
-  waitsForOwnTermMajority: (
-    leader: ServerId,
-    olderEntry: EntryReplication,
-    clusterSize: number,
-    nextEntry: EntryReplication,
-  ): RichText =>
-    say`${olderEntryText(olderEntry, clusterSize)}. ${S(leader)} can’t advance commitIndex until ${nextEntry.joint ? 'majorities of both store' : 'a majority stores'} entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
+    say`${entryReplicas(entry, clusterSize)}. It will be committed once ${entry.needed} store it.`,
+  unknownCommit: (id: ServerId, first: Index, last = first): RichText =>
+    say`${entryRange(first, last)} ${first === last ? 'is' : 'are'} committed, but ${S(id)} doesn’t know it yet`,
+  needsOwnEntry: (leader: ServerId): RichText =>
+    say`${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
+  waitsForOwnTermMajority: (leader: ServerId, nextEntry: EntryReplication): RichText =>
+    say`${S(leader)} can’t advance commitIndex until ${nextEntry.joint ? 'majorities of both store' : 'a majority stores'} entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
+  /** For an entry that is on a majority without being committed. */
   awaitingAcknowledgments: (entry: EntryReplication, clusterSize: number, leader: ServerId): RichText =>
-    say`Entry ${entry.index} is stored on ${entry.joint ? jointCountsText(entry.joint, 'voter') : formatCountOfTotal(entry, clusterSize)}, but ${S(leader)} hasn’t ${entry.voterCount === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
+    say`${entryReplicas(entry, clusterSize)}, but ${S(leader)} hasn’t advanced commitIndex yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
   writingToDisk: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,

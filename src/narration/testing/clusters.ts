@@ -1,5 +1,5 @@
 /** Builders for the cluster states that the narration tests describe. */
-import type { ClusterView, MessageView, ServerView } from '../state/cluster-view.ts';
+import type { ClusterView, LogView, MessageView, ServerView } from '../state/cluster-view.ts';
 
 export function server(id: number, overrides: Partial<ServerView> = {}): ServerView {
   return {
@@ -27,17 +27,21 @@ export function message(overrides: Partial<MessageView>): MessageView {
   return { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, deliverAt: 5000, count: 0, fate: 'arrive', ...overrides };
 }
 
-/** `logs` has one string for each server, which lists the terms of its entries as in the paper's figures: '1 1 4'. */
+/** `logs` has one string for each server, which lists the terms of its entries as in the paper's figures: '1 1 4'. The first `committed` entries of S1's log are committed. */
 export function cluster(
   servers: readonly ServerView[],
-  overrides: Partial<Omit<ClusterView, 'logs'>> & { readonly logs?: readonly string[] } = {},
+  overrides: Partial<Omit<ClusterView, 'logs'>> & {
+    readonly logs?: readonly string[];
+    readonly committed?: number;
+  } = {},
 ): ClusterView {
   const terms = (overrides.logs ?? []).map((log) => log.split(' ').filter(Boolean).map(Number));
   const maxLogLength = Math.max(0, ...terms.map((log) => log.length));
-  const entries: { index: number; term: number }[] = [];
+  const entries: LogView['entries'][number][] = [];
   const positionOf = (index: number, term: number): number => {
     const position = entries.findIndex((entry) => entry.index === index && entry.term === term);
-    return position === -1 ? entries.push({ index, term }) - 1 : position;
+    const committed = index <= (overrides.committed ?? 0) && term === terms[0]![index - 1];
+    return position === -1 ? entries.push({ index, term, committed }) - 1 : position;
   };
   // Each row is a server's log, as positions in `entries`, with -1 where the log has no entry.
   const rows = terms.map((log) =>

@@ -94,8 +94,10 @@ function expectSides(view: PageView, world: World): void {
  */
 function statedNeed(text: string): string {
   if (/needs an entry from its term|replicates an entry from its own term/.test(text)) return 'ownEntry';
-  if (/needs replies|hasn’t (received enough acknowledgments|advanced commitIndex) yet/.test(text)) return 'answers';
-  return /entry \d+: \d+ of|Entry \d+ (is stored on|hasn’t been written)|until a majority stores entry/.test(text)
+  if (/needs replies|hasn’t advanced commitIndex yet/.test(text)) return 'answers';
+  return /entry \d+: \d+ of|Entry \d+ from term \d+ (is stored on|hasn’t been written)|until a majority stores entry/.test(
+    text,
+  )
     ? 'copies'
     : '';
 }

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../narration/core/parts.ts';
 import { sentencesOf, spokenSentence } from '../../../narration/events/event-sentence.ts';
+import { leaderOf } from '../../../narration/state/cluster-status.ts';
 import { headlineOf } from '../../../narration/state/headline.ts';
 import { describeEvent } from '../../../history/index.ts';
 import {
@@ -87,7 +88,14 @@ describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
       for (const { id, server } of world.nodes)
         if (server.volatile.role.name === 'leader') leaderByTerm.set(server.persistent.currentTerm, id);
 
-      const { text, detail: detailText } = headlineOf(pageViewOf(world));
+      const view = pageViewOf(world);
+      const { text, detail: detailText } = headlineOf(view);
+      const leader = leaderOf(view);
+      if (leader !== undefined) {
+        const nextEntry = view.logs.entries[view.logs.rows[leader.id]![leader.commitIndex + 1 - view.logs.first] ?? -1];
+        const isUnknown = detailText.includes(`committed, but S${leader.id} doesn’t know it yet.`);
+        expect(isUnknown, detailText).toBe(nextEntry?.committed === true);
+      }
       const ledTerms = termsWithLeader(world);
       const claimedTerm = Number(/term (\d+)/.exec(text)?.[1] ?? -1);
       if (text.startsWith('Split vote')) expect(leaderByTerm.has(claimedTerm), text).toBe(false);

@@ -9,7 +9,8 @@ import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
-import { serversStoringEntry, leaderOf, pluralize } from '../../../../narration/index.ts';
+import { serversStoringEntry, leaderOf, plainText, pluralize } from '../../../../narration/index.ts';
+import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
 import { type Explanation, useStore, type State } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { MissingSelection, PanelNote } from '../shared/parts.tsx';
@@ -33,6 +34,7 @@ const labels = {
   /** With a disabled rule, a commitIndex can cover an uncommitted entry. */
   treatedAsCommitted: 'Treated as committed by',
   committed: 'This entry is committed, so every future leader must have it.',
+  unknownCommit: (leader: number, index: number) => `${plainText(STATE_TEXT.unknownCommit(leader, index))}.`,
   committedAfterViolation: 'This entry is committed, but this run has violated a safety property, so it may be lost.',
   everywhere: 'This entry is not committed yet, but it cannot be lost, because every server stores it (§5.4.2).',
   majority: 'This entry is stored on a majority, but it is not committed yet.',
@@ -57,6 +59,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const serverCount = useStore((state) => state.serverCount);
   const showsVerdicts = useStore(selectShowsVerdicts);
   const hasViolation = useStore((state) => state.violations.length > 0);
+  const leader = useStore(leaderOf);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
   // `logs.rows` holds each server's positions in `logs.entries`, starting at index `logs.first`.
   const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
@@ -72,6 +75,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const informedServers = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
   const isWronglyCommitted = !entry.committed && informedServers.length > 0;
   const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
+  const isUnknownToLeader = entry.committed && leader && holders.includes(leader.id) && leader.commitIndex < index;
   const committedStatus = hasViolation ? 'committedAfterViolation' : 'committed';
   const commitStatus = entry.committed
     ? committedStatus
@@ -83,11 +87,12 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   return (
     <>
       <DetailsHeading title={labels.title(index)} description={labels.inLogOf(server)} />
-      {showsVerdicts && (
+      {showsVerdicts && !isUnknownToLeader && (
         <PanelNote>
           {isFromInitialLogs ? labels.safety[diagnosis?.safety ?? 'undecided'] : labels[commitStatus]}
         </PanelNote>
       )}
+      {showsVerdicts && isUnknownToLeader && <PanelNote>{labels.unknownCommit(leader.id, index)}</PanelNote>}
       <FieldList>
         <FieldRow name="term" isVariable>
           <TermValue term={term} />

@@ -29,10 +29,10 @@ const labels = {
     `${outcomePhrase} once ${groupRequirements.join(' and ')} ${verbPhrase}.`,
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
   /** Sentence fragments: what the servers have done, what more of them must do, and the outcome. */
-  acknowledge: (index: number) => ({
+  acknowledge: (index: number, leader: number) => ({
     agreedPhrase: `have acknowledged entry ${index}`,
     requiredPhrase: 'acknowledge it',
-    outcomePhrase: `Entry ${index} is committed`,
+    outcomePhrase: `${sidePanelText.server(leader)} will know that entry ${index} is committed`,
   }),
   vote: (server: number) => ({
     agreedPhrase: `have voted for ${sidePanelText.server(server)}`,
@@ -84,7 +84,7 @@ function JointQuorumNote({ kind, server, index, configuration, agreeingServers }
   const allMembers = new Set(rows.flatMap(({ members }) => members));
   const agreedCount = [...allMembers].filter((id) => agreeingServers.includes(id)).length;
   const { agreedPhrase, requiredPhrase, outcomePhrase } =
-    kind === 'commit' ? labels.acknowledge(index) : labels.vote(server);
+    kind === 'commit' ? labels.acknowledge(index, server) : labels.vote(server);
   const [lackingGroup] = groupsWithoutMajority;
   return (
     <RuleCard rule="JC-1">
