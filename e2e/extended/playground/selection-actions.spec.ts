@@ -22,10 +22,10 @@ test('a selected server shows its actions, and a partition can be healed in the 
   await test.step('the buttons keep their places when the server is isolated', async () => {
     const writeBox = await cluster.selectionAction('Write').boundingBox();
     await cluster.selectionAction('Isolate').click();
-    await expect(page.getByText('0 of 5 running')).toBeVisible();
+    await expect(page.getByText('0 running here')).toBeVisible();
     expect(await cluster.selectionAction('Write').boundingBox()).toEqual(writeBox);
     await cluster.selectionAction('Reconnect').click();
-    await expect(page.getByText('0 of 5 running')).toHaveCount(0);
+    await expect(page.getByText('0 running here')).toHaveCount(0);
   });
 
   await test.step('the Heal button disappears with the partition', async () => {

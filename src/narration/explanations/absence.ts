@@ -92,7 +92,7 @@ function notCommitted(
     reasons: [
       ...(safety === undefined ? [] : strings.startingEntryNotes(safety)),
       // During joint consensus, `group` says whether the counts refer to C_old or C_new.
-      strings.replicaCount(index, copies, needed, group),
+      strings.replicaCount(index, term, copies, needed, group),
       ...(blocker === '' ? [] : strings.commitBlocker[blocker](term, leader, leaderTerm, ownTermIndex)),
       ...(isOnEveryServer && safety === undefined ? [strings.storedOnEveryServer] : []),
     ],

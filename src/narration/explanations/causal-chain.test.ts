@@ -207,7 +207,7 @@ test.each([
 describe('the explanation of an uncommitted entry', () => {
   test('lists the missing acknowledgments, with one line for servers that have the same reason', () => {
     expect(diagnosisLines(notCommitted)).toEqual([
-      'Entry 6 must be stored on 3 servers, but only 2 have stored it.',
+      'Entry 6 from term 3 must be stored on 3 servers, but only 2 have stored it.',
       'S3 S4: unreachable from S1',
       'S5: down',
     ]);
@@ -276,7 +276,7 @@ describe('the explanation of an uncommitted entry', () => {
       obstacle: blocker,
       missing: [],
     });
-    expect(sentences).toBe(`Entry 6 is stored on 3 servers, which is a majority. ${text}`);
+    expect(sentences).toBe(`Entry 6 from term 2 is stored on 3 servers, which is a majority. ${text}`);
   });
 
   test.each([

@@ -144,12 +144,12 @@ export const EXPLANATION_TEXT = {
     say`The starting logs do not record which entries were committed.`,
   ],
   /** `group`: the configuration whose majority is counted, during joint consensus (JC-1). */
-  replicaCount: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
+  replicaCount: (index: Index, term: Term, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
     copies < needed
-      ? say`Entry ${index} must be stored on ${pluralize(needed, 'server', 'servers')}${group ? ` in C_${group}` : ''}, but ${copies === 0 ? 'none has' : `only ${copies} ${plural(copies, 'has', 'have')}`} stored it.`
+      ? say`Entry ${index} from term ${T(term)} must be stored on ${pluralize(needed, 'server', 'servers')}${group ? ` in C_${group}` : ''}, but ${copies === 0 ? 'none has' : `only ${copies} ${plural(copies, 'has', 'have')}`} stored it.`
       : group === undefined
-        ? say`Entry ${index} is stored on ${pluralize(copies, 'server', 'servers')}, which is a majority.`
-        : say`Entry ${index} is stored on majorities of both C_old and C_new.`,
+        ? say`Entry ${index} from term ${T(term)} is stored on ${pluralize(copies, 'server', 'servers')}, which is a majority.`
+        : say`Entry ${index} from term ${T(term)} is stored on majorities of both C_old and C_new.`,
   storedOnEveryServer: say`However, every server has the entry, so it can’t be lost.`,
   /** `maySurvive` is true if this entry may stay in the log despite the conflicting committed entry. */
   superseded: (conflictingIndex: Index, maySurvive: boolean): RichText =>

@@ -134,6 +134,11 @@ describe('the headline', () => {
     );
   });
 
+  test('counts only the copies of the leader’s entry if other logs have another entry at its index', () =>
+    expect(headlineOf(cluster(fiveServers(leader(1, 2, 1)), { logs: ['1 2', '1', '1', '1 1', '1 1'] })).detail).toMatch(
+      /^Entry 2 from term 2 is stored on 1 of 5 servers\./,
+    ));
+
   test('names the leader and says how far its log is replicated', () => {
     const logs = ['1 1', '1 1', '1 1', '1', '1'];
     const servers = fiveServers(leader(1, 1, 1));

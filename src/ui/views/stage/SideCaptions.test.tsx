@@ -17,7 +17,7 @@ test('names the minority and the majority', () => expect(titlesOf()).toEqual(['M
 
 test('doesn’t call a side the majority if too few of its servers are running', () => {
   const servers = sampleServers.with(5, makeServer(5, { status: 'down' }));
-  expect(titlesOf({ servers })).toEqual(['Minority: 2 of 5', '2 of 5 running']);
+  expect(titlesOf({ servers })).toEqual(['Minority: 2 of 5', '2 running here']);
 });
 
 test('gives no single count during joint consensus', () => {

@@ -26,7 +26,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
       ? stageText.side.jointTitle(letter, hasQuorum)
       : hasQuorum || running.length === side.length
         ? stageText.side.title(letter, hasQuorum, agreedCount, voterCount)
-        : stageText.side.runningTitle(letter, agreedCount, voterCount);
+        : stageText.side.runningTitle(letter, running.length);
     const hasRoomForSentence = box && box.bottom - box.top > CAPTION_SIZE.height;
     return (
       <div

@@ -128,8 +128,8 @@ export const stageText = {
     /** `letter` identifies the side if no band separates the sides, and is '' otherwise. */
     title: (letter: string, isMajority: boolean, size: number, total: number) =>
       `${letter === '' ? (isMajority ? 'Majority' : 'Minority') : `Side ${letter}`}: ${size} of ${total}`,
-    runningTitle: (letter: string, count: number, total: number) =>
-      `${letter === '' ? '' : `${letter}: `}${count} of ${total} running`,
+    runningTitle: (letter: string, count: number) =>
+      letter === '' ? `${count} running here` : `Side ${letter}: ${count} running`,
     jointTitle: (letter: string, hasQuorum: boolean) =>
       letter === ''
         ? hasQuorum
