@@ -28,7 +28,8 @@ export {
   causalChainText,
 } from './explanations/causal-chain.ts';
 export { choiceText, type ChoiceText, choiceAccessibleName } from './navigation/choices.ts';
-export { actionName, branchSummary, branchName, branchesRemovedText } from './navigation/branches.ts';
+export { branchSummary } from './navigation/branch-summary.ts';
+export { actionName, branchName, branchesRemovedText } from './navigation/branches.ts';
 export {
   differenceText,
   type DifferenceText,

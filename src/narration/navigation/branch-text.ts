@@ -1,9 +1,7 @@
 /** The text for branches. */
-import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import { commandDefinition, type CommandName, shortMessageName } from '../../sim/index.ts';
-import type { MessageSummary, Micros } from '../../sim/state/types.ts';
-import { formatClock } from '../core/numbers.ts';
+import type { MessageSummary } from '../../sim/state/types.ts';
 
 /** Names the message that a command applies to, for use at the start of a branch name: "S3’s vote". */
 function messageLabel(args: CommandArgs, message?: MessageSummary): string {
@@ -17,15 +15,11 @@ export const BRANCH_TEXT = {
   original: 'Original run',
   action: (name: CommandName, args: CommandArgs, message?: MessageSummary): string =>
     commandDefinition(name).summary(args, messageLabel(args, message)),
-  elected: (server: ServerId, term: Term, at: Micros): string =>
-    `S${server} is elected in term ${term} at ${formatClock(at)} s`,
   cannotRemove: (count: number): string =>
     count === 1
       ? 'You can’t remove the only branch.'
       : 'You can’t remove this branch, because the other branches fork from it.',
   removed: (ids: readonly number[]): string => `${ids.length === 1 ? 'Branch' : 'Branches'} ${listOf(ids)} removed.`,
-  forksAt: (at: Micros): string => `forks at ${formatClock(at)} s`,
-  endsAt: (at: Micros): string => `ends at ${formatClock(at)} s`,
 };
 
 export type BranchMessages = typeof BRANCH_TEXT;

@@ -3,7 +3,8 @@ import type { BranchInfo, BranchComparisonResult, BranchDifference } from '../..
 import { COMMANDS, createWorld, defaultRun } from '../../sim/index.ts';
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
-import { branchesRemovedText, branchSummary, branchName, branchRemovalBlocker } from './branches.ts';
+import { branchSummary } from './branch-summary.ts';
+import { branchesRemovedText, branchName, branchRemovalBlocker } from './branches.ts';
 import { differenceText, noDifferenceText, otherBranchText, sameInBothText } from './differences.ts';
 import { plainText } from '../core/parts.ts';
 

@@ -1,4 +1,4 @@
-/** Names and summaries of branches. */
+/** Names of branches. */
 import { type BranchId, type BranchInfo, NO_BRANCH } from '../../history/index.ts';
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { CommandName } from '../../sim/index.ts';
@@ -35,18 +35,3 @@ export function branchRemovalBlocker(
 /** Returns the notification for removed branches. */
 export const branchesRemovedText = (ids: readonly BranchId[], strings: BranchMessages = BRANCH_TEXT): string =>
   strings.removed(ids);
-
-/**
- * Returns the text after a branch's name: "forks at 1.288 s, S4 is elected in term 4 at 1.307 s" or "forks at 1.290 s,
- * ends at 1.318 s".
- */
-export function branchSummary(
-  { parent, fork, firstLeader, end }: BranchInfo,
-  strings: BranchMessages = BRANCH_TEXT,
-): string {
-  const outcome =
-    firstLeader === null
-      ? strings.endsAt(end.now)
-      : strings.elected(firstLeader.server, firstLeader.term, firstLeader.at);
-  return parent === NO_BRANCH ? outcome : `${strings.forksAt(fork.now)}, ${outcome}`;
-}

@@ -297,6 +297,7 @@ export const sampleState: State = {
   speedMode: { kind: 'fixed', speed: 0.05 },
   speed: 0.05,
   isTooSlow: false,
+  isStepping: false,
   headline: {
     term: 4,
     text: 'Election: S4 needs 2 more votes',

@@ -54,6 +54,22 @@ test('an explanation stays while the user steps through its causes', async () =>
   expect(within(why()).getByRole('heading', { name: 'Why did this happen?' })).toBeVisible();
 });
 
+test('the headline and Details say what each step did, until something else moves the run', async () => {
+  await openCluster({ servers: 3 });
+  const status = () => textOf(screen.getByRole('heading', { level: 1 }).parentElement!);
+  await press('1', 't', 'c', 'Escape');
+  const steps = { ArrowRight: /S\d votes for S1/, ArrowLeft: /You crash S1/ };
+  for (const [key, text] of Object.entries(steps)) {
+    await press(key);
+    await waitUntil(() => expect(status()).toMatch(text));
+    expect(screen.getByRole('heading', { name: /^Latest event/ })).toHaveTextContent(text);
+  }
+  await pressUntil('ArrowRight', () => /is lost: the recipient, S1, is down/.test(status()));
+  expect(detailsText()).toMatch(/Latest event: The vote from S\d is lost The recipient, S1, is down/);
+  await press('Home');
+  expect(status()).toContain('The first server to time out');
+});
+
 test('the latest key event follows a command immediately, even during playback', async () => {
   await openCluster({ servers: 3 });
   await press('1', 't', 'Escape', 'Space', 'k', '1', '2');

@@ -4,12 +4,7 @@ import type { CommandFunction, CommandName } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../../store/index.ts';
-import {
-  previousCause,
-  firstEffect,
-  loadExplanation,
-  LATEST_KEY_EVENT,
-} from '../../views/side-panel/why/explanation.ts';
+import { previousCause, firstEffect, loadExplanation, LATEST_EVENT } from '../../views/side-panel/why/explanation.ts';
 import { isTimelineCollapsed } from '../../hooks/use-screen.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
 import type { KeyChord } from './chord.ts';
@@ -268,7 +263,7 @@ async function followCausalLink(
   { state: { explanationQuery, selection }, enterMode }: ShortcutContext,
   to: 'cause' | 'effect',
 ): Promise<void> {
-  const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
+  const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_EVENT);
   const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
   if (event === null) enterMode({ kind: 'status', text: appText.modes.noCausalLink[to] });
   else actions.seekEvent(event);

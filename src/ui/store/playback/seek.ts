@@ -12,6 +12,7 @@ import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
+import type { PlaybackState } from './state.ts';
 import type { TimeSearchActions } from './time-search.ts';
 
 export interface SeekActions {
@@ -29,7 +30,9 @@ export interface SeekActions {
   seekMoment(moment: Moment): void;
 }
 
-type State = ViewState & RunState;
+type State = ViewState & RunState & PlaybackState;
+
+const MOVING_FIELDS = ['playing', 'clock', 'eventCount', 'historyVersion'] as const;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
@@ -44,6 +47,13 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
   let activeTarget: SeekTarget | null = null;
   /** The target to send once that seek has been answered. */
   let queuedTarget: SeekTarget | null = null;
+  let pendingStepCount = 0;
+
+  // Stepping ends when anything other than a step moves the run.
+  store.subscribe((state, previousState) => {
+    if (state.isStepping && pendingStepCount === 0 && MOVING_FIELDS.some((key) => state[key] !== previousState[key]))
+      setState({ isStepping: false });
+  });
 
   async function seek(to: SeekTarget): Promise<void> {
     search.cancelTimeSearch();
@@ -59,7 +69,10 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
 
   async function stepOneEvent(type: 'step' | 'stepBack'): Promise<void> {
     search.cancelTimeSearch();
+    pendingStepCount++;
+    setState({ isStepping: true });
     const reply = await player.pauseAndRequest({ type });
+    pendingStepCount--;
     if (!reply?.error) return selectLatestEventIfEventSelected(store);
     // The topic 'transport' marks notices about the playback controls.
     if (reply.error.kind === 'noEarlierEvent') notices.show('info', storeText.alreadyAtStart, 'transport');

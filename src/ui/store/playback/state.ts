@@ -10,6 +10,8 @@ export interface PlaybackState {
   /** The kinds of events that count as key events. */
   readonly keyEventKinds: readonly KeyEventKind[];
   readonly timeSearch: TimeSearch | null;
+  /** Whether the user reached the current moment by stepping one event forward or back. */
+  readonly isStepping: boolean;
 }
 
 export type SpeedMode = { readonly kind: 'auto' } | { readonly kind: 'fixed'; readonly speed: number };
@@ -36,4 +38,5 @@ export const initialPlaybackState: PlaybackState = {
   isTooSlow: false,
   keyEventKinds: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
   timeSearch: null,
+  isStepping: false,
 };

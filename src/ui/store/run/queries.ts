@@ -36,8 +36,8 @@ import type { RunState } from './state.ts';
 export interface QueryActions {
   /** Returns the row of one event, which may be in the future. */
   fetchEvent(event: EventId): Promise<EventRow | null>;
-  /** Returns the newest key event up to the current moment. */
-  fetchLatestKeyEvent(): Promise<EventRow | null>;
+  /** Returns the newest event, or the newest key event, up to the current moment. */
+  fetchLatestEvent(filter: 'all' | 'key'): Promise<EventRow | null>;
   /** Returns a message's fields, what has become of it, and the other half of its RPC. */
   fetchMessage(message: MessageId): Promise<MessageDetail | null>;
   fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
@@ -103,10 +103,8 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
 
   return {
     fetchEvent: (event) => query({ type: 'getEventRow', event }),
-    async fetchLatestKeyEvent() {
-      const latestKeyEventQuery = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
-      return (await query({ type: 'getEvents', query: latestKeyEventQuery }))?.rows[0] ?? null;
-    },
+    fetchLatestEvent: async (filter) =>
+      (await query({ type: 'getEvents', query: { filter, server: 0, before: Infinity, limit: 1 } }))?.rows[0] ?? null,
     fetchMessage: cachePerMoment((message: MessageId) => query({ type: 'getMessageDetail', message })),
     fetchExplanation: (question) => query({ type: 'explain', question }),
     fetchEventDetail: (event) => query({ type: 'getEventDetail', event }),

@@ -1,7 +1,8 @@
 import { useRef, useState } from 'react';
 import { useBranchRemoval } from '../../hooks/use-branch-removal.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
-import { branchSummary, branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
+import { branchSummary } from '../../../narration/navigation/branch-summary.ts';
+import { branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { NoteForm } from './DialogField.tsx';
 import { dialogText } from './text.ts';

@@ -4,10 +4,10 @@ import { useStore, type State } from '../../store/index.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT, LOADING_TEXT } from '../../components/headline/text.ts';
 
-/** Loaded lazily, because it imports the narration of every event and the first paint doesn't need that. */
-const EventHeadline = lazyComponent(async () => (await import('../spacetime/EventHeadline.tsx')).EventHeadline);
-
-const PerspectiveHeadline = lazyComponent(async () => (await import('./PerspectiveHeadline.tsx')).PerspectiveHeadline);
+const load = () => import('./deferred-headlines.ts');
+const EventHeadline = lazyComponent(async () => (await load()).EventHeadline);
+const PerspectiveHeadline = lazyComponent(async () => (await load()).PerspectiveHeadline);
+const StepHeadline = lazyComponent(async () => (await load()).StepHeadline);
 
 /**
  * Returns the event that the headline describes, or -1 for none. The headline describes the selected event only in the
@@ -16,7 +16,7 @@ const PerspectiveHeadline = lazyComponent(async () => (await import('./Perspecti
 const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
   historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : -1;
 
-/** Describes the current state of the cluster, what one server knows, or the selected event. */
+/** Describes the current state of the cluster, what one server knows, the selected event or the latest step. */
 export function RunHeadline() {
   const headline = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
@@ -24,6 +24,7 @@ export function RunHeadline() {
   const viewAs = useStore((state) => (state.headline.isViolation ? 0 : state.viewAsServer));
   // The cluster's status could answer a scenario's question.
   const questionStep = useStore(selectStepWithOpenQuestion);
+  const isStepping = useStore((state) => state.isStepping);
   const clusterHeadline =
     questionStep === null ? (
       <StatusHeadline {...headline} text={headline.text || LOADING_TEXT} />
@@ -35,8 +36,8 @@ export function RunHeadline() {
       />
     );
   // `fallback` is shown while the code loads, and `placeholder` while the data loads.
-  if (viewAs !== 0)
-    return <PerspectiveHeadline viewAs={viewAs} placeholder={clusterHeadline} fallback={clusterHeadline} />;
-  if (event < 0) return clusterHeadline;
-  return <EventHeadline event={event} placeholder={clusterHeadline} fallback={clusterHeadline} />;
+  const whileLoading = { placeholder: clusterHeadline, fallback: clusterHeadline };
+  if (viewAs !== 0) return <PerspectiveHeadline viewAs={viewAs} {...whileLoading} />;
+  if (event >= 0) return <EventHeadline event={event} {...whileLoading} />;
+  return isStepping && questionStep === null ? <StepHeadline {...whileLoading} /> : clusterHeadline;
 }

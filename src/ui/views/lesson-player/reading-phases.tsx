@@ -7,7 +7,7 @@ import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
 import { SettingRow, settingEffectNotes } from '../side-panel/shared/SettingRow.tsx';
-import { loadExplanation, LATEST_KEY_EVENT } from '../side-panel/why/explanation.ts';
+import { loadExplanation, LATEST_EVENT } from '../side-panel/why/explanation.ts';
 import { ExplanationView } from '../side-panel/why/ExplanationView.tsx';
 import { Prompt } from './Prompt.tsx';
 import { StepFooter, ContinueButton, type LessonPhaseProps } from './StepFooter.tsx';
@@ -46,7 +46,7 @@ export function ReadingPhase({
 
 /** Explains the latest key event, as the Details tab does outside of lessons. */
 function LatestExplanation() {
-  const explanation = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
+  const explanation = useWorkerQuery(loadExplanation, LATEST_EVENT);
   if (!explanation) return null;
   // -1 highlights no event.
   return (

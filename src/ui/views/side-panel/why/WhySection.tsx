@@ -4,8 +4,9 @@ import { actions, useStore } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { LinkButton, PanelNote } from '../shared/parts.tsx';
 import { usePanelAnchor } from '../shared/use-panel-anchor.ts';
-import { LATEST_KEY_EVENT } from './explanation.ts';
+import { LATEST_EVENT } from './explanation.ts';
 import { ExplanationView } from './ExplanationView.tsx';
+import { LatestEvent } from './LatestEvent.tsx';
 import { SuggestedQuestions } from './SuggestedQuestions.tsx';
 import type { WhyState } from './use-why.ts';
 import styles from './why.module.css';
@@ -25,10 +26,15 @@ export function WhySection({ why }: { readonly why: WhyState }) {
   const userQuestion = useStore((state) => state.explanationQuery);
   const isEventSelected = useStore((state) => state.selection.kind === 'event');
   const isPresenting = useStore((state) => state.presenting);
+  const isViolation = useStore((state) => state.headline.isViolation);
   const hasMembershipChanged = useStore(selectHasMembershipChanged);
   const anchor = usePanelAnchor('why', !isLoading);
   if (explanation === undefined) return null;
   const hasAnswer = explanation !== null && (explanation.event !== null || explanation.diagnosis !== null);
+  const isLatest = query === LATEST_EVENT;
+  const title = isLatest && hasAnswer ? `${question}: ${plainText(explanationTitle(explanation))}` : question;
+  // The causes of a violation matter too much to be a click away, and a presentation can't show a selected event.
+  const briefEvent = isLatest && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
   return (
     <div ref={anchor} role="group" aria-label={labels.section} className={styles.why} {...why.readingHandlers}>
       {pinnedStep !== null && (
@@ -36,10 +42,12 @@ export function WhySection({ why }: { readonly why: WhyState }) {
           {labels.pinned} <LinkButton onClick={why.unpin}>{labels.unpin}</LinkButton>
         </div>
       )}
-      {hasAnswer ? (
+      {briefEvent ? (
+        <LatestEvent title={title} row={briefEvent} />
+      ) : hasAnswer ? (
         <ExplanationView
           explanation={explanation}
-          question={query === LATEST_KEY_EVENT ? `${question}: ${plainText(explanationTitle(explanation))}` : question}
+          question={title}
           showsEffects={(isEventSelected || isPresenting) && pinnedStep === null}
           currentEvent={pinnedStep ?? -1}
           onJump={why.jumpToStep}
@@ -47,7 +55,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
       ) : (
         <div>
           <h3 className={styles.question}>{question}</h3>
-          <PanelNote>{query === LATEST_KEY_EVENT ? labels.nothing : labels.unknown}</PanelNote>
+          <PanelNote>{isLatest ? labels.nothing : labels.unknown}</PanelNote>
         </div>
       )}
       {(hasMembershipChanged || isEventSelected) && explanation?.decision && (

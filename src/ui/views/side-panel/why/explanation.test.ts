@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest';
 import { actions } from '../../../store/index.ts';
 import { voteExplanation } from '../testing/query-results.ts';
-import { loadExplanation, LATEST_KEY_EVENT } from './explanation.ts';
+import { loadExplanation, LATEST_EVENT } from './explanation.ts';
 
 test('explains the latest key event when nothing is selected, or returns null if there is none', async () => {
   const fetchExplanation = vi.spyOn(actions, 'fetchExplanation').mockResolvedValue(voteExplanation);
-  const fetchLatestKeyEvent = vi.spyOn(actions, 'fetchLatestKeyEvent').mockResolvedValue(null);
-  expect(await loadExplanation(LATEST_KEY_EVENT)).toBeNull();
-  fetchLatestKeyEvent.mockResolvedValue(voteExplanation.event);
-  expect(await loadExplanation(LATEST_KEY_EVENT)).toBe(voteExplanation);
+  const fetchLatestEvent = vi.spyOn(actions, 'fetchLatestEvent').mockResolvedValue(null);
+  expect(await loadExplanation(LATEST_EVENT)).toBeNull();
+  fetchLatestEvent.mockResolvedValue(voteExplanation.event);
+  expect(await loadExplanation(LATEST_EVENT)).toBe(voteExplanation);
   expect(fetchExplanation.mock.calls).toEqual([[{ about: 'event', event: voteExplanation.event!.id }]]);
   await loadExplanation({ about: 'leader' });
   expect(fetchExplanation).toHaveBeenLastCalledWith({ about: 'leader' });

@@ -1,12 +1,12 @@
 import type { EventId } from '../../../../sim/state/types.ts';
-import { actions, type Explanation, type ExplanationQuery } from '../../../store/index.ts';
+import { actions, type Explanation, type ExplanationQuery, useStore } from '../../../store/index.ts';
 
-/** The query for the latest key event, used when there is no selection or question. */
-export const LATEST_KEY_EVENT = 'latest';
+/** The query without a selection or question: the event that the user stepped to, or else the latest key event. */
+export const LATEST_EVENT = 'latest';
 
-export async function loadExplanation(query: ExplanationQuery | typeof LATEST_KEY_EVENT): Promise<Explanation | null> {
-  if (query !== LATEST_KEY_EVENT) return actions.fetchExplanation(query);
-  const row = await actions.fetchLatestKeyEvent();
+export async function loadExplanation(query: ExplanationQuery | typeof LATEST_EVENT): Promise<Explanation | null> {
+  if (query !== LATEST_EVENT) return actions.fetchExplanation(query);
+  const row = await actions.fetchLatestEvent(useStore.getState().isStepping ? 'all' : 'key');
   return row && actions.fetchExplanation({ about: 'event', event: row.id });
 }
 

@@ -2,7 +2,7 @@ import { type DOMAttributes, type FocusEvent, type PointerEvent, useMemo, useSta
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
 import { actions, type Explanation, useStore } from '../../../store/index.ts';
-import { LATEST_KEY_EVENT, loadExplanation } from './explanation.ts';
+import { LATEST_EVENT, loadExplanation } from './explanation.ts';
 import { type MessageQuestion, type WhySubject, whySubjectOf } from './why-subject.ts';
 
 interface Answer extends WhySubject {
@@ -31,7 +31,7 @@ export function useWhy(isEnabled: boolean, messageQuestion: MessageQuestion | nu
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
   const playing = useStore((state) => state.playing);
   const { isBeingRead, handlers } = useIsBeingRead();
-  const isFrozen = isBeingRead && playing && subject.query === LATEST_KEY_EVENT;
+  const isFrozen = isBeingRead && playing && subject.query === LATEST_EVENT;
   const explanation = useWorkerQuery(loadAnswer, isEnabled ? subject : null, isFrozen);
   // The previous answer stays with its question while the next one is loading.
   const [answer, setAnswer] = useState<Answer>({ ...subject, explanation });

@@ -2,15 +2,15 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../store/index.ts';
 import { initialState } from '../../../store/state.ts';
 import { sampleState } from '../../../testing/scene.ts';
-import { LATEST_KEY_EVENT } from './explanation.ts';
+import { LATEST_EVENT } from './explanation.ts';
 import { whySubjectOf } from './why-subject.ts';
 
 const subjectOf = (changes: Partial<State>) => whySubjectOf({ ...initialState, ...sampleState, ...changes }, null);
 const leader = { kind: 'server', server: 1 } as const;
 
 test('explains the latest key event if the selection has no explanation', () => {
-  expect(subjectOf({}).query).toBe(LATEST_KEY_EVENT);
-  expect(subjectOf({ selection: { kind: 'link', from: 1, to: 2 } }).query).toBe(LATEST_KEY_EVENT);
+  expect(subjectOf({}).query).toBe(LATEST_EVENT);
+  expect(subjectOf({ selection: { kind: 'link', from: 1, to: 2 } }).query).toBe(LATEST_EVENT);
 });
 
 test('asks about a leader’s commitIndex while it is behind the log, but only while paused', () => {

@@ -4,11 +4,11 @@ import { whyQueryFor } from '../../../components/why-query.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import { hasWorkingLeader, leaderOf, plainText, whyQuestionText } from '../../../../narration/index.ts';
 import type { ExplanationQuery, ServerState, State } from '../../../store/index.ts';
-import { LATEST_KEY_EVENT } from './explanation.ts';
+import { LATEST_EVENT } from './explanation.ts';
 
 export interface WhySubject {
   readonly question: string;
-  readonly query: ExplanationQuery | typeof LATEST_KEY_EVENT;
+  readonly query: ExplanationQuery | typeof LATEST_EVENT;
   /** Makes the latest key event a new subject after each command, so that even during playback it updates immediately. */
   readonly commandCount?: number;
 }
@@ -30,8 +30,8 @@ const ROLE_PHRASES = {
 export function whySubjectOf(state: State, messageQuestion: MessageQuestion | null): WhySubject {
   const { explanationQuery, selection, servers } = state;
   const query = explanationQuery ?? whyQueryFor(selection);
-  if (query === null)
-    return { question: 'Latest key event', query: LATEST_KEY_EVENT, commandCount: state.run?.commands.length ?? 0 };
+  const latest = state.isStepping ? 'Latest event' : 'Latest key event';
+  if (query === null) return { question: latest, query: LATEST_EVENT, commandCount: state.run?.commands.length ?? 0 };
   if (query.about === 'message' && messageQuestion !== null)
     return { question: messageQuestion.question, query: { about: 'event', event: messageQuestion.event } };
   const server = query.about === 'role' ? servers[query.server] : undefined;

@@ -1,0 +1,16 @@
+/** The headline's second sentence after the user has stepped to an event. */
+import type { EventRow } from '../../history/describe/types.ts';
+import { plainText } from '../core/parts.ts';
+import { sentenceOf, spokenSentence } from './event-sentence.ts';
+
+/** A longer text would make the headline on a phone taller, and move the cluster. */
+const MAX_LENGTH = 140;
+
+/** Says what the event did. The reason follows if there is room, which `stateNote` takes unless it is ''. */
+export function stepText(row: EventRow, stateNote: string): string {
+  const sentence = sentenceOf(row);
+  const fullText = plainText(spokenSentence(sentence));
+  return stateNote === '' && fullText.length <= MAX_LENGTH
+    ? fullText
+    : `${plainText(sentence.headline)}. ${stateNote}`.trim();
+}

@@ -1,0 +1,4 @@
+/** These headlines load together and on demand, because they import narration that the first screen doesn't need. */
+export { EventHeadline } from '../spacetime/EventHeadline.tsx';
+export { PerspectiveHeadline } from './PerspectiveHeadline.tsx';
+export { StepHeadline } from './StepHeadline.tsx';

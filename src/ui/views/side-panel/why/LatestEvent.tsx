@@ -1,0 +1,32 @@
+import type { MouseEvent } from 'react';
+import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
+import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { focusPassively } from '../../../kit/focus/passive-focus.ts';
+import type { EventRow } from '../../../../history/describe/types.ts';
+import { sentenceOf } from '../../../../narration/index.ts';
+import { actions } from '../../../store/index.ts';
+import { LinkButton } from '../shared/parts.tsx';
+import styles from './why.module.css';
+
+/** What just happened and why. Selecting the event shows its causes, its effects and its other rules. */
+export function LatestEvent({ title, row }: { readonly title: string; readonly row: EventRow }) {
+  const { reason, rule } = sentenceOf(row);
+  const firing = row.firedRules.find((candidate) => candidate.rule === rule);
+  const why = <NarrationText parts={reason} />;
+  const selectEvent = ({ currentTarget }: MouseEvent) => {
+    // The button disappears, so the surrounding scroll area takes the focus.
+    focusPassively(currentTarget.closest<HTMLElement>('[tabindex]'));
+    actions.select({ kind: 'event', event: row.id });
+  };
+  return (
+    <div className={styles.explanation}>
+      <h3 className={styles.question}>
+        <NarrationText parts={[title]} />
+      </h3>
+      {firing ? <RuleCard rule={firing.rule}>{why}</RuleCard> : reason.length > 0 && <p>{why}</p>}
+      <div>
+        <LinkButton onClick={selectEvent}>Show causes and effects</LinkButton>
+      </div>
+    </div>
+  );
+}
