@@ -12,13 +12,6 @@ export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, parent: SVGEl
   if (width <= 0 || height <= 0) return;
   const radius = parsePixels(style.borderTopLeftRadius);
   const fill = backgroundFill(style, context);
-  const corners = polygonOf(style, { x, y, width, height });
-  if (corners !== '') {
-    // A box that is clipped to a polygon is filled with its border color, if it has a border.
-    const color = parsePixels(style.borderTopWidth) > 0 ? toHexColor(style.borderTopColor) : fill;
-    parent.append(createSvgElement('path', { d: corners, fill: color, 'fill-rule': 'nonzero' }));
-    return;
-  }
   const borderWidth = uniformBorderWidth(style);
   const inset = borderWidth / 2;
   if (fill !== 'none' || borderWidth > 0)
@@ -122,17 +115,4 @@ function backgroundFill(style: CSSStyleDeclaration, context: ExportContext): str
   });
   context.defs.append(element);
   return `url(#${id})`;
-}
-
-/** Converts `clip-path: polygon(...)` to path data. Returns '' if the box isn't clipped to a polygon. */
-function polygonOf(style: CSSStyleDeclaration, { x, y, width, height }: SvgRect): string {
-  const points = /^polygon\((.*)\)$/.exec(style.clipPath)?.[1];
-  if (points === undefined) return '';
-  const toPixels = (text: string, fullLength: number) =>
-    text.endsWith('%') ? (parsePixels(text) / 100) * fullLength : parsePixels(text);
-  const corners = points.split(', ').map((point) => {
-    const [left = '', top = ''] = point.split(' ');
-    return `${x + toPixels(left, width)},${y + toPixels(top, height)}`;
-  });
-  return `M${corners.join('L')}z`;
 }

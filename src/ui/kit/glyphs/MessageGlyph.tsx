@@ -48,6 +48,10 @@ interface ShapeProps {
   readonly minFontSize?: number;
 }
 
+/** In every view, the line of a request is solid and the line of a reply is dashed. */
+export const isReplyKind = (kind: MessageGlyphKind): boolean =>
+  /Granted|Refused|stored|mismatch|oldTerm|snapshotPart|clientAnswer/.test(kind);
+
 /** Returns the distance from the glyph's center to the tip of its arrowhead, in multiples of `unit`. */
 export function messageTipOffset(kind: MessageGlyphKind): number {
   return isElectionMessage(kind) ? 1.95 : 1.75;

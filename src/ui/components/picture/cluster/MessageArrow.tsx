@@ -1,11 +1,13 @@
 import { pointOnRoute, routePath, routeUpTo } from '../../../geometry/picture/cluster/routes.ts';
+import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { boxAround } from '../../../geometry/plane.ts';
+import { MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
-import { Arrow } from '../parts/Arrow.tsx';
+import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
 import { describeMessage, messageToken } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
-import { TONE_CLASSES } from '../parts/tones.ts';
+import { TONE_CLASSES, toneOfMessage } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import styles from './cluster.module.css';
 import type { DrawnMessage } from './routing.ts';
@@ -14,15 +16,16 @@ import type { DrawnMessage } from './routing.ts';
 const HEAD_POINTS = 5;
 
 /**
- * A delivered message is an arrow that reaches its recipient. A message in flight is a shorter arrow, with dots for the
+ * A delivered message is an arrow that reaches its recipient. A message in flight is its glyph, with dots for the
  * rest of its way. A lost message ends in a cross.
  */
 export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
-  const { id, kind, term, status, client } = message;
-  const tone = client === undefined ? 'term' : 'ink';
+  const { id, kind, term, status, entryCount } = message;
+  const tone = toneOfMessage(message);
   const covered = routeUpTo(route, coveredShare);
   const tip = covered.at(-1)!;
   const headStart = Math.max(0, covered.length - HEAD_POINTS);
+  const direction = Math.atan2(tip.y - covered[headStart]!.y, tip.x - covered[headStart]!.x);
   return (
     <Target
       target={{ kind: 'message', message: id }}
@@ -31,10 +34,20 @@ export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
     >
       <TermColor term={colorTermOfMessage(kind, term)}>
         <g className={TONE_CLASSES[tone]} data-draws={messageToken(message)}>
-          {coveredShare < 1 && <path className={styles.remainingWay} d={routePath(route.slice(covered.length - 1))} />}
-          <path className={styles.shaft} d={routePath(covered.slice(0, headStart + 2))} />
+          {coveredShare < 1 && (
+            <path className={styles.way} d={routePath(route.slice(covered.length - 1))} {...strokeOf('dotted', 3.5)} />
+          )}
+          <path
+            className={styles.way}
+            d={routePath(covered.slice(0, headStart + 2))}
+            {...strokeOf(lineOfMessage({ kind, status: 'delivered' }), 5)}
+          />
           {status === 'lost' ? (
             <VerdictMark kind="cross" {...tip} size={30} />
+          ) : status === 'inFlight' ? (
+            <g transform={`translate(${tip.x} ${tip.y})`} aria-hidden="true">
+              <MessageShape {...{ kind, term, entryCount, direction }} unit={14} minFontSize={MIN_TEXT_SIZE} />
+            </g>
           ) : (
             <Arrow from={covered[headStart]!} to={tip} tone={tone} />
           )}

@@ -1,5 +1,5 @@
 /** Computes everything that the cluster picture draws: symbols, arrows, network faults and labels. */
-import { groups } from 'd3';
+import { cross, groups } from 'd3';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -9,12 +9,13 @@ import {
   placeClusterLabels,
 } from '../../../geometry/picture/cluster/labels.ts';
 import { clientPosition, type ClusterLayout, layOutCluster } from '../../../geometry/picture/cluster/layout.ts';
-import { pointsAlong } from '../../../geometry/picture/cluster/routes.ts';
+import { pointOnRoute, pointsAlong } from '../../../geometry/picture/cluster/routes.ts';
 import { boxAround, type Point, pointBetween } from '../../../geometry/plane.ts';
 import type { PartitionBand } from '../../../geometry/stage/partition.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';
+import { toneOfMessage } from '../parts/tones.ts';
 import type { PictureViewProps } from '../types.ts';
 import { networkFaults, type PlainLink, plainLinks } from './faults.ts';
 import { clientLabelLines, type ClusterLabelLine, roleLine, serverDetailLines } from './label-lines.ts';
@@ -89,10 +90,16 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     frame: layout.frame,
     symbols,
     routes,
-    barriers,
+    barriers: [...barriers, ...messages.filter(({ message }) => message.status === 'inFlight').map(glyphOutline)],
     textSize: layout.textSize,
   }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
   return { layout, clients, messages, links, bands, linkFaults, labels };
+}
+
+/** Returns points around the glyph of a message in flight. The clearance of a label covers the rest of the glyph. */
+function glyphOutline({ route, coveredShare }: DrawnMessage): readonly Point[] {
+  const { x, y } = pointOnRoute(route, coveredShare);
+  return cross([-12, 12], [-12, 12], (dx, dy) => ({ x: x + dx, y: y + dy }));
 }
 
 /** Each client keeps its corner if it can. */
@@ -132,7 +139,7 @@ function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: 
     const text = `${isShared ? '' : `${length} `}${MESSAGE_STATUS_LABELS[status]}`;
     return [{ text, tone: status === 'lost' ? 'danger' : 'muted' }];
   });
-  const tone = client === undefined ? 'term' : 'ink';
+  const tone = toneOfMessage(messages[0]!);
   const textLines = texts.map((text) => ({ text, isBold: true, tone }) as const);
   return {
     subject: { kind: 'routes', routes: group.map(({ route }) => route) },

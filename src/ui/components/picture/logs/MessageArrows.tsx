@@ -1,8 +1,11 @@
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
-import { Arrow } from '../parts/Arrow.tsx';
+import { colorTermOfMessage } from '../../../kit/term-colors.ts';
+import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
 import { describeMessage, messageToken } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
+import { TermColor } from '../parts/TermColor.tsx';
+import { TONE_CLASSES, toneOfMessage } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import styles from './logs.module.css';
 import { isReply } from './message-notes.ts';
@@ -22,7 +25,7 @@ const REPLY_REACH = 60;
 /** The distance between two arrows that end at the same row. */
 const SPACING = 24;
 
-/** Arrows from the end of the sender's log to the end of the recipient's. An arrow is dashed until its message arrives. */
+/** Arrows from the end of the sender's log to the end of the recipient's. */
 export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
   // All requests from one server share the start of their arrows, and so do all replies to one server.
   const portOf = (message: SceneMessage, server: ServerId): string =>
@@ -49,6 +52,7 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
     ] as const;
     const [from, to] = toY === undefined ? [ends[1], ends[0]] : ends;
     const isLost = message.status === 'lost';
+    const [tone, line] = [toneOfMessage(message), lineOfMessage(message)];
     return (
       <Target
         key={message.id}
@@ -56,16 +60,18 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
         label={describeMessage(message)}
         box={{ left, top: y - 20, right: left + ARROWS_WIDTH - 6, bottom: y + 20 }}
       >
-        <g data-draws={messageToken(message)}>
-          {fromY !== undefined && toY !== undefined && (
-            <path className={styles.route} d={`M${left + 4},${fromY}H${x}V${toY}h-3`} />
-          )}
-          {isLost ? (
-            <VerdictMark kind="cross" x={x - 16} y={y} size={28} />
-          ) : (
-            <Arrow from={from} to={to} thickness={4} isDashed={message.status !== 'delivered'} />
-          )}
-        </g>
+        <TermColor term={colorTermOfMessage(message.kind, message.term)}>
+          <g className={TONE_CLASSES[tone]} data-draws={messageToken(message)}>
+            {fromY !== undefined && toY !== undefined && (
+              <path className={styles.route} d={`M${left + 4},${fromY}H${x}V${toY}h-3`} {...strokeOf(line, 4)} />
+            )}
+            {isLost ? (
+              <VerdictMark kind="cross" x={x - 16} y={y} size={28} />
+            ) : (
+              <Arrow from={from} to={to} thickness={4} tone={tone} line={line} />
+            )}
+          </g>
+        </TermColor>
       </Target>
     );
   });

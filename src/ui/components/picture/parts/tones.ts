@@ -15,3 +15,7 @@ export const TONE_CLASSES: Readonly<Record<Tone, string | undefined>> = {
   onTerm: styles.onTerm,
   inverse: styles.inverse,
 };
+
+/** A message has the color of its term, except that a client has none. */
+export const toneOfMessage = ({ client }: { readonly client?: number | undefined }): Tone =>
+  client === undefined ? 'term' : 'ink';

@@ -5,12 +5,12 @@ import { spotsAlong } from '../../../geometry/picture/timeline/labels.ts';
 import { partitionBorders, type TimelinePlot } from './plot.ts';
 import { type Box, boxAround, insetBox, type Point, pointBetween } from '../../../geometry/plane.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
-import { Arrow } from '../parts/Arrow.tsx';
+import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
 import { describeMessage, messageLines, messageToken } from '../parts/message-text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
-import type { Tone } from '../parts/tones.ts';
+import { toneOfMessage } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
 import { linkFaultLabels } from './text.ts';
@@ -126,14 +126,18 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
           <TermColor term={colorTermOfMessage(message.kind, message.term)}>
             <g data-draws={messageToken(message)}>
               {isLost ? (
-                <path className={styles.lostMessage} d={`M${from.x},${from.y}L${to.x},${to.y}`} />
+                <path
+                  className={styles.lostMessage}
+                  d={`M${from.x},${from.y}L${to.x},${to.y}`}
+                  {...strokeOf(lineOfMessage(message), 2.5)}
+                />
               ) : (
                 <Arrow
                   from={from}
                   to={to}
-                  tone={toneOf(message)}
+                  tone={toneOfMessage(message)}
                   thickness={isDense ? 2 : 3.5}
-                  isDashed={message.status === 'inFlight'}
+                  line={lineOfMessage(message)}
                 />
               )}
               {isLost && <VerdictMark kind="cross" {...to} size={isDense ? 18 : 24} />}
@@ -193,7 +197,6 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
 }
 
 /** Messages of clients have no term. */
-const toneOf = ({ client }: TimedMessage): Tone => (client === undefined ? 'term' : 'ink');
 
 const linesOf = (message: TimedMessage): readonly string[] => {
   const [name, ...fields] = messageLines(message);
@@ -234,7 +237,7 @@ function labelOf({ serverPitch }: TimelinePlot, group: readonly MessageArrow[]):
       ),
     size: SIZE,
     isBold: true,
-    tone: toneOf(message),
+    tone: toneOfMessage(message),
     term: colorTermOfMessage(message.kind, message.term),
   };
 }

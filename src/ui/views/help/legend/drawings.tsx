@@ -6,6 +6,7 @@ import type { RoleBar } from '../../../geometry/timeline/role-bars.ts';
 import {
   FaultShape,
   type FaultGlyphKind,
+  isReplyKind,
   type MessageGlyphKind,
   MessageShape,
   ServerShape,
@@ -60,10 +61,10 @@ export const ServerDrawing = ({ timerRadius, children, ...server }: ServerDrawin
 );
 
 /** A message on its way to the right. The line behind a reply is dashed. */
-export const MessageDrawing = ({ kind, isReply }: { readonly kind: MessageGlyphKind; readonly isReply?: boolean }) => (
+export const MessageDrawing = ({ kind }: { readonly kind: MessageGlyphKind }) => (
   // A PreVote message has the color of the term before the one that it proposes.
   <Drawing term={kind.startsWith('client') ? 0 : SAMPLE_TERM}>
-    <path className={styles.termLine} d="M-38,0H-14" strokeDasharray={isReply ? '4 3' : undefined} />
+    <path className={styles.termLine} d="M-38,0H-14" strokeDasharray={isReplyKind(kind) ? '4 3' : undefined} />
     <path className={styles.routeAhead} d="M25,0H38" />
     <MessageShape
       kind={kind}

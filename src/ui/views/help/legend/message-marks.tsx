@@ -21,14 +21,14 @@ export const messageMarks: LegendGroup = {
     },
     {
       name: 'Vote granted',
-      drawing: <MessageDrawing kind="voteGranted" isReply />,
+      drawing: <MessageDrawing kind="voteGranted" />,
       definition:
         'The sender votes for the candidate. It has not voted for another server in this term, and the candidate’s log is at least as up-to-date as its own (§5.2, §5.4.1).',
       example: 'normal-election',
     },
     {
       name: 'Vote denied',
-      drawing: <MessageDrawing kind="voteRefused" isReply />,
+      drawing: <MessageDrawing kind="voteRefused" />,
       definition:
         'The sender denies its vote, because it is in a later term, has voted for another server in this term, or has a more up-to-date log than the candidate (§5.2, §5.4.1).',
       example: 'figure-7',
@@ -49,14 +49,14 @@ export const messageMarks: LegendGroup = {
     },
     {
       name: 'Success',
-      drawing: <MessageDrawing kind="stored" isReply />,
+      drawing: <MessageDrawing kind="stored" />,
       definition:
         'The follower accepted an AppendEntries. Its log matches the leader’s through the last entry in the request (§5.3).',
       example: 'log-replication',
     },
     {
       name: 'Rejected',
-      drawing: <MessageDrawing kind="mismatch" isReply />,
+      drawing: <MessageDrawing kind="mismatch" />,
       definition:
         'The receiver rejected an AppendEntries, because the request has a stale term or because its log has no entry that matches prevLogIndex and prevLogTerm (§5.1, §5.3).',
       example: 'figure-7',

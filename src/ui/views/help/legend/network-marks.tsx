@@ -111,7 +111,7 @@ export const networkMarks: LegendGroup = {
     },
     {
       name: 'Response',
-      drawing: <MessageDrawing kind="clientAnswer" isReply />,
+      drawing: <MessageDrawing kind="clientAnswer" />,
       definition:
         'A server responds to a client with a result, a redirect or an error. The leader returns the result of a write after it has applied the entry (§5.3).',
       example: 'log-replication',

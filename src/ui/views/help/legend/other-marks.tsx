@@ -54,7 +54,7 @@ export const otherMarks: LegendGroup = {
     },
     {
       name: 'PreVote reply',
-      drawing: <MessageDrawing kind="preVoteGranted" isReply />,
+      drawing: <MessageDrawing kind="preVoteGranted" />,
       definition:
         'A check mark means that the sender would vote for the pre-candidate, and a cross means that it would not. Granting a pre-vote changes neither currentTerm nor votedFor (dissertation §9.6).',
       example: 'back-with-prevote',
@@ -81,7 +81,7 @@ export const otherMarks: LegendGroup = {
     },
     {
       name: 'Chunk received',
-      drawing: <MessageDrawing kind="snapshotPart" isReply />,
+      drawing: <MessageDrawing kind="snapshotPart" />,
       definition: 'A follower acknowledges a chunk of an InstallSnapshot, and waits for the next chunk (§7).',
       example: 'install-snapshot',
     },

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { Lifeline } from '../../../components/timeline/shapes.tsx';
 import { FaultShape, MessageShape, TermBulletShape } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type {
@@ -97,30 +98,22 @@ export function StepDiagram(props: {
   );
 }
 
-/**
- * Draws a server's role as the timeline does: a line for a follower, a dashed bar for a candidate, and a solid bar for
- * a leader.
- */
-function StepLifeline({
-  server,
-  from,
-  to,
-}: {
+const LIFELINE_HEIGHTS = { follower: 3, candidate: 8, leader: 12, paused: 8 };
+
+/** Draws a server's role as the timeline does. `from` and `to` are percentages, so a long lifeline is clipped to them. */
+function StepLifeline(props: {
   readonly server: RunDiagramServer | undefined;
   readonly from: number;
   readonly to: number;
 }) {
+  const { server, from, to } = props;
   if (server === undefined) return null;
-  const xRange = { x1: `${from}%`, x2: `${to}%` };
+  const { role, status, term } = server;
+  const bar = { x: 0, width: 4000, role, term, barStyle: status === 'down' ? status : role };
   return (
-    <g
-      className={styles.lifeline}
-      data-term={termColorSlot(server.term)}
-      data-role={server.status === 'down' ? 'down' : server.role}
-    >
-      <line {...xRange} />
-      <line {...xRange} />
-    </g>
+    <svg className={styles.lifeline} x={`${from}%`} width={`${to - from}%`} y={-10} height={20}>
+      <Lifeline bar={bar} y={10} heights={LIFELINE_HEIGHTS} />
+    </svg>
   );
 }
 

@@ -2,16 +2,13 @@
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RestingPlace } from '../../../geometry/stage/resting-glyphs.ts';
 import { pointOnRoute, type MessageRoute, routePath, TRAIL_DASH, TRAIL_GAP } from '../../../geometry/stage/routes.ts';
+import { isReplyKind } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import type { StageLayout } from '../layout/arrangement.ts';
 import { isClientMessage, routeBetween } from '../layout/message-routes.ts';
 import styles from './network.module.css';
-
-/** A reply's line is dashed. The kinds 'stored', 'mismatch', 'oldTerm' and 'snapshotPart' answer a leader. */
-const isReply = ({ kind }: MessageInFlight): boolean =>
-  /Granted|Refused|stored|mismatch|oldTerm|snapshotPart|clientAnswer/.test(kind);
 
 const colorSlotOf = (message: MessageInFlight) =>
   isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
@@ -32,12 +29,12 @@ export function useRoute({ stageLayout, message: { from, to, fate, duplicate, cl
 const lineGroupAttributes = ({ message, isDimmed }: RouteProps) => ({
   className: styles.flight,
   'data-kind': message.kind,
-  'data-reply': isReply(message) || undefined,
+  'data-reply': isReplyKind(message.kind) || undefined,
   'data-term': colorSlotOf(message),
   'data-unknown': isDimmed || undefined,
 });
 
-const dashesOf = (message: MessageInFlight) => (isReply(message) ? `${TRAIL_DASH} ${TRAIL_GAP}` : undefined);
+const dashesOf = (message: MessageInFlight) => (isReplyKind(message.kind) ? `${TRAIL_DASH} ${TRAIL_GAP}` : undefined);
 
 /** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
 export const MessageLine = memo(function MessageLine(props: RouteProps) {
@@ -63,7 +60,7 @@ export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps)
   const background = useRef<SVGPathElement>(null);
   const line = useRef<SVGPathElement>(null);
   const { id } = message;
-  const isDashed = isReply(message);
+  const isDashed = isReplyKind(message.kind);
   useLayoutEffect(() => {
     animator.setMessageTrail(id, {
       root: root.current!,
