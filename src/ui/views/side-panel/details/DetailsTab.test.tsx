@@ -184,6 +184,15 @@ describe('other selections', () => {
     expect(inspect(entry)).toContain('every future leader must have it');
     expect(inspect(entry, { violations: [violation] as never })).toContain('so it may be lost');
   });
+  test('says that the leader doesn’t know yet that an entry is committed', () => {
+    const logs = {
+      ...sampleState.logs,
+      entries: sampleState.logs.entries.map((item) => ({ ...item, committed: true })),
+    };
+    expect(inspect({ kind: 'entry', server: 1, index: 6, term: 3 }, { logs })).toContain(
+      'Entry 6 is committed, but S1 doesn’t know it yet.',
+    );
+  });
   test('shows which servers store an entry, and which know that it is committed', () => {
     const panelText = inspect({ kind: 'entry', server: 1, index: 6, term: 3 });
     expect(panelText).toMatch(

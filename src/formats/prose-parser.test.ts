@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseProse as parse } from './Prose.tsx';
+import { parseProse as parse } from './prose-parser.ts';
 
 describe('parsing lesson text', () => {
   test('recognizes servers, terms, rule ids and code', () =>
