@@ -6,6 +6,19 @@ import type { Slide } from './slides.ts';
 
 export type PicturePartName = FocusView | 'argument' | 'firstRun' | 'secondRun';
 
+export const PICTURE_PART_LABELS: Readonly<Record<PicturePartName, string>> = {
+  cluster: 'Cluster',
+  logs: 'Logs',
+  state: 'State',
+  votes: 'Votes',
+  replicas: 'Replicas',
+  acknowledgments: 'Replies',
+  timeline: 'Timeline',
+  argument: 'Argument',
+  firstRun: 'First run',
+  secondRun: 'Second run',
+};
+
 export interface PicturePart {
   readonly name: PicturePartName;
   /** A part draws the focus's messages, clients and fields itself, because no other view is next to it. */

@@ -1,12 +1,9 @@
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import { LastingTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
+import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import {
-  currentLessonStep,
-  selectShowsVerdicts,
-  selectLessonPhase,
-} from '../../components/question/lesson-selectors.ts';
+import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { TourPointer } from '../../components/tour/TourPointer.tsx';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
@@ -31,11 +28,10 @@ export function LessonLayout() {
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
   const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
-  // The tour has no slides. It points at the app's bars, so they must stay.
-  const isTaskWithSlide = useStore(({ lesson }) => {
-    const step = lesson && currentLessonStep(lesson);
-    return Boolean(step?.task && step.slide);
-  });
+  // The tour points at the app's bars, and the full cluster is the way back to them.
+  const fillsScreen = useStore(
+    (state) => state.lesson?.lesson.id !== TOUR_ID && (state.isPictureShown || selectShownSlide(state) === null),
+  );
   const [lastingTerms, setLastingTerms] = useState(NO_TERMS);
   const withPictureColors = (text: ReactNode) => (
     <LastingTermsContext value={slide === null ? NO_TERMS : lastingTerms}>{text}</LastingTermsContext>
@@ -52,7 +48,7 @@ export function LessonLayout() {
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       // Set while a question is open, so that the style sheet hides whatever would reveal the answer.
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
-      data-fills-screen={slide !== null || isTaskWithSlide || undefined}
+      data-fills-screen={fillsScreen || undefined}
       style={{ '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >
       <OutcomeAnnouncement />

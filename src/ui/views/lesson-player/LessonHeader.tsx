@@ -9,14 +9,8 @@ import styles from './LessonHeader.module.css';
 import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
 
-interface Props {
-  readonly openLesson: OpenLesson;
-  /** A phone scrolls to the question by itself, so it points out the text that the user hasn't seen. */
-  readonly hasTextAbove: boolean;
-}
-
 /** The top of the lesson panel: the lesson's title, its progress, and the buttons to present or leave it. */
-export function LessonHeader({ openLesson, hasTextAbove }: Props) {
+export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLesson; readonly note: string }) {
   const { lesson, position, isFromScenario } = openLesson;
   const hasSteps = lesson.steps.length > 1;
   const placeInSyllabus = usePlaceInSyllabus(openLesson);
@@ -29,7 +23,7 @@ export function LessonHeader({ openLesson, hasTextAbove }: Props) {
         <p>
           {placeInSyllabus !== '' && <span className={styles.place}>{placeInSyllabus} · </span>}
           {hasSteps && <span>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</span>}
-          {hasTextAbove && <b className={styles.textAbove}>{lessonPlayerText.textAbove}</b>}
+          {note !== '' && <b> · {note}</b>}
         </p>
       </div>
       <IconButton

@@ -3,6 +3,7 @@ import { IconButton, icons } from '../../kit/controls/index.ts';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
 import { ruleGroups } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { useLayout } from '../../hooks/use-screen.ts';
 import { optionText } from '../../../formats/multiple-choice.ts';
 import { answerText, correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
@@ -48,6 +49,8 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const { phase } = position;
   const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
+  // A phone scrolls to the question by itself, so it points out the text that the user hasn't seen.
+  const isPhone = useLayout() === 'phone';
   const [isScrolled, setScrolled] = useState(false);
   const positionKey = `${lesson.id} ${position.step} ${phase}`;
   useEffect(() => {
@@ -55,13 +58,23 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
     if (useStore.getState().selectedRule !== '') actions.openRule('');
     if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
   }, [positionKey]);
+  useEffect(() => {
+    const prompt = scroller.current!.querySelector('[data-prompt]');
+    if (!isPhone || prompt === null) return undefined;
+    const observer = new ResizeObserver(() => {
+      scroller.current?.scrollTo(0, 0);
+      prompt.scrollIntoView({ block: 'nearest' });
+    });
+    for (const element of [prompt, scroller.current!]) observer.observe(element);
+    return () => observer.disconnect();
+  }, [positionKey, isPhone]);
   const step = currentLessonStep(openLesson);
   // Claims are general statements that the model checker can verify. They would reveal the answer, so they come later.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={requestFocusOnNavigation}>
-      <LessonHeader openLesson={openLesson} hasTextAbove={isScrolled} />
+      <LessonHeader openLesson={openLesson} note={isPhone && isScrolled ? lessonPlayerText.textAbove : ''} />
       <div
         ref={scroller}
         className={styles.scroller}

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { picturePartsOf, type PicturePartName, relevantPartOf } from '../../../content/lessons/picture-parts.ts';
+import { PICTURE_PART_LABELS, picturePartsOf, relevantPartOf } from '../../../content/lessons/picture-parts.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
@@ -24,7 +24,7 @@ export function LessonPicture({ slide, phase, onLastingTerms }: Props) {
   const isPhone = useLayout() === 'phone';
   const parts = useMemo(() => (isPhone ? picturePartsOf(slide) : []), [isPhone, slide]);
   // The user's choice lasts until the lesson moves on.
-  const [choice, setChoice] = useState<{ slide: Slide; phase: LessonPhase; name: PicturePartName } | null>(null);
+  const [choice, setChoice] = useState<{ slide: Slide; phase: LessonPhase; name: string } | null>(null);
   const partName = choice?.slide === slide && choice.phase === phase ? choice.name : relevantPartOf(slide, phase);
   const { focus, half } = parts.find(({ name }) => name === partName) ?? { focus: slide.focus };
   const runs = useStore((state) => state.lesson?.runs);
@@ -41,7 +41,7 @@ export function LessonPicture({ slide, phase, onLastingTerms }: Props) {
         <ToggleGroup
           className={styles.parts}
           label={lessonPlayerText.picturePart}
-          choices={parts.map(({ name }) => ({ value: name, label: lessonPlayerText.pictureParts[name] }))}
+          choices={parts.map(({ name }) => ({ value: name, label: PICTURE_PART_LABELS[name] }))}
           value={partName}
           onChange={(name) => setChoice({ slide, phase, name })}
         />

@@ -1,6 +1,5 @@
 import { pluralize } from '../../../narration/index.ts';
 import type { NextLesson } from '../../../content/lessons/next-lesson.ts';
-import type { PicturePartName } from '../../../content/lessons/picture-parts.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 
 type PlanPosition = NonNullable<NextLesson['plan']>;
@@ -25,18 +24,6 @@ export const lessonPlayerText = {
   showCluster: 'Full cluster',
   showPicture: 'Step picture',
   picturePart: 'Part of the picture',
-  pictureParts: {
-    cluster: 'Cluster',
-    logs: 'Logs',
-    state: 'State',
-    votes: 'Votes',
-    replicas: 'Replicas',
-    acknowledgments: 'Replies',
-    timeline: 'Timeline',
-    argument: 'Argument',
-    firstRun: 'First run',
-    secondRun: 'Second run',
-  } satisfies Record<PicturePartName, string>,
 
   place: (topic: string, number: number) => `${topic}, lesson ${number}`,
   placeOfReview: (topic: string) => `${topic}, optional review`,

@@ -25,11 +25,9 @@ const MIN_SHARED_LINE_SIZE = 24;
 /** Draws two runs with the same views at the same scale: side by side, or above each other in a narrow box. */
 export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, half, Views }: Props) {
   const halves = halvesOf(scene, comparison);
-  const shownHalves = halves.filter((_, i) => half === undefined || i === half);
+  const shown = halves.filter((_, i) => half === undefined || i === half);
   const isStacked = stacksViews(width);
-  const box = isStacked
-    ? { width, height: height / shownHalves.length }
-    : { width: width / shownHalves.length, height };
+  const box = isStacked ? { width, height: height / shown.length } : { width: width / shown.length, height };
   // A term's color depends on the lasting terms, and it must be the same in both halves.
   const lastingTerms = [...new Set([...scene.lastingTerms, ...comparison.scene.lastingTerms])].sort((a, b) => a - b);
   const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
@@ -37,7 +35,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
   return (
     // Only one of the runs is open, so a click in a half couldn't select what it points at.
     <TargetContext value={null}>
-      {shownHalves.map(({ scene: halfScene, title, outcome }, i) => (
+      {shown.map(({ scene: halfScene, title, outcome }, i) => (
         <g key={i} transform={`translate(${isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`})`}>
           <rect className={styles.heading} width={box.width} height={heading.height} />
           <Description text={hidesVerdicts || outcome.text === '' ? title : `${title}: ${outcome.text}`} {...box} />
