@@ -16,7 +16,7 @@ export { messageAccessibleName, serverAccessibleName } from './state/accessible-
 export { sentenceOf, sentencesOf, spokenSentence } from './events/event-sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './core/sentence.ts';
 export { headlineOf, type Headline } from './state/headline.ts';
-export { checkName, namedViolationSentence, NO_MAJORITY_TEXT } from '../sim/index.ts';
+export { checkName, namedViolationSentence } from '../sim/index.ts';
 export { violationAlert, violationHeadline } from './state/violation-alert.ts';
 export { announcementOf } from './events/announcements.ts';
 export { diagnosisText, type DiagnosisText } from './explanations/absence.ts';
@@ -42,7 +42,6 @@ export { undoText } from './navigation/undo-text.ts';
 export { bookmarkName, seekAnnouncement, newBranchText } from './navigation/seek-text.ts';
 export { configurationKnownTo, quorumOf } from './state/cluster-view.ts';
 export {
-  hasMajority,
   serversStoringEntry,
   hasWorkingLeader,
   leaderOf,

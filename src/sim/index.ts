@@ -27,7 +27,7 @@ export { paramProblem, parseCommand } from './commands/parse.ts';
 export type { ParseResult } from './util/validation.ts';
 export { serversText } from './util/english.ts';
 export { messageName, shortMessageName } from './network/message-name.ts';
-export { NO_MAJORITY_TEXT, type CommandRejection, commandRejectionText } from './commands/rejections.ts';
+export { type CommandRejection, commandRejectionText } from './commands/rejections.ts';
 export { type QuorumDecision, quorumDecisionIn } from './analysis/quorum-decisions.ts';
 export {
   DEFAULT_SETTINGS,

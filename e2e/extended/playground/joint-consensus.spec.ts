@@ -9,7 +9,8 @@ test('the dialog grows a cluster from three to five servers through joint consen
   await cluster.open({ seed: 3, servers: 3 });
   await cluster.skipUntilHeadline(/^S3 is the leader/);
   const panel = page.getByRole('tabpanel', { name: 'Details' });
-  await cluster.button('Change membership…').click();
+  await cluster.button('Tools').click();
+  await page.getByRole('menuitem', { name: 'Choose voters and learners…' }).click();
 
   const dialog = page.getByRole('dialog', { name: 'Change membership' });
   const roleOption = (server: string, name: string) =>
@@ -37,8 +38,6 @@ test('the dialog grows a cluster from three to five servers through joint consen
   await expect(panel).toContainText(/A quorum needs separate majorities of C\s?old and C\s?new/);
   await expect(panel.getByText(/^Old configuration \(2 needed\): /)).toHaveCount(1);
   await expect(panel.getByText(/^New configuration \(3 needed\): /)).toHaveCount(1);
-  await expect(panel.getByText('Majority', { exact: true })).toHaveCount(0);
-  await expect(cluster.button('Remove…')).toBeDisabled();
   await expectAccessible(page);
 
   // Screen readers announce a server's configuration with its log.

@@ -25,7 +25,7 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
 
   // The views that a large window shows at startup.
   { name: 'narration', test: matching('ui/store/commentary/announcement-text') },
-  { name: 'overview', test: matching('ui/views/transport/timeline-controls') },
+  { name: 'overview', test: matching('ui/views/transport/RunOverview') },
   { name: 'logs', test: matching('ui/views/logs/Logs') },
   { name: 'timeline', test: matching('ui/views/timeline/Timeline') },
 

@@ -9,7 +9,6 @@ import { rules } from '../../raft/core/rules.ts';
 import { type CommitProgress, commitProgressOf } from '../../sim/analysis/commit-progress.ts';
 import {
   type IsolationReason,
-  hasMajority as hasMajorityIn,
   type Connectivity,
   type Reachability,
   reachabilityOf as reachabilityIn,
@@ -55,8 +54,6 @@ export function leaderOf(view: StatusView): ServerView | undefined {
     .sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   return leaders.find((leader) => whyLeaderIsIsolated(view, leader) === '') ?? leaders[0];
 }
-
-export const hasMajority = (view: StatusView): boolean => hasMajorityIn(networkOf(view));
 
 /** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
 export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView): boolean {

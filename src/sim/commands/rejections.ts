@@ -4,7 +4,7 @@
  * link, and `dial` is a setting.
  */
 
-export const NO_MAJORITY_TEXT =
+const NO_MAJORITY_TEXT =
   'A membership change needs a majority of the voters to be running and connected. Restart or reconnect the missing voters first. Forcing a new configuration without a majority is not part of Raft and can lose committed data.';
 
 const SENTENCES = {

@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react';
 import { expect, onTestFinished, test } from 'vitest';
 import { press, pressOn } from '../../testing/input.ts';
-import { button, openCluster, playbackControls, queryButton, queryServer, tab } from '../../testing/playground.ts';
+import { button, openCluster, playbackControls, queryServer, tab } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 
 async function openClusterIn(width: number, height: number): Promise<void> {
@@ -15,15 +15,18 @@ async function openClusterIn(width: number, height: number): Promise<void> {
 const queryTimeline = () => screen.queryByRole('region', { name: /^Timeline/ });
 const queryLogs = () => screen.queryByRole('region', { name: 'Logs' });
 
-test('on a laptop, the timeline opens with its button or with E, and brings its zoom buttons', async () => {
+test('on a laptop, the timeline opens with its button or with E, and zooms with Z or the menu', async () => {
   await openClusterIn(1366, 657);
-  expect([queryTimeline(), queryButton('Zoom in')]).toEqual([null, null]);
+  expect(queryTimeline()).toBeNull();
   await user.click(button('Timeline', playbackControls()));
   expect(queryTimeline()).toBeVisible();
-  for (let clicks = 0; clicks < 8; clicks++) await user.click(button('Zoom in'));
-  expect(button('Zoom in')).toHaveAttribute('aria-disabled', 'true');
-  await user.click(button('Zoom out'));
-  expect(button('Zoom in')).not.toHaveAttribute('aria-disabled');
+  const axisLabels = () => queryTimeline()!.textContent;
+  const labelsBefore = axisLabels();
+  await press('z');
+  expect(axisLabels()).not.toBe(labelsBefore);
+  await user.click(button('More playback actions'));
+  await user.click(screen.getByRole('menuitem', { name: /^Zoom out/ }));
+  expect(axisLabels()).toBe(labelsBefore);
 
   await user.click(button('Timeline', playbackControls()));
   expect(queryTimeline()).toBeNull();

@@ -49,6 +49,19 @@ test('Details warns that a removed server keeps running, and offers to shut it d
   expect(queryButton('Shut down S1')).toBeNull();
 });
 
+test('Tools adds a server, but only if there is a leader', async () => {
+  const addServerItem = async () => {
+    await user.click(button('Tools'));
+    return screen.getByRole('menuitem', { name: /^Add a server/ });
+  };
+  await openCluster({ seed: 3, servers: 3 });
+  expect(await addServerItem()).toHaveAttribute('aria-disabled', 'true');
+  await press('Escape');
+  await seekHeadline(/^S3 is the leader/);
+  await user.click(await addServerItem());
+  expect(button(/^S4, /)).toBeVisible();
+});
+
 test('leadership is transferred with a shortcut and from the context menu', async () => {
   await openCluster({ servers: 3 });
   await seekHeadline(/^S\d is the leader of term 1/);

@@ -35,6 +35,7 @@ describe('the model checker opens with a prefilled query', () => {
 
   test('from Details, a rule, typed logs and a stop condition', async () => {
     await openCluster();
+    await click('Can this happen?', panel('Details'));
     await click(/What could happen next\?/, panel('Details'));
     await expectAnswerAndLeave(/possible within two steps/);
 

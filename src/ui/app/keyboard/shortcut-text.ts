@@ -61,6 +61,8 @@ export const shortcutText = {
     members: 'Membership: add or remove servers',
     partition: 'Partition the network (then press the server numbers for one side, and Enter)',
     spaceTime: 'Show or hide the space-time diagram',
+    zoomIn: 'Zoom in on the timeline',
+    zoomOut: 'Zoom out of the timeline',
     share: 'Share this run or page',
     qrCode: 'Show a QR code for this run',
     search: 'Search lessons, scenarios, questions, rules, pages and actions',

@@ -4,6 +4,7 @@ import type { CommandFunction, CommandName } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../../store/index.ts';
+import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { previousCause, firstEffect, loadExplanation, LATEST_EVENT } from '../../views/side-panel/why/explanation.ts';
 import { isTimelineCollapsed } from '../../hooks/use-screen.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
@@ -168,6 +169,8 @@ const explicitShortcuts: readonly Shortcut[] = [
       action: 'spaceTime',
       run: ({ state }) => cycleTimeView(state.historyView),
     },
+    { chords: ['Z'], action: 'zoomIn', repeats: true, run: () => zoomOrOpenTimeline(-1) },
+    { chords: ['Shift+Z'], action: 'zoomOut', repeats: true, run: () => zoomOrOpenTimeline(1) },
     { chords: ['S'], action: 'share', run: () => actions.openDialog('share') },
     { chords: ['Shift+A'], action: 'qrCode', run: () => actions.openDialog('qrCode') },
     { chords: ['F'], action: 'present', run: actions.startPresentation },
@@ -248,6 +251,11 @@ function cycleTimeView(historyView: State['historyView']): void {
   if (historyView === 'timeline' && isTimelineCollapsed()) return actions.setTimelineExpanded(true);
   actions.setTimelineExpanded(null);
   actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline');
+}
+
+function zoomOrOpenTimeline(steps: 1 | -1): void {
+  if (isTimelineCollapsed()) actions.setTimelineExpanded(true);
+  else zoomTimelineAtPlayhead(steps);
 }
 
 /** The cluster view owns the context menu, so this sends the menu key to the selected element there. */

@@ -83,10 +83,18 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     ...commandActions,
     ...shortcutActions,
     ...readModes,
-    ...(hasPanel ? [...settings, ...options] : []),
+    ...(hasPanel ? [showSeed, ...settings, ...options] : []),
     ...otherActions,
   ];
 }
+
+const showSeed: SearchableAction = {
+  id: 'seed',
+  title: 'Show the seed',
+  help: 'The seed determines the random timeouts and delays of this run.',
+  shortcutKey: '',
+  run: () => actions.openPanel('network'),
+};
 
 /** Actions that have neither a shortcut nor a simulator command. */
 const otherActions: readonly SearchableAction[] = [

@@ -151,6 +151,8 @@ export const stageText = {
   write: 'Write',
   writeName: 'Client write',
   read: 'Read',
+  membershipChange: 'Choose voters and learners',
+  needsLeader: 'Only a leader can add a server',
   healEverything: 'Heal everything',
   nothingToHeal: 'No link has a fault',
   undo: 'Undo',
@@ -164,7 +166,7 @@ export const stageText = {
       'Draw around the servers on one side, or draw a line between the two sides.',
       'Draw a line between the two sides.',
     ],
-    cut: ['Drag across the links that you want to cut.', 'Drag across a link to cut it.'],
+    cut: ['Click a link, or drag across several links.', 'Tap a link to cut it.'],
     members: ['', ''],
   } as const,
   nothingDrawn: {

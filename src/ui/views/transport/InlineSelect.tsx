@@ -23,10 +23,7 @@ interface Props {
 export function InlineSelect({ label, choices, current, onChange, children }: Props) {
   return (
     <span className={styles.select}>
-      <span aria-hidden="true">
-        <span className={styles.selectLabel}>{label}: </span>
-        {current.label}
-      </span>
+      <span aria-hidden="true">{`${label}: ${current.label}`}</span>
       <icons.ChevronDown />
       <select aria-label={label} value={current.value} onChange={(event) => onChange(event.currentTarget.value)}>
         {choices.map((choice) => (

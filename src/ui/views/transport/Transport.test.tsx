@@ -55,11 +55,9 @@ describe('the menu', () => {
     const state = useStore.getState();
     const visible = visibleControls({
       width,
-      isPhone: width < 600,
       isWelcomeOpen: false,
       isGuided: false,
       isWaitingForChoice: selectIsWaitingForChoice(state),
-      isTimelineOpen: false,
       showsSpaceTime: state.historyView === 'spaceTime',
     });
     return transportMenuItems(state, { visible, isTimelineOpen: false, openSpeedMenu: () => undefined });

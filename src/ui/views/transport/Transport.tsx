@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
-import { useIsTimelineOpen, useLayout } from '../../hooks/use-screen.ts';
+import { useIsTimelineOpen } from '../../hooks/use-screen.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import { Button, cx, icons } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -12,10 +12,8 @@ import styles from './Transport.module.css';
 import { TransportMenu } from './TransportMenu.tsx';
 import { selectIsGuided, selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
 
-/** These share their code with the timeline, which the first paint doesn't need. */
-const loadTimelineControls = () => import('./timeline-controls.ts');
-const RunOverview = lazyComponent(async () => (await loadTimelineControls()).RunOverview, afterFirstPaint);
-const ZoomButtons = lazyComponent(async () => (await loadTimelineControls()).ZoomButtons, afterFirstPaint);
+/** The overview shares its code with the timeline, which the first paint doesn't need. */
+const RunOverview = lazyComponent(async () => (await import('./RunOverview.tsx')).RunOverview, afterFirstPaint);
 
 /** The bar's size in a 1366 px window, which is used until the bar has been measured. */
 const DEFAULT_SIZE = { width: 996, height: 60 };
@@ -31,10 +29,8 @@ export function Transport() {
   const searchLabel = useStore((state) => state.timeSearch?.label ?? '');
   const visible = visibleControls({
     width,
-    isPhone: useLayout() === 'phone',
     isWelcomeOpen: useStore((state) => state.isWelcomeOpen),
     showsSpaceTime: useStore((state) => state.historyView === 'spaceTime'),
-    isTimelineOpen,
     isWaitingForChoice,
     isGuided,
   });
@@ -46,7 +42,6 @@ export function Transport() {
       tabIndex={-1}
       className={styles.transport}
       data-density={visible.density}
-      data-has-zoom={visible.zoom || undefined}
     >
       {!isWaitingForChoice && <PlayButton />}
       {isManualClock && !isGuided && <NextEventButton isPrimary={isWaitingForChoice} />}
@@ -57,7 +52,6 @@ export function Transport() {
       {visible.speed && <SpeedControl />}
       {visible.clockSwitch && <ClockSwitch />}
       <div className={styles.overview}>{searchLabel === '' ? <RunOverview /> : <Searching label={searchLabel} />}</div>
-      {visible.zoom && <ZoomButtons />}
       {visible.timeline && <TimelineButton isOpen={isTimelineOpen} />}
       {visible.menu && <TransportMenu visible={visible} isTimelineOpen={isTimelineOpen} />}
     </section>

@@ -1,6 +1,7 @@
 /** The items of the playback controls' menu: actions that are too rare for a button, or whose button doesn't fit. */
 import type { MenuItem } from '../../kit/controls/Menu.tsx';
 import { actions, type State } from '../../store/index.ts';
+import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { transportText } from './text.ts';
 import { selectIsGuided, selectIsWaitingForChoice, type VisibleControls } from './visible-controls.ts';
@@ -31,6 +32,7 @@ export function transportMenuItems(state: State, context: MenuContext): readonly
   const viewItems = [
     ...(visible.speed || isWaitingForChoice ? [] : [speed]),
     ...(visible.timeline || showsSpaceTime ? [] : [timeline]),
+    ...(isTimelineOpen && !showsSpaceTime ? zoomItems() : []),
     showsSpaceTime
       ? menuItem('backToCluster', 'E', () => actions.setHistoryView('timeline'))
       : menuItem('spaceTime', 'E', () => actions.setHistoryView('spaceTime')),
@@ -53,6 +55,11 @@ export const speedMenuItems = (state: State): readonly TransportMenuItem[] =>
     label: value === currentSpeedChoice(state).value ? transportText.currentSpeed(label) : label,
     onSelect: choose,
   }));
+
+const zoomItems = (): readonly TransportMenuItem[] => [
+  menuItem('zoomIn', 'Z', () => zoomTimelineAtPlayhead(-1)),
+  menuItem('zoomOut', 'Shift + Z', () => zoomTimelineAtPlayhead(1)),
+];
 
 const navigationItems = (): readonly TransportMenuItem[] => [
   menuItem('previousKeyEvent', 'Shift + ←', actions.previousKeyEvent),

@@ -21,8 +21,6 @@ export const transportText = {
   sliderPosition: (at: number, end: number, leader: number, term: number) =>
     `${formatClock(at)} s of ${formatClock(end)} s, ${leader === 0 ? `no leader, term ${term}` : `S${leader} is the leader of term ${term}`}`,
   timeline: 'Timeline',
-  zoomOut: 'Zoom out',
-  zoomIn: 'Zoom in',
 
   choose: 'Choose what happens next',
   deliver: 'Deliver selected message',
@@ -42,6 +40,8 @@ export const transportText = {
     nextKeyEvent: 'Next key event',
     showTimeline: 'Show the timeline',
     hideTimeline: 'Hide the timeline',
+    zoomIn: 'Zoom in on the timeline',
+    zoomOut: 'Zoom out of the timeline',
     spaceTime: 'Space-time diagram',
     backToCluster: 'Back to cluster',
     quorumTally: 'Quorum tally…',

@@ -13,11 +13,9 @@ export const selectIsWaitingForChoice = (state: State): boolean =>
 export interface TransportSituation {
   /** The width of the bar, in pixels. */
   readonly width: number;
-  readonly isPhone: boolean;
   readonly isWelcomeOpen: boolean;
   readonly isGuided: boolean;
   readonly isWaitingForChoice: boolean;
-  readonly isTimelineOpen: boolean;
   readonly showsSpaceTime: boolean;
 }
 
@@ -28,7 +26,6 @@ export interface VisibleControls {
   readonly randomEvent: boolean;
   readonly speed: boolean;
   readonly clockSwitch: boolean;
-  readonly zoom: boolean;
   readonly timeline: boolean;
   readonly menu: boolean;
 }
@@ -39,18 +36,16 @@ const MEDIUM_WIDTH = 680;
 const MIN_WIDTH_FOR_TIMELINE_BUTTON = 520;
 
 export function visibleControls(situation: TransportSituation): VisibleControls {
-  const { width, isPhone, isWelcomeOpen, isGuided, isWaitingForChoice, showsSpaceTime } = situation;
+  const { width, isWelcomeOpen, isGuided, isWaitingForChoice, showsSpaceTime } = situation;
   const density = width >= FULL_WIDTH ? 'full' : width >= MEDIUM_WIDTH ? 'medium' : 'compact';
   const isCompact = density === 'compact';
-  const hasTimelineButton = width >= MIN_WIDTH_FOR_TIMELINE_BUTTON && !showsSpaceTime;
   return {
     density,
     nextKeyEvent: !isCompact && !isWaitingForChoice && !isWelcomeOpen && !isGuided,
     randomEvent: isWaitingForChoice && density === 'full',
     speed: !isCompact && !isWaitingForChoice,
     clockSwitch: isWaitingForChoice && width >= MIN_WIDTH_FOR_CLOCK_SWITCH,
-    zoom: situation.isTimelineOpen && hasTimelineButton && !isPhone && !isWelcomeOpen,
-    timeline: hasTimelineButton,
+    timeline: width >= MIN_WIDTH_FOR_TIMELINE_BUTTON && !showsSpaceTime,
     menu: !isWelcomeOpen || isCompact,
   };
 }

@@ -8,24 +8,8 @@ import { DetailsTab } from './DetailsTab.tsx';
 const inspect = (selection: State['selection'], changes: Partial<State> = {}) =>
   textOf(renderView(<DetailsTab />, { selection, ...changes }));
 
-describe('with nothing selected', () => {
-  test('shows the seed, the majority and the disabled rules', () => {
-    expect(inspect({ kind: 'none' }, { disabledRules: ['commitsByCount'] })).toMatch(
-      /Seed 4711 Majority 3 of 5 Rule off: .*Can this happen\?/,
-    );
-  });
-  test('names no single majority during joint consensus', () => {
-    const current = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
-    expect(inspect({ kind: 'none' }, { membership: { ...sampleState.membership, current } })).not.toMatch(
-      /Majority \d/,
-    );
-  });
-  test('lists the servers, the messages and the recent operations', () => {
-    expect(inspect({ kind: 'none' })).toMatch(
-      /S1 S2 S3 S4 S5.*Vote granted from S3 to S4, term 4.*q=1 sent to S1 waiting/,
-    );
-    expect(inspect({ kind: 'none' }, { playing: true })).toContain('7 messages in flight. Pause to select one.');
-  });
+test('with nothing selected, shows the disabled rules, and keeps the model checker’s questions behind a button', () => {
+  expect(inspect({ kind: 'none' }, { disabledRules: ['commitsByCount'] })).toMatch(/Rule off: .*Can this happen\?$/);
 });
 
 describe('a server', () => {

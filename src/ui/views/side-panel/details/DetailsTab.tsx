@@ -10,7 +10,7 @@ import { WhySection } from '../why/WhySection.tsx';
 import { ActionsAtEvent } from './ActionsAtEvent.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { ClientDetails, MoreClientDetails } from './client-details.tsx';
-import { ClusterDetails, MoreClusterDetails } from './cluster-details.tsx';
+import { ClusterDetails } from './ClusterDetails.tsx';
 import styles from './DetailsTab.module.css';
 import { EntryDetails } from './EntryDetails.tsx';
 import { EventDetails } from './EventDetails.tsx';
@@ -109,7 +109,6 @@ function SelectionData({ selection, messageDetail }: SelectionDataProps) {
 function MoreAboutSelection({ selection, explanation }: { selection: Selection; explanation: Explanation | null }) {
   const server = useStore(({ servers }) => (selection.kind === 'server' ? servers[selection.server] : undefined));
   if (server) return <MoreServerDetails key={server.id} server={server} />;
-  if (selection.kind === 'none') return <MoreClusterDetails />;
   if (selection.kind === 'message')
     return <PanelNote size="small">{`In links and scenario files, this is message m${selection.message}.`}</PanelNote>;
   if (selection.kind === 'client') return <MoreClientDetails id={selection.client} />;

@@ -8,18 +8,12 @@ import type { EventRow } from '../../../../history/describe/types.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { pendingCommit } from '../../../components/quorum/pending-decisions.ts';
 import { CatchUpRounds } from './PendingChange.tsx';
-import { MembershipActions, MembershipProgress } from './MembershipSection.tsx';
+import { MembershipProgress } from './MembershipProgress.tsx';
 import { ServerConfiguration } from './ServerConfiguration.tsx';
 import { lastCatchUp } from './catch-up-rounds.ts';
 import { RemovedServerNotice } from './RemovedServerNotice.tsx';
 import { QuorumSection } from './QuorumSection.tsx';
 
-const MembershipSection = () => (
-  <>
-    <MembershipProgress />
-    <MembershipActions />
-  </>
-);
 const readText = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 
 const oldConfiguration = { voters: [1, 2, 3], outgoing: [], learners: [] };
@@ -66,19 +60,13 @@ describe('the quorum section', () => {
 });
 
 describe('the membership section', () => {
-  const connectedNetwork = { ...sampleState.network, cuts: [] };
-  const followers = [0, 1, 2, 3, 4, 5].map((id) => makeServer(id));
-  test('marks the current phase, and explains why some buttons are disabled', () => {
-    const view = renderView(<MembershipSection />, { membership: jointMembership, network: connectedNetwork });
+  test('marks the current phase', () => {
+    renderView(<MembershipProgress />, { membership: jointMembership });
     expect(textOf(screen.getByRole('listitem', { current: 'step' }))).toMatch(/^2 C old,new current/);
-    expect(
-      screen.getAllByRole('button').filter((button) => button.getAttribute('aria-disabled') === 'true'),
-    ).toHaveLength(2);
-    expect(view).toHaveTextContent('one membership change at a time');
   });
   test('shows two phases for a single-server change', () => {
     expect(
-      readText(<MembershipSection />, {
+      readText(<MembershipProgress />, {
         membership: {
           ...jointMembership,
           current: oldConfiguration,
@@ -95,28 +83,9 @@ describe('the membership section', () => {
       catchUp,
       waitsFor: 'MC-7',
     } as const;
-    expect(readText(<MembershipSection />, { membership: { ...jointMembership, change: pendingChange } })).toContain(
+    expect(readText(<MembershipProgress />, { membership: { ...jointMembership, change: pendingChange } })).toContain(
       'Requested configuration: {S1, S2, S3} and {S3, S4, S5}, then {S1, S2, S3}. The change is on hold until S4 and S5 have caught up with the leader’s log.',
     );
-  });
-  test('explains that a change needs a leader', () => {
-    expect(
-      readText(<MembershipSection />, {
-        membership: { ...jointMembership, step: null },
-        servers: followers,
-        network: connectedNetwork,
-      }),
-    ).toContain('there is no leader right now');
-  });
-  test('explains that a change needs a majority', () => {
-    const servers = followers.map((server) => (server.id > 1 ? makeServer(server.id, { status: 'down' }) : server));
-    expect(
-      readText(<MembershipSection />, {
-        membership: { ...jointMembership, step: null },
-        servers,
-        network: connectedNetwork,
-      }),
-    ).toMatch(/needs a majority.*not part of Raft/);
   });
 });
 

@@ -9,6 +9,7 @@ import { sidePanelText } from '../shared/text.ts';
 import { SettingRow, settingEffectNotes } from '../shared/SettingRow.tsx';
 import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
 import styles from './network.module.css';
+import { RunFacts } from './RunFacts.tsx';
 
 const labels = {
   settings: 'Delay, loss and timing',
@@ -21,7 +22,7 @@ const labels = {
 } as const;
 const selectSeed = (state: State) => state.run?.seed ?? 0;
 
-/** Settings > Network: delay, loss and timing, link faults, partitions and the client settings. */
+/** Settings > Network: the seed, delay, loss and timing, link faults, partitions and the client settings. */
 export function NetworkSettings() {
   const settings = useStore((state) => state.network.settings);
   const size = useStore((state) => state.serverCount);
@@ -29,6 +30,7 @@ export function NetworkSettings() {
   const notes = settingEffectNotes(settings);
   return (
     <div className={styles.panel}>
+      <RunFacts />
       <PanelSection title={labels.settings}>
         {catalog.settings
           // Settings with a scope are client settings.

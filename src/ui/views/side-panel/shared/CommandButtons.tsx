@@ -99,7 +99,7 @@ interface ServerChoiceProps {
 }
 
 /** A row of buttons for choosing the server that a command applies to. */
-export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
+function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
   return (
     <div ref={scrollFormIntoView} className={styles.inlineForm} role="group" aria-label={label}>
       <span aria-hidden="true">{label}</span>

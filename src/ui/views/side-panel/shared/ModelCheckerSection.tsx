@@ -1,5 +1,12 @@
+import { useState } from 'react';
+import { Button, icons } from '../../../kit/controls/index.ts';
 import { actions, type ModelCheckPreset, type Explanation, type Selection, useStore } from '../../../store/index.ts';
-import { LinkButton, PanelSection } from './parts.tsx';
+import { LinkButton, PanelNote } from './parts.tsx';
+
+const labels = {
+  button: 'Can this happen?',
+  note: 'The model checker explores the possible orders of events, starting from the current state.',
+} as const;
 
 type Suggestion = readonly [label: string, question: NonNullable<ModelCheckPreset['question']>];
 
@@ -30,21 +37,28 @@ function suggestionsFor(selection: Selection, explanation: Explanation | null): 
   );
 }
 
-/** Links that open the model checker, with general questions and one about the selection or its explanation. */
+/** A button that reveals general questions for the model checker, and one about the selection or its explanation. */
 export function ModelCheckerSection({ explanation }: { readonly explanation: Explanation | null }) {
   const selection = useStore((state) => state.selection);
+  const [isOpen, setIsOpen] = useState(false);
   return (
-    <PanelSection
-      title="Can this happen?"
-      note="The model checker explores the possible orders of events, starting from the current state."
-    >
-      <ul>
-        {[...GENERAL_SUGGESTIONS, ...suggestionsFor(selection, explanation)].map(([label, question]) => (
-          <li key={label}>
-            <LinkButton onClick={() => actions.openModelChecker({ question })}>{label}</LinkButton>
-          </li>
-        ))}
-      </ul>
-    </PanelSection>
+    <div>
+      <Button aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        {labels.button}
+        <icons.ChevronDown />
+      </Button>
+      {isOpen && (
+        <>
+          <ul>
+            {[...suggestionsFor(selection, explanation), ...GENERAL_SUGGESTIONS].map(([label, question]) => (
+              <li key={label}>
+                <LinkButton onClick={() => actions.openModelChecker({ question })}>{label}</LinkButton>
+              </li>
+            ))}
+          </ul>
+          <PanelNote size="small">{labels.note}</PanelNote>
+        </>
+      )}
+    </div>
   );
 }

@@ -25,6 +25,11 @@ test('offers Undo and New run only after the welcome has closed', () => {
   expect(buttonTexts()).toEqual(['Write', 'Partition', 'Tools']);
 });
 
+test('offers Undo only after an action', () => {
+  expect(buttonsOf({ undoLabel: '', redoLabel: '' })).not.toContain('Undo');
+  expect(buttonsOf({ undoLabel: '', redoLabel: 'Redo crash S1' })).toContain('Undo');
+});
+
 test('shortens the text of Undo in a narrow view, but not its accessible name', () => {
   expect(buttonsOf({}, 'row', 510)).toContain('Undo');
   expect(screen.getByRole('button', { name: 'Undo crash S1' })).toBeVisible();
@@ -37,7 +42,7 @@ test('offers the tools in a lesson only during a task, and never New run', () =>
 
 test('shows the instructions of the active tool until the user is done', async () => {
   buttonsOf({ pointerTool: 'cut' });
-  expect(screen.getByRole('status')).toHaveTextContent('Drag across');
+  expect(screen.getByRole('status')).toHaveTextContent('Click a link');
   await userEvent.click(screen.getByRole('button', { name: 'Done' }));
   expect(screen.getByRole('status')).toBeEmptyDOMElement();
   expect(screen.getByRole('button', { name: 'Tools' })).toHaveFocus();
@@ -46,14 +51,25 @@ test('shows the instructions of the active tool until the user is done', async (
 test('puts everything in the Tools menu of a small view', () => {
   expect(buttonsOf({}, 'menu', 390)).toEqual(['Tools']);
   const idsOf = (holdsEverything: boolean) => toolMenuItems(sampleState, holdsEverything).map(({ id }) => id);
-  expect(idsOf(false)).toEqual(['read', 'cut', 'members', 'healAll', 'options', 'network']);
+  expect(idsOf(false)).toEqual([
+    'read',
+    'cut',
+    'healAll',
+    'addServer',
+    'members',
+    'membershipChange',
+    'options',
+    'network',
+  ]);
   expect(idsOf(true)).toEqual([
     'write',
     'read',
     'partition',
     'cut',
-    'members',
     'healAll',
+    'addServer',
+    'members',
+    'membershipChange',
     'options',
     'network',
     'undo',

@@ -121,23 +121,27 @@ const BUTTON_FONT_SIZE = 14;
 
 function RunButtons({ width }: Pick<StageToolbarProps, 'width'>) {
   // The complete label, such as "Undo crash S1", or '' if there is nothing to undo.
-  const undoLabel = useStore((state) => state.undoLabel);
+  const { undoLabel, redoLabel } = useStoreFields('undoLabel', 'redoLabel');
+  // The button appears with the first action. It stays after that action is undone, because it may have the focus.
+  const hasUndo = undoLabel !== '' || redoLabel !== '';
   const showsWholeLabel = undoLabel !== '' && textWidth(undoLabel, BUTTON_FONT_SIZE) <= width - WIDTH_WITHOUT_UNDO_TEXT;
   const undoName = undoLabel || stageText.nothingToUndo;
   return (
     <div className={styles.runButtons}>
-      <Button
-        variant="quiet"
-        unavailable={undoLabel === ''}
-        aria-label={undoName}
-        tooltip={showsWholeLabel ? '' : undoName}
-        onClick={actions.undo}
-      >
-        <icons.Undo />
-        <span>
-          <SubscriptText text={showsWholeLabel ? undoLabel : stageText.undo} />
-        </span>
-      </Button>
+      {hasUndo && (
+        <Button
+          variant="quiet"
+          unavailable={undoLabel === ''}
+          aria-label={undoName}
+          tooltip={showsWholeLabel ? '' : undoName}
+          onClick={actions.undo}
+        >
+          <icons.Undo />
+          <span>
+            <SubscriptText text={showsWholeLabel ? undoLabel : stageText.undo} />
+          </span>
+        </Button>
+      )}
       {useStore(selectOffersNewRun) && (
         <Button variant="quiet" onClick={() => actions.openDialog('newRun')}>
           <icons.Plus />

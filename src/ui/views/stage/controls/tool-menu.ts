@@ -1,7 +1,9 @@
 /** The items of the cluster view's Tools menu. */
 import { selectHasSidePanel } from '../../../components/clients/client-settings.ts';
 import type { MenuItem } from '../../../kit/controls/Menu.tsx';
+import { leaderOf } from '../../../../narration/index.ts';
 import { actions, type State } from '../../../store/index.ts';
+import { membershipCardText } from '../membership/text.ts';
 import { stageText } from '../text.ts';
 
 interface ToolMenuItem extends MenuItem {
@@ -19,7 +21,7 @@ export function toolMenuItems(state: State, holdsEverything: boolean): readonly 
   const { network, undoLabel, isWelcomeOpen } = state;
   const hasFaults =
     network.cuts.length > 0 || network.degradedLinks.length > 0 || network.clients.some(({ cutFrom }) => cutFrom);
-  const dialogItem = (id: 'write' | 'read' | 'newRun', shortcut?: string): ToolMenuItem => ({
+  const dialogItem = (id: 'write' | 'read' | 'membershipChange' | 'newRun', shortcut?: string): ToolMenuItem => ({
     id,
     label: `${stageText[id]}…`,
     shortcut,
@@ -37,6 +39,12 @@ export function toolMenuItems(state: State, holdsEverything: boolean): readonly 
     shortcut: 'H',
     disabledReason: hasFaults ? '' : stageText.nothingToHeal,
     onSelect: () => void actions.command('healAll', {}).then(showRejection),
+  };
+  const addServer: ToolMenuItem = {
+    id: 'addServer',
+    label: membershipCardText.add,
+    disabledReason: leaderOf(state) === undefined ? stageText.needsLeader : '',
+    onSelect: () => void actions.command('addServer', {}).then(showRejection),
   };
   const undo: ToolMenuItem = {
     id: 'undo',
@@ -58,9 +66,12 @@ export function toolMenuItems(state: State, holdsEverything: boolean): readonly 
     dialogItem('read', 'R'),
     holdsEverything && toolItem('partition', 'L'),
     toolItem('cut', 'K'),
-    toolItem('members', 'Shift + I'),
     heal,
-    ...(selectHasSidePanel(state) ? [settingsItem('options'), settingsItem('network')] : []),
+    addServer,
+    toolItem('members', 'Shift + I'),
+    ...(selectHasSidePanel(state)
+      ? [dialogItem('membershipChange'), settingsItem('options'), settingsItem('network')]
+      : []),
     offersRunItems && undo,
     offersRunItems && selectOffersNewRun(state) && dialogItem('newRun'),
   ].filter((item) => item !== false);

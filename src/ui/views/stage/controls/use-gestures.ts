@@ -79,6 +79,7 @@ export function useGestures(input: GestureInput) {
   const choose = (target: StageTarget | null) => {
     actions.dismissHint();
     if (pointerTool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
+    else if (pointerTool === 'cut' && target?.kind === 'link') void cutAll([target]).then(input.showError);
     else actions.select(target ?? { kind: 'none' });
   };
   // Each invisible keyboard button stores its target in `data-thing`.
@@ -182,7 +183,8 @@ export function useGestures(input: GestureInput) {
     onClick(event: MouseEvent<HTMLElement>) {
       if (ignoreClick.current || isControl(event)) return void (ignoreClick.current = false);
       const at = pointerPositionIn(event);
-      const targets = targetsUnder(at, event);
+      // The Cut tool looks through messages to the link that carries them.
+      const targets = targetsUnder(at, event).filter(({ kind }) => pointerTool !== 'cut' || kind !== 'message');
       // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
       const buttonsOwnTarget = buttonTarget(event);
       if (event.detail === 0 && buttonsOwnTarget) return choose(buttonsOwnTarget);
@@ -198,8 +200,8 @@ export function useGestures(input: GestureInput) {
       choose(nextTarget ?? null);
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
-      // With the Membership tool, two quick clicks toggle a server and must not crash it.
-      if (isControl(event) || pointerTool === 'members') return;
+      // With these tools, the first click has already toggled a server or cut a link.
+      if (isControl(event) || pointerTool === 'members' || pointerTool === 'cut') return;
       const { target } = lastClick.current;
       const hit = target ?? targetsUnder(pointerPositionIn(event), event)[0];
       if (hit) input.onDefaultAction(hit, pointerPositionIn(event));
@@ -222,7 +224,7 @@ export function useGestures(input: GestureInput) {
 }
 
 /** Cuts each link with its own command. Resolves to the last error message, or to '' on success. */
-async function cutAll(links: StageLayout['links']): Promise<string> {
+async function cutAll(links: readonly { readonly from: number; readonly to: number }[]): Promise<string> {
   let error = '';
   for (const { from, to } of links) error = (await actions.command('cut', { a: from, b: to })) || error;
   return error;

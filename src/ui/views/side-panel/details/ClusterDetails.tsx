@@ -1,0 +1,34 @@
+import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
+import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
+import { OptionsChip } from '../../../components/rules/OptionsChip.tsx';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { isJoint } from '../../../../narration/index.ts';
+import { useStore } from '../../../store/index.ts';
+import { MembershipProgress } from '../membership/MembershipProgress.tsx';
+import { QuorumSection } from '../membership/QuorumSection.tsx';
+import { PanelNote } from '../shared/parts.tsx';
+import styles from './DetailsTab.module.css';
+
+const HINT = 'Select a server, message or log entry to see its state.';
+
+/** With nothing selected, Details shows any rules and options that differ from the paper, and any membership change. */
+export function ClusterDetails() {
+  const decision = nextDecision(
+    useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules'),
+  );
+  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen || !selectShowsVerdicts(state));
+  return (
+    <>
+      <PanelNote size="small">{HINT}</PanelNote>
+      <div className={styles.chips}>
+        <DisabledRuleChip />
+        <OptionsChip />
+      </div>
+      {!isQuestionOpen && decision && isJoint(decision.configuration) && (
+        <QuorumSection decision={decision} isSubsection />
+      )}
+      <MembershipProgress />
+    </>
+  );
+}
