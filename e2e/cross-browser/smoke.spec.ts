@@ -49,6 +49,7 @@ for (const { name, launch, requiredPrograms } of [
         .toBe(STATE_HASH.exec(cliOutput)?.[1]);
 
       await browser.evaluate(CAPTURE_DOWNLOAD);
+      await browser.click('//button[normalize-space()="Export and embed"]');
       await browser.click('//button[normalize-space()="SVG"]');
       // The label wraps after its comma, so the second word starts a line.
       expect(await browser.evaluate('window.downloadText')).toMatch(/>commitIndex 2,<.*?>lastApplied 2</);

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright/test';
 import { ClusterPage } from '../../support/cluster.ts';
+import { showExports } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
 
 // Opens the Share dialog without the Clipboard API, which browsers withhold from plain HTTP pages such as a classroom
@@ -25,6 +26,7 @@ test('links can be copied without the Clipboard API', async ({ page, context }) 
   await dialog.getByRole('button', { name: 'Copy link' }).click();
   await expect(dialog.getByRole('button', { name: 'Copied' })).toBeFocused();
   expect(await clipboard()).toBe(await dialog.getByRole('textbox', { name: 'Link', exact: true }).inputValue());
+  await showExports(page);
   await dialog.getByRole('button', { name: /Markdown/ }).click();
   await expect.poll(clipboard).toMatch(/^\[/);
 });

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright/test';
+import { showExports } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Presses the button, and returns the downloaded file with one character for each byte. */
@@ -11,6 +12,7 @@ async function download(page: Page, button: string): Promise<string> {
 test('a lesson can be saved as a PDF, and a time range as a GIF and as Mermaid code', async ({ page }) => {
   await page.goto('./#lesson/an-ordered-log');
   await page.getByRole('button', { name: 'Share' }).click();
+  await showExports(page);
 
   await test.step('the PDF has a page for each slide, and text instead of images', async () => {
     const pdf = await download(page, 'Slides (PDF)');
@@ -32,6 +34,7 @@ test('a lesson can be saved as a PDF, and a time range as a GIF and as Mermaid c
 
   await test.step('the Mermaid code follows the range', async () => {
     await page.getByRole('button', { name: 'Share' }).click();
+    await showExports(page);
     await page.getByRole('button', { name: 'Sequence diagram (Mermaid)' }).click();
     const code = page.getByRole('textbox', { name: 'Mermaid code' });
     await expect(code).toHaveValue(/S1->>S2: RequestVote/);

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { ClusterPage } from '../../support/cluster.ts';
+import { showExports } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
 
 test('an exported SVG does not depend on installed fonts or on browser-only features', async ({ page, context }) => {
@@ -7,6 +8,7 @@ test('an exported SVG does not depend on installed fonts or on browser-only feat
   await cluster.open();
   await cluster.skipUntilHeadline(/^S\d is the leader of term 1/);
   await page.keyboard.press('s');
+  await showExports(page);
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('dialog').getByRole('button', { name: 'SVG', exact: true }).click(),

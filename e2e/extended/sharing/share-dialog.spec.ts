@@ -4,6 +4,7 @@ import type { Download, Locator, Page } from 'playwright/test';
 import { PNG } from 'pngjs';
 import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
+import { showExports } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Opens the Share dialog for a run that has a leader and one crashed server. */
@@ -70,6 +71,9 @@ test('the link can be copied, encodes the chosen starting point, and shows the s
   const share = await openShare(page);
   const link = await share.link.inputValue();
 
+  // A browser with a share sheet adds an eighth control.
+  expect(await share.dialog.locator('button, input, select, textarea, a').count()).toBeLessThanOrEqual(7);
+
   await test.step('the copy button keeps the focus while the link is created', async () => {
     await expect(share.button('Copy link')).toBeFocused();
     await share.button('Copy link').click();
@@ -79,14 +83,13 @@ test('the link can be copied, encodes the chosen starting point, and shows the s
   });
 
   await test.step('choosing another starting point changes the link', async () => {
-    const { dialog } = share;
-    await dialog.getByRole('radio', { name: 'The start' }).check();
+    const opensAt = share.dialog.getByRole('combobox', { name: 'Opens at' });
+    await opensAt.selectOption({ label: 'The start' });
     await expect(share.link).not.toHaveValue(link);
     await expect(share.link).toHaveValue(/#/);
-    await expect(dialog.getByRole('radio', { name: 'The start' })).toBeFocused();
-    await dialog.getByRole('radio', { name: 'A new cluster' }).check();
+    await opensAt.selectOption({ label: 'A new cluster' });
     await expect(share.link).toHaveValue(/#cluster/);
-    await dialog.getByRole('radio', { name: /^Current time/ }).check();
+    await opensAt.selectOption('moment');
     await expect(share.link).toHaveValue(link);
   });
 
@@ -173,6 +176,7 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
 test('the base URL is validated, used everywhere and remembered', async ({ page }) => {
   const share = await openShare(page);
   await expect(share.dialog.getByText(/^Other devices cannot open links to 127\.0\.0\.1\./)).toBeVisible();
+  await showExports(page);
 
   for (const [invalidUrl, expectedError] of [
     ['nonsense', 'must start with http'],
@@ -191,16 +195,17 @@ test('the base URL is validated, used everywhere and remembered', async ({ page 
   await expect(share.baseUrl).toHaveValue(/127\.0\.0\.1/);
 
   await share.setBaseUrl('https://example.org/raft/');
-  await expect(share.link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
-  await expect(share.dialog.getByText(/cannot open/)).toBeHidden();
   await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
     /src="https:\/\/example\.org\/raft\/\?embed#[^]*title="Raft: 5 servers"/,
   );
+  await share.dialog.getByRole('tab', { name: /^Link/ }).click();
+  await expect(share.link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
+  await expect(share.dialog.getByText(/cannot open/)).toBeHidden();
   expect(await scanQrCode(qrCodeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
 
   await page.reload();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect((await new ShareDialog(page).open()).baseUrl).toHaveValue('https://example.org/raft/');
+  await expect((await new ShareDialog(page).open()).link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
 });
 
 test('the SVG export is self-contained, the PNG has twice its size, and exporting one view gives a smaller image', async ({
@@ -208,8 +213,9 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
   context,
 }) => {
   const share = await openShare(page);
+  await showExports(page);
   await share.setBaseUrl('https://example.org/');
-  await expect(share.link).toHaveValue(/example/);
+  await expect(share.baseUrl).toHaveValue(/example/);
   const svg = await share.save('SVG');
   expect(svg.name).toMatch(/^raftarium-.*-\d+\.\d{3}s\.svg$/);
   const text = svg.bytes.toString();
@@ -263,6 +269,7 @@ test('only the handout is printed, from the dialog or from the browser’s menu'
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
   await expect(handout).toHaveCount(0);
 
+  await showExports(page);
   await share.button('Print a handout').click();
   await expect(handout).toBeAttached();
   await expect(handout).toBeHidden();

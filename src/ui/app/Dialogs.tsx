@@ -49,6 +49,7 @@ const dialogs = {
   intervalCheck: IntervalCheckDialog,
   historyFile: HistoryDialog,
   share: ShareDialog,
+  export: ShareDialog,
   qrCode: PollOrRunQrCodeDialog,
   gifExport: GifDialog,
   mermaidExport: MermaidDialog,

@@ -71,7 +71,7 @@ test('a plan is presented from its own first lesson, and the QR code links to th
   expect(dialog()).toHaveTextContent(`Other devices cannot open links to ${window.location.hostname}`);
   await user.click(qrDialog.getByRole('button', { name: 'Set the base URL' }));
   expect(qrDialog.getByRole('textbox', { name: 'Base URL' })).toBeVisible();
-  await user.click(qrDialog.getByRole('radio', { name: /^Current time/ }));
+  await user.selectOptions(qrDialog.getByRole('combobox', { name: 'Opens at' }), 'moment');
   expect(dialog()).not.toHaveTextContent('#lesson/');
 });
 

@@ -100,6 +100,12 @@ const showSeed: SearchableAction = {
 const otherActions: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
   {
+    id: 'export',
+    title: 'Export or embed this run',
+    help: 'Save a PNG or SVG image, a GIF, PDF slides, a handout or a file, or copy the embed code.',
+    run: openDialog('export'),
+  },
+  {
     id: 'keyEvents',
     title: dialogText.keyEvents.title,
     help: appText.searchResults.keyEvents,

@@ -87,6 +87,8 @@ export interface ViewState {
     | 'bookmarks'
     | 'branches'
     | 'share'
+    // The share dialog, opened at its second tab.
+    | 'export'
     | 'qrCode'
     | 'gifExport'
     | 'mermaidExport'

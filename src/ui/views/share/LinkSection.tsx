@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import { Button, ToggleGroup } from '../../kit/controls/index.ts';
+import { Button } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, type LinkStart, type ShareLink, useStore } from '../../store/index.ts';
 import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
@@ -10,15 +10,13 @@ import { linkTargetsIn } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** The choice of where the link opens, and the link itself with a button to copy it. */
+/** The link, with a button to copy it. */
 export function LinkSection(props: {
   readonly opensAt: LinkStart;
-  /** Omit this if there is no choice. */
-  readonly onOpensAt?: (opensAt: LinkStart) => void;
   readonly linkState: ShareLinkState;
   readonly title: string;
 }) {
-  const { opensAt, onOpensAt, linkState, title } = props;
+  const { opensAt, linkState, title } = props;
   const { link, isLoading } = linkState;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
@@ -27,42 +25,34 @@ export function LinkSection(props: {
   // Show "Copied" only as long as the link hasn't changed.
   const copied = copiedText === text ? outcome : 'idle';
   return (
-    <>
-      {onOpensAt && (
-        <div className={styles.part}>
-          <h3>{shareText.opensAt}</h3>
-          <LinkTargetPicker opensAt={opensAt} onOpensAt={onOpensAt} />
-        </div>
-      )}
-      <div className={styles.part}>
-        <label htmlFor={id}>{shareText.link}</label>
-        <div className={styles.line}>
-          <input
-            ref={field}
-            id={id}
-            className={styles.field}
-            readOnly
-            value={text}
-            aria-busy={isLoading}
-            aria-describedby={`${id}-note`}
-            onFocus={(event) => event.currentTarget.select()}
-          />
-          <Button variant="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
-            {copied === 'copied' ? shareText.copied : shareText.copyLink}
+    <div className={styles.part}>
+      <label htmlFor={id}>{shareText.link}</label>
+      <div className={styles.line}>
+        <input
+          ref={field}
+          id={id}
+          className={styles.field}
+          readOnly
+          value={text}
+          aria-busy={isLoading}
+          aria-describedby={`${id}-note`}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+        <Button variant="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
+          {copied === 'copied' ? shareText.copied : shareText.copyLink}
+        </Button>
+        {canShare() && (
+          <Button unavailable={text === ''} onClick={() => void share(text, title)}>
+            {shareText.send}
           </Button>
-          {canShare() && (
-            <Button unavailable={text === ''} onClick={() => void share(text, title)}>
-              {shareText.send}
-            </Button>
-          )}
-        </div>
-        <p id={`${id}-note`} className={styles.note} data-problem={link?.isTooLong || undefined}>
-          {link ? shareText.describeLink(link, opensAt) : isLoading ? shareText.creating : shareText.noLink}
-        </p>
-        {link?.isTooLong && opensAt !== 'page' && <DownloadFallback />}
-        <CopyFeedback copyStatus={copied} />
+        )}
       </div>
-    </>
+      <p id={`${id}-note`} className={styles.note} data-problem={link?.isTooLong || undefined}>
+        {link ? shareText.describeLink(link, opensAt) : isLoading ? shareText.creating : shareText.noLink}
+      </p>
+      {link?.isTooLong && opensAt !== 'page' && <DownloadFallback />}
+      <CopyFeedback copyStatus={copied} />
+    </div>
   );
 }
 
@@ -74,13 +64,16 @@ export function LinkTargetPicker(props: {
   const clock = formatClock(useStore((state) => state.clock));
   const targets = useStore(linkTargetsIn);
   return (
-    <ToggleGroup
-      label={shareText.opensAt}
-      className={styles.targets}
-      choices={targets.map((value) => ({ value, label: shareText.targets[value](clock) }))}
-      value={props.opensAt}
-      onChange={props.onOpensAt}
-    />
+    <label className={styles.target}>
+      {shareText.opensAt}
+      <select value={props.opensAt} onChange={({ currentTarget }) => props.onOpensAt(currentTarget.value as LinkStart)}>
+        {targets.map((target) => (
+          <option key={target} value={target}>
+            {shareText.targets[target](clock)}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 
@@ -113,10 +106,8 @@ export function BaseUrlSection({
     onChanged();
   };
   const page = link ? link.url.slice(0, link.url.indexOf('#')) : actions.getShareBaseUrl();
-  const isFileUrl = link?.url.startsWith('file:');
   // A local link points to this machine or to a file, so other people can't open it.
-  const warning =
-    link?.isLocal && !isEditing ? (isFileUrl ? shareText.fileUrlWarning : shareText.localLinkWarning(link.url)) : '';
+  const warning = link?.isLocal && !isEditing ? shareText.localLinkWarning(link.url) : '';
   return (
     <form
       className={styles.part}

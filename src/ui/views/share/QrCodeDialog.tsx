@@ -19,11 +19,11 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
   // A layout effect makes the shortcut work as soon as the button that advertises it is painted.
   useLayoutEffect(() => {
     if (unavailable) return;
-    // While the dialog is open, the A key shows the large code, except in a text field.
+    // While the dialog is open, the A key shows the large code, except in a field.
     const onKeyDown = (event: KeyboardEvent) => {
       const { target, key, ctrlKey, metaKey, altKey } = event;
       if (key.toLowerCase() !== 'a' || ctrlKey || metaKey || altKey) return;
-      if (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) return;
+      if (target instanceof Element && target.matches('input, textarea, select')) return;
       event.preventDefault();
       showLarge(opensAt);
     };
@@ -94,7 +94,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
           {link?.isLocal && !editsBaseUrl && (
             <div className={styles.warning} role="alert">
               <b>{shareText.localQrCodeTitle}</b>
-              <p>{isFileUrl ? shareText.fileUrlWarning : shareText.localLinkWarning(text)}</p>
+              <p>{shareText.localLinkWarning(text)}</p>
               <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
             </div>
           )}

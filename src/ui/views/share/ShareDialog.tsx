@@ -1,44 +1,70 @@
 import { useEffect, useState } from 'react';
-import { cx, Dialog } from '../../kit/controls/index.ts';
+import { Dialog, tabPanelProps, Tabs } from '../../kit/controls/index.ts';
 import { actions, type LinkStart, useStore } from '../../store/index.ts';
 import { runTitle, clusterTitle } from '../../components/sharing/run-title.ts';
 import { QrCodeSection } from './QrCodeDialog.tsx';
 import { EmbedSection } from './EmbedSection.tsx';
 import { ExportSection } from './ExportSection.tsx';
-import { BaseUrlSection, LinkSection } from './LinkSection.tsx';
+import { BaseUrlSection, LinkSection, LinkTargetPicker } from './LinkSection.tsx';
 import { useShareLink, usePausedMoment } from '../../hooks/use-share-link.ts';
 import { linkTargetsIn, linkTitle } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** Shares the run as a link, a QR code, an embed or a file. */
+type ShareTab = keyof typeof shareText.tabs;
+const TABS = (['link', 'export'] as const).map((id) => ({ id, label: shareText.tabs[id] }));
+
+/** Shares the run as a link or a QR code. The second tab has the files, the embed code and the base URL. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const [tab, setTab] = useState<ShareTab>(() => (useStore.getState().dialog === 'export' ? 'export' : 'link'));
   const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
   const linkState = useShareLink(opensAt);
   const stateHash = useStateHash();
   const title = useStore((state) => linkTitle(state, opensAt) || runTitle(state));
   const size = useStore((state) => state.serverCount);
-  const text = linkState.link?.url ?? '';
+  const { link } = linkState;
+  const text = link?.url ?? '';
   // A link without commands opens a new cluster instead of this run.
   const name = opensAt === 'withoutCommands' ? clusterTitle(size) : title;
   // QR codes and embeds are useless for a file: URL, because other devices can't open it.
   const isShareable = !actions.getShareBaseUrl().startsWith('file:');
   return (
     <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
-      <div className={styles.columns} data-one-column={!isShareable || undefined}>
-        <div>
-          <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linkState={linkState} title={name} />
-          <BaseUrlSection link={linkState.link} onChanged={linkState.rebuild} />
-          <ExportSection />
-        </div>
-        <div>
-          {isShareable && <QrCodeSection link={text} opensAt={opensAt} />}
-          {isShareable && <EmbedSection link={text} title={name} />}
-        </div>
+      <Tabs
+        label={shareText.title}
+        idPrefix="share"
+        tabs={TABS}
+        value={tab}
+        onChange={setTab}
+        className={styles.tabs}
+      />
+      <div {...tabPanelProps('share', tab)} className={styles.columns} data-one-column={!isShareable || undefined}>
+        {tab === 'link' ? (
+          <>
+            <div>
+              <LinkSection opensAt={opensAt} linkState={linkState} title={name} />
+              <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />
+              {link?.isLocal && (
+                <p className={styles.note} data-problem>
+                  {shareText.localLinkWarning(text)} {shareText.whereIsBaseUrl}
+                </p>
+              )}
+              {stateHash !== '' && opensAt === 'moment' && (
+                <p className={styles.note}>{shareText.stateHash(stateHash)}</p>
+              )}
+            </div>
+            <div>{isShareable && <QrCodeSection link={text} opensAt={opensAt} />}</div>
+          </>
+        ) : (
+          <>
+            <div>
+              <ExportSection />
+              <BaseUrlSection link={link} onChanged={linkState.rebuild} />
+            </div>
+            <div>{isShareable && <EmbedSection link={text} title={name} />}</div>
+          </>
+        )}
       </div>
-      {stateHash !== '' && opensAt === 'moment' && (
-        <p className={cx(styles.note, styles.digest)}>{shareText.stateHash(stateHash)}</p>
-      )}
     </Dialog>
   );
 }

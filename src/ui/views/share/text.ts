@@ -14,6 +14,7 @@ export const shareText = {
   title: 'Share this run',
   pageTitle: 'Share this page',
   close: 'Close',
+  tabs: { link: 'Link and QR code', export: 'Export and embed' },
 
   opensAt: 'Opens at',
   targets: {
@@ -75,9 +76,10 @@ export const shareText = {
     `The base URL ${isSaved ? 'is saved on this device and ' : ''}is used in the link, the QR code and the embed code.`,
   baseUrlHelp: 'Enter the URL where other people can reach this page, or leave the field empty to use the current URL.',
   localLinkWarning: (link: string) =>
-    `Other devices cannot open links to ${hostOf(link)}. Start the server with the --host option, or set a base URL that other devices can reach.`,
-  fileUrlWarning:
-    'This page was opened from a local file, so the link will not work for anyone else. Send the scenario file instead, or set a base URL.',
+    link.startsWith('file:')
+      ? 'This page was opened from a local file, so the link will not work for anyone else. Send the scenario file instead, or set a base URL.'
+      : `Other devices cannot open links to ${hostOf(link)}. Start the server with the --host option, or set a base URL that other devices can reach.`,
+  whereIsBaseUrl: 'The base URL is under “Export and embed”.',
 
   embed: 'Embed',
   embedName: 'Embed code',
