@@ -46,6 +46,9 @@ test('by mouse: a wrong prediction leads to a replay and an explanation; each ph
   page,
 }) => {
   const lesson = new Lesson(page);
+  // Only a teacher can poll the class.
+  await page.goto('./#teach');
+  await expect(page.getByRole('heading', { level: 1, name: 'Teach' })).toBeVisible();
   await lesson.open('logs');
   await expect(lesson.panel.getByRole('heading', { name: 'The replicated log' })).toBeVisible();
   await expect(lesson.panel.getByText(/^Core course, lesson 3 of \d+ · Step 1 of 5/)).toBeVisible();

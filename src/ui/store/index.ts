@@ -40,6 +40,7 @@ export {
   SPEEDS,
 } from './playback/state.ts';
 export type * from './view/state.ts';
+export { selectShowsTeacherTools } from './view/teacher-tools.ts';
 export {
   type Catalog,
   catalog,

@@ -327,5 +327,6 @@ export const sampleState: State = {
   page: 'run',
   scenario: null,
   completedScenarios: [],
+  hasVisitedTeach: false,
   embedded: false,
 };

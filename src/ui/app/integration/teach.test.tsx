@@ -66,7 +66,7 @@ test('a plan is presented from its own first lesson, and the QR code links to th
 
   await user.click(button(/QR/));
   const qrDialog = within(dialog());
-  expect(qrDialog.getByRole('radio', { name: 'This lesson step' })).toBeChecked();
+  expect(qrDialog.getByRole('combobox', { name: 'Opens at' })).toHaveDisplayValue('This lesson step');
   expect(dialog()).toHaveTextContent('#lesson/several-copies/');
   expect(dialog()).toHaveTextContent(`Other devices cannot open links to ${window.location.hostname}`);
   await user.click(qrDialog.getByRole('button', { name: 'Set the base URL' }));
@@ -107,4 +107,15 @@ test('closing an edited question asks before discarding the changes', async () =
   expect(questionField()).toHaveValue('Who wins?');
   await user.click(button('Close', dialog()));
   expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('the quiz offers the export for Moodle only after a visit to Teach', async () => {
+  const exportButton = () => screen.queryByRole('button', { name: /Moodle/ });
+  await renderApp('#quiz');
+  await waitUntil(() => screen.queryAllByRole('radio').length > 0);
+  expect(exportButton()).toBeNull();
+  await user.click(screen.getByRole('link', { name: 'Teach' }));
+  await user.click(screen.getByRole('link', { name: 'Practice' }));
+  await user.click(await screen.findByRole('link', { name: /quiz/i }));
+  await waitUntil(() => exportButton() !== null);
 });

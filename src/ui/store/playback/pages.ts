@@ -31,6 +31,10 @@ export function createPages({ store, player }: Dependencies): PageActions {
     if (presenting && !previousState.presenting && page !== 'run') store.setState({ page: 'run' });
   });
 
+  store.subscribe(({ page, hasVisitedTeach }) => {
+    if (!hasVisitedTeach && (page === 'teach' || page === 'assignments')) store.setState({ hasVisitedTeach: true });
+  });
+
   function setPage(page: ViewState['page'], pageSection = ''): void {
     const { playing, historyVersion, jumpCount, page: previousPage } = store.getState();
     if (page === 'run') {

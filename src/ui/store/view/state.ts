@@ -27,6 +27,8 @@ export interface ViewState {
   readonly quizPreset: { readonly item: string; readonly variantIndex: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
+  /** Whether Teach or its page for a new assignment has been open since the app loaded. */
+  readonly hasVisitedTeach: boolean;
   /** Whether the app is embedded in another page. */
   readonly embedded: boolean;
   /** The number of servers in the log editor: the size that was last chosen there or for a new run. */
@@ -137,6 +139,7 @@ export const initialViewState: ViewState = {
   modelCheckPreset: {},
   quizPreset: null,
   presenting: false,
+  hasVisitedTeach: false,
   embedded: false,
   logEditorSize: 5,
   selection: { kind: 'none' },

@@ -5,7 +5,7 @@ import { Button } from '../../kit/controls/index.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { optionText } from '../../../formats/multiple-choice.ts';
 import type { AnswerPrompt } from '../../../content/lessons/types.ts';
-import { actions, useStore } from '../../store/index.ts';
+import { actions, selectShowsTeacherTools, useStore } from '../../store/index.ts';
 import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
 import { questionText } from '../../components/question/text.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
@@ -49,14 +49,17 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   const [isOpen, setOpen] = useState(false);
   const hands = useStore((state) => state.lesson?.handCounts ?? NO_VOTES);
   const options = usePollOptions(prompt).map(({ name }) => name);
+  const showsTeacherTools = useStore(selectShowsTeacherTools);
   const total = sum(hands);
   if (!isOpen && total === 0)
     return (
-      <p>
-        <Button variant="quiet" onClick={() => setOpen(true)}>
-          {lessonPlayerText.poll.ask}
-        </Button>
-      </p>
+      showsTeacherTools && (
+        <p>
+          <Button variant="quiet" onClick={() => setOpen(true)}>
+            {lessonPlayerText.poll.ask}
+          </Button>
+        </p>
+      )
     );
   const reveal = () => {
     requestPanelFocus();

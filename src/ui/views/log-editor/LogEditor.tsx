@@ -4,7 +4,7 @@ import { Page } from '../../components/page/Page.tsx';
 import { Button, cx, NumberField, ToggleGroup } from '../../kit/controls/index.ts';
 import { MAX_FIRST_INDEX, omittedEntriesText } from '../../../narration/log-text.ts';
 import type { PuzzleLevel } from '../../../sim/log-puzzles/levels.ts';
-import { actions } from '../../store/index.ts';
+import { actions, selectShowsTeacherTools, useStore } from '../../store/index.ts';
 import { LogAnalysis } from './LogAnalysis.tsx';
 import {
   type LogsDraft,
@@ -45,6 +45,7 @@ const SIZE_CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 
  * analysis, and starts a run from them.
  */
 export function LogEditor({ initialState }: { readonly initialState: EditorState }) {
+  const showsTeacherTools = useStore(selectShowsTeacherTools);
   const [form, setForm] = useState(initialState.form);
   const [hidesAnswers, setHidesAnswers] = useState(initialState.hidesAnswers);
   /** The answers that the student submitted for the current logs, if any. */
@@ -226,13 +227,15 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
               ? logEditorText.fixProblemsFirst(problems.map(({ server }) => server))
               : logEditorText.startNote(logs.some(({ currentTerm }) => currentTerm > 0))}
           </p>
-          <Button
-            className={styles.assign}
-            unavailable={problems.length > 0 || typedCount === 0}
-            onClick={() => actions.setPage('assignments', 'puzzle')}
-          >
-            {logEditorText.createAssignment}
-          </Button>
+          {showsTeacherTools && (
+            <Button
+              className={styles.assign}
+              unavailable={problems.length > 0 || typedCount === 0}
+              onClick={() => actions.setPage('assignments', 'puzzle')}
+            >
+              {logEditorText.createAssignment}
+            </Button>
+          )}
         </footer>
       </div>
       <AnalysisAnnouncement text={isSolving ? logEditorText.puzzle.summary(draft) : analysisSummary(analysis)} />

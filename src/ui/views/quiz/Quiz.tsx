@@ -8,7 +8,14 @@ import { pageText } from '../../components/page/text.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import type { QuizSection } from '../../components/question/quiz-topics.ts';
 import { buttonClassName, icons } from '../../kit/controls/index.ts';
-import { actions, type DueQuizItem, type State, type Syllabus, useStore } from '../../store/index.ts';
+import {
+  actions,
+  type DueQuizItem,
+  selectShowsTeacherTools,
+  type State,
+  type Syllabus,
+  useStore,
+} from '../../store/index.ts';
 import {
   clearSavedQuizView,
   getSavedQuizView,
@@ -81,6 +88,7 @@ function initialView({ syllabus, due }: Content): QuizViewState {
 
 /** Lays out the topics on the left, the current question in the middle, and the section's questions on the right. */
 function Questions(content: Content) {
+  const showsTeacherTools = useStore(selectShowsTeacherTools);
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
   const [view, setView] = useState(() => initialView(content));
@@ -172,9 +180,11 @@ function Questions(content: Content) {
           />
         )}
         <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
-        <p className={styles.export}>
-          <GiftExportButton>{quizText.exportQuestions}</GiftExportButton>
-        </p>
+        {showsTeacherTools && (
+          <p className={styles.export}>
+            <GiftExportButton>{quizText.exportQuestions}</GiftExportButton>
+          </p>
+        )}
       </div>
     </>
   );

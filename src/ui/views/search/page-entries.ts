@@ -62,7 +62,8 @@ const PAGES: readonly SearchablePage[] = [
   {
     page: 'teach',
     title: 'Teach',
-    description: 'Find lesson plans, instructor notes and handouts for teachers, and present them to a class.',
+    description:
+      'Find lesson plans, instructor notes and handouts for teachers, present them to a class, and start a live poll.',
   },
   {
     page: 'assignments',

@@ -74,6 +74,11 @@ describe('the menu', () => {
     expect(menuItemIds(390, { isManualClock: true, eventCount: Infinity })).toContain('randomEvent');
   });
 
+  test('offers an assignment only to a teacher', () => {
+    expect(menuItemIds(1000)).not.toContain('assignment');
+    expect(menuItemIds(1000, { hasVisitedTeach: true })).toContain('assignment');
+  });
+
   test('marks the current speed', () => {
     loadSampleState({ speedMode: { kind: 'fixed', speed: 2 } });
     const labels = speedMenuItems(useStore.getState()).map(({ label }) => label);

@@ -1,6 +1,6 @@
 /** The items of the playback controls' menu: actions that are too rare for a button, or whose button doesn't fit. */
 import type { MenuItem } from '../../kit/controls/Menu.tsx';
-import { actions, type State } from '../../store/index.ts';
+import { actions, selectShowsTeacherTools, type State } from '../../store/index.ts';
 import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { transportText } from './text.ts';
@@ -46,6 +46,7 @@ export function transportMenuItems(state: State, context: MenuContext): readonly
     ...navigationItems(),
     ...(showsSpaceTime ? [undoItem(state)] : []),
     ...editingItems(state),
+    ...(selectShowsTeacherTools(state) ? [menuItem('assignment', '', () => actions.setPage('assignments'))] : []),
   ];
 }
 
@@ -84,7 +85,6 @@ const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State):
     disabledReason: redoLabel === '' ? transportText.nothingToRedo : '',
   },
   menuItem('notes', 'Q', () => actions.openPanel('notes')),
-  menuItem('assignment', '', () => actions.setPage('assignments')),
   menuItem('bookmark', 'B', () => actions.addBookmark()),
   {
     ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),
