@@ -50,9 +50,6 @@ test('a first visit has at most 22 controls, and on a phone the tour is finished
     await welcome.getByRole('button', { name: /^2-minute tour/ }).tap();
     await tapPointedControl(/^Play$/);
     await finishTask();
-    await tapPointedControl(/AppendEntries/);
-    await expect(lesson.getByRole('heading', { name: /AppendEntries/ }).first()).toBeInViewport();
-    await tapButton('Continue');
     await tapPointedControl(/^S1, leader/);
     await tapPointedControl(/^Crash/);
     await finishTask();
@@ -64,12 +61,9 @@ test('a first visit has at most 22 controls, and on a phone the tour is finished
     await tapPointedControl(/^Tools$/);
     await page.getByRole('menuitem', { name: /^Write/ }).tap();
     await page.getByRole('dialog').getByRole('button', { name: /^Send/ }).tap();
-    await finishTask();
-    await expect(page.getByRole('grid').getByText('x=1').first()).toBeInViewport();
-    for (const name of ['Continue', 'Continue', 'Continue', 'Finish']) {
-      await expect(ring).toBeVisible();
-      await tapButton(name);
-    }
+    await expect(lesson.getByText('Done:')).toBeVisible();
+    await expect(page.getByText('done: x=1')).toBeInViewport();
+    await tapButton('Finish');
     await expect(lesson.getByRole('heading', { name: 'Lesson complete' })).toBeVisible();
   });
 });

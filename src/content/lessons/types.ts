@@ -134,17 +134,7 @@ export type SlideComparison = { readonly caption: string } &
       }
   );
 
-/** `overview` is the strip in the playback controls that shows the whole run, and `learn` is the link to that page. */
-export type TourTarget =
-  | 'play'
-  | 'message'
-  | 'leader'
-  | 'crashedServer'
-  | 'write'
-  | 'logs'
-  | 'overview'
-  | 'share'
-  | 'learn';
+export type TourTarget = 'play' | 'leader' | 'crashedServer' | 'write';
 
 export interface LessonQuestion {
   readonly text: string;

@@ -74,11 +74,6 @@ test('the tour can be finished with the controls that it names', async () => {
   await user.click(button('Play'));
   await finishTask();
 
-  await expectStep('Select a message');
-  await pressUntil('m', () => lesson().textContent.includes('prevLogIndex'));
-  expect(within(lesson()).getByRole('region', { name: 'Details' })).toHaveTextContent('AppendEntries');
-  await user.click(button('Continue', lesson()));
-
   await press('1');
   await user.click(button(/^Crash/, lesson()));
   await finishTask();
@@ -90,8 +85,7 @@ test('the tour can be finished with the controls that it names', async () => {
 
   await user.click(button(stageText.writeName));
   await user.click(button(/^Send/, dialog()));
-  await finishTask();
-  await expectStep('Each row is one server’s log');
-  for (const name of ['Continue', 'Continue', 'Continue', 'Finish']) await user.click(button(name, lesson()));
+  await expectStep('Done:');
+  await user.click(button('Finish', lesson()));
   await expectStep('Lesson complete');
 });

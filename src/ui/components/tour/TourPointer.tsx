@@ -16,7 +16,7 @@ export function TourPointer() {
   const ring = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (selectors === '') return undefined;
-    // A target can appear late or move without any event, as a message does, so it is measured on every frame.
+    // A target can appear late or move without any event, so it is measured on every frame.
     let frame = requestAnimationFrame(function follow() {
       if (ring.current) placeRing(ring.current, findVisibleBox(selectors.split('\n')));
       frame = requestAnimationFrame(follow);

@@ -1,6 +1,5 @@
 /** Finds the control that a step of the tour points at. */
 import type { TourTarget } from '../../../content/lessons/types.ts';
-import { writePageLink } from '../../../formats/link/page-paths.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import { currentLessonStep } from '../question/lesson-selectors.ts';
 
@@ -13,8 +12,8 @@ const control = (name: string): string => `[data-tour="${name}"]`;
 export function selectTourTargets(state: State): string {
   const { lesson, dialog, page } = state;
   if (lesson === null || dialog !== 'none' || page !== 'run') return '';
-  const { pointsAt, task } = currentLessonStep(lesson);
-  if (pointsAt === undefined || lesson.position.phase !== (task ? 'doingTask' : 'reading')) return '';
+  const { pointsAt } = currentLessonStep(lesson);
+  if (pointsAt === undefined || lesson.position.phase !== 'doingTask') return '';
   return selectorsOf(pointsAt, state).join('\n');
 }
 
@@ -26,22 +25,9 @@ function selectorsOf(target: TourTarget, state: State): readonly string[] {
       return serverThenCrashButton(state, ({ role, status }) => role === 'leader' && status === 'up');
     case 'crashedServer':
       return serverThenCrashButton(state, ({ status }) => status === 'down');
-    case 'message':
-      return state.selection.kind === 'message'
-        ? []
-        : state.messagesInFlight
-            .filter(({ kind }) => kind === 'append')
-            .toReversed()
-            .map(({ id }) => `[data-thing="message ${id}"]`);
     case 'write':
       // Once the write is sent, the user only has to watch.
       return state.playing ? [] : state.clientOperations.length > 0 ? ['#play'] : [control('write'), control('tools')];
-    case 'logs':
-      return ['[data-picture="logs"]'];
-    case 'learn':
-      return [`nav a[href="${writePageLink('learn')}"]`];
-    default:
-      return [control(target)];
   }
 }
 

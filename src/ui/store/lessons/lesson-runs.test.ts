@@ -17,14 +17,6 @@ async function advanceToTask(testStore: TestStore): Promise<void> {
   await testStore.environment.advance(200);
 }
 
-/** Continues through the tour's second step, which needs a message in flight to point at. */
-async function passStepAboutMessages(testStore: TestStore): Promise<void> {
-  await testStore.actions.continueLesson();
-  await advanceToPhase(testStore, 'reading');
-  expect(testStore.state().messagesInFlight).toContainEqual(expect.objectContaining({ kind: 'append', count: 1 }));
-  await testStore.actions.continueLesson();
-}
-
 test('the user completes or skips the tasks of a lesson in order', async () => {
   const testStore = await startTestStore();
   const { actions, state } = testStore;
@@ -37,7 +29,7 @@ test('the user completes or skips the tasks of a lesson in order', async () => {
   await advanceToPhase(testStore, 'reading');
   expect(state().playing).toBe(false);
   const leader = findLeader(state())!;
-  await passStepAboutMessages(testStore);
+  await actions.continueLesson();
   await advanceToTask(testStore);
   expect(await actions.command('crash', { server: leader.id })).toBe('');
   await advanceToPhase(testStore, 'reading');
@@ -48,16 +40,16 @@ test('the user completes or skips the tasks of a lesson in order', async () => {
   expect(findLeader(state())!.id).not.toBe(leader.id);
   await actions.continueLesson();
   await advanceToTask(testStore);
-  expect(currentLessonPosition(testStore).step).toBe(4);
+  expect(currentLessonPosition(testStore).step).toBe(3);
   await actions.skipTask();
   await advanceToTask(testStore);
-  expect(currentLessonPosition(testStore).step).toBe(5);
+  expect(currentLessonPosition(testStore).step).toBe(4);
 
   // The user's own actions aren't saved, so the lesson resumes at the last step before them.
   await actions.leaveLesson();
   await actions.openLesson('tour');
-  await advanceToPhase(testStore, 'reading');
-  expect(currentLessonPosition(testStore).step).toBe(1);
+  await advanceToTask(testStore);
+  expect(currentLessonPosition(testStore).step).toBe(0);
 });
 
 test('playback resumes after the user runs a command during a task', async () => {
@@ -67,7 +59,7 @@ test('playback resumes after the user runs a command during a task', async () =>
   await advanceToTask(testStore);
   actions.play();
   await advanceToPhase(testStore, 'reading');
-  await passStepAboutMessages(testStore);
+  await actions.continueLesson();
   await advanceToTask(testStore);
   // The task asks for a crash, so a write doesn't complete it.
   expect(await actions.command('write', { target: 0, op: 'set', key: 'x', value: '1' })).toBe('');

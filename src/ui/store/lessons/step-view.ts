@@ -19,8 +19,8 @@ export function createStepView(
     show(lesson, step) {
       const { historyView, singleView, isPictureShown, comparedBranch } = getState();
       userViews ??= { historyView, singleView, isPictureShown };
-      const { slide, task, pointsAt } = lesson.steps[step]!;
-      const isAboutLogs = pointsAt === 'logs' || (task === undefined && slide?.focus.views[0] === 'logs');
+      const { slide, task } = lesson.steps[step]!;
+      const isAboutLogs = task === undefined && slide?.focus.views[0] === 'logs';
       setState({
         historyView: 'timeline',
         singleView: isAboutLogs ? 'logs' : 'cluster',

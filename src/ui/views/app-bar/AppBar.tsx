@@ -45,13 +45,7 @@ function DialogButton({ dialog, Icon }: { readonly dialog: 'search' | 'share'; r
   const { handlers, tooltipElement } = useTooltip(appBarText[`${dialog}Tooltip`]);
   return (
     <>
-      <button
-        type="button"
-        className={styles.item}
-        data-tour={dialog}
-        {...handlers}
-        onClick={() => actions.openDialog(dialog)}
-      >
+      <button type="button" className={styles.item} {...handlers} onClick={() => actions.openDialog(dialog)}>
         <Icon />
         <span className={styles.label}>{appBarText[dialog]}</span>
       </button>

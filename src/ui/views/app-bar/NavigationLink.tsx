@@ -43,7 +43,6 @@ export function NavigationLink(props: {
       section={section}
       aria-current={isCurrent ? 'page' : undefined}
       // The tour finds the controls that it points at by this attribute.
-      data-tour={page}
       // An open lesson takes the Playground's place, so this link ends the lesson.
       onClick={page === 'run' ? actions.leaveLesson : undefined}
     />

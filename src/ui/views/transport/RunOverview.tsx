@@ -65,7 +65,7 @@ export const RunOverview = memo(function RunOverview() {
   } = useTranslateX(MOVING_PARTS, getPositions);
   const drag = useDrag(framedAxis, scale, frameWidth);
   return (
-    <div ref={element} className={styles.overview} data-tour="overview" {...useSlider(timeline)} {...drag}>
+    <div ref={element} className={styles.overview} {...useSlider(timeline)} {...drag}>
       <div className={styles.plot} style={{ left: START_INSET }} aria-hidden="true">
         <OverviewBars timeline={timeline} scale={scale} span={span} />
         <i ref={futureRef} className={styles.future} />

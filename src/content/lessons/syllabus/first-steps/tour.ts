@@ -2,12 +2,12 @@ import { TOUR_ID } from '../../next-lesson.ts';
 import type { Lesson } from '../../types.ts';
 import tourRun from './tour.json?raw';
 
-/** A hands-on introduction to the page's controls. The tour is not listed in the syllabus. */
+/** A hands-on introduction, in which every step is a task. The tour is not listed in the syllabus. */
 export const tour: Lesson = {
   id: TOUR_ID,
   topic: 'first-steps',
   title: '2-minute tour',
-  goal: 'Run a cluster, crash a server, write a value, and read a message and a log.',
+  goal: 'Run a cluster, crash and restart a server, and write a value.',
   misconception: '',
   minutes: 2,
   sections: [],
@@ -28,13 +28,6 @@ export const tour: Lesson = {
           'One server’s election timer expired, and a majority of the servers voted for that server. A crown marks the leader. The number on each server is its current term, a counter that increases with each new election.',
       },
       claims: ['terms-only-grow'],
-    },
-    {
-      id: 'message',
-      text: 'Each shape that travels along a link is a message. A box marked +1 is an AppendEntries request that carries one log entry from the leader to a follower. Select a message to read its fields, such as the sender’s `term`.',
-      startMarker: 'no-op-in-flight',
-      jumpsToMarker: true,
-      pointsAt: 'message',
     },
     {
       id: 'crash',
@@ -83,28 +76,8 @@ export const tour: Lesson = {
         completedWhen: { condition: 'clientHears', args: { outcome: 'done' } },
         hint: 'You can also press W to start a write. If the simulation is paused, press Play.',
         because:
-          'A majority of the servers stored the new log entry, so the entry was committed and the leader responded to the client.',
+          'A majority of the servers stored the new log entry, so the entry was committed and the leader responded to the client. In the logs, each row belongs to one server, and a committed entry is filled in.',
       },
-    },
-    {
-      id: 'log',
-      text: 'Each row is one server’s log, and each box is an entry with its term and its command. A new leader starts with a no-op, which changes no data. An entry is filled in once it is committed. The vertical bar in the leader’s row is its `commitIndex`: the last entry that it knows is committed.',
-      pointsAt: 'logs',
-    },
-    {
-      id: 'back',
-      text: 'The run records every event. To go back in time, drag along the strip in the playback controls, or use the step buttons next to Play.',
-      pointsAt: 'overview',
-    },
-    {
-      id: 'share',
-      text: 'You can link to any point in a run. After the tour, use the Share button at the top of the page to get a link to what you see.',
-      pointsAt: 'share',
-    },
-    {
-      id: 'go-on',
-      text: 'You can undo every action, so feel free to experiment. Learn lists all lessons, and the first one explains why a service keeps its data on several servers.',
-      pointsAt: 'learn',
     },
   ],
   quizItemIds: [],
