@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClientOperationState } from '../../store/index.ts';
+import { startTestStore } from '../../store/testing/test-store.ts';
 import { serversAwaitedBy, clientStatusLine, describeClient, selectLatestOperation } from './client-status.ts';
 import { sampleState } from '../../testing/scene.ts';
 
@@ -27,6 +28,14 @@ test.each([
     expect(describeClient(status)).toBe(spokenDescription);
   },
 );
+
+test('the user’s write stays selected when the response to a write of the welcome arrives later', async () => {
+  const { state, actions, advanceUntil } = await startTestStore((environment) => (environment.hasVisited = false));
+  await advanceUntil(({ clientOperations }) => clientOperations.length === 3);
+  await actions.command('write', { target: 2, op: 'set', key: 'mine', value: '1' });
+  await advanceUntil(({ clientOperations }) => clientOperations[2]!.outcome === 'done');
+  expect(selectLatestOperation(state())).toBe(state().clientOperations[3]);
+});
 
 test('selects the operation whose state changed most recently', () => {
   const earlierRequest = operation({ request: 1, state: 'unknown', stateChangedAt: 30 });

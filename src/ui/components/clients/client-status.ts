@@ -3,20 +3,28 @@ import { greatest } from 'd3';
 import type { LinearizabilityConflict } from '../../../history/client-verdict.ts';
 import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
+import { withoutDemoWrites } from '../../store/run/demo-run.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
 
 type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'isOpeningSession'>>;
 
-/** Selects the client's most recently updated operation, or undefined if the client has no operations yet. */
-export const selectLatestOperation = (
-  { clientOperations }: Pick<State, 'clientOperations'>,
+/**
+ * Selects the client's most recently updated operation, or undefined if the client has no operations yet. A late
+ * response to one of the welcome's writes doesn't replace an operation of the user.
+ */
+export function selectLatestOperation(
+  { clientOperations, run }: Pick<State, 'clientOperations'> & Partial<Pick<State, 'run'>>,
   id = 1,
-): ClientOperationState | undefined =>
-  greatest(
+): ClientOperationState | undefined {
+  const commands = run?.commands ?? [];
+  const demoWriteCount = commands.length - withoutDemoWrites(commands).length;
+  const isFromUser = ({ request }: ClientOperationState) => Number(request > demoWriteCount);
+  return greatest(
     clientOperations.filter(({ client }) => client === id),
     // Ties go to the higher request id.
-    (a, b) => a.stateChangedAt - b.stateChangedAt || a.request - b.request,
+    (a, b) => isFromUser(a) - isFromUser(b) || a.stateChangedAt - b.stateChangedAt || a.request - b.request,
   );
+}
 
 /**
  * Whether clients are called C1, C2 and so on. A single client that only writes and has no session is just called

@@ -46,11 +46,12 @@ const NAME_FONT_SIZE = 13.5;
 /** Draws the clients, each with its status. */
 export const Clients = memo(function Clients({ stageLayout, selectedClientId, isDimmed }: ClientsProps) {
   const clientOperations = useStore((state) => state.clientOperations);
+  const run = useStore((state) => state.run);
   const isSingleClient = !useStore(selectClientsAreNumbered);
   const conflict = useStore(selectLinearizabilityConflict);
   return stageLayout.clients.map((place) => {
     const { id, nameBox } = place;
-    const operation = isDimmed ? undefined : selectLatestOperation({ clientOperations }, id);
+    const operation = isDimmed ? undefined : selectLatestOperation({ clientOperations, run }, id);
     const wrongResponse = wrongResponseLine(conflict, operation);
     const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(nameBox);
