@@ -7,7 +7,7 @@ import styles from './model-checker.module.css';
 const SUGGESTIONS = [
   { label: modelCheckerText.whatCouldHappenNext, run: queryFormActions.listNextOutcomes },
   {
-    label: 'Can a term have two leaders?',
+    label: modelCheckerText.twoLeaders,
     run: () => queryFormActions.applyPreset({ question: { kind: 'violatesProperty', property: 'electionSafety' } }),
   },
   {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SMALL_CLUSTER_PROBLEM } from '../../../model-checker/index.ts';
 import type { ModelCheckResult, ModelCheckState } from '../../store/model-checker/index.ts';
-import { countsText, describeOutcome } from './text.ts';
+import { countsText, describeOutcome, requestText } from './text.ts';
 
 const search = (phase: ModelCheckState['phase'], result: ModelCheckResult | null): ModelCheckState => ({
   phase,
@@ -41,4 +41,11 @@ test('a "no" says whether longer runs could change it', () => {
 test('a running search reports its depth, its state count and its speed', () => {
   expect(describeOutcome(search('searching', null)).title).toBe('Searching: step 9 of 12');
   expect(countsText(search('searching', null))).toBe('40,671 states in 0.9 s, 45,000 per second');
+});
+
+test('the question about two leaders is answered in the words in which it was suggested', () => {
+  const request = search('ended', null).query!;
+  const question = { kind: 'violatesProperty', property: 'electionSafety' } as const;
+  expect(requestText({ ...request, question })).toBe('Can a term have two leaders? (Election Safety)');
+  expect(requestText({ ...request, question: { ...question, downServers: [2] } })).toContain('while S2 is down');
 });

@@ -50,6 +50,7 @@ export const modelCheckerText = {
   },
   withoutRule: (reason: string) => `Without this rule: ${reason}`,
   playScenario: 'Play an example scenario',
+  twoLeaders: 'Can a term have two leaders?',
   whatCouldHappenNext: 'What could happen next?',
   changeCount: (count: number) =>
     count === 0
@@ -75,7 +76,15 @@ export function startText(start: ModelCheckStart): string {
 
 export function requestText({ start, question }: ModelCheckRequest): string {
   const disabledRule = start.kind === 'rule' && !start.keepsRuleEnabled ? start.rule : start.disabledRule;
-  return disabledRule ? `Without the ${ruleName(disabledRule)}: ${queryText(question)}` : queryText(question);
+  const text = questionText(question);
+  return disabledRule ? `Without the ${ruleName(disabledRule)}: ${text}` : text;
+}
+
+/** Students ask about Election Safety without knowing its name, so the heading has both wordings. */
+function questionText(question: ModelCheckRequest['question']): string {
+  const isAboutTwoLeaders = question.kind === 'violatesProperty' && question.property === 'electionSafety';
+  const hasConditions = question.excludedCondition !== undefined || (question.downServers ?? []).length > 0;
+  return isAboutTwoLeaders && !hasConditions ? `${modelCheckerText.twoLeaders} (Election Safety)` : queryText(question);
 }
 
 export interface SearchOutcomeText {
