@@ -1,8 +1,32 @@
+import type { Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 657 }, hasTouch: true });
+
+/** Servers, messages and log entries don't count, and the skip link is visible only while it has the focus. */
+const controlsOf = (page: Page) =>
+  page
+    .locator(':is(button, a[href], select, input, [role=slider]):not([data-thing], [role=grid] *)')
+    .filter({ visible: true, hasNotText: /^Skip to/ });
+
+test('after the welcome, the Playground has at most 28 controls besides the steps of the explanation', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto('./');
+  await expect(page.getByRole('gridcell').first()).toBeVisible();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.keyboard.press('1');
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('Latest key event');
+  await expect(page.getByRole('region', { name: /^Timeline/ })).toBeVisible();
+  const labels = await controlsOf(page)
+    .filter({ hasNotText: /^\d\.\d{3}/ })
+    .allInnerTexts();
+  expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(28);
+});
 
 test('a first visit has at most 22 controls, and on a phone the tour is finished by tapping where it points', async ({
   page,
@@ -13,12 +37,8 @@ test('a first visit has at most 22 controls, and on a phone the tour is finished
   await expect(page.getByRole('gridcell').first()).toBeVisible();
 
   await test.step('the first screen', async () => {
-    // Servers, messages and log entries don't count, and the skip link is visible only while it has the focus.
-    const controls = page
-      .locator(':is(button, a[href], select, input, [role=slider]):not([data-thing], [role=grid] *)')
-      .filter({ visible: true, hasNotText: /^Skip to/ });
     await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
-    const labels = await controls.allInnerTexts();
+    const labels = await controlsOf(page).allInnerTexts();
     expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(22);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(welcome.getByRole('link', { name: /^Exam practice/ })).toBeInViewport({ ratio: 1 });

@@ -28,6 +28,18 @@ beforeAll(async () => {
 /** Returns the id of the top result in each group. */
 const topResultIds = (query: string) => find(query).groups.map(({ hits }) => hits[0]!.entry.id);
 
+test.each([
+  ['add a server', 'addServer'],
+  ['seed', 'seed'],
+  ['export png', 'export'],
+  ['embed', 'export'],
+  ['can an entry be lost', 'committedEntryLost'],
+  ['poll', 'page/teach'],
+  ['zoom in', 'zoomIn'],
+])('“%s” leads to a control that is not on the screen', (query, id) => {
+  expect(topResultIds(query).join(' ')).toContain(id);
+});
+
 test('citations are spelled out', () => {
   expect(searchText.citation('§5.3, §5.4.2, diss. §3.6.2')).toBe(
     'See §5.3 and §5.4.2 of the Raft paper, or §3.6.2 of Ongaro’s dissertation.',

@@ -133,7 +133,7 @@ const otherActions: readonly SearchableAction[] = [
   {
     id: 'committedEntryLost',
     title: 'Can a committed entry be lost?',
-    help: 'Use the model checker to search the possible runs that start from the current state.',
+    help: 'Use the model checker to search for a run that loses an entry, starting from the current state.',
     run: openModelChecker({ question: { kind: 'committedEntryLost' } }),
   },
   {
