@@ -170,7 +170,8 @@ export const ClientRows = memo(function ClientRows({
               onClick={() => actions.select({ kind: 'client', client })}
               {...cellProps(i, 0)}
             >
-              <svg width="38" height="22" viewBox="-19 -11 38 22">
+              <span className="visually-hidden">C{client}</span>
+              <svg width="38" height="22" viewBox="-19 -11 38 22" aria-hidden="true">
                 <ClientShape id={client} width={38} height={22} fontSize={14} />
               </svg>
             </span>
