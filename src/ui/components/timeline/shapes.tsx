@@ -60,8 +60,18 @@ export function RowMarks(props: {
   const { row, x = 0, y, radius, candidateRadius, glyphSize } = props;
   // Where two bullets would overlap, the later term is the one that matters.
   const bullets = row.termBullets.filter((bullet, i, all) => (all[i + 1]?.x ?? Infinity) - bullet.x >= 1.5 * radius);
+  // A fault's mark is drawn under the bullets, so it moves out from under one.
+  const besideBullets = (markX: number) => {
+    const bullet = bullets.find((bullet) => Math.abs(bullet.x - markX) < radius);
+    return bullet ? bullet.x + (markX < bullet.x ? -radius : radius) : markX;
+  };
   return (
     <>
+      {row.faultMarks.map((sign, i) => (
+        <g key={i} transform={`translate(${x + besideBullets(sign.x)} ${y})`}>
+          <FaultMark kind={sign.kind} radius={radius} glyphSize={glyphSize} />
+        </g>
+      ))}
       {bullets.map((bullet, i) => (
         <TermBulletShape
           key={i}
@@ -70,11 +80,6 @@ export function RowMarks(props: {
           x={x + bullet.x}
           y={y}
         />
-      ))}
-      {row.faultMarks.map((sign, i) => (
-        <g key={i} transform={`translate(${x + sign.x} ${y})`}>
-          <FaultMark kind={sign.kind} radius={radius} glyphSize={glyphSize} />
-        </g>
       ))}
     </>
   );

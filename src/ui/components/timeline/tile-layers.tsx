@@ -90,12 +90,13 @@ export const TileLines = memo(function TileLines(props: TileProps) {
           <Lifeline key={`${serverIds[i]} ${j}`} bar={bar} y={(i + 0.5) * rowHeight} heights={heights} />
         )),
       )}
+      <LostMessageMarks path={strokes.lostMessageCrosses} />
       <HeartbeatRounds rounds={strokes.heartbeatRounds} bracketOffset={heights.leader / 2 + 2} />
     </g>
   );
 });
 
-/** Draws the marks on a tile's rows, such as new terms, faults and lost messages. */
+/** Draws the marks on a tile's rows, such as new terms and faults. */
 export const TileMarks = memo(function TileMarks(props: TileProps & { maxX?: number }) {
   const { x, serverIds, rowHeight, maxX = Infinity } = props;
   const { strokes, rows, snapshots } = useTileLayout(props);
@@ -103,7 +104,6 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { maxX?: num
   const isShown = (mark: { readonly x: number }) => mark.x <= maxX;
   return (
     <g transform={`translate(${x} 0)`}>
-      <LostMessageMarks path={strokes.lostMessageCrosses} />
       <IgnoredRequestMarks positions={strokes.ignoredRequestPoints.filter(isShown)} radius={4} />
       <PreVoteMarks preVotes={strokes.preVoteMarks.filter(isShown)} radius={radius} />
       <CompactionMarks snapshots={snapshots.filter(isShown)} glyphSize={6} />

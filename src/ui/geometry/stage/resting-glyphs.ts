@@ -14,8 +14,9 @@ export interface RestingGlyph {
 
 /** The moves to try, in pixels, shortest first. */
 const SLIDES = [0, ...range(3, 73, 3).flatMap((slide) => [-slide, slide])];
-/** A glyph never slides forward past this fraction of its route, where it would seem to be arriving. */
+/** A glyph never slides forward past this fraction of its route, or this close to its end, where it would seem to arrive. */
 const MAX_FRACTION = 0.7;
+const MIN_DISTANCE_LEFT = 24;
 /** The space that a whole glyph needs around its center, and then that of the arrowhead that replaces it. */
 const SIZES = [
   { radius: 13.4, isSmall: false },
@@ -40,7 +41,10 @@ export function placeRestingGlyphs(
   for (const { radius, isSmall } of SIZES)
     for (const glyph of glyphs.filter((glyph) => !placed.has(glyph))) {
       const { id, lane, route, routeDistance } = glyph;
-      const maxDistance = Math.max(routeDistance, MAX_FRACTION * route.length);
+      const maxDistance = Math.max(
+        routeDistance,
+        Math.min(MAX_FRACTION * route.length, route.length - MIN_DISTANCE_LEFT),
+      );
       const others = [...placed];
       const to = SLIDES.map((slide) => routeDistance + slide).find((to) => {
         if (to < 0 || to > maxDistance) return false;

@@ -95,6 +95,8 @@ interface ServerShapeProps extends ShapeProps {
 
 /** A smaller server shows a two-digit id without the S. */
 const MIN_RADIUS_FOR_LONG_NAME = 16;
+/** On a smaller server, the bullet's rims would cover the name. */
+const MIN_RADIUS_FOR_RIMS = 28;
 
 /** Draws a server, centered on (0, 0). The outline shows its role, and the bullet shows its term. */
 export function ServerShape({ id, minFontSize = 13, bullet, ...shape }: ServerShapeProps) {
@@ -129,6 +131,7 @@ export function ServerShape({ id, minFontSize = 13, bullet, ...shape }: ServerSh
         <TermBulletShape
           term={term}
           radius={Math.max(9, 0.35 * radius)}
+          {...(radius < MIN_RADIUS_FOR_RIMS && { rimCount: 0 })}
           x={bulletOffset(outline !== 'circle')}
           y={bulletOffset(outline === 'diamond' || term > 99)}
         />

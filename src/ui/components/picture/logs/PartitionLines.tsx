@@ -9,7 +9,7 @@ const LABEL = 'Partition';
 /** Separates the sides of a partition. */
 export function PartitionLines({ layout: { rows, margin, logsRight } }: { readonly layout: LogsLayout }) {
   return rows.partitionRows.map((row) => {
-    const y = rowY(rows, row) - rows.cellHeight / 2 - 16;
+    const y = rowY(rows, row) - rows.cellHeight / 2 - 18;
     const end = logsRight - lineWidth(LABEL, 22, true) - 8;
     return (
       <g key={row} data-draws="partition">

@@ -1,9 +1,11 @@
 import type { Term } from '../../../../raft/core/types.ts';
 import { placeEntryTexts } from '../../../geometry/picture/logs/entry-texts.ts';
-import type { Box } from '../../../geometry/plane.ts';
+import { lineWidth } from '../../../geometry/picture/text.ts';
+import { type Box, boxAround } from '../../../geometry/plane.ts';
 import { type EntryLook, EntryShape } from '../../../kit/glyphs/EntryGlyph.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
+import styles from './logs.module.css';
 
 interface PictureEntryProps {
   readonly look: EntryLook;
@@ -25,13 +27,25 @@ export const rectOf = ({ left, top, right, bottom }: Box) => ({
 export function PictureEntry({ commands = [], box, ...shape }: PictureEntryProps) {
   const { look, term } = shape;
   const tone = look === 'committed' ? 'onTerm' : look === 'deleted' ? 'danger' : 'ink';
+  const texts = term === undefined ? [] : placeEntryTexts(term, commands, box);
   return (
     <TermColor term={term ?? 0}>
       <EntryShape {...shape} {...rectOf(box)} scale={1.8} />
-      {term !== undefined &&
-        placeEntryTexts(term, commands, box).map((text, i) => (
-          <PictureText key={i} {...text} tone={tone} anchor="middle" />
-        ))}
+      {/* The line that strikes out a deleted entry passes behind its text. */}
+      {look === 'deleted' &&
+        texts.map(({ text, size, isBold, ...center }, i) => {
+          const width = Math.min(lineWidth(text, size, isBold) + 4, box.right - box.left - 4);
+          return (
+            <rect
+              key={i}
+              className={styles.deletedText}
+              {...rectOf(boxAround(center, { width, height: 0.9 * size }))}
+            />
+          );
+        })}
+      {texts.map((text, i) => (
+        <PictureText key={i} {...text} tone={tone} anchor="middle" />
+      ))}
     </TermColor>
   );
 }

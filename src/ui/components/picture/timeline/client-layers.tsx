@@ -39,6 +39,14 @@ export function clientHeadLayer(
   const width = right + margin >= MIN_WIDE_PLOT ? 110 : 46;
   const hasRule = serverIds.length > 0 || top > clientsTop + 1;
   return {
+    lines: hasRule
+      ? [
+          [
+            { x: margin, y: top },
+            { x: right, y: top },
+          ],
+        ]
+      : [],
     shapes: (
       <>
         {hasRule && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}

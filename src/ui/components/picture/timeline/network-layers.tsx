@@ -57,7 +57,7 @@ export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonl
   return ys.map((y) => ({
     labels: text ? [] : labelsBeside(y),
     boxes: [
-      { left, right, top: y - BAND_HEIGHT / 2, bottom: y + BAND_HEIGHT / 2 },
+      { left: left - 2, right: right + 2, top: y - BAND_HEIGHT / 2, bottom: y + BAND_HEIGHT / 2 },
       ...(text ? [{ ...gap, top: y - 14, bottom: y + 14 }] : []),
     ],
     shapes: (

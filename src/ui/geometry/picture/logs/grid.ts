@@ -23,7 +23,7 @@ export interface LogColumns {
 }
 
 export const INDEX_ROW_HEIGHT = 46;
-export const PARTITION_HEIGHT = 24;
+export const PARTITION_HEIGHT = 28;
 /** The height of the labels below a row. */
 export const LABEL_HEIGHT = 30;
 export const MIN_ROW_PITCH = 32;

@@ -22,10 +22,16 @@ export const otherMarks: LegendGroup = {
     {
       name: 'CheckQuorum',
       drawing: (
-        <ServerDrawing role="leader" radius={14}>
-          <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
-          <path className={styles.future} d={quorumRing.remainingArcs.path} />
-        </ServerDrawing>
+        <ServerDrawing
+          role="leader"
+          radius={14}
+          ring={
+            <>
+              <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
+              <path className={styles.future} d={quorumRing.remainingArcs.path} />
+            </>
+          }
+        />
       ),
       definition:
         'The leader’s ring has a solid arc for itself and for each voter that has replied since the last check. The leader steps down if the arcs don’t reach the bar, which marks a majority (dissertation §6.2).',
