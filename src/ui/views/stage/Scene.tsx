@@ -103,6 +103,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
         </g>
         <ServerBackdrops {...serverLayerProps} {...{ selection, lassoedServers, groupOutlines, animator }} />
         <GroupOutlines outlines={groupOutlines} />
+        <LostMessages stageLayout={stageLayout} messages={allMessagesInFlight} showsGlyphs={showsGlyphs} />
       </svg>
       <MessagesInFlight
         stageLayout={stageLayout}
@@ -135,7 +136,6 @@ export const Scene = memo(function Scene(props: SceneProps) {
           selectedClientId={selection.kind === 'client' ? selection.client : 0}
           isDimmed={viewAs !== 0}
         />
-        <LostMessages stageLayout={stageLayout} messages={allMessagesInFlight} showsGlyphs={showsGlyphs} />
       </svg>
     </>
   );
