@@ -1,21 +1,36 @@
 import type { Page } from 'playwright/test';
+import { findCoveredText } from './covered-text.ts';
+
+export interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+interface VisiblePart {
+  readonly box: Box;
+  /** The overlay or sticky element that holds it. */
+  readonly layer: Element | null;
+}
+export interface TextLayout {
+  readonly root: Element;
+  readonly lines: readonly (VisiblePart & { readonly name: string; readonly node: Node })[];
+  readonly clip: (box: Box, element: Element) => VisiblePart;
+  readonly problems: readonly string[];
+}
 
 /**
- * Describes each visible text that is clipped, overflows its button, overlaps other text or is too small. Text
- * that the user can scroll into view doesn't count as clipped. An element that scrolls by script, such as the
- * timeline, says so with `data-scrolls`.
+ * Describes each visible text that is clipped, overflows its button, overlaps other text, is covered by a line or a
+ * shape, or is too small. Text that the user can scroll into view doesn't count as clipped. An element that scrolls by
+ * script, such as the timeline, says so with `data-scrolls`.
  */
 export const findTextProblems = (page: Page, minFontSize = 13): Promise<string[]> =>
-  page.evaluate(inspectText, minFontSize);
+  // Both functions run in one task, so that nothing moves between them.
+  page.evaluate(`(${inspectText.toString()})(${minFontSize})
+    .then((layout) => [...layout.problems, ...(${findCoveredText.toString()})(layout)])`);
 
 /** Runs in the page, so it can't use anything outside itself. */
-export async function inspectText(minFontSize: number): Promise<string[]> {
-  interface Box {
-    readonly left: number;
-    readonly right: number;
-    readonly top: number;
-    readonly bottom: number;
-  }
+async function inspectText(minFontSize: number): Promise<TextLayout> {
   const TOLERANCE = 1.5;
   /** These are opaque and cover other content on purpose. Notices and the timeline's top layers have `data-opaque`. */
   const OVERLAYS = '[role=menu], [role=tooltip], [role=dialog], dialog, [popover], [data-opaque]';
@@ -53,8 +68,8 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
   });
   const isEmpty = ({ left, right, top, bottom }: Box) => right - left <= TOLERANCE || bottom - top <= TOLERANCE;
 
-  /** Returns the part of a line that its ancestors leave visible, and the overlay or sticky element that holds it. */
-  function clip(line: Box, element: Element, name: string): { box: Box; layer: Element | null } {
+  /** Returns the part of a box that the element's ancestors leave visible. A text has a name, and is reported if clipped. */
+  function clip(line: Box, element: Element, name?: string): VisiblePart {
     let box = line;
     let layer: Element | null = null;
     let [scrollsX, scrollsY] = [false, false];
@@ -62,8 +77,9 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
       scrollsX ||= /auto|scroll/.test(overflowX);
       scrollsY ||= /auto|scroll/.test(overflowY);
       const [clipsX, clipsY] = [overflowX !== 'visible', overflowY !== 'visible'];
-      if ((clipsX && !scrollsX && exceedsWidth(box, limit)) || (clipsY && !scrollsY && exceedsHeight(box, limit)))
-        problems.add(`${name} is clipped`);
+      const isClipped =
+        (clipsX && !scrollsX && exceedsWidth(box, limit)) || (clipsY && !scrollsY && exceedsHeight(box, limit));
+      if (name && isClipped) problems.add(`${name} is clipped`);
       const { left, right } = clipsX ? intersect(box, limit) : box;
       const { top, bottom } = clipsY ? intersect(box, limit) : box;
       box = { left, right, top, bottom };
@@ -96,7 +112,7 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
     return Math.hypot(a, b) * (isSvg || element.parentElement === null ? 1 : scaleOf(element.parentElement));
   });
 
-  const lines: { name: string; node: Node; box: Box; layer: Element | null }[] = [];
+  const lines: TextLayout['lines'][number][] = [];
   const root = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.body;
   const textNodes = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   for (let node = textNodes.nextNode(); node; node = textNodes.nextNode()) {
@@ -127,5 +143,5 @@ export async function inspectText(minFontSize: number): Promise<string[]> {
         problems.add(`${line.name} overlaps ${other.name}`);
     }
   });
-  return [...problems];
+  return { root, lines, clip, problems: [...problems] };
 }

@@ -2,6 +2,7 @@
 import type { Page } from 'playwright/test';
 import { ClusterPage } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
+import { findTextProblems } from '../../support/text-layout.ts';
 
 const sizes = [
   { width: 1280, height: 600 },
@@ -36,7 +37,7 @@ const findOverlaps = (page: Page) =>
         .filter(({ top, bottom }) => top < box.bottom && box.top < bottom)
         .map((other) => `${box.name} on ${other.name}`),
     );
-    return { labels: boxes.filter(({ element }) => element.matches('g')).length, overlapping };
+    return { labels: boxes.filter(({ element }) => element.matches('g:not(g[text-anchor] g)')).length, overlapping };
   });
 
 async function expectLegible(page: Page, labels: number, situation: string): Promise<void> {
@@ -46,6 +47,7 @@ async function expectLegible(page: Page, labels: number, situation: string): Pro
       labels,
       overlapping: [],
     });
+    expect(await findTextProblems(page), `${situation}, ${size.width} x ${size.height}`).toEqual([]);
   }
 }
 
@@ -68,6 +70,25 @@ for (const servers of [3, 5, 9])
     await expect(cluster.button(/^Undo isolate S\d/)).toBeVisible();
     await expectLegible(page, servers + 1, 'partition');
   });
+
+test('nothing covers text when a client waits for a crashed leader on the minority side', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.skipUntilHeadline(/^S1 is the leader of term 1/);
+  // The new leader's first messages are all still at its icon.
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await findTextProblems(page)).toEqual([]);
+  await page.setViewportSize(sizes[0]);
+  for (const key of ['l', '1', '5', 'Enter']) await page.keyboard.press(key);
+  await expect(cluster.button(/^Undo /)).toBeVisible();
+  await page.keyboard.press('w');
+  await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send', exact: true }).click();
+  await expect(cluster.button(/^Client, sent x=1 to S1/)).toBeVisible();
+  await cluster.skipUntilHeadline(/^Election/);
+  for (const key of ['1', 'c']) await page.keyboard.press(key);
+  await expect(cluster.button(/^Undo crash S1/)).toBeVisible();
+  await expectLegible(page, 6, 'crash');
+});
 
 const expectStep = (page: Page, step: number) =>
   expect(page.getByText(new RegExp(`^Step ${step} of \\d+$`))).toBeVisible();

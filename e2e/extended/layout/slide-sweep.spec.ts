@@ -26,7 +26,7 @@ function lessonsOf(topic: string) {
 }
 
 for (const { id: topic } of SYLLABUS_TOPICS)
-  test(`Previous reaches every slide in ${topic}, and none has clipped, overlapping or small text`, async ({
+  test(`Previous reaches every slide in ${topic}, and none has clipped, overlapping, covered or small text`, async ({
     page,
   }) => {
     test.slow();

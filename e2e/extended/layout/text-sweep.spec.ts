@@ -39,7 +39,7 @@ async function problemsAtEverySize(page: Page, link: string): Promise<string[]> 
   return problems;
 }
 
-test('no page has clipped, overlapping or tiny text', async ({ page }) => {
+test('no page has clipped, overlapping, covered or tiny text', async ({ page }) => {
   test.slow();
   const paths = [
     ...Object.values(PAGE_PATHS),
@@ -71,7 +71,7 @@ const scenarios = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8'
   }));
 
 for (const folder of new Set(scenarios.map((scenario) => scenario.folder)))
-  test(`no scenario in ${folder} ends with clipped, overlapping or tiny text`, async ({ page }) => {
+  test(`no scenario in ${folder} ends with clipped, overlapping, covered or tiny text`, async ({ page }) => {
     test.slow();
     const problems: string[] = [];
     for (const { name, title } of scenarios.filter((scenario) => scenario.folder === folder)) {
@@ -108,4 +108,21 @@ test('the sweep finds clipped, overflowing, overlapping and tiny text, and accep
     ]),
   );
   expect((await findTextProblems(page)).join()).not.toContain('scrolls');
+});
+
+test('the sweep finds lines and shapes on text, and accepts a line behind a halo or a backing', async ({ page }) => {
+  await page.setContent(`
+    <svg width="300" height="200" font-size="16">
+      <text y="20">Boxed</text><rect class="box" x="30" y="10" width="20" height="20" />
+      <text y="60" paint-order="stroke" stroke="white">Struck</text><path class="over" d="M0,55H99" stroke="red" />
+      <path class="under" d="M20,80V200" stroke="red" />
+      <text y="100">Bare</text>
+      <text y="140" paint-order="stroke" stroke="white" stroke-width="6">Halo</text>
+      <rect y="160" width="99" height="30" fill="white" /><text y="180">Backed</text>
+    </svg>`);
+  expect(await findTextProblems(page)).toEqual([
+    '<rect class="box"> covers "Boxed"',
+    '<path class="over"> covers "Struck"',
+    '<path class="under"> runs through "Bare"',
+  ]);
 });
