@@ -18,6 +18,12 @@ test('two tallies are one part, and the safety argument is a part of its own', (
   ]);
 });
 
+test('two runs are labeled with their titles, if the lesson gives them any', () => {
+  const labelsOf = (path: string) => picturePartsOf(slideOf(path, 'reading')).map(({ label }) => label);
+  expect(labelsOf('leader-crashes/told')).toContain('Case 3');
+  expect(labelsOf('back-with-term-17/summary')).toEqual(['First run', 'Second run']);
+});
+
 test.each<[string, LessonPhase, string]>([
   ['an-ordered-log/two-writes', 'observing', 'logs'],
   ['deaf-leader/deaf', 'asking', 'logs'],

@@ -4,9 +4,9 @@ import { ABOUT_LOGS } from './default-focus.ts';
 import type { LessonPhase } from './player.ts';
 import type { Slide } from './slides.ts';
 
-export type PicturePartName = FocusView | 'argument' | 'firstRun' | 'secondRun';
+type PicturePartName = FocusView | 'argument' | 'firstRun' | 'secondRun';
 
-export const PICTURE_PART_LABELS: Readonly<Record<PicturePartName, string>> = {
+const LABELS: Readonly<Record<PicturePartName, string>> = {
   cluster: 'Cluster',
   logs: 'Logs',
   state: 'State',
@@ -19,25 +19,31 @@ export const PICTURE_PART_LABELS: Readonly<Record<PicturePartName, string>> = {
   secondRun: 'Second run',
 };
 
-export interface PicturePart {
+interface PicturePart {
   readonly name: PicturePartName;
+  readonly label: string;
   /** A part draws the focus's messages, clients and fields itself, because no other view is next to it. */
   readonly focus: Focus;
   /** The half of a split view, counted from 0. */
   readonly half?: number;
 }
 
+const RUNS = ['firstRun', 'secondRun'] as const;
 const TALLY_VIEWS: ReadonlySet<FocusView> = new Set(['votes', 'replicas', 'acknowledgments']);
 
 /** Lists the parts in the order in which a slide draws them. */
 export function picturePartsOf({ focus, comparison }: Pick<Slide, 'focus' | 'comparison'>): readonly PicturePart[] {
-  if (comparison) return (['firstRun', 'secondRun'] as const).map((name, half) => ({ name, focus, half }));
+  if (comparison) {
+    const titles = 'names' in comparison ? comparison.names : undefined;
+    return RUNS.map((name, half) => ({ name, label: titles?.[half] ?? LABELS[name], focus, half }));
+  }
   const { argument, views, ...details } = focus;
   // Two tallies share their columns, so they are one part.
   const groups = views.every((view) => TALLY_VIEWS.has(view)) ? [views] : views.map((view) => [view]);
+  const partOf = (name: PicturePartName, partFocus: Focus) => ({ name, label: LABELS[name], focus: partFocus });
   return [
-    ...(argument ? [{ name: 'argument', focus: { views: [], argument } } as const] : []),
-    ...groups.map((group) => ({ name: group[0] ?? 'cluster', focus: { ...details, views: group } })),
+    ...(argument ? [partOf('argument', { views: [], argument })] : []),
+    ...groups.map((group) => partOf(group[0] ?? 'cluster', { ...details, views: group })),
   ];
 }
 

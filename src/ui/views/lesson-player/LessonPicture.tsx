@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { PICTURE_PART_LABELS, picturePartsOf, relevantPartOf } from '../../../content/lessons/picture-parts.ts';
+import { picturePartsOf, relevantPartOf } from '../../../content/lessons/picture-parts.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
@@ -41,7 +41,7 @@ export function LessonPicture({ slide, phase, onLastingTerms }: Props) {
         <ToggleGroup
           className={styles.parts}
           label={lessonPlayerText.picturePart}
-          choices={parts.map(({ name }) => ({ value: name, label: PICTURE_PART_LABELS[name] }))}
+          choices={parts.map(({ name, label }) => ({ value: name, label }))}
           value={partName}
           onChange={(name) => setChoice({ slide, phase, name })}
         />
