@@ -215,12 +215,12 @@ export const whyReplicate: Lesson = {
     },
     {
       id: 'service-goes-on',
-      text: 'The remaining servers elect S2 as their leader by a vote, and the client’s next write, x=6, succeeds even though S1 is still down. A service that keeps working when a server fails is called fault-tolerant. Each entry keeps the term in which a leader created it.',
+      text: 'The remaining servers elect S2 as their leader by a vote, and the client’s next write, x=6, succeeds even though S1 is still down. A service that keeps working when a server fails is called fault-tolerant. An entry’s bold number is the term in which a leader created it.',
       startMarker: 'done-again',
       slide: {
         headline: 'S2 takes over, and the service keeps working',
         caption:
-          'The other servers elect S2 for term 2, and x=6 succeeds without S1, so the service is fault-tolerant. Each entry keeps the term in which it was created.',
+          'The other servers elect S2 for term 2, and x=6 succeeds without S1, so the service is fault-tolerant. An entry’s bold number is the term it was created in.',
         focus: {
           views: ['cluster', 'logs'],
           clients: [1],
