@@ -12,8 +12,12 @@ export function findCoveredText({ root, lines, clip }: TextLayout): string[] {
   const isBefore = (a: Node, b: Node) => Boolean(a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING);
   const alphaOf = (paint: string) =>
     paint === 'none' ? 0 : Number(/(?:^rgba\(.*,|\/) ([\d.]+)\)$/.exec(paint)?.[1] ?? 1);
-  const opacityOf = (element: Element | null): number =>
-    element ? Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement) : 1;
+  const opacities = new Map<Element | null, number>([[null, 1]]);
+  function opacityOf(element: Element | null): number {
+    if (!opacities.has(element))
+      opacities.set(element, Number(getComputedStyle(element!).opacity) * opacityOf(element!.parentElement));
+    return opacities.get(element)!;
+  }
 
   /** Returns where and how a shape paints, or null if it is invisible. */
   function paintOf(shape: SVGGeometryElement, bounds: Box) {

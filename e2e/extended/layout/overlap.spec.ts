@@ -115,6 +115,16 @@ test('nothing overlaps text in Figure 8', async ({ page }) => {
   await expect(page.locator(':focus')).toHaveAccessibleName(/S[15].*S[15]/);
 });
 
+test('nothing covers text in the space-time diagram', async ({ page }) => {
+  await page.goto('./#install-snapshot');
+  await page.getByRole('button', { name: /^Dismiss/ }).dispatchEvent('click');
+  await page.keyboard.press('End');
+  await expect(page.getByText(/^Step (\d+) of \1$/)).toBeVisible();
+  await new ClusterPage(page).chooseFromTransportMenu(/Space-time/);
+  await expect(page.getByRole('region', { name: 'Space-time diagram' }).getByText('AppendEntries +2')).toBeVisible();
+  expect(await findTextProblems(page)).toEqual([]);
+});
+
 /** Scenarios that use extensions of Raft, each with the number of steps that leads to its most informative moment. */
 const extensionScenarios = [
   { name: 'install-snapshot', steps: 6, expectedText: /(InstallSnapshot|chunk) 1( of |\/)4/, labels: 5 },

@@ -89,7 +89,12 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     </>
   );
   return (
-    <div className={styles.plot} style={{ left: layout.gutterWidth, width, height: layout.height }} aria-hidden="true">
+    <div
+      className={styles.plot}
+      data-scrolls=""
+      style={{ left: layout.gutterWidth, width, height: layout.height }}
+      aria-hidden="true"
+    >
       <SlidingStrip stripRef={tickStrip} top={headerHeight}>
         <TimeTicks
           originTime={originTime}
@@ -124,6 +129,17 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           {strokeLayers(true)}
         </SlidingStrip>
       </div>
+      <div ref={playhead} className={styles.line}>
+        <Playhead
+          layout={layout}
+          ids={ids}
+          clientY={clientY}
+          width={width}
+          hasRecordedFuture={hasRecordedFuture}
+          compact={compact}
+          hasRoomForNote={(visibleTo - at) * scale > NOTE_WIDTH}
+        />
+      </div>
       <SlidingStrip stripRef={unclippedStrip} top={headerHeight}>
         <CausalChainHalo {...coordinates} chainStrokes={chainStrokes} chain={causalChain} />
         <ElectionTimerLines {...coordinates} chain={causalChain} at={at} />
@@ -142,17 +158,6 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
         />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bulletRadius * 1.3} />}
       </SlidingStrip>
-      <div ref={playhead} className={styles.line}>
-        <Playhead
-          layout={layout}
-          ids={ids}
-          clientY={clientY}
-          width={width}
-          hasRecordedFuture={hasRecordedFuture}
-          compact={compact}
-          hasRoomForNote={(visibleTo - at) * scale > NOTE_WIDTH}
-        />
-      </div>
       <svg className={shapeStyles.still} width={1} height={layout.height}>
         <g transform={`translate(0 ${headerHeight})`}>
           <PartitionLabels
@@ -232,7 +237,8 @@ function Playhead({ layout, ids, clientY, width, hasRecordedFuture, compact, has
         <path key={id} className={shapeStyles.dotted} d={`M0,${headerHeight + diagramRowY(i, rowHeight)}H${width}`} />
       ))}
       {clientY !== null && <path className={shapeStyles.dotted} d={`M0,${headerHeight + clientY}H${width}`} />}
-      <path className={styles.now} d={`M0,${compact ? 4 : 20}V${height + 6}`} />
+      {/* The line starts below the times of the ticks. */}
+      <path className={styles.now} d={`M0,${compact ? 4 : headerHeight - 4}V${height + 6}`} />
       <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={flagWidth} height={compact ? 20 : 26} rx="3" />
       <text className={styles.flagText} x={flagWidth / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
         {compact ? spaceTimeText.now('').replace(/ +s$/, '') : spaceTimeText.now(clock)}

@@ -13,13 +13,23 @@ import type { TimelineLayerProps } from './overlays.tsx';
 interface Props extends TimelineLayerProps {
   /** The height of all server and client rows, in pixels. */
   readonly height: number;
+  /** NaN during playback. */
+  readonly pausedTime: number;
 }
 
 const FONT_SIZE = 13;
 const LABEL_INSET = 6;
 
 /** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
-export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids, rowHeight, height }: Props) {
+export const LeaseBars = memo(function LeaseBars({
+  tiles,
+  originTime,
+  scale,
+  ids,
+  rowHeight,
+  height,
+  pausedTime,
+}: Props) {
   const showsVerdicts = useStore(selectShowsVerdicts);
   const leases = leasesOf(tiles);
   // The last tile may be followed by the time that has passed since it was fetched.
@@ -37,8 +47,10 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
         const name = timelineText.leaseName(server);
         const rival = showsVerdicts ? leases.find((other) => other.event < event && other.until > at) : undefined;
         const texts = [...(rival ? [`${name} overlaps S${rival.server}’s`] : []), name];
+        // While paused, a name ends before the playhead.
         const fits = (text: string, left: number) =>
-          left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <= x(until);
+          left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <=
+          x(x(pausedTime) > left ? Math.min(pausedTime, until) : until);
         const text = texts.find((candidate) => fits(candidate, x(at)));
         // The start of a long lease scrolls out of view, so its name is repeated in every other tile.
         const repeatXs = tiles

@@ -203,7 +203,9 @@ export const TimelinePlot = memo(function TimelinePlot({
             {messageTiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
-            {leasesOf(tiles).length > 0 && <LeaseBars {...layerProps} height={allRowsHeight(layout)} />}
+            {leasesOf(tiles).length > 0 && (
+              <LeaseBars {...layerProps} height={allRowsHeight(layout)} pausedTime={pausedTime} />
+            )}
             {causalChain && <CausalChainOverlay {...layerProps} tiles={messageTiles} chain={causalChain} />}
             <SelectedMessageOverlay {...layerProps} tiles={messageTiles} />
             {tiles.map((tile) => (
