@@ -105,16 +105,17 @@ describe('a tile', () => {
     // 'light' is the line style of a heartbeat.
     expect(html).toContain('data-look="light"');
     expect(html).toContain('data-look="lost"');
+    expect(html).toContain('_cross_');
     // One bar is the leader's, and the other is the candidate's.
     expect(html.match(/<rect/g)).toHaveLength(2);
     expect(html.match(/data-term="4"/g)).toHaveLength(2);
   });
 
-  test('draws a bullet for a new term, and crosses for a crash and a lost message', () => {
+  test('draws a bullet for a new term, and a cross for a crash', () => {
     const html = renderToStaticMarkup(<TileMarks {...props} />);
     expect(html.match(/>4<\/text>/g)).toHaveLength(1);
     expect(html).not.toContain('>3</text>');
-    expect(html.match(/<path/g)!.length).toBe(2);
+    expect(html.match(/<path/g)!.length).toBe(1);
   });
 
   test('draws only messages in flight after the current time', () => {
@@ -157,7 +158,7 @@ test('a configuration has the paper’s name during joint consensus, and otherwi
   expect(configurationLabel(joint, old)).toBe('C_old,new');
   expect(configurationLabel(next, joint)).toBe('C_new');
   expect(configurationLabel(old, joint)).toBe('C_old');
-  expect(configurationLabel({ ...old, voters: [1, 2, 3, 4] }, old)).toMatch(/^Configuration S1/);
+  expect(configurationLabel({ ...old, voters: [1, 2, 3, 4] }, old)).toBe('Configuration {S1, S2, S3, S4}');
 });
 
 test('only faults are drawn in the danger color', () => {
