@@ -10,7 +10,7 @@ export function StepHeadline({ placeholder }: { readonly placeholder: ReactNode 
   const headline = useStore((state) => state.headline);
   const unknownCommit = useStore(unknownCommitText);
   const row = useWorkerQuery(actions.fetchLatestEvent, 'all');
-  // The status already describes a violation.
-  if (!row || row.outcomes[0]?.what === 'violates') return placeholder;
+  // A violation keeps its explanation, and Details describes the step.
+  if (!row || headline.isViolation) return placeholder;
   return <StatusHeadline {...headline} detail={stepText(row, unknownCommit)} />;
 }

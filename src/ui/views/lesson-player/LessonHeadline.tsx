@@ -1,5 +1,6 @@
 import { useShallow } from 'zustand/shallow';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
+import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
@@ -16,7 +17,7 @@ export function LessonHeadline() {
   // A phone shows two runs one at a time, and has no room to say why the status is hidden.
   const isBrief = useLayout() === 'phone' && isPictureShown;
   const runNotice = useStore((state) => (isBrief && slide?.comparison ? '' : selectRunNotice(state)));
-  const detail = isBrief && !headline.isViolation ? '' : headline.detail;
+  const detail = isBrief && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
   return (
     <>
       <StatusHeadline {...headline} detail={`${runNotice} ${detail}`.trim()} />

@@ -4,6 +4,7 @@ import { selectLessonPhase, selectShowsVerdicts } from '../../components/questio
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import { headlineOf } from '../../../narration/index.ts';
+import { unknownCommitText } from '../../../narration/state/replication-headline.ts';
 import type { State } from '../../store/index.ts';
 import { isRunAtSlide, selectShownSlide } from './shown-slide.ts';
 
@@ -33,16 +34,23 @@ export function runStatusHeadline(state: State): HeadlineText {
  */
 export function lessonHeadline(state: State): HeadlineText {
   const status = runStatusHeadline(state);
-  // The supporting sentence uses terms that the tour has not introduced.
-  if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: '' };
   const phase = selectLessonPhase(state);
   const slide = selectShownSlide(state);
+  // With two runs in the picture, it would be unclear which one the note is about.
+  const commitNote = selectShowsVerdicts(state) && !slide?.comparison ? unknownCommitText(state) : '';
+  // The supporting sentence uses terms that the tour has not introduced.
+  if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: commitNote };
   if (slide !== null && SLIDE_PHASES.has(phase) && isRunAtSlide(state, slide)) {
     const isViolation = status.isViolation && selectShowsVerdicts(state);
-    return { term: latestTerm(state), text: slide.headline, detail: isViolation ? status.text : '', isViolation };
+    return {
+      term: latestTerm(state),
+      text: slide.headline,
+      detail: isViolation ? status.text : commitNote,
+      isViolation,
+    };
   }
   // Next to a picture, the supporting sentence would describe things that aren't drawn.
-  if (selectShowsVerdicts(state)) return state.isPictureShown ? { ...status, detail: '' } : status;
+  if (selectShowsVerdicts(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
   if ((phase === 'watching' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
   const text = phase === 'asking' || phase === 'observing' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;
   return { term: latestTerm(state), text, detail: HIDDEN_STATUS_TEXT.reason, isViolation: false };
