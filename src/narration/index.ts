@@ -4,7 +4,7 @@ export { pluralize, formatList, plural, serverNames } from '../sim/util/english.
 export { COMMAND_HELP } from '../sim/commands/help.ts';
 export { SETTING_HELP } from '../sim/settings/help.ts';
 export { configurationText } from '../sim/analysis/configuration.ts';
-export { serverSet, serversText } from '../sim/util/english.ts';
+export { serverSet, serversText, shortServerSet } from '../sim/util/english.ts';
 export { disjointQuorumsText, type DisjointQuorumsText, type DecisionText } from './safety/disjoint-quorums.ts';
 export { formatClock, formatCount, formatPerMille, formatDuration, formatEntryRange } from './core/numbers.ts';
 export { type QuorumRow, quorumRows, quorumSentence } from './membership/quorums.ts';

@@ -120,7 +120,7 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
   });
 
   await test.step('a denied vote links to its rule, and the logs are kept', async () => {
-    await editor.getByRole('button', { name: 'Show the election restriction' }).click();
+    await editor.getByRole('button', { name: 'Open rule' }).click();
     await expect(editor).toBeHidden();
     await expect(cluster.tab('Settings')).toHaveAttribute('aria-selected', 'true');
     await expect(page.getByRole('button', { name: /Election restriction/, expanded: true })).toBeInViewport();

@@ -12,7 +12,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
   await cluster.button('Tools').click();
   await page.getByRole('menuitem', { name: 'Choose voters and learners…' }).click();
 
-  const dialog = page.getByRole('dialog', { name: 'Change membership' });
+  const dialog = page.getByRole('dialog', { name: 'Choose voters and learners' });
   const roleOption = (server: string, name: string) =>
     dialog.getByRole('radiogroup', { name: server, exact: true }).getByRole('radio', { name });
   await expect(roleOption('S1', 'Voter')).toBeFocused();

@@ -215,7 +215,7 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
   const share = await openShare(page);
   await showExports(page);
   await share.setBaseUrl('https://example.org/');
-  await expect(share.baseUrl).toHaveValue(/example/);
+  await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(/example/);
   const svg = await share.save('SVG');
   expect(svg.name).toMatch(/^raftarium-.*-\d+\.\d{3}s\.svg$/);
   const text = svg.bytes.toString();

@@ -1,4 +1,5 @@
 /** Builds the slides for a scenario's notes and questions. Whatever the author has not chosen is inferred from the text. */
+import { withoutRuleIds } from '../../formats/prose.ts';
 import type { StoryStep } from '../../formats/scenario/index.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { Run } from '../../sim/index.ts';
@@ -31,7 +32,7 @@ export function slidesOfStory(
 ): readonly SlideContent[] {
   const subject = subjectOf(story.map((step) => `${step.note} ${step.question?.text ?? ''}`).join(' '), run, shows);
   return story.map(({ note, question, headline, focus }) => ({
-    ...(headline === undefined ? splitNote(note, title) : { headline, caption: note }),
+    ...(headline === undefined ? splitNote(withoutRuleIds(note), title) : { headline, caption: note }),
     focus: focus ?? defaultFocus(note, question?.text ?? '', subject),
   }));
 }

@@ -33,6 +33,9 @@ export function serversText(ids: readonly number[]): string {
   return texts.length === 0 ? 'none' : texts.join(', ');
 }
 
+/** A set of servers in little space: "{S1–3}". */
+export const shortServerSet = (ids: readonly number[]): string => `{${serversText(ids)}}`;
+
 /** Larger sets are written as ranges. */
 const MAX_LISTED_SERVERS = 9;
 

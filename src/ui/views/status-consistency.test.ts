@@ -130,6 +130,11 @@ function expectLeaders(view: PageView, history: History): void {
 function expectHeadline(view: PageView, world: World, leader: World['nodes'][number], needs: string): void {
   const { text, detail: subtitle } = headlineOf(view);
   const headline = `${text}. ${subtitle}`;
+  const [, last] = new RegExp(`(\\d+) (?:is|are) committed, but S${leader.id} doesn’t know`).exec(headline) ?? [];
+  if (last !== undefined) {
+    expect(oracle.committedAt(world, Number(last)), headline).not.toBe(0);
+    expect(Number(last), headline).toBeGreaterThan(view.servers[leader.id]!.commitIndex);
+  }
   if (!headline.includes(`S${leader.id} is the leader of term ${oracle.termOf(leader)}`) || statedNeed(headline) === '')
     return;
   expect(statedNeed(headline), headline).toBe(needs);

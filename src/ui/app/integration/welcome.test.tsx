@@ -2,7 +2,7 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';
-import { button, dialog, headline, logSummary, pressUntil, queryButton } from '../../testing/playground.ts';
+import { button, dialog, headline, logSummary, queryButton } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 import { stageText } from '../../views/stage/text.ts';
 

@@ -28,7 +28,7 @@ export function LessonLayout() {
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
   const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
-  // The tour points at the app's bars, and the full cluster is the way back to them.
+  // The tour introduces the app, so it keeps the app's bars. Elsewhere, the full cluster is the way back to them.
   const fillsScreen = useStore(
     (state) => state.lesson?.lesson.id !== TOUR_ID && (state.isPictureShown || selectShownSlide(state) === null),
   );

@@ -37,7 +37,7 @@ test.each([
   ['poll', 'page/teach'],
   ['zoom in', 'zoomIn'],
 ])('“%s” leads to a control that is not on the screen', (query, id) => {
-  expect(topResultIds(query).join(' ')).toContain(id);
+  expect(topResultIds(query).map((result) => result.replace('act/', ''))).toContain(id);
 });
 
 test('citations are spelled out', () => {

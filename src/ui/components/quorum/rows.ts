@@ -1,5 +1,5 @@
 /** Builds the rows of a quorum grid, one for each group of servers that must agree to a decision. */
-import { type QuorumRow, quorumRows, quorumSentence, serversText } from '../../../narration/index.ts';
+import { type QuorumRow, quorumRows, quorumSentence, shortServerSet } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumGridRow } from './QuorumGrid.tsx';
 
@@ -24,7 +24,7 @@ function rowOf(row: QuorumRow): Omit<QuorumGridRow, 'term'> {
   const hasQuorum = agreeingServers.length >= quorumSize;
   return {
     name: quorumRowText.groups[group],
-    note: `{${serversText(members)}}`,
+    note: shortServerSet(members),
     members,
     agreedServers: agreeingServers,
     countText: quorumRowText.agreedCount(agreeingServers.length, members.length),

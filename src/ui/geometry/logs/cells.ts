@@ -1,6 +1,6 @@
 /** Determines the text and state of each cell of the log table. */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
-import { serversText } from '../../../sim/util/english.ts';
+import { shortServerSet } from '../../../sim/util/english.ts';
 import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';
 
 export interface LogEntryData {
@@ -50,7 +50,7 @@ export const JOINT_ENTRY_NAMES = { joint: 'C_old,new', new: 'C_new' } as const;
 export const shortConfiguration = (text: string): string =>
   text
     .replace(/, learner.*$/, '+')
-    .replaceAll(/\{[S\d, ]+\}/g, (set) => `{${serversText(set.match(/\d+/g)!.map(Number))}}`);
+    .replaceAll(/\{[S\d, ]+\}/g, (set) => shortServerSet(set.match(/\d+/g)!.map(Number)));
 
 /**
  * Returns the ways to write an entry's command, longest first. A long write is named instead of being cut off, and a

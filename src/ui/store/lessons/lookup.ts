@@ -1,4 +1,5 @@
 /** Finds lessons and steps by the ids that links use. */
+import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { lessonText } from './text.ts';
@@ -23,12 +24,16 @@ export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
   return steps.slice(restartStep, stepIndex).some(({ task }) => task !== undefined) ? restartStep : stepIndex;
 }
 
-/** Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`. */
-export function findStep({ steps }: Lesson, id: string): { readonly stepIndex: number; readonly problem: string } {
-  const ids = steps.map((step) => step.id);
+/**
+ * Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`, except in the tour, because
+ * released links lead to steps that it no longer has.
+ */
+export function findStep(lesson: Lesson, id: string): { readonly stepIndex: number; readonly problem: string } {
+  const ids = lesson.steps.map((step) => step.id);
   const stepIndex = ids.indexOf(id);
   return {
     stepIndex: Math.max(stepIndex, 0),
-    problem: stepIndex < 0 && id !== '' ? lessonText.unknownStep(id, closestMatch(id, ids)) : '',
+    problem:
+      stepIndex < 0 && id !== '' && lesson.id !== TOUR_ID ? lessonText.unknownStep(id, closestMatch(id, ids)) : '',
   };
 }

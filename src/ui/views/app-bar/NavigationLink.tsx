@@ -42,7 +42,6 @@ export function NavigationLink(props: {
       {...props}
       section={section}
       aria-current={isCurrent ? 'page' : undefined}
-      // The tour finds the controls that it points at by this attribute.
       // An open lesson takes the Playground's place, so this link ends the lesson.
       onClick={page === 'run' ? actions.leaveLesson : undefined}
     />

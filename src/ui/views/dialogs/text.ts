@@ -61,7 +61,7 @@ export const dialogText = {
     remove: 'Remove',
   },
   members: {
-    title: 'Change membership',
+    title: 'Choose voters and learners',
     server: (id: number, isNew: boolean) => `S${id}${isNew ? ' (new)' : ''}`,
     isNew: 'new',
     memberKinds: { voter: 'Voter', learner: 'Learner', none: 'Not a member' },

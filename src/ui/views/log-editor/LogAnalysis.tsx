@@ -153,9 +153,7 @@ function Votes({ electable, logs }: { readonly electable: Electability; readonly
       </table>
       {candidates.some(({ voters }) => denyingVoters(voters).length > 0) && (
         <p className={styles.restriction}>
-          <Button aria-label={logEditorText.openRule} onClick={openRule}>
-            {logEditorText.electionRestrictionId}
-          </Button>
+          <Button onClick={openRule}>{logEditorText.openRule}</Button>
           {logEditorText.electionRestriction}
         </p>
       )}

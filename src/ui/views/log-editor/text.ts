@@ -131,7 +131,7 @@ export const logEditorText = {
   tooFewVotes: (votes: number, votesNeeded: number) => `Has ${votes}, needs ${votesNeeded}`,
 
   electionRestrictionId: 'RV-3',
-  openRule: 'Show the election restriction',
+  openRule: 'Open rule',
   electionRestriction:
     'Election restriction (§5.4.1): a server doesn’t vote for a candidate whose log is less up-to-date than its own.',
 

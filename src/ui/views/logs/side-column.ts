@@ -2,13 +2,13 @@
  * The column to the right of the log entries. After a membership change, it shows the configuration that each server
  * uses. While client responses are checked, it shows a value from each server's state machine.
  */
-import { greatest, range } from 'd3';
+import { range } from 'd3';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectLinearizabilityConflict } from '../../components/clients/client-status.ts';
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
-import { JOINT_ENTRY_NAMES, shortConfiguration } from '../../geometry/logs/cells.ts';
+import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { firstThatFits, textWidth } from '../../geometry/text-width.ts';
 import { type State, useStore } from '../../store/index.ts';
 import { logsText } from './text.ts';
@@ -56,22 +56,14 @@ const selectStoredValues = (state: State): readonly string[] | null =>
 const selectChangedMembership = (state: State): State['membership'] | null =>
   selectHasMembershipChanged(state) ? state.membership : null;
 
-/** Selects the index of the last configuration entry in the logs, if that entry is a committed C_new. */
-function selectNewEntryIndex({ logs }: State): number | undefined {
-  const lastEntry = greatest(logs.entries, ({ kind, index }) => (kind === 'configuration' ? index : 0));
-  return lastEntry?.jointPhase === 'new' && lastEntry.committed ? lastEntry.index : undefined;
-}
-
 /** Each server normally uses the latest configuration in its log, committed or not (MC-2). */
-function configurationCells(membership: State['membership'], newEntryIndex: number | undefined): SideColumn['cells'] {
+function configurationCells(membership: State['membership']): SideColumn['cells'] {
   const { configurationsInUse, configurationByServer } = membership;
   const newestIndex = Math.max(...configurationsInUse.map(({ index }) => index));
   return configurationByServer.slice(1).map((position, i) => {
     const known = configurationsInUse[position];
     const voterCount = known?.configuration.voters.length ?? 0;
-    // A configuration keeps the name that its entry has in the logs.
-    const isNew = known !== undefined && known.index === newEntryIndex && known.configuration.outgoing.length === 0;
-    const name = isNew ? JOINT_ENTRY_NAMES.new : shortConfiguration(configurationName(membership, i + 1));
+    const name = shortConfiguration(configurationName(membership, i + 1));
     return {
       text: firstThatFits([name, logsText.voterCount(voterCount)], MAX_TEXT_WIDTH, 1, true),
       isStrong: known?.index === newestIndex && voterCount > 0,
@@ -82,12 +74,11 @@ function configurationCells(membership: State['membership'], newEntryIndex: numb
 /** Returns the side column for text of the given size, or null if there is none. */
 export function useSideColumn(fontSize = 13): SideColumn | null {
   const membership = useStore(selectChangedMembership);
-  const newEntryIndex = useStore(selectNewEntryIndex);
   const storedValues = useStore(useShallow(selectStoredValues));
   return useMemo(() => {
     const kind = membership ? 'configuration' : 'stateMachine';
     const cells = membership
-      ? configurationCells(membership, newEntryIndex)
+      ? configurationCells(membership)
       : storedValues?.map((value) => ({
           text: firstThatFits([value, logsText.longValue], MAX_TEXT_WIDTH, 1, true),
           isStrong: true,
@@ -96,5 +87,5 @@ export function useSideColumn(fontSize = 13): SideColumn | null {
     // The minimum width already fits the names with subscripts, which the estimate would overstate.
     const widths = cells.map(({ text }) => (text.startsWith('C_') ? 0 : textWidth(text, 1, true) + PADDING));
     return { kind, cells, width: Math.ceil(fontSize * Math.max(MIN_WIDTH[kind], ...widths)) };
-  }, [membership, newEntryIndex, storedValues, fontSize]);
+  }, [membership, storedValues, fontSize]);
 }

@@ -7,6 +7,7 @@ import {
   type History,
   type Moment,
 } from '../../../history/index.ts';
+import type { Entry } from '../../../raft/core/log.ts';
 import type { Command, Index, ServerId, Term } from '../../../raft/core/types.ts';
 import { entryText } from '../../../sim/index.ts';
 import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
@@ -40,7 +41,12 @@ export interface SceneMessage extends MessageSummary {
   /** The fields that the focus asks for, in the focus's order. */
   readonly chosenFields: readonly MessageField[];
   /** The first entries of an AppendEntries request. `entryCount` counts all of them. */
-  readonly entries: readonly { readonly index: Index; readonly term: Term; readonly text: string }[];
+  readonly entries: readonly {
+    readonly index: Index;
+    readonly term: Term;
+    readonly text: string;
+    readonly kind: Entry['payload']['kind'];
+  }[];
   readonly entryCount: number;
   /** The command that a response to a client answers. */
   readonly answeredCommand?: Command | undefined;
@@ -187,7 +193,7 @@ export function toSceneMessage(history: History, sighting: Sighting, pattern: Me
     ),
     entries: entries
       .slice(0, MAX_ENTRIES)
-      .map((entry) => ({ index: entry.index, term: entry.term, text: entryText(entry) })),
+      .map((entry) => ({ index: entry.index, term: entry.term, text: entryText(entry), kind: entry.payload.kind })),
     entryCount: entries.length,
     ...(body.type === 'ClientAnswer' && { answeredCommand: answeredCommand(history, envelope) }),
     outcomes: status === 'delivered' ? describeRecordedEvent(history, endEvent!).outcomes : [],

@@ -200,14 +200,14 @@ export const addingAServer: Lesson = {
       run: 'studentTask',
       startMarker: 'four',
       jumpsToMarker: true,
-      text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes. To show the “Add a server” button, open Tools and choose “Membership”, or press Shift+I.',
+      text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
       slide: {
         headline: 'Add a fifth server to tolerate two crashes',
         caption: 'Four servers need a majority of three, so they tolerate one crash, the same as three servers.',
         focus: { views: ['logs'], fields: ['configuration'] },
       },
       task: {
-        instruction: 'Choose “Add a server”, and let the run play.',
+        instruction: 'Choose “Add a server” under Tools, and let the run play.',
         completedWhen: { condition: 'commits', args: { server: 2, index: 4 } },
         hint: 'If the simulation is paused, press Play so that the new server can catch up.',
         because:

@@ -1,6 +1,6 @@
 /** Decides how the cluster picture shows network faults: a band for a partition, and marks on single links. */
 import { cross, groups } from 'd3';
-import { formatDuration, formatPerMille, serversText } from '../../../../narration/index.ts';
+import { formatDuration, formatPerMille, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { NetworkState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -35,7 +35,7 @@ const MAX_MARKED_LINKS = 12;
 
 export const partitionLines = ({ sides }: NetworkState): readonly string[] => [
   'Partition',
-  ...sides.map((side) => `{${serversText(side)}}`),
+  ...sides.map((side) => shortServerSet(side)),
 ];
 
 export function networkFaults(network: NetworkState, layout: ClusterLayout): NetworkFaults {

@@ -36,8 +36,8 @@ export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: 
     servers.some(({ id }) => entryAt(logs, id, index)?.committed === false),
   );
   const committedTexts = [
-    ...(hasConflict || servers.at(-1)!.lastIndex < columns.first ? ['committed (solid entries)'] : []),
-    hasConflict ? 'solid: committed' : 'committed',
+    ...(hasConflict || servers.at(-1)!.lastIndex < columns.first ? ['committed (filled entries)'] : []),
+    hasConflict ? 'filled: committed' : 'committed',
   ];
   const isOnlyBracket = lastUnknown >= lastIndex;
   const bracket = (first: Index, last: Index, texts: readonly string[], overflowSide: 'left' | 'right') =>

@@ -1,5 +1,6 @@
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { ConsistencyCheck } from '../../../../workers/simulation/scene/log-details.ts';
+import { commandTexts } from '../../../geometry/logs/cells.ts';
 import { cellBox, columnCenter, columnLeft, hasColumn, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { Arrow } from '../parts/Arrow.tsx';
@@ -61,11 +62,12 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
   if (entries.length === 0 || message.status === 'lost') return null;
   return (
     <>
-      {entries.map(({ index, term, text }) => (
+      {entries.map(({ index, term, text, kind }) => (
         <PictureEntry
           key={index}
           term={term}
-          commands={[text || 'no-op']}
+          commands={commandTexts({ command: text, kind })}
+          isConfiguration={kind === 'configuration'}
           look="unknown"
           box={cellBox(columns, index, y, Math.min(46, height - 8))}
         />

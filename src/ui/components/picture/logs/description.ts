@@ -1,6 +1,6 @@
 /** The logs view as text: the lines of its footer, and the description for screen readers. */
 import { range } from 'd3';
-import { formatList, serversText } from '../../../../narration/index.ts';
+import { formatList, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Application, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -50,12 +50,12 @@ export function logClientLines(scene: Scene, hidesVerdicts: boolean): readonly F
 
 export const partitionText = ({ network }: Scene): string =>
   `A partition separates ${formatList(
-    network.sides.map((side) => `{${serversText(side)}}`),
+    network.sides.map((side) => shortServerSet(side)),
     'and',
   )}`;
 
 export const applicationText = ({ term, command, isConfiguration }: Application): string =>
-  isConfiguration ? `applied configuration {${command}}` : `applied ${command || `an entry of term ${term}`}`;
+  isConfiguration ? `applied configuration ${command}` : `applied ${command || `an entry of term ${term}`}`;
 
 /** Describes a violation of State Machine Safety, or returns '' if there is none. */
 export function conflictText({ logDetails }: Scene): string {

@@ -53,7 +53,7 @@ test('the committed bracket includes an index at which another log has a conflic
   const { columns } = layOutLogs(scene, SLIDE);
   const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, ...SLIDE }));
   expect(markup).toMatch(new RegExp(`M${columnRight(columns, 3)},[\\d.]+v12`));
-  expect(visibleTexts(scene)).toContain('committed (solid entries)');
+  expect(visibleTexts(scene)).toContain('committed (filled entries)');
 });
 
 test('after a violation, the entries that either leader committed count as committed', async () => {

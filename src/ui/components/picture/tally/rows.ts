@@ -1,5 +1,5 @@
 /** Turns the decisions of a tally into rows: one for each configuration in which a decision needs a majority. */
-import { type QuorumRow, quorumRows, serversText } from '../../../../narration/index.ts';
+import { type QuorumRow, quorumRows, shortServerSet } from '../../../../narration/index.ts';
 import type { Configuration, ServerId } from '../../../../raft/core/types.ts';
 import type { Tally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -50,7 +50,7 @@ export function collectorOf(decision: TallyDecision): ServerId {
 
 export function votersName(voters: readonly ServerId[], change: Tally['change']): string {
   if (String(voters) === String(change?.oldVoters)) return 'C_old';
-  return String(voters) === String(change?.newVoters) ? 'C_new' : `{${serversText(voters)}}`;
+  return String(voters) === String(change?.newVoters) ? 'C_new' : shortServerSet(voters);
 }
 
 /** Names a whole configuration in the same way as the rows name their voters. */

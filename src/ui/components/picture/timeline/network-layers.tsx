@@ -196,8 +196,6 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
   };
 }
 
-/** Messages of clients have no term. */
-
 const linesOf = (message: TimedMessage): readonly string[] => {
   const [name, ...fields] = messageLines(message);
   return [message.status === 'lost' && message.client !== undefined ? `${name} (lost)` : name!, ...fields];

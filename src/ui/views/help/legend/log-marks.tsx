@@ -20,7 +20,7 @@ export const logMarks: LegendGroup = {
       name: ENTRY_LABELS.uncommitted,
       drawing: <EntryDrawing look="uncommitted" term={1} />,
       definition:
-        'The entry may still be committed, or a later leader may overwrite it. That can happen even if a majority stores the entry, when its own leader did not replicate it on a majority (§5.4.2, Figure 8).',
+        'The entry may be committed later, or a later leader may overwrite it. That can happen even if a majority stores the entry, when its own leader did not replicate it on a majority (§5.4.2, Figure 8).',
       example: 'figure-8-with-rule',
     },
     {

@@ -25,7 +25,8 @@ export const notesText = {
   copied: 'Copied',
   linkNote:
     'The link doesn’t contain the correct answer or the rest of the run. Students’ answers stay on their own devices.',
-  localLinkWarning: 'This link works only on your computer. In Share, set a URL that your students can reach.',
+  localLinkWarning:
+    'This link works only on your computer. Under Share > Export and embed, set a base URL that your students can reach.',
   previewAsStudent: 'Preview as a student',
 
   thisRun: 'This run',

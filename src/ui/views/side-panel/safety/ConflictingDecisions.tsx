@@ -1,6 +1,12 @@
 import { type QuorumGridRow, QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
-import { disjointQuorumsText, type QuorumRow, serversText, violationHeadline } from '../../../../narration/index.ts';
+import {
+  disjointQuorumsText,
+  type QuorumRow,
+  serversText,
+  shortServerSet,
+  violationHeadline,
+} from '../../../../narration/index.ts';
 import type { QuorumConflict } from '../../../../history/explain/types.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { PanelNote, SelectionTitle } from '../shared/parts.tsx';
@@ -9,7 +15,7 @@ import styles from './SafetyTab.module.css';
 const labels = {
   grid: 'The quorum behind each decision',
   groups: { all: '', old: 'C_old ', new: 'C_new ' },
-  group: (row: QuorumRow) => `in ${labels.groups[row.group]}{${serversText(row.members)}}`,
+  group: (row: QuorumRow) => `in ${labels.groups[row.group]}${shortServerSet(row.members)}`,
   count: ({ agreeingServers, members }: QuorumRow) => `${agreeingServers.length} of ${members.length}`,
   isMajority: 'majority',
   noMajority: 'no majority',

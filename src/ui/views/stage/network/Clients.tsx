@@ -63,7 +63,6 @@ export const Clients = memo(function Clients({ stageLayout, selectedClientId, is
         textAnchor="middle"
         data-alone={isSingleClient || undefined}
         data-wrong={isWrong || undefined}
-        data-outcome={operation?.outcome}
         data-unknown={isDimmed || undefined}
       >
         <g transform={`translate(${x} ${y})`}>
