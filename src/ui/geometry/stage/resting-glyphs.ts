@@ -23,11 +23,6 @@ const SIZES = [
   { radius: 6, isSmall: true },
 ];
 
-export interface RestingPlace {
-  readonly routeDistance: number;
-  readonly isSmall: boolean;
-}
-
 /**
  * Returns each glyph's place by id. Pass the glyphs in order of priority. One that has no room even when it is small
  * keeps its true place.
@@ -35,19 +30,16 @@ export interface RestingPlace {
 export function placeRestingGlyphs(
   glyphs: readonly RestingGlyph[],
   obstacles: readonly Box[],
-): ReadonlyMap<number, RestingPlace> {
+): ReadonlyMap<number, { readonly routeDistance: number; readonly isSmall: boolean }> {
   const places = new Map(glyphs.map(({ id, routeDistance }) => [id, { routeDistance, isSmall: true }]));
   const placed = new Map<RestingGlyph, { readonly to: number; readonly at: Point; readonly radius: number }>();
   for (const { radius, isSmall } of SIZES)
     for (const glyph of glyphs.filter((glyph) => !placed.has(glyph))) {
       const { id, lane, route, routeDistance } = glyph;
-      const maxDistance = Math.max(
-        routeDistance,
-        Math.min(MAX_FRACTION * route.length, route.length - MIN_DISTANCE_LEFT),
-      );
+      const forwardLimit = Math.min(MAX_FRACTION * route.length, route.length - MIN_DISTANCE_LEFT);
       const others = [...placed];
       const to = SLIDES.map((slide) => routeDistance + slide).find((to) => {
-        if (to < 0 || to > maxDistance) return false;
+        if (to < 0 || to > Math.max(routeDistance, forwardLimit)) return false;
         const at = pointOnRoute(route, to);
         return (
           obstacles.every((box) => distanceToBox(at, box) >= radius) &&

@@ -8,29 +8,20 @@ import { leaseOverlaps } from '../../geometry/timeline/lease-overlaps.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { useStore } from '../../store/index.ts';
 import styles from '../../components/timeline/leases.module.css';
-import type { TimelineLayerProps } from './overlays.tsx';
+import { selectPausedTime, type TimelineLayerProps } from './overlays.tsx';
 
 interface Props extends TimelineLayerProps {
   /** The height of all server and client rows, in pixels. */
   readonly height: number;
-  /** NaN during playback. */
-  readonly pausedTime: number;
 }
 
 const FONT_SIZE = 13;
 const LABEL_INSET = 6;
 
 /** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
-export const LeaseBars = memo(function LeaseBars({
-  tiles,
-  originTime,
-  scale,
-  ids,
-  rowHeight,
-  height,
-  pausedTime,
-}: Props) {
+export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids, rowHeight, height }: Props) {
   const showsVerdicts = useStore(selectShowsVerdicts);
+  const pausedTime = useStore(selectPausedTime);
   const leases = leasesOf(tiles);
   // The last tile may be followed by the time that has passed since it was fetched.
   const [first, last] = [tiles[0]!.from, 2 * tiles.at(-1)!.to - tiles.at(-1)!.from];

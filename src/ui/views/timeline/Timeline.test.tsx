@@ -221,15 +221,7 @@ test('leases are bars on their leaders’ rows, with a band where they overlap, 
   const leases = [lease, { ...lease, server: 4, term: 4, at: 1200 * MS, event: 2 }];
   const tiles = [{ ...tile, timeline: { ...timeline, leases } }];
   const html = renderToStaticMarkup(
-    <LeaseBars
-      pausedTime={NaN}
-      tiles={tiles}
-      originTime={timeline.from}
-      scale={0.004}
-      ids={IDS}
-      rowHeight={39}
-      height={195}
-    />,
+    <LeaseBars tiles={tiles} originTime={timeline.from} scale={0.004} ids={IDS} rowHeight={39} height={195} />,
   );
   expect(html).toContain('S4’s lease overlaps S1’s');
   expect(html.match(/_overlap_/g)).toHaveLength(1);

@@ -11,7 +11,7 @@ import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
-import { type State, useStore } from '../../store/index.ts';
+import { useStore } from '../../store/index.ts';
 import { useBranchBookmarks } from '../../hooks/use-branch-bookmarks.ts';
 import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { TimelineHeader, HeaderMarks } from '../../components/timeline/TimelineHeader.tsx';
@@ -40,6 +40,7 @@ import {
   type HighlightRing,
   HighlightRings,
   SelectedMessageOverlay,
+  selectPausedTime,
 } from './overlays.tsx';
 import {
   EDGE_INSET,
@@ -71,8 +72,6 @@ const LeaseBars = lazyComponent(async () => (await import('./LeaseBars.tsx')).Le
 /** Two term bullets that are closer than this many pixels overlap. */
 const BULLET_WIDTH = 20;
 
-/** Selects the current time while paused, and NaN during playback. */
-const selectPausedTime = ({ playing, clock }: State) => (playing ? NaN : clock);
 /** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
 const FLAG_CLEARANCE = 34;
 
@@ -203,9 +202,7 @@ export const TimelinePlot = memo(function TimelinePlot({
             {messageTiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
-            {leasesOf(tiles).length > 0 && (
-              <LeaseBars {...layerProps} height={allRowsHeight(layout)} pausedTime={pausedTime} />
-            )}
+            {leasesOf(tiles).length > 0 && <LeaseBars {...layerProps} height={allRowsHeight(layout)} />}
             {causalChain && <CausalChainOverlay {...layerProps} tiles={messageTiles} chain={causalChain} />}
             <SelectedMessageOverlay {...layerProps} tiles={messageTiles} />
             {tiles.map((tile) => (

@@ -25,6 +25,9 @@ export interface TimelineLayerProps {
   readonly rowHeight: number;
 }
 
+/** Selects the current time while paused, and NaN during playback. */
+export const selectPausedTime = ({ playing, clock }: State): number => (playing ? NaN : clock);
+
 const FLAG_HEIGHT = 6;
 const FONT_SIZE = 13;
 /** Shorter rows have no room for labels below a leader's bar. */

@@ -38,15 +38,9 @@ export function clientHeadLayer(
   const top = y - clientPitch / 2;
   const width = right + margin >= MIN_WIDE_PLOT ? 110 : 46;
   const hasRule = serverIds.length > 0 || top > clientsTop + 1;
+  const ruleAt = (x: number) => ({ x, y: top });
   return {
-    lines: hasRule
-      ? [
-          [
-            { x: margin, y: top },
-            { x: right, y: top },
-          ],
-        ]
-      : [],
+    lines: hasRule ? [[ruleAt(margin), ruleAt(right)]] : [],
     shapes: (
       <>
         {hasRule && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}

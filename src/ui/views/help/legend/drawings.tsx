@@ -44,12 +44,10 @@ export const TallDrawing = ({ children }: { readonly children: ReactNode }) => (
 interface ServerDrawingProps extends Partial<ComponentProps<typeof ServerShape>> {
   /** The radius of the election timer's ring. A server without a timer has no ring. */
   readonly timerRadius?: number;
-  /** Drawn behind the server, while `children` are drawn on it. */
-  readonly ring?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export const ServerDrawing = ({ timerRadius, ring, children, ...server }: ServerDrawingProps) => (
+export const ServerDrawing = ({ timerRadius, children, ...server }: ServerDrawingProps) => (
   <TallDrawing>
     {timerRadius && (
       <g className={styles.timer} transform="rotate(-90)">
@@ -57,7 +55,6 @@ export const ServerDrawing = ({ timerRadius, ring, children, ...server }: Server
         <circle r={timerRadius} pathLength={100} strokeDasharray="76 100" />
       </g>
     )}
-    {ring}
     <ServerShape id={1} role="follower" status="up" term={SAMPLE_TERM} radius={SERVER_RADIUS} {...server} />
     {children}
   </TallDrawing>

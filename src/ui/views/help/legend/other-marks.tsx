@@ -1,7 +1,7 @@
 import { IgnoredRequestMarks } from '../../../components/timeline/shapes.tsx';
 import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
-import { DiskWriteShape } from '../../../kit/glyphs/index.ts';
-import { Drawing, MessageDrawing, RowSegment, ServerDrawing } from './drawings.tsx';
+import { DiskWriteShape, ServerShape } from '../../../kit/glyphs/index.ts';
+import { Drawing, MessageDrawing, RowSegment, SAMPLE_TERM, ServerDrawing, TallDrawing } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
 
@@ -22,16 +22,11 @@ export const otherMarks: LegendGroup = {
     {
       name: 'CheckQuorum',
       drawing: (
-        <ServerDrawing
-          role="leader"
-          radius={14}
-          ring={
-            <>
-              <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
-              <path className={styles.future} d={quorumRing.remainingArcs.path} />
-            </>
-          }
-        />
+        <TallDrawing>
+          <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
+          <path className={styles.future} d={quorumRing.remainingArcs.path} />
+          <ServerShape id={1} role="leader" status="up" term={SAMPLE_TERM} radius={14} />
+        </TallDrawing>
       ),
       definition:
         'The leader’s ring has a solid arc for itself and for each voter that has replied since the last check. The leader steps down if the arcs don’t reach the bar, which marks a majority (dissertation §6.2).',

@@ -122,7 +122,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
                 key={message.id}
                 {...routeProps(message)}
                 reducedMotion={reducedMotion}
-                restingPlace={paused?.glyphs.get(message.id)}
+                arrowDistance={isSmall(message.id) ? paused!.glyphs.get(message.id)!.routeDistance : null}
                 animator={animator}
               />
             ))

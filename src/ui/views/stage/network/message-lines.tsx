@@ -1,6 +1,5 @@
 /** The lines along the routes of messages. */
 import { memo, useLayoutEffect, useMemo, useRef } from 'react';
-import type { RestingPlace } from '../../../geometry/stage/resting-glyphs.ts';
 import { pointOnRoute, type MessageRoute, routePath, TRAIL_DASH, TRAIL_GAP } from '../../../geometry/stage/routes.ts';
 import { isReplyKind } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
@@ -45,17 +44,17 @@ export const MessageLine = memo(function MessageLine(props: RouteProps) {
 
 interface MessageTrailProps extends RouteProps {
   readonly reducedMotion: boolean;
-  /** The message's place while paused. If there is no room for its glyph, an arrowhead stands in for it. */
-  readonly restingPlace: RestingPlace | undefined;
+  /** Where along the route an arrowhead stands in for a glyph that has no room, or null. */
+  readonly arrowDistance: number | null;
   readonly animator: StageAnimator;
 }
 
 /** Draws a line behind a message's glyph and a dotted line ahead of it. With reduced motion, it draws an arrow. */
 export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps) {
-  const { message, reducedMotion, restingPlace, animator } = props;
+  const { message, reducedMotion, arrowDistance, animator } = props;
   const route = useRoute(props);
   const path = routePath(route);
-  const tipDistance = restingPlace?.isSmall ? restingPlace.routeDistance + 5 : reducedMotion ? route.length : null;
+  const tipDistance = arrowDistance !== null ? arrowDistance + 5 : reducedMotion ? route.length : null;
   const root = useRef<SVGGElement>(null);
   const background = useRef<SVGPathElement>(null);
   const line = useRef<SVGPathElement>(null);
