@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { RULES } from '../raft/catalog/index.ts';
 import { proseToPlainText } from './prose.ts';
 import { linkRules } from './rule-links.ts';
 
@@ -21,4 +22,9 @@ test.each([
 ])('links or drops the rules in "%s"', (text, linkedText, plainText) => {
   expect(withLinks(text)).toBe(linkedText);
   expect(proseToPlainText(text)).toBe(plainText);
+});
+
+test('drops the citation of every rule, and keeps an author’s own references', () => {
+  for (const id of Object.keys(RULES)) expect(proseToPlainText(`It holds (${id}).`)).toBe('It holds.');
+  expect(proseToPlainText('See the homework (HW-1).')).toBe('See the homework (HW-1).');
 });
