@@ -177,7 +177,9 @@ export class ClusterPage {
   /** Opens a tab of the side panel and waits for its content, because checks on an empty panel would always pass. */
   async openPanel(name: PanelName): Promise<void> {
     await this.tab(name).click();
-    const content = this.page.getByRole('tabpanel', { name }).locator('li, dt, tr, input, [role=row], section button');
+    const content = this.page
+      .getByRole('tabpanel', { name })
+      .locator('li, dt, tr, input, [role=row], section button, [role=group] h3');
     await expect(content.filter({ visible: true }).first()).toBeVisible();
   }
 
