@@ -1,4 +1,4 @@
-/** Estimates how long a lesson takes in front of a class. docs/teaching.md states these numbers. */
+/** Estimates how long a lesson takes in front of a class. */
 import { slidesOf } from '../lessons/slides.ts';
 import type { Lesson } from '../lessons/types.ts';
 

@@ -1,4 +1,7 @@
-/** A Vite plugin that adds the npm package to the site. The package gets the page from this same build. */
+/**
+ * A Vite plugin that adds the npm package to the site. The package gets the page from this same build, so the page
+ * can't contain the package's name, which has a hash of its contents. The page reads that name from `cli.json`.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
 /**
  * What-if replays: the same start and the same commands, but with a rule or option turned on or another read mode. That
- * rule, option or read mode is called the switch.
+ * rule, option or read mode is called the switch. A command refers to a message by its id, which may belong to a
+ * different message in the replay.
  */
 import { isMutantId } from '../../raft/mutants/index.ts';
 import { commandDefinition } from '../../sim/index.ts';

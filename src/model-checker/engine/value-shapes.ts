@@ -1,5 +1,7 @@
 /**
- * Computes the hash shapes of Raft's values. Only this file knows which of their fields are server ids.
+ * Computes the hash shapes of Raft's values. Every field of a server or a message must be included, or states that
+ * differ only in that field count as one.
+ * Only this file knows which of their fields are server ids.
  *
  * A shape is a hash that keeps each server's part separate, so that states that differ only in server ids can be
  * recognized.

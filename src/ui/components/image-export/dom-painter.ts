@@ -1,6 +1,7 @@
 /**
  * Converts part of the page to SVG: its boxes, text and inline SVG, in the browser's painting order. Only the CSS that
- * our own views use is supported. `foreignObject` would be simpler, but few image viewers can display it.
+ * our own views use is supported: boxes, borders, outlines, two-color gradients and absolutely positioned
+ * pseudo-elements. `foreignObject` would be simpler, but few image viewers can display it.
  */
 import { drawBox } from './boxes.ts';
 import { joinTextPieces, writeText } from './dom-text.ts';

@@ -8,7 +8,10 @@ export interface TabItem<Id extends string> {
   readonly label: ReactNode;
 }
 
-/** A tab list. The caller renders the panel, as `<div {...tabPanelProps(idPrefix, id)}>`. */
+/**
+ * A tab list. The caller renders the panel, as `<div {...tabPanelProps(idPrefix, id)}>`.
+ * It doesn't use Base UI, because the first screen has tabs and would have to download that library.
+ */
 export function Tabs<Id extends string>(props: {
   readonly label: string;
   /** Makes the ids of tabs and panels unique on the page. */

@@ -1,4 +1,7 @@
-/** Removes from a scene the conclusions that a picture hides while its question is open. */
+/**
+ * Removes from a scene the conclusions that a picture hides while its question is open. Students' phones receive the
+ * scene, so any new kind of conclusion must be removed here too.
+ */
 import type { EventOutcome } from '../../../../history/index.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { RunOutcome } from '../../../../workers/simulation/scene/outcome.ts';
