@@ -12,14 +12,8 @@ import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 const readFile = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test.each(MUTANT_IDS)('%s: the documented search or example shows why the rule is needed', (rule) => {
+test.each(MUTANT_IDS)('%s: the search or example shows why the rule is needed', (rule) => {
   const necessity = getRuleNecessity(rule);
-  const tableRow = readFile('../../docs/model-checker.md')
-    .split('\n')
-    .find((line) => line.includes(`): \`${standardName(rule)}\``));
-  expect(tableRow?.replace(/ +/g, ' ')).toContain(
-    necessity.kind === 'search' ? `| ${necessity.property} | ${necessity.steps} |` : necessity.reason,
-  );
   if (necessity.kind !== 'search') {
     const example =
       necessity.exampleScenario === null

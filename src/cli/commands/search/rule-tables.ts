@@ -1,4 +1,4 @@
-/** `search --rule all`: prints the Markdown tables in `docs/model-checker.md` that show why each rule is needed. */
+/** `search --rule all`: prints Markdown tables that show why each rule is needed. */
 import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
