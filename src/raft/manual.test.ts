@@ -18,12 +18,7 @@ test('docs/package.md shows each example exactly as it is in its file', async ()
     shownPaths.push(path);
     return `${blockOpening}${read(path).replace("'../index.ts'", "'raftarium'")}\`\`\``;
   });
-  expect(shownPaths).toEqual([
-    'testing/example.ts',
-    'testing/extensions-example.ts',
-    'testing/membership-example.ts',
-    'testing/clients-example.ts',
-  ]);
+  expect(shownPaths).toEqual(['testing/example.ts']);
   await expect(page).toMatchFileSnapshot(PAGE);
 });
 

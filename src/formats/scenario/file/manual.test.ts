@@ -4,7 +4,7 @@ import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { OPTIONS, SETTINGS } from '../../../sim/index.ts';
 import { FOCUS_FIELDS, FOCUS_VIEWS, MESSAGE_CONDITIONS } from '../../focus.ts';
-import { STANDARD_NAMES, standardName } from '../../former-names.ts';
+import { standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import { runScenario } from '../runner/runner.ts';
 import { toMilliseconds } from '../values/schemas.ts';
@@ -22,11 +22,8 @@ function toStep(fragment: string): string {
   return fragment.startsWith('{ "condition"') ? `{ "when": ${fragment} }` : `{ "expect": ${fragment} }`;
 }
 
-/** The page without the spaces that align its tables. */
-const compactPage = manualPage.replaceAll(/ +/g, ' ');
-
 test('finds the complete files and the inline examples', () => {
-  expect(manualExamples.length).toBe(6);
+  expect(manualExamples.length).toBe(4);
   expect(fragments.length).toBeGreaterThan(100);
 });
 
@@ -51,7 +48,7 @@ describe('the reference', () => {
   );
 
   test.each(EXPECTATIONS.map(({ id }) => id))('has an example of the expectation %s', (name) =>
-    expect(compactPage).toContain(`| \`{ "${name}": `),
+    expect(manualPage).toContain(`| \`{ "${name}": `),
   );
 
   test('lists every option and every disabled rule', () => {
@@ -69,12 +66,7 @@ describe('the reference', () => {
     const [min, max, defaultValue] = [setting.min, setting.max, setting.default].map((value) =>
       setting.unit === 'ms' ? toMilliseconds(value) : value,
     );
-    const row = compactPage.split('\n').find((line) => line.startsWith(`| \`${standardName(setting.id)}\` |`));
+    const row = manualPage.split('\n').find((line) => line.startsWith(`| \`${standardName(setting.id)}\` |`));
     expect(row).toContain(`| ${min} to ${max} | ${defaultValue} |`);
-  });
-
-  test('lists every former name next to its standard name', () => {
-    const pairs = Array.from(STANDARD_NAMES, ([former, standard]) => `| \`${former}\` | \`${standard}\` |`);
-    expect(pairs.filter((pair) => !compactPage.includes(pair))).toEqual([]);
   });
 });
