@@ -202,7 +202,7 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
   await test.step('the headline, cluster and timeline have the expected heights, and nothing overflows', async () => {
     const heightOf = async (selector: string) => (await presentation.root.locator(selector).boundingBox())?.height ?? 0;
     expect(await heightOf('header')).toBeCloseTo(162, 0);
-    expect(await heightOf('[data-picture="stage"]')).toBeGreaterThan(580);
+    expect(await heightOf('[data-picture="cluster"]')).toBeGreaterThan(580);
     expect(await heightOf('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
     for (const size of [
       { width: 1440, height: 900 },

@@ -28,5 +28,5 @@ test('an exported SVG does not depend on installed fonts or on browser-only feat
   });
   expect(texts.length).toBeGreaterThan(30);
   expect(texts.filter(({ expectedWidth, actualWidth }) => Math.abs(expectedWidth - actualWidth) > 1)).toEqual([]);
-  for (const part of ['stage', 'timeline', 'logs']) await expect(viewer.locator(`#${part}`)).toBeVisible();
+  for (const part of ['cluster', 'timeline', 'logs']) await expect(viewer.locator(`#${part}`)).toBeVisible();
 });

@@ -62,12 +62,12 @@ describe('the layout checks', () => {
   });
 
   test('find misnamed files and folders', () => {
-    const misnamedPaths = ['a/useSize.ts', 'a/Stage.ts', 'a/side_panel.tsx', 'sidePanel/a.ts'];
+    const misnamedPaths = ['a/useSize.ts', 'a/ClusterView.ts', 'a/side_panel.tsx', 'sidePanel/a.ts'];
     const wellNamedPaths = [
       'a/use-size.ts',
-      'a/Stage.tsx',
-      'a/Stage.module.css',
-      'a/Stage.test.tsx',
+      'a/ClusterView.tsx',
+      'a/ClusterView.module.css',
+      'a/ClusterView.test.tsx',
       'a/figure-8.test.ts',
     ];
     expect(findMisnamedFiles([...misnamedPaths, ...wellNamedPaths])).toEqual(misnamedPaths);

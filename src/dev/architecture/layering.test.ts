@@ -29,7 +29,11 @@ describe('the layer check', () => {
     ['a higher layer from a subfolder', 'sim/faults/crash.ts', `import { x } from '../../workers/handler.ts';`],
     ['a higher layer of the UI', 'ui/store/a.ts', `import { x } from '../components/B.tsx';`],
     ['a re-export of a higher layer', 'sim/index.ts', `export * from '../workers/protocol.ts';`],
-    ['a dynamic import of a higher layer', 'sim/a.ts', `const x = await import('../ui/views/stage/Stage.tsx');`],
+    [
+      'a dynamic import of a higher layer',
+      'sim/a.ts',
+      `const x = await import('../ui/views/cluster/ClusterView.tsx');`,
+    ],
     ['an import type of a higher layer', 'sim/a.ts', `type X = import('../ui/store/types.ts').X;`],
     ['a worker from a higher layer', 'sim/a.ts', `new Worker(new URL('../workers/entry.ts', import.meta.url));`],
     ['a side effect of a higher layer', 'raft/a.ts', `import '../ui/app/main.tsx';`],
@@ -39,7 +43,7 @@ describe('the layer check', () => {
     ['a package in the protocol', 'raft/a.ts', `import * as v from 'valibot';`],
     ['React in a worker', 'workers/a.ts', `import { useState } from 'react';`],
     ['a test helper in source code', 'sim/a.ts', `import { x } from './testing/runs.ts';`],
-    ['another view', 'ui/views/stage/A.tsx', `import { B } from '../logs/B.tsx';`],
+    ['another view', 'ui/views/cluster/A.tsx', `import { B } from '../logs/B.tsx';`],
     ['a file in no layer', 'utils/a.ts', `import { x } from '../raft/step.ts';`],
   ])('rejects %s', (_, path, text) => expect(findForbiddenImports(importsIn({ [path]: text }))).toHaveLength(1));
 

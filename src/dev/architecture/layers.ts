@@ -82,7 +82,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   branches: ['dialogs'],
   dialogs: ['side-panel'],
   headline: ['spacetime'],
-  help: ['stage'],
+  help: ['cluster'],
   learn: ['editor'],
   'lesson-player': ['side-panel'],
   practice: ['log-editor'],

@@ -21,7 +21,7 @@ import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
 import * as oracle from '../../history/testing/explanation-oracle.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
-import { serverStatusLines, partitionSideLine } from './stage/servers/status-lines.ts';
+import { serverStatusLines, partitionSideLine } from './cluster/servers/status-lines.ts';
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 

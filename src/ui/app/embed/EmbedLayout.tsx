@@ -4,7 +4,7 @@ import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
-import { Stage } from '../../views/stage/Stage.tsx';
+import { ClusterView } from '../../views/cluster/ClusterView.tsx';
 import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
 import { overrideShortcut, shortcutsExcept, type Shortcut } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
@@ -31,7 +31,7 @@ function showView(view: View): void {
 
 // `whole` is a region that fills the main area. In the layout, `transport` is the playback controls.
 const regionsByView: Readonly<Record<View, FrameRegions>> = {
-  cluster: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
+  cluster: { primary: <ClusterView />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
   'space-time': { whole: <SpaceTime isEmbedded /> },
 };

@@ -10,10 +10,10 @@ import { NoticeBars, KeyboardModeLine, Notices } from './Notices.tsx';
 import { appText } from '../text.ts';
 
 /**
- * The stylesheet positions each region. `stage` is the cluster view, and `whole` replaces it and its neighbors.
+ * The stylesheet positions each region. `primary` usually holds the cluster view, and `whole` spans all views.
  * `transport` holds the playback controls.
  */
-type Region = 'headline' | 'caption' | 'stage' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs';
+type Region = 'headline' | 'caption' | 'primary' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs';
 
 /** The content of each region. The order of the keys is the tab order. */
 export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;

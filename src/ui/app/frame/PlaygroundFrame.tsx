@@ -15,7 +15,7 @@ import { Button, cx } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore } from '../../store/index.ts';
 import { Logs, Timeline } from './deferred-views.ts';
-import { DeferredStage } from './DeferredStage.tsx';
+import { DeferredClusterView } from './DeferredClusterView.tsx';
 import { Frame, type FrameRegions, LoadingPlaceholder, useTimelineSize } from './Frame.tsx';
 import styles from './PlaygroundFrame.module.css';
 import { SheetHandle, type SheetSize } from './SheetHandle.tsx';
@@ -77,10 +77,13 @@ export function PlaygroundFrame({
 
   function chooseViews(): FrameRegions {
     if (isLoading) return {};
-    if (showsSpaceTime) return { stage: <SpaceTime /> };
-    if (picture) return { stage: picture };
-    if (logsPlacement === 'instead' && singleView === 'logs') return { stage: <Logs /> };
-    return { stage: <DeferredStage />, logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs /> };
+    if (showsSpaceTime) return { primary: <SpaceTime /> };
+    if (picture) return { primary: picture };
+    if (logsPlacement === 'instead' && singleView === 'logs') return { primary: <Logs /> };
+    return {
+      primary: <DeferredClusterView />,
+      logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs />,
+    };
   }
   const playback = { transport, timeline: showsTimeline && <Timeline /> };
   const sizes = { '--sheet-height': `${sheetHeight}px`, '--stacked-logs-height': `${STACKED_LOGS_HEIGHT}px` };

@@ -3,7 +3,7 @@ import { ProjectorLogs } from '../../views/logs/ProjectorLogs.tsx';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
 import { ProjectorClock } from '../../views/projector/overlays.tsx';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
-import { Stage } from '../../views/stage/Stage.tsx';
+import { ClusterView } from '../../views/cluster/ClusterView.tsx';
 import { Timeline } from '../../views/timeline/Timeline.tsx';
 import { useTimelineSize } from '../frame/Frame.tsx';
 import styles from './LiveViews.module.css';
@@ -16,8 +16,8 @@ export function LiveViews() {
   return (
     <div className={styles.live} style={style} data-shows={showsSpaceTime ? 'spaceTime' : 'cluster'}>
       <div className={styles.row}>
-        <div className={showsSpaceTime ? styles.larger : styles.stage}>
-          {showsSpaceTime ? <SpaceTime isEmbedded /> : <Stage />}
+        <div className={showsSpaceTime ? styles.larger : styles.cluster}>
+          {showsSpaceTime ? <SpaceTime isEmbedded /> : <ClusterView />}
         </div>
         {showsLogs && (
           <div className={styles.logs}>

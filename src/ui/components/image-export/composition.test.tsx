@@ -11,14 +11,14 @@ const LONG_SUPPORTING_SENTENCE =
 
 /** Exports an empty cluster view of the given width, and returns the parts of the image that the caption affects. */
 function exportImage(width: number, text: string, supportingSentence = '') {
-  const view = render(<div data-picture="stage" style={{ backgroundColor: 'white' }} />).container.firstElementChild!;
+  const view = render(<div data-picture="cluster" style={{ backgroundColor: 'white' }} />).container.firstElementChild!;
   vi.spyOn(view, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, width, VIEW_HEIGHT));
-  const image = drawExportImage('stage', {
+  const image = drawExportImage('cluster', {
     caption: { term: 2, text, supportingSentence, link: '', time: '1.000 s' },
   })!;
   return {
     lines: [...image.querySelectorAll('#caption > text')],
-    viewTop: numberOf(image.querySelector('#stage rect')!, 'y'),
+    viewTop: numberOf(image.querySelector('#cluster rect')!, 'y'),
     height: numberOf(image, 'height'),
   };
 }

@@ -1,7 +1,7 @@
 /** Finds the regions of the page that can be exported, and arranges them in an image. */
 
 /** The views that can be exported. Each marks its root element with `data-picture`. */
-const EXPORTABLE_VIEWS = ['picture', 'stage', 'logs', 'spaceTime', 'timeline'] as const;
+const EXPORTABLE_VIEWS = ['picture', 'cluster', 'logs', 'spaceTime', 'timeline'] as const;
 export type ExportRegion = (typeof EXPORTABLE_VIEWS)[number];
 
 /** One view, or all views that are on the screen. */
@@ -45,9 +45,9 @@ const GAP = 12;
  * headline, the side panel and the playback controls leave no gap in the image.
  */
 export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placement)[] {
-  const stage = boxes.find(({ region }) => region === 'stage');
+  const cluster = boxes.find(({ region }) => region === 'cluster');
   const logs = boxes.find(({ region }) => region === 'logs');
-  const pair = stage && logs && logs.left >= stage.left + stage.width - 1 ? [stage, logs] : [];
+  const pair = cluster && logs && logs.left >= cluster.left + cluster.width - 1 ? [cluster, logs] : [];
   const rows = [pair, ...boxes.filter((box) => !pair.includes(box)).map((box) => [box])].filter(
     (row) => row.length > 0,
   );

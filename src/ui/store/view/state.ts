@@ -34,7 +34,7 @@ export interface ViewState {
   /** The number of servers in the log editor: the size that was last chosen there or for a new run. */
   readonly logEditorSize: number;
   readonly selection: Selection;
-  readonly pointerTool: StageTool;
+  readonly pointerTool: PointerTool;
   /** The server whose knowledge "View as" shows; 0 for none. */
   readonly viewAsServer: ServerId;
   /** The branch that the current branch is compared with; 0 for none. */
@@ -121,7 +121,7 @@ export type Selection =
   | { readonly kind: 'event'; readonly event: EventId };
 
 /** The active pointer tool in the cluster view. */
-export type StageTool = 'select' | 'partition' | 'cut' | 'members';
+export type PointerTool = 'select' | 'partition' | 'cut' | 'members';
 export type PanelTab = 'details' | 'events' | 'safety' | 'settings';
 export type SettingsSection = 'network' | 'options' | 'rules';
 /** A part of a tab that may be out of view: Why? in Details, or the client settings in Settings > Network. */

@@ -5,7 +5,7 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import type { FrameViewport } from '../../../workers/simulation/frame/types.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { PANEL_DESTINATIONS } from './panel-destinations.ts';
-import type { PanelDestination, Selection, StageTool, ViewState } from './state.ts';
+import type { PanelDestination, Selection, PointerTool, ViewState } from './state.ts';
 
 export interface ViewActions {
   setLogEditorSize(servers: number): void;
@@ -13,7 +13,7 @@ export interface ViewActions {
   select(selection: Selection): void;
   /** Like `select`, but keeps the open tab. For lists in the side panel, which would otherwise disappear. */
   selectWithinPanel(selection: Selection): void;
-  setPointerTool(tool: StageTool): void;
+  setPointerTool(tool: PointerTool): void;
   /** Shows the side panel at a tab, or at a part of a tab. */
   openPanel(destination: PanelDestination): void;
   clearRequestedPanelAnchor(): void;

@@ -108,7 +108,7 @@ export const shareText = {
   viewToExport: 'View to export',
   exportScopes: {
     picture: 'Picture',
-    stage: 'Cluster',
+    cluster: 'Cluster',
     spaceTime: 'Space-time',
     timeline: 'Timeline',
     logs: 'Logs',

@@ -11,7 +11,7 @@ import {
 import { clientPosition, type ClusterLayout, layOutCluster } from '../../../geometry/picture/cluster/layout.ts';
 import { pointOnRoute, pointsAlong } from '../../../geometry/picture/cluster/routes.ts';
 import { boxAround, type Point, pointBetween } from '../../../geometry/plane.ts';
-import type { PartitionBand } from '../../../geometry/stage/partition.ts';
+import type { PartitionBand } from '../../../geometry/cluster/partition.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { endpointNames, MESSAGE_STATUS_LABELS, messageLines } from '../parts/message-text.ts';

@@ -7,7 +7,7 @@ import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { partitionBands } from '../../../geometry/picture/cluster/bands.ts';
 import type { ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
 import { distance, type Point, pointBetween } from '../../../geometry/plane.ts';
-import type { PartitionBand } from '../../../geometry/stage/partition.ts';
+import type { PartitionBand } from '../../../geometry/cluster/partition.ts';
 
 export interface LinkFault {
   readonly kind: 'cut' | 'oneWayCut' | 'degraded';

@@ -5,7 +5,7 @@ import { CLIENT_SIZE, type ClusterLayout } from '../../../geometry/picture/clust
 import { type Disc, findRoutes, pointOnRoute, type Route } from '../../../geometry/picture/cluster/routes.ts';
 import { serverBox, TERM_BULLET_RADIUS, termBulletOffset } from '../../../geometry/picture/server.ts';
 import { type Box, boxAround, distance, distanceToSegment, insetBox, type Point } from '../../../geometry/plane.ts';
-import type { PartitionBand } from '../../../geometry/stage/partition.ts';
+import type { PartitionBand } from '../../../geometry/cluster/partition.ts';
 import { endpointNames } from '../parts/message-text.ts';
 import type { LinkFault } from './faults.ts';
 

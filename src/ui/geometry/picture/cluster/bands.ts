@@ -1,7 +1,7 @@
 /** Finds the bands that show a partition in the cluster picture. */
 import { greatest } from 'd3';
 import { distance, pointBetween } from '../../plane.ts';
-import { clipSegment, type PartitionBand, separatingBand } from '../../stage/partition.ts';
+import { clipSegment, type PartitionBand, separatingBand } from '../../cluster/partition.ts';
 import type { ClusterLayout } from './layout.ts';
 
 const MAX_SIDES = 3;

@@ -1,5 +1,5 @@
 import { IgnoredRequestMarks } from '../../../components/timeline/shapes.tsx';
-import { quorumRingPaths } from '../../../geometry/stage/quorum-ring.ts';
+import { quorumRingPaths } from '../../../geometry/cluster/quorum-ring.ts';
 import { DiskWriteShape, ServerShape } from '../../../kit/glyphs/index.ts';
 import { Drawing, MessageDrawing, RowSegment, SAMPLE_TERM, ServerDrawing, TallDrawing } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';

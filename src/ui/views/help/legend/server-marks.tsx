@@ -1,6 +1,6 @@
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { TermBulletShape } from '../../../kit/glyphs/index.ts';
-import { VoteTally, type VoteTallyRow, voteTallySize } from '../../stage/servers/VoteTally.tsx';
+import { VoteTally, type VoteTallyRow, voteTallySize } from '../../cluster/servers/VoteTally.tsx';
 import { SAMPLE_TERM, ServerDrawing, TallDrawing } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';

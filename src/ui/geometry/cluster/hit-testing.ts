@@ -1,0 +1,87 @@
+/**
+ * Hit testing for the cluster view. Hit areas are larger than the shapes, because many targets are small or moving.
+ */
+import { minIndex } from 'd3';
+import { distance, distanceToBox, distanceToSegment, type Box, type Point } from '../plane.ts';
+
+export type ClusterTarget =
+  | { readonly kind: 'server'; readonly server: number }
+  | { readonly kind: 'client'; readonly client: number }
+  | { readonly kind: 'message'; readonly message: number }
+  | { readonly kind: 'link'; readonly from: number; readonly to: number };
+
+export interface ClusterHitAreas {
+  readonly servers: readonly { readonly id: number; readonly at: Point }[];
+  readonly serverRadius: number;
+  readonly clients: readonly (Box & { readonly id: number })[];
+  readonly messages: readonly { readonly id: number; readonly at: Point; readonly deliverAt: number }[];
+  readonly links: readonly { readonly from: number; readonly to: number; readonly a: Point; readonly b: Point }[];
+  /** How far a hit area extends beyond its shape, in pixels: 24 for a mouse and 46 for touch. */
+  readonly hitMargin: number;
+}
+
+const GLYPH_RADIUS = 14;
+
+/**
+ * Returns all targets at `p`, most likely first: targets directly under the pointer, then nearby targets, and then
+ * links. Overlapping messages are ordered by arrival time.
+ */
+export function targetsAt(
+  p: Point,
+  { servers, serverRadius, clients, messages, links, hitMargin }: ClusterHitAreas,
+): ClusterTarget[] {
+  // `edgeDistance` is negative or 0 inside the shape.
+  const messageHits = messages
+    .map((message) => ({ message, edgeDistance: distance(p, message.at) - GLYPH_RADIUS }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
+    .sort((a, b) => a.message.deliverAt - b.message.deliverAt);
+  const serverHits = servers
+    .map((server) => ({ server, edgeDistance: distance(p, server.at) - serverRadius * 1.3 }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
+    .sort((a, b) => a.edgeDistance - b.edgeDistance);
+  const clientHits = clients
+    .map((box) => ({ id: box.id, edgeDistance: distanceToBox(p, box) }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin / 2)
+    .sort((a, b) => a.edgeDistance - b.edgeDistance);
+  const linkHits = links
+    .map((link) => ({ link, edgeDistance: distanceToSegment(p, link.a, link.b) }))
+    .filter(({ edgeDistance }) => edgeDistance <= hitMargin / 2)
+    .sort((a, b) => a.edgeDistance - b.edgeDistance);
+
+  const message = ({ message: { id } }: (typeof messageHits)[number]): ClusterTarget => ({
+    kind: 'message',
+    message: id,
+  });
+  const server = ({ server: { id } }: (typeof serverHits)[number]): ClusterTarget => ({ kind: 'server', server: id });
+  const client = ({ id }: (typeof clientHits)[number]): ClusterTarget => ({ kind: 'client', client: id });
+  const directHits = <T extends { edgeDistance: number }>(hits: readonly T[]) =>
+    hits.filter(({ edgeDistance }) => edgeDistance <= 0);
+  const nearbyHits = <T extends { edgeDistance: number }>(hits: readonly T[]) =>
+    hits.filter(({ edgeDistance }) => edgeDistance > 0);
+  return [
+    ...directHits(messageHits).map(message),
+    ...directHits(serverHits).map(server),
+    ...directHits(clientHits).map(client),
+    ...nearbyHits(messageHits).map(message),
+    ...nearbyHits(serverHits).map(server),
+    ...nearbyHits(clientHits).map(client),
+    ...linkHits.map(({ link: { from, to } }): ClusterTarget => ({ kind: 'link', from, to })),
+  ];
+}
+
+const MAX_SIDEWAYS_RATIO = 1.2;
+
+/**
+ * Returns the index of the nearest point in the direction of an arrow key, or -1 if there is none. Sideways distance
+ * counts double.
+ */
+export function nextInDirection(from: Point, points: readonly Point[], direction: Point): number {
+  return minIndex(points, (p) => {
+    const [dx, dy] = [p.x - from.x, p.y - from.y];
+    const forwardDistance = dx * direction.x + dy * direction.y;
+    const sidewaysDistance = Math.abs(dx * direction.y - dy * direction.x);
+    return forwardDistance <= 1 || sidewaysDistance > MAX_SIDEWAYS_RATIO * forwardDistance
+      ? undefined
+      : forwardDistance + 2 * sidewaysDistance;
+  });
+}

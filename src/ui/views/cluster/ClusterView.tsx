@@ -1,0 +1,299 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { afterFirstInput } from '../../components/loading/first-input.ts';
+import { afterFirstPaint } from '../../components/loading/first-paint.ts';
+import { whenIdle } from '../../components/loading/idle.ts';
+import { useEndedMessage } from '../../hooks/use-ended-message.ts';
+import { type ElementSize, useSize } from '../../hooks/use-size.ts';
+import {
+  type PlannedConfiguration,
+  plannedConfiguration,
+  toggleVoter,
+} from '../../components/membership/planned-configuration.ts';
+import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
+import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import type { Point } from '../../geometry/plane.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { actions, useStore, type State } from '../../store/index.ts';
+import { toolbarFormFor, type ToolbarForm } from './layout/arrangement.ts';
+import { isClientMessage } from './layout/message-routes.ts';
+import { useClusterLayout } from './layout/use-cluster-layout.ts';
+import { SideCaptions } from './SideCaptions.tsx';
+import { selectDisplayedClientCount } from './network/Clients.tsx';
+import { useLinkFaults } from './network/LinkFaults.tsx';
+import { JointTallies } from './membership/JointTallies.tsx';
+import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
+import { clusterForLabels, useServerGroups } from './membership/groups.ts';
+import { createClusterAnimator, useManualTimers } from './layout/animator.ts';
+import { MessagePiles, useMessagePiles } from './network/MessagePiles.tsx';
+import { Scene } from './Scene.tsx';
+import { plannedChangeLabels } from './servers/membership-status.ts';
+import styles from './ClusterView.module.css';
+import { useThrottledRoles, useTimerRingLayout } from './servers/tokens.tsx';
+import { useSnapshotLabels } from './servers/SnapshotTransfers.tsx';
+import { isSelected, runDefaultAction, type ClusterTarget, type ClusterActionContext } from './controls/targets.ts';
+import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
+import { ClusterToolbar } from './controls/ClusterToolbar.tsx';
+import { showRejection } from './controls/tool-menu.ts';
+import { useBlockedMessages } from './network/links.tsx';
+import { useUnansweredRequests } from './servers/UnansweredRequests.tsx';
+import { useServerPerspective } from './servers/use-server-perspective.ts';
+import { useGestures } from './controls/use-gestures.ts';
+import {
+  selectAnimatesRoles,
+  selectMessageDisplayMode,
+  selectPausedTime,
+  useVisibleMessages,
+} from './network/use-messages.ts';
+import { clusterText } from './text.ts';
+
+const LessonMarks = lazyComponent(async () => (await import('./LessonMarks.tsx')).LessonMarks);
+
+/** Preloaded after the first input, so that the card is ready when the user picks the Membership tool. */
+const MembershipCard = lazyComponent(
+  async () => (await import('./membership/MembershipCard.tsx')).MembershipCard,
+  afterFirstPaint,
+);
+const HealButtons = lazyComponent(
+  async () => (await import('./controls/HealButtons.tsx')).HealButtons,
+  afterFirstPaint,
+);
+const ActionMenu = lazyComponent(
+  async () => (await import('../../components/selection-actions/ActionMenu.tsx')).ActionMenu,
+  afterFirstPaint,
+);
+
+/** An embed has no side panel, so it shows the selection's actions in place of the toolbar. */
+const SelectionActions = lazyComponent(
+  async () => (await import('../../components/selection-actions/SelectionActions.tsx')).SelectionActions,
+);
+
+const preloadControls = () => Promise.all([MembershipCard.preload(), HealButtons.preload()]);
+
+/** The size to assume until the element has been measured. It matches a 1366 x 657 window. */
+const DEFAULT_SIZE = { width: 596, height: 460 };
+const selectPlannedConfiguration = ({ membership }: State) => plannedConfiguration(membership);
+const NO_GROUPS: readonly never[] = [];
+const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
+/** With this many servers or more, only the selected server's messages are drawn. */
+const LARGE_CLUSTER = 26;
+
+/** An embed that is narrower than this many pixels has no room for tools. */
+const MIN_EMBED_WIDTH_FOR_TOOLS = 500;
+
+function chooseToolbar(width: number, height: number, page: Pick<State, 'presenting' | 'embedded'>): ToolbarForm {
+  if (page.presenting) return 'none';
+  if (page.embedded) return width >= MIN_EMBED_WIDTH_FOR_TOOLS ? 'row' : 'none';
+  return toolbarFormFor(width, height);
+}
+
+/** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
+export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSize?: ElementSize | undefined }) {
+  const root = useRef<HTMLElement>(null);
+  const { width, height } = useSize(root, initialSize);
+  const clusterState = useStoreFields('servers', 'serverCount', 'membership', 'network', 'logs', 'disabledRules');
+  const { selection, pointerTool, playing, presenting, embedded } = useStoreFields(
+    'selection',
+    'pointerTool',
+    'playing',
+    'presenting',
+    'embedded',
+  );
+  const groups = useServerGroups(clusterState);
+  const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
+  const pausedTime = useStore(selectPausedTime);
+  const messageDisplayMode = useStore(selectMessageDisplayMode);
+  const allMessages = useVisibleMessages(messageDisplayMode);
+  const blocked = useBlockedMessages();
+  const unanswered = useUnansweredRequests();
+  const endedMessage = useEndedMessage();
+  const perspective = useServerPerspective();
+  const [animator] = useState(createClusterAnimator);
+  useManualTimers(animator);
+  const { servers, serverCount, network } = cluster;
+  const [draggedServers, setDraggedServers] = useState({ size: serverCount, positions: NO_MOVED_SERVERS });
+  const [menu, setMenu] = useState<{ target: ClusterTarget; at: Point } | null>(null);
+  const [draftConfiguration, setDraftConfiguration] = useState<PlannedConfiguration | null>(null);
+  const isMembershipTool = pointerTool === 'members';
+
+  const draggedPositions = draggedServers.size === serverCount ? draggedServers.positions : NO_MOVED_SERVERS;
+  // A client's first message can arrive in an animation frame before the store knows about the client.
+  const knownClientCount = Math.max(
+    useStore(selectDisplayedClientCount),
+    ...allMessages.map(({ client = 0 }) => client),
+  );
+  // The welcome introduces only the servers.
+  const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
+  const clientCount = isWelcomeOpen ? 0 : knownClientCount;
+  const toolbar = chooseToolbar(width, height, { presenting, embedded });
+  const baseLayout = useClusterLayout({ width, height, toolbar, draggedPositions, groups, clientCount });
+  const inFlight = useMemo(() => {
+    if (isWelcomeOpen) return allMessages.filter((message) => !isClientMessage(message));
+    if (serverCount < LARGE_CLUSTER) return allMessages;
+    const selectedServer = selection.kind === 'server' ? selection.server : 0;
+    return allMessages.filter(
+      ({ id, from, to }) =>
+        from === selectedServer || to === selectedServer || isSelected({ kind: 'message', message: id }, selection),
+    );
+  }, [allMessages, serverCount, selection, isWelcomeOpen]);
+  const roles = useThrottledRoles(servers, playing);
+  const { linkFaults, clusterLayout: layoutWithFaults } = useLinkFaults(
+    network,
+    useTimerRingLayout(baseLayout, servers, roles),
+  );
+  // Each of these hooks reserves space in the layout. A pile is a group of old messages that is collapsed into a
+  // button.
+  const { snapshotLabels, clusterLayout: layoutWithSnapshots } = useSnapshotLabels(
+    layoutWithFaults,
+    cluster,
+    selection,
+  );
+  const outlinedGroups = perspective.viewAs === 0 ? groups : NO_GROUPS;
+  const { disjointLabels, clusterLayout: layoutWithGroups } = useDisjointLabels(outlinedGroups, layoutWithSnapshots);
+  const {
+    messages: messagesInFlight,
+    clusterLayout,
+    piles,
+    onOpen,
+  } = useMessagePiles(inFlight, layoutWithGroups, selection);
+  const context: ClusterActionContext = { ...cluster, messagesInFlight };
+  const currentPlan = useStore(selectPlannedConfiguration);
+  const shownPerspective = useMemo(
+    () =>
+      draftConfiguration
+        ? { ...perspective, diffLabels: plannedChangeLabels(currentPlan, draftConfiguration, serverCount) }
+        : perspective,
+    [perspective, currentPlan, draftConfiguration, serverCount],
+  );
+  const content = {
+    clusterLayout,
+    cluster,
+    roles,
+    messages: messagesInFlight,
+    selection,
+    perspective: shownPerspective,
+    animator,
+  };
+
+  useEffect(() => void afterFirstInput().then(whenIdle).then(preloadControls), []);
+  useEffect(() => onAnimationFrame(() => animator.drawFrame()), [animator]);
+  useEffect(wakeAnimationLoop, [playing, pausedTime, servers, messagesInFlight]);
+
+  const gestures = useGestures({
+    ...content,
+    onMove: (server, to) =>
+      setDraggedServers({ size: serverCount, positions: new Map(draggedPositions).set(server, to) }),
+    onDefaultAction: (target, at) =>
+      void runDefaultAction(target, context, { at, clusterLayout, playing }).then(showRejection),
+    onResetPositions: () => setDraggedServers({ size: serverCount, positions: NO_MOVED_SERVERS }),
+    onMenu: (target, at) => setMenu({ target, at }),
+    onToggleMember: (server) => setDraftConfiguration(toggleVoter(draftConfiguration ?? currentPlan, server)),
+    showError: showRejection,
+  });
+  const openMenu = (target: ClusterTarget, element: HTMLElement) => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    actions.select(target);
+    setMenu({ target, at: { x: left + width * 0.8, y: top + height * 0.8 } });
+  };
+
+  const showsSelectionActions =
+    embedded &&
+    toolbar === 'row' &&
+    pointerTool === 'select' &&
+    selection.kind !== 'none' &&
+    selection.kind !== 'event';
+  // `data-picture` marks the view for image export. `data-morphs` and `data-grows` turn on the animations for role
+  // changes and for a change of cluster size.
+  return (
+    <section
+      ref={root}
+      data-picture="cluster"
+      aria-label={clusterText.cluster}
+      className={styles.cluster}
+      data-tool={pointerTool}
+      data-morphs={useStore(selectAnimatesRoles)}
+      data-grows={useIsResizing(serverCount) || undefined}
+      {...gestures.handlers}
+    >
+      {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
+      <Scene
+        {...content}
+        allMessagesInFlight={inFlight}
+        endedMessage={endedMessage === 'notSent' ? null : endedMessage}
+        groups={outlinedGroups}
+        disjointLabels={disjointLabels}
+        blockedMessages={blocked}
+        unansweredRequests={unanswered}
+        snapshotLabels={snapshotLabels}
+        linkFaults={linkFaults}
+        showsGlyphs={messageDisplayMode !== 'lines' && messageDisplayMode !== 'linesWithoutHeartbeats'}
+        lassoedServers={gestures.lassoedServers}
+        linksToCut={gestures.linksToCut}
+      />
+      {gestures.drawingTool && (
+        <svg className={styles.layer} aria-hidden="true">
+          <polyline className={styles.gestureOutline} points={pointsOf(gestures.outline)} />
+          <polyline className={styles.stroke} data-drawing={gestures.drawingTool} points={pointsOf(gestures.stroke)} />
+        </svg>
+      )}
+      {serverCount >= LARGE_CLUSTER && selection.kind !== 'server' && (
+        <p className={styles.hint}>{clusterText.selectionOnly}</p>
+      )}
+      {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
+      {perspective.viewAs === 0 && <SideCaptions clusterLayout={clusterLayout} cluster={cluster} />}
+      {perspective.viewAs === 0 && clusterLayout.jointTallies && (
+        <JointTallies box={clusterLayout.jointTallies} cluster={cluster} />
+      )}
+      <KeyboardTargets
+        {...content}
+        messageDisplayMode={messageDisplayMode}
+        onMenu={openMenu}
+        onEnter={(target) =>
+          playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showRejection)
+        }
+      />
+      {(network.cuts.length > 0 || linkFaults.length > 0) && (
+        <HealButtons clusterLayout={clusterLayout} linkFaults={linkFaults} showError={showRejection} />
+      )}
+      <p className="visually-hidden">{clusterText.inFlight(inFlight.length)}</p>
+      <MessagePiles piles={piles} onOpen={onOpen} />
+      {showsSelectionActions ? (
+        <div className={styles.selectionActions} data-control="">
+          <SelectionActions />
+        </div>
+      ) : (
+        <ClusterToolbar form={toolbar} width={width} />
+      )}
+      {isMembershipTool && (
+        <MembershipCard
+          draft={draftConfiguration}
+          onDraftChange={setDraftConfiguration}
+          isToolbarHidden={toolbar !== 'row'}
+        />
+      )}
+      {menu && (
+        <ActionMenu
+          key={`${menu.at.x} ${menu.at.y}`}
+          target={menu.target}
+          at={menu.at}
+          onClose={() => setMenu(null)}
+          showError={showRejection}
+        />
+      )}
+    </section>
+  );
+}
+
+/** How long the servers animate to their new positions after the cluster size changes, in real milliseconds. */
+const RESIZE_DURATION = 700;
+
+/** Whether the number of servers has just changed. */
+function useIsResizing(size: number): boolean {
+  const [settledSize, setSettledSize] = useState(size);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettledSize(size), settledSize === 0 ? 0 : RESIZE_DURATION);
+    return () => clearTimeout(timer);
+  }, [size, settledSize]);
+  return settledSize !== 0 && settledSize !== size;
+}
+
+const pointsOf = (line: readonly Point[]): string => line.map(({ x, y }) => `${x},${y}`).join(' ');

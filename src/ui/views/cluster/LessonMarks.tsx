@@ -1,0 +1,51 @@
+import { useLayoutEffect, useRef } from 'react';
+import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
+import { findMessage } from '../../components/question/answers.ts';
+import { selectHighlightedFocus, selectPickedAnswer } from '../../components/question/lesson-selectors.ts';
+import { useStore } from '../../store/index.ts';
+import { timerRingRadius } from './layout/arrangement.ts';
+import type { ClusterAnimator } from './layout/animator.ts';
+import type { ClusterViewContent } from './Scene.tsx';
+import styles from './ClusterView.module.css';
+
+/** A halo marks what a lesson highlights, and a ring marks the student's chosen answer. */
+type MarkKind = 'halo' | 'pick';
+
+/** Draws a lesson's highlights under the servers and messages. */
+export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewContent) {
+  const highlightedServers = useStore(selectHighlightedFocus)?.servers ?? [];
+  const pickedAnswer = useStore(selectPickedAnswer);
+  const { positions, ring, wideRingServers } = clusterLayout;
+  const serverMark = (markKind: MarkKind, id: number) => {
+    const { x, y } = positions[id] ?? ring.center;
+    // Large enough to clear the background circle that hides the links near a server.
+    const scale = timerRingRadius(wideRingServers.includes(id)) + (markKind === 'halo' ? 0.52 : 0.32);
+    return (
+      <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.serverRadius * scale} />
+    );
+  };
+  const pickedMessage = pickedAnswer?.kind === 'message' && findMessage(messages, pickedAnswer.message);
+  return (
+    <svg className={styles.layer} aria-hidden="true">
+      {highlightedServers.map((id) => serverMark('halo', id))}
+      {pickedAnswer?.kind === 'server' && pickedAnswer.servers.map((id) => serverMark('pick', id))}
+      {pickedMessage && <MessageRing key={pickedMessage.id} id={pickedMessage.id} animator={animator} />}
+    </svg>
+  );
+}
+
+function MessageRing({ id, animator }: { readonly id: number; readonly animator: ClusterAnimator }) {
+  const circle = useRef<SVGCircleElement>(null);
+  useLayoutEffect(
+    () =>
+      onAnimationFrame(() => {
+        const position = animator.messagePosition(id);
+        const transform = position ? `translate(${position.x.toFixed(1)} ${position.y.toFixed(1)})` : 'scale(0)';
+        circle.current?.setAttribute('transform', transform);
+        return useStore.getState().playing;
+      }),
+    [id, animator],
+  );
+  useLayoutEffect(wakeAnimationLoop);
+  return <circle ref={circle} className={styles.pick} r={22} />;
+}

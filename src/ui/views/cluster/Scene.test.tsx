@@ -1,0 +1,403 @@
+import { renderHook } from '@testing-library/react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, test } from 'vitest';
+import type { MessageRecord, ServerState, State, TimelineMessage } from '../../store/index.ts';
+import { makeMessage, sampleMessages, sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
+import { loadSampleState } from '../../testing/show-scene.ts';
+import { layOutClusterView, type ClusterViewLayoutInput } from './layout/arrangement.ts';
+import { createClusterAnimator } from './layout/animator.ts';
+import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
+import { Scene, type SceneProps } from './Scene.tsx';
+import { placeSnapshotLabels, snapshotTransfersKey } from './servers/snapshot-notes.ts';
+
+const { cuts, sides } = sampleState.network;
+const input: ClusterViewLayoutInput = {
+  width: 1020,
+  height: 520,
+  size: 5,
+  cuts,
+  sides,
+  draggedPositions: new Map(),
+  labeledServers: [],
+};
+
+interface Changes extends Partial<SceneProps> {
+  readonly input?: Partial<ClusterViewLayoutInput>;
+  readonly state?: Partial<State>;
+}
+
+function draw({ state, ...changes }: Changes = {}): string {
+  loadSampleState(state);
+  const clusterLayout = layOutClusterView({ ...input, ...changes.input });
+  const props: SceneProps = {
+    clusterLayout,
+    cluster: sampleState,
+    messages: sampleMessages,
+    allMessagesInFlight: sampleMessages,
+    endedMessage: null,
+    groups: [],
+    disjointLabels: null,
+    blockedMessages: [],
+    unansweredRequests: [],
+    snapshotLabels: [],
+    linkFaults: [],
+    roles: (changes.cluster ?? sampleState).servers.map((item) => item?.role ?? 'follower'),
+    selection: { kind: 'none' },
+    showsGlyphs: true,
+    lassoedServers: [],
+    linksToCut: [],
+    animator: createClusterAnimator(),
+    perspective: { viewAs: 0, beliefs: new Map(), diffLabels: new Map() },
+  };
+  return renderToStaticMarkup(<Scene {...props} {...changes} />);
+}
+
+// The tests match CSS classes in the markup: `caught` is a server inside the lasso, `heard` and `silent` are servers
+// that have and have not replied, `waits` is the line of a pending client request, `works` is the open direction of a
+// one-way cut, and `plate` is the background of a held message's pause icon.
+const count = (text: string, part: string) => text.split(part).length - 1;
+const withServer = (changedServer: ServerState) => ({
+  cluster: {
+    ...sampleState,
+    servers: sampleServers.map((item, id) => (id === changedServer.id ? changedServer : item)),
+  },
+});
+
+describe('servers', () => {
+  test('show their role as a shape and a label, with a status line', () => {
+    const html = draw();
+    for (const role of ['follower', 'candidate', 'leader']) expect(html).toContain(`data-role="${role}"`);
+    for (const text of ['Stale leader', 'Follower', 'voted for S4', 'still in term 3'])
+      expect(html).toContain(`>${text}<`);
+    for (const id of [1, 2, 3, 4, 5]) expect(html).toContain(`>S${id}<`);
+  });
+
+  test('describe normal operation only where there is no side panel', () => {
+    expect(draw()).not.toContain('following S1');
+    expect(draw({ input: { showsDetails: true } })).toContain('>following S1<');
+  });
+
+  test('are called stale if they lead an earlier term, unless that could answer a lesson question', () => {
+    const twoLeaders = withServer(makeServer(4, { role: 'leader', currentTerm: 4 }));
+    expect(count(draw(twoLeaders), '>Stale leader<')).toBe(1);
+    // S1 reaches a majority here, and S4 is only a candidate.
+    expect(draw({ cluster: { ...sampleState, network: { ...sampleState.network, cuts: [] } } })).not.toContain('Stale');
+    const lesson = { isFromScenario: true, position: { phase: 'asking' } } as unknown as State['lesson'];
+    expect(draw({ ...twoLeaders, state: { lesson } })).not.toContain('Stale');
+  });
+
+  test('show their term as a number as well as a color', () => {
+    const html = draw({ ...withServer(makeServer(5, { currentTerm: 12 })) });
+    expect(html).toContain('<g data-term="4"><path');
+    expect(html).toContain('>12</text>');
+  });
+
+  test('that are down are crossed out, and show the crash time instead of a role and timer', () => {
+    const html = draw(withServer(makeServer(2, { status: 'down', statusChangedAt: 1_200_000 })));
+    expect(html).toContain('data-status="down"');
+    expect(html).toContain('>Down<');
+    expect(html).toContain('crashed at 1.200 s');
+    // Only election timer rings have this dash pattern.
+    expect(count(html, 'stroke-dasharray="100 200"')).toBe(3);
+  });
+
+  test('that are paused show how many messages are queued', () => {
+    expect(
+      draw(withServer(makeServer(2, { status: 'paused', statusChangedAt: 1_000_000, queuedInputCount: 2 }))),
+    ).toContain('2 queued');
+  });
+
+  test('have no election timer while they are the leader', () => {
+    expect(count(draw(), 'stroke-dasharray="100 200"')).toBe(4);
+  });
+
+  test('show a candidate’s votes as boxes, with a cross for a denied vote and a bar at the majority', () => {
+    // `votes` is indexed by server id: 1 is granted, 2 is denied, and 0 is no reply yet.
+    const candidate = makeServer(4, { role: 'candidate', currentTerm: 4, votes: [0, 2, 1, 0, 1, 0] });
+    const html = draw(withServer(candidate));
+    expect(count(html, 'data-vote=')).toBe(5);
+    expect(count(html, 'data-vote="denied"')).toBe(1);
+    expect(count(html, 'data-vote="granted"')).toBe(2);
+    expect(html).toMatch(/class="[^"]*bar/);
+  });
+
+  test('are ringed when selected or inside the partition lasso', () => {
+    const html = draw({ selection: { kind: 'server', server: 3 }, lassoedServers: [1, 2] });
+    expect(html).toMatch(/class="[^"]*selected/);
+    expect(html.match(/class="[^"]*caught/g)).toHaveLength(2);
+  });
+});
+
+describe('protocol extensions', () => {
+  const withWideTimerRings = (...ids: readonly number[]) => ({
+    clusterLayout: { ...layOutClusterView(input), wideRingServers: ids },
+  });
+
+  test('draws pre-votes as dashed boxes, with a check mark if granted and a cross if denied', () => {
+    const html = draw(withServer(makeServer(5, { role: 'preCandidate', votes: [0, 1, 2, 0, 0, 1] })));
+    expect(html).toContain('>Pre-candidate<');
+    const ballots = /data-pre-vote="true">(.*?)<\/g><path[^>]*bar/.exec(html)![1]!;
+    expect(count(ballots, '<rect')).toBe(5);
+    expect(count(ballots, '<path')).toBe(3);
+  });
+
+  test('draws the CheckQuorum ring with an arc for each server and a bar at the majority', () => {
+    const leader = makeServer(1, { role: 'leader', respondedServers: [1, 2, 3, 5] });
+    const html = draw({ ...withServer(leader), ...withWideTimerRings(1) });
+    const countArcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
+    expect([countArcs('heard'), countArcs('silent'), countArcs('majority')]).toEqual([4, 1, 1]);
+    // A single dash offset animates all four arcs.
+    expect(html).toContain('pathLength="400"');
+    expect(draw()).not.toMatch(/class="[^"]*silent/);
+  });
+
+  test('draws only a timer ring for a leader that is transferring leadership', () => {
+    const html = draw({ ...withServer(makeServer(1, { role: 'leader', transferee: 2 })), ...withWideTimerRings(1) });
+    expect(html).toContain('pathLength="100"');
+    expect(html).not.toMatch(/class="[^"]*majority/);
+    expect(html).toContain('>transferring to S2<');
+  });
+
+  test('draws each ignored request with a hollow dot, and one "no reply" label for all of them', () => {
+    const timing = { sentAt: 0, endAt: 1, sendEventId: 7, endEventId: 8 };
+    const ignoredRequest = (id: number, to: number): TimelineMessage => ({
+      ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, entryCount: 0, end: 'arrived', ignored: true },
+      ...timing,
+    });
+    const html = draw({
+      unansweredRequests: [ignoredRequest(1, 1), ignoredRequest(2, 2)],
+      input: { cuts: [], sides: [] },
+    });
+    expect(html.match(/class="[^"]*dot/g)).toHaveLength(2);
+    expect(count(html, '>no reply<')).toBe(1);
+    expect(count(html, '>ignoring S5<')).toBe(1);
+  });
+
+  test('labels a snapshot transfer with its chunk and the entries that follow it', () => {
+    const outgoingSnapshots = [{ to: 5, last: 4, chunkNumber: 3, chunkCount: 4, chunkSize: 10 }];
+    const withTransfer = withServer(makeServer(1, { role: 'leader', lastIndex: 6, outgoingSnapshots }));
+    const clusterLayout = layOutClusterView({ ...input, cuts: [], sides: [] });
+    const cluster = { ...withTransfer.cluster, network: { ...sampleState.network, cuts: [] } };
+    const snapshotLabels = placeSnapshotLabels(snapshotTransfersKey(cluster, { kind: 'none' }), clusterLayout);
+    const html = draw({ cluster, clusterLayout, snapshotLabels });
+    for (const text of ['InstallSnapshot, chunk 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
+  });
+});
+
+describe('messages', () => {
+  test('each have a glyph, and at most six have a label', () => {
+    const nineMessages = Array.from({ length: 9 }, (_, i) =>
+      makeMessage(i + 1, { from: (i % 5) + 1, to: ((i + 1) % 5) + 1, kind: i < 5 ? 'heartbeat' : 'append', count: 2 }),
+    );
+    const html = draw({ messages: nineMessages });
+    expect(html.match(/data-kind="(heartbeat|append)" data-term/g)).toHaveLength(9);
+    const labelCount = count(html, '>Heartbeat<') + count(html, '>AppendEntries<');
+    expect(labelCount).toBeGreaterThan(3);
+    expect(labelCount).toBeLessThanOrEqual(6);
+  });
+
+  test('stay drawn after they were delivered or lost, while they are selected', () => {
+    const drawEnded = (status: MessageRecord['status']) => {
+      const message = {
+        id: 9,
+        from: 4,
+        to: 3,
+        kind: 'voteRequest',
+        term: 4,
+        entryCount: 0,
+        isDuplicate: false,
+        status,
+      };
+      return draw({ messages: [], endedMessage: message as MessageRecord });
+    };
+    expect(drawEnded('delivered')).toMatch(/data-ended="delivered".*>RequestVote</);
+    expect(drawEnded('dropped')).toContain('data-ended="lost"');
+    expect(drawEnded('down')).toContain('data-ended="lost"');
+  });
+
+  test('are lines without glyphs at high speed', () => {
+    const html = draw({ showsGlyphs: false });
+    expect(html).not.toContain('Vote granted');
+    expect(html).toContain('data-kind="voteGranted"');
+  });
+
+  test('have a pause icon while they are held', () => {
+    const held = makeMessage(1, { fate: 'held', deliverAt: Infinity });
+    expect(draw({ messages: [held] }).length).toBeGreaterThan(draw({ messages: [makeMessage(1)] }).length);
+  });
+
+  test('from a client start at the client, which shows its status', () => {
+    const changes = { messages: [makeMessage(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
+    const html = draw({ ...changes, input: { clientCount: 1 } });
+    for (const text of ['Client C1', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
+    expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
+    // The message is still drawn if there is no room for the client.
+    const htmlWithoutClient = draw(changes);
+    expect(htmlWithoutClient).toContain('data-kind="clientRequest"');
+    expect(htmlWithoutClient).not.toContain('>Client C1<');
+  });
+
+  test('from a client have no status line when viewing as a server', () => {
+    const perspective = { viewAs: 3, beliefs: new Map(), diffLabels: new Map() };
+    const html = draw({ perspective, input: { clientCount: 1 } });
+    expect(html).toContain('>Client C1<');
+    expect(html).not.toContain('to S1');
+  });
+
+  test('are not drawn if their servers do not exist', () => {
+    expect(draw({ messages: [makeMessage(1, { from: 8, to: 9 })] })).not.toContain('Heartbeat');
+  });
+});
+
+describe('the network', () => {
+  const countStopSigns = (html: string) => count(html, 'stroke-width="2.2"');
+
+  test('draws a partition as a band if a straight line separates the sides', () => {
+    const html = draw();
+    expect(html).toContain('url(#hatch-danger)');
+    expect(countStopSigns(html)).toBe(0);
+    expect(html).not.toContain('>A</text>');
+  });
+
+  test('draws any other partition with a stop sign on each cut link and a letter on each server', () => {
+    const firstSide = [1, 3];
+    const secondSide = [2, 4, 5];
+    const cutsBetweenSides = firstSide.flatMap((a) => secondSide.flatMap((b) => [[a, b] as const, [b, a] as const]));
+    const html = draw({ input: { cuts: cutsBetweenSides, sides: [firstSide, secondSide] } });
+    expect(html).not.toContain('url(#hatch-danger)');
+    expect(countStopSigns(html)).toBe(6);
+    expect(count(html, '>A</text>')).toBe(2);
+    expect(count(html, '>B</text>')).toBe(3);
+  });
+
+  test('draws a one-way cut as a stop sign, with an arrow for the working direction', () => {
+    const html = draw({ input: { cuts: [[1, 2]], sides: [] } });
+    expect(countStopSigns(html)).toBe(1);
+    expect(html).toMatch(/class="[^"]*works/);
+  });
+
+  test('shows where a partition blocked a message', () => {
+    const timing = { sentAt: 0, endAt: 0, sendEventId: 7, endEventId: 8 };
+    const blocked: TimelineMessage = {
+      id: 9,
+      from: 4,
+      to: 1,
+      kind: 'voteRequest',
+      term: 4,
+      entryCount: 0,
+      end: 'cut',
+      ...timing,
+    };
+    expect(countStopSigns(draw({ blockedMessages: [blocked] }))).toBe(1);
+  });
+});
+
+test('shows the double-click hint only when it is due, and not in a presentation', () => {
+  expect(draw({ state: { firstVisitHint: 'crashLeader', presenting: true } })).not.toContain('Double-click');
+  expect(draw({ state: { firstVisitHint: 'crashLeader' } })).toContain('Double-click to crash it.');
+  expect(draw()).not.toContain('Double-click');
+});
+
+describe('viewing as S3', () => {
+  const perspective = {
+    viewAs: 3,
+    beliefs: new Map([[1, { roleVariants: ['Leader of term 3'], statusVariants: ['last heard 12 ms ago'] }]]),
+    diffLabels: new Map<number, string>(),
+  };
+
+  test('dims the other servers and labels them with what S3 believes', () => {
+    const html = draw({ perspective });
+    expect(count(html, 'data-unknown="true" transform="translate')).toBe(8);
+    expect(html).toContain('>Leader of term 3<');
+    expect(html).toContain('>last heard 12 ms ago<');
+    expect(html).not.toContain('no new commits');
+    expect(html).toContain('>voted for S4<');
+  });
+
+  test('dims every message that S3 did not send', () => {
+    const messageTags = draw({ perspective }).match(
+      /<g[^>]*data-kind="voteRequest"[^>]*>|<g[^>]*flight[^>]*data-kind="voteGranted"[^>]*>/g,
+    )!;
+    for (const tag of messageTags.filter((item) => item.includes('flight')))
+      expect(tag.includes('data-unknown')).toBe(tag.includes('voteRequest'));
+  });
+
+  test('dims the network, because a server cannot know which links are cut', () =>
+    expect(draw({ perspective })).toMatch(/class="[^"]*network[^"]*" data-unknown="true"/));
+});
+
+test('labels a server whose state differs in the compared branch', () => {
+  const perspective = { viewAs: 0, beliefs: new Map(), diffLabels: new Map([[4, 'Branch 1: leader']]) };
+  const html = draw({ perspective });
+  expect(html).toContain('>Branch 1: leader<');
+  expect(html.match(/class="[^"]*differs/g)).toHaveLength(1);
+});
+
+test('keeps the compared branch’s label inside the server’s label slot on a phone', () => {
+  const phone = {
+    width: 390,
+    height: 300,
+    cuts: [],
+    sides: [],
+    toolbar: 'menu',
+    labeledServers: [1, 2, 3, 4, 5],
+  } as const;
+  const { labelSlots } = layOutClusterView({ ...input, ...phone });
+  for (const id of [1, 2, 3, 4, 5]) {
+    const { top, bottom } = labelSlots[id]!;
+    const diffLabels = new Map([[id, 'Branch 1: leader']]);
+    const html = draw({ input: phone, perspective: { viewAs: 0, beliefs: new Map(), diffLabels } });
+    const [, y] = /y="([\d.]+)"[^>]*><tspan>Branch 1: leader</.exec(html)!;
+    expect(Number(y)).toBeGreaterThan(top);
+    expect(Number(y)).toBeLessThanOrEqual(bottom);
+  }
+});
+
+test('shortens the pre-candidate label in a narrow slot', () => {
+  const changes = withServer(makeServer(3, { role: 'preCandidate' }));
+  expect(draw(changes)).toContain('>Pre-candidate<');
+  const clusterLayout = layOutClusterView(input);
+  const labelSlots = clusterLayout.labelSlots.map((slot) => ({ ...slot, right: slot.left + 78 }));
+  expect(draw({ ...changes, clusterLayout: { ...clusterLayout, labelSlots } })).toContain('>PreVote<');
+});
+
+test('shows a pending disk write next to its server only while paused', () => {
+  const withPendingWrite = withServer(makeServer(2, { pendingWriteCount: 1 }));
+  expect(draw(withPendingWrite)).toMatch(/class="[^"]*write/);
+  expect(draw({ ...withPendingWrite, state: { playing: true } })).not.toMatch(/class="[^"]*write/);
+  // The label is to the right of S2 and to the left of S5. The icon goes on the opposite side.
+  const iconOffset = (id: number) => {
+    const html = draw(withServer(makeServer(id, { pendingWriteCount: 1 })));
+    const xOf = (pattern: RegExp) => Number(pattern.exec(html)![1]);
+    const tokenX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><g[^>]*><path[^>]*></path><text[^>]*>S${id}<`));
+    return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - tokenX;
+  };
+  expect(iconOffset(2)).toBeLessThan(0);
+  expect(iconOffset(5)).toBeGreaterThan(0);
+});
+
+test('does not mark waiting messages as held with the manual clock', () => {
+  const held = { messages: [makeMessage(1, { fate: 'held', deliverAt: Infinity })] };
+  expect(draw(held)).toMatch(/class="[^"]*plate[^"]*" r="8"/);
+  expect(draw({ ...held, state: { isManualClock: true } })).not.toMatch(/class="[^"]*plate[^"]*" r="8"/);
+});
+
+test('outlines the joint consensus configurations, and numbers disjoint majorities', () => {
+  const jointHtml = draw({
+    groups: [
+      { kind: 'old', servers: [1, 2, 3] },
+      { kind: 'new', servers: [3, 4, 5] },
+    ],
+  });
+  expect(jointHtml.match(/<path class="[^"]*old/g)).toHaveLength(1);
+  expect(jointHtml.match(/<path class="[^"]*new/g)).toHaveLength(1);
+  expect(jointHtml).not.toContain('no server');
+  const groups = [
+    { kind: 'first', servers: [2, 3] },
+    { kind: 'second', servers: [1, 4, 5] },
+  ] as const;
+  const { disjointLabels } = renderHook(() => useDisjointLabels(groups, layOutClusterView(input))).result.current;
+  const disjointHtml = draw({ groups, disjointLabels });
+  expect(disjointHtml.match(/<g class="[^"]*number/g)).toHaveLength(2);
+  expect(disjointHtml).toContain('no server');
+});

@@ -1,0 +1,142 @@
+import { memo, useMemo } from 'react';
+import type { RoleName } from '../../../raft/core/types.ts';
+import type { MessageInFlight, MessageRecord, Selection, TimelineMessage } from '../../store/index.ts';
+import type { ClusterViewLayout, LinkShape } from './layout/arrangement.ts';
+import { Clients, PendingRequestLines } from './network/Clients.tsx';
+import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
+import { placeEndedMessage } from './network/EndedMessage.tsx';
+import { LinkFaultLabels, LinkFaults } from './network/LinkFaults.tsx';
+import { MessagesInFlight } from './network/MessagesInFlight.tsx';
+import { GroupAreas, GroupOutlines, groupOutlinesOf } from './membership/group-outlines.tsx';
+import { DisjointMajorityLabels, type DisjointLabelPlacements } from './membership/DisjointMajorityLabels.tsx';
+import type { ServerGroup } from './membership/groups.ts';
+import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx';
+import type { ClusterAnimator } from './layout/animator.ts';
+import { useQuorumResponses } from './servers/QuorumRing.tsx';
+import { ServerBackdrops, ServerIcons } from './servers/server-layers.tsx';
+import type { SnapshotLabel } from './servers/snapshot-notes.ts';
+import styles from './ClusterView.module.css';
+import type { DisplayedCluster } from './servers/status-lines.ts';
+import { NoReplyText, placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
+import type { ServerPerspective } from './servers/use-server-perspective.ts';
+
+/** The props that the drawing and its interactive controls share. */
+export interface ClusterViewContent {
+  readonly clusterLayout: ClusterViewLayout;
+  readonly cluster: DisplayedCluster;
+  /** The role to draw for each server, indexed by id. It can lag behind the real role during playback. */
+  readonly roles: readonly RoleName[];
+  readonly messages: readonly MessageInFlight[];
+  readonly selection: Selection;
+  readonly perspective: ServerPerspective;
+  readonly animator: ClusterAnimator;
+}
+
+export interface SceneProps extends ClusterViewContent {
+  /** All messages in flight, including those that are collapsed into piles. */
+  readonly allMessagesInFlight: readonly MessageInFlight[];
+  /** The selected message, if it has been delivered or lost. */
+  readonly endedMessage: MessageRecord | null;
+  readonly groups: readonly ServerGroup[];
+  readonly disjointLabels: DisjointLabelPlacements | null;
+  readonly blockedMessages: readonly TimelineMessage[];
+  /** Vote requests that were ignored because of leader stickiness. */
+  readonly unansweredRequests: readonly TimelineMessage[];
+  readonly snapshotLabels: readonly SnapshotLabel[];
+  readonly linkFaults: readonly LinkFaultArrow[];
+  /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
+  readonly showsGlyphs: boolean;
+  /** The servers inside the partition lasso. `linksToCut` has the links that the cutting stroke crosses. */
+  readonly lassoedServers: readonly number[];
+  readonly linksToCut: readonly LinkShape[];
+}
+
+const NO_MESSAGES: readonly MessageInFlight[] = [];
+
+/** Draws the cluster in layers: links and timers, messages' lines, servers and labels, messages' glyphs, and clients. */
+export const Scene = memo(function Scene(props: SceneProps) {
+  const {
+    clusterLayout: baseLayout,
+    cluster,
+    roles,
+    messages,
+    allMessagesInFlight,
+    selection,
+    showsGlyphs,
+    lassoedServers,
+    linksToCut,
+    animator,
+  } = props;
+  const { endedMessage, groups, blockedMessages, unansweredRequests, snapshotLabels, linkFaults, perspective } = props;
+  const unansweredLayout = useMemo(
+    () => placeUnanswered(unansweredRequests, baseLayout),
+    [unansweredRequests, baseLayout],
+  );
+  const { clusterLayout, endedPlacement } = useMemo(() => {
+    const layout = unansweredLayout.clusterLayout;
+    const placement = endedMessage && placeEndedMessage(endedMessage, layout);
+    return {
+      endedPlacement: placement,
+      clusterLayout: placement ? { ...layout, occupiedBoxes: [...layout.occupiedBoxes, ...placement.boxes] } : layout,
+    };
+  }, [unansweredLayout, endedMessage]);
+  const groupOutlines = useMemo(() => groupOutlinesOf(groups, clusterLayout), [groups, clusterLayout]);
+  const replyCounts = useQuorumResponses(cluster);
+  // `viewAs` is the server whose perspective is shown, or 0.
+  const { viewAs } = perspective;
+  const serverLayerProps = { clusterLayout, cluster, roles, perspective, replyCounts };
+  return (
+    <>
+      <svg className={styles.layer} aria-hidden="true">
+        <GroupAreas outlines={groupOutlines} />
+        <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
+          <NetworkLinks
+            clusterLayout={clusterLayout}
+            selected={selection.kind === 'link' ? selection : null}
+            linksToCut={linksToCut}
+            messages={showsGlyphs ? messages : NO_MESSAGES}
+          />
+          <LinkFaults linkFaults={linkFaults} />
+          <BlockedMessages blocked={blockedMessages} clusterLayout={clusterLayout} />
+          <UnansweredRequests marks={unansweredLayout.marks} />
+          <PendingRequestLines clusterLayout={clusterLayout} />
+        </g>
+        <ServerBackdrops {...serverLayerProps} {...{ selection, lassoedServers, groupOutlines, animator }} />
+        <GroupOutlines outlines={groupOutlines} />
+        <LostMessages clusterLayout={clusterLayout} messages={allMessagesInFlight} showsGlyphs={showsGlyphs} />
+      </svg>
+      <MessagesInFlight
+        clusterLayout={clusterLayout}
+        messages={messages}
+        snapshotLabels={snapshotLabels}
+        selectedMessageId={selection.kind === 'message' ? selection.message : 0}
+        endedPlacement={endedPlacement}
+        viewAs={viewAs}
+        showsGlyphs={showsGlyphs}
+        animator={animator}
+      >
+        <svg className={styles.layer} aria-hidden="true">
+          <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
+            <LinkFaultLabels linkFaults={linkFaults} />
+            {unansweredLayout.label && <NoReplyText {...unansweredLayout.label} />}
+          </g>
+          <ServerIcons
+            {...serverLayerProps}
+            snapshotLabels={snapshotLabels}
+            ignoredRequests={unansweredLayout.marks}
+            allowsHint={showsGlyphs}
+          />
+          {props.disjointLabels && <DisjointMajorityLabels {...props.disjointLabels} />}
+        </svg>
+      </MessagesInFlight>
+      {/* Clients are drawn above the messages, so that a message's line never crosses a client's name. */}
+      <svg className={styles.layer} aria-hidden="true">
+        <Clients
+          clusterLayout={clusterLayout}
+          selectedClientId={selection.kind === 'client' ? selection.client : 0}
+          isDimmed={viewAs !== 0}
+        />
+      </svg>
+    </>
+  );
+});

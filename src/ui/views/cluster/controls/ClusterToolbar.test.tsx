@@ -1,0 +1,78 @@
+import { act, screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { expect, test } from 'vitest';
+import { type State, useStore } from '../../../store/index.ts';
+import { renderView } from '../../../testing/render-view.ts';
+import { sampleState } from '../../../testing/scene.ts';
+import type { ToolbarForm } from '../layout/arrangement.ts';
+import { ClusterToolbar } from './ClusterToolbar.tsx';
+import { toolMenuItems } from './tool-menu.ts';
+
+const buttonTexts = () => screen.queryAllByRole('button').map(({ textContent }) => textContent);
+
+function buttonsOf(state: Partial<State> = {}, form: ToolbarForm = 'row', width = 596) {
+  renderView(<ClusterToolbar form={form} width={width} />, { undoLabel: 'Undo crash S1', ...state });
+  return buttonTexts();
+}
+const lessonIn = (phase: string) => ({
+  lesson: { isFromScenario: true, position: { phase } } as unknown as State['lesson'],
+});
+
+test('offers Undo and New run only after the welcome has closed', () => {
+  expect(buttonsOf()).toEqual(['Write', 'Partition', 'Tools', 'Undo crash S1', 'New run']);
+  // The sample run has a command by the user, which would close the welcome.
+  act(() => useStore.setState({ isWelcomeOpen: true, run: null }));
+  expect(buttonTexts()).toEqual(['Write', 'Partition', 'Tools']);
+});
+
+test('offers Undo only after an action', () => {
+  expect(buttonsOf({ undoLabel: '', redoLabel: '' })).not.toContain('Undo');
+  expect(buttonsOf({ undoLabel: '', redoLabel: 'Redo crash S1' })).toContain('Undo');
+});
+
+test('shortens the text of Undo in a narrow view, but not its accessible name', () => {
+  expect(buttonsOf({}, 'row', 510)).toContain('Undo');
+  expect(screen.getByRole('button', { name: 'Undo crash S1' })).toBeVisible();
+});
+
+test('offers the tools in a lesson only during a task, and never New run', () => {
+  expect(buttonsOf(lessonIn('asking'))).toEqual([]);
+  expect(buttonsOf(lessonIn('doingTask'))).toEqual(['Write', 'Partition', 'Tools', 'Undo crash S1']);
+});
+
+test('shows the instructions of the active tool until the user is done', async () => {
+  buttonsOf({ pointerTool: 'cut' });
+  expect(screen.getByRole('status')).toHaveTextContent('Click a link');
+  await userEvent.click(screen.getByRole('button', { name: 'Done' }));
+  expect(screen.getByRole('status')).toBeEmptyDOMElement();
+  expect(screen.getByRole('button', { name: 'Tools' })).toHaveFocus();
+});
+
+test('puts everything in the Tools menu of a small view', () => {
+  expect(buttonsOf({}, 'menu', 390)).toEqual(['Tools']);
+  const idsOf = (holdsEverything: boolean) => toolMenuItems(sampleState, holdsEverything).map(({ id }) => id);
+  expect(idsOf(false)).toEqual([
+    'read',
+    'cut',
+    'healAll',
+    'addServer',
+    'members',
+    'membershipChange',
+    'options',
+    'network',
+  ]);
+  expect(idsOf(true)).toEqual([
+    'write',
+    'read',
+    'partition',
+    'cut',
+    'healAll',
+    'addServer',
+    'members',
+    'membershipChange',
+    'options',
+    'network',
+    'undo',
+    'newRun',
+  ]);
+});

@@ -1,0 +1,153 @@
+import { memo, useState } from 'react';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { textWidth } from '../../../geometry/text-width.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { Button, icons } from '../../../kit/controls/index.ts';
+import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
+import type { ViewportPoint } from '../../../kit/controls/use-point-anchor.ts';
+import { actions, type State, useStore } from '../../../store/index.ts';
+import type { ToolbarForm } from '../layout/arrangement.ts';
+import { clusterText } from '../text.ts';
+import styles from './ClusterToolbar.module.css';
+import { selectOffersNewRun, toolMenuItems } from './tool-menu.ts';
+
+interface ClusterToolbarProps {
+  readonly form: ToolbarForm;
+  /** The width of the cluster view, in pixels. */
+  readonly width: number;
+}
+
+/** A lesson offers the tools only while it asks the student to use them. */
+const selectOffersTools = ({ lesson }: State): boolean => lesson === null || lesson.position.phase === 'doingTask';
+
+/** The tools of the cluster view, and a note about the active tool or perspective. */
+export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: ClusterToolbarProps) {
+  const { pointerTool, viewAsServer, isWelcomeOpen } = useStoreFields('pointerTool', 'viewAsServer', 'isWelcomeOpen');
+  const hasTools = useStore(selectOffersTools) && form !== 'none';
+  const hasRow = hasTools && form === 'row';
+  const instructions = clusterText.instructions[pointerTool][form === 'row' ? 0 : 1];
+  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewAsServer === 0;
+  return (
+    <div className={styles.toolbar} data-form={form} data-control="">
+      {hasTools && (
+        <div role="group" aria-label={clusterText.toolbar} className={styles.buttons}>
+          {hasRow && <MainButtons />}
+          <ToolsButton holdsEverything={!hasRow} />
+        </div>
+      )}
+      <p role="status" className={styles.instructions}>
+        {instructions}
+      </p>
+      {viewAsServer !== 0 && instructions === '' && (
+        <div className={styles.perspective}>
+          <b>{clusterText.viewingAs(viewAsServer)}</b>
+          <Button onClick={() => actions.setViewAsServer(0)}>{clusterText.showEverything}</Button>
+        </div>
+      )}
+      {showsRunButtons && <RunButtons width={width} />}
+    </div>
+  );
+});
+
+function MainButtons() {
+  const isPartitioning = useStore(({ pointerTool }) => pointerTool === 'partition');
+  return (
+    <>
+      <Button data-tour="write" aria-label={clusterText.writeName} onClick={() => actions.openDialog('write')}>
+        <icons.Pencil />
+        {clusterText.write}
+      </Button>
+      <Button
+        aria-pressed={isPartitioning}
+        onClick={() => actions.setPointerTool(isPartitioning ? 'select' : 'partition')}
+      >
+        <icons.Partition />
+        {clusterText.tool.partition}
+      </Button>
+    </>
+  );
+}
+
+/** Opens the menu of tools. While a tool from that menu is active, the button ends it instead. */
+function ToolsButton({ holdsEverything }: { readonly holdsEverything: boolean }) {
+  const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly items: ReturnType<typeof toolMenuItems> }>();
+  const pointerTool = useStore((state) => state.pointerTool);
+  const isToolActive = pointerTool !== 'select' && (holdsEverything || pointerTool !== 'partition');
+  const close = () => setMenu(undefined);
+  const open = (button: HTMLElement) => {
+    const { left: x, top, bottom } = button.getBoundingClientRect();
+    setMenu({
+      at: holdsEverything ? { x, y: bottom + 4 } : { x, y: top - 4, opensUpward: true },
+      items: toolMenuItems(useStore.getState(), holdsEverything),
+    });
+  };
+  return (
+    <>
+      {isToolActive ? (
+        <Button variant="primary" className={styles.tools} onClick={() => actions.setPointerTool('select')}>
+          {clusterText.done}
+        </Button>
+      ) : (
+        <Button
+          className={styles.tools}
+          data-tour="tools"
+          aria-haspopup="menu"
+          aria-expanded={menu !== undefined}
+          onClick={({ currentTarget }) => open(currentTarget)}
+        >
+          {clusterText.tools}
+          <icons.ChevronDown />
+        </Button>
+      )}
+      {menu && (
+        <LazyMenu
+          label={clusterText.tools}
+          items={menu.items}
+          position={menu.at}
+          onChoose={(id) => {
+            close();
+            menu.items.find((item) => item.id === id)!.onSelect();
+          }}
+          onClose={close}
+        />
+      )}
+    </>
+  );
+}
+
+/** The width of everything in the row except the text of the Undo button, in pixels. */
+const WIDTH_WITHOUT_UNDO_TEXT = 450;
+const BUTTON_FONT_SIZE = 14;
+
+function RunButtons({ width }: Pick<ClusterToolbarProps, 'width'>) {
+  // The complete label, such as "Undo crash S1", or '' if there is nothing to undo.
+  const { undoLabel, redoLabel } = useStoreFields('undoLabel', 'redoLabel');
+  // The button appears with the first action. It stays after that action is undone, because it may have the focus.
+  const hasUndo = undoLabel !== '' || redoLabel !== '';
+  const showsWholeLabel = undoLabel !== '' && textWidth(undoLabel, BUTTON_FONT_SIZE) <= width - WIDTH_WITHOUT_UNDO_TEXT;
+  const undoName = undoLabel || clusterText.nothingToUndo;
+  return (
+    <div className={styles.runButtons}>
+      {hasUndo && (
+        <Button
+          variant="quiet"
+          unavailable={undoLabel === ''}
+          aria-label={undoName}
+          tooltip={showsWholeLabel ? '' : undoName}
+          onClick={actions.undo}
+        >
+          <icons.Undo />
+          <span>
+            <SubscriptText text={showsWholeLabel ? undoLabel : clusterText.undo} />
+          </span>
+        </Button>
+      )}
+      {useStore(selectOffersNewRun) && (
+        <Button variant="quiet" onClick={() => actions.openDialog('newRun')}>
+          <icons.Plus />
+          {clusterText.newRun}
+        </Button>
+      )}
+    </div>
+  );
+}

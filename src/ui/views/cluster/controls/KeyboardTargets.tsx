@@ -1,0 +1,233 @@
+import { range, sort } from 'd3';
+import { type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { selectClientName } from '../../../components/clients/client-status.ts';
+import { focusPassively } from '../../../kit/controls/index.ts';
+import { nextInDirection } from '../../../geometry/cluster/hit-testing.ts';
+import { pointBetween, boxCenter, type Point } from '../../../geometry/plane.ts';
+import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
+import { messageAccessibleName, serverAccessibleName } from '../../../../narration/index.ts';
+import { live, type ServerState, useStore } from '../../../store/index.ts';
+import type { ClusterViewContent } from '../Scene.tsx';
+import styles from '../ClusterView.module.css';
+import { isSelected, type ClusterTarget, targetFromKey, targetKey } from './targets.ts';
+import { selectPausedTime, type MessageDisplayMode } from '../network/use-messages.ts';
+import { clusterText } from '../text.ts';
+
+const arrows: Readonly<Record<string, Point>> = {
+  ArrowLeft: { x: -1, y: 0 },
+  ArrowRight: { x: 1, y: 0 },
+  ArrowUp: { x: 0, y: -1 },
+  ArrowDown: { x: 0, y: 1 },
+};
+
+interface KeyboardTargetsProps extends ClusterViewContent {
+  readonly messageDisplayMode: MessageDisplayMode;
+  readonly onMenu: (target: ClusterTarget, element: HTMLElement) => void;
+  /** Called when Enter is pressed on a message that is already selected. */
+  readonly onEnter: (target: ClusterTarget) => void;
+}
+
+/**
+ * Makes the cluster view accessible to keyboards and screen readers, which can't use the drawing. It has one tab stop,
+ * and an invisible button for each server and client, and for each message if playback is slow enough.
+ */
+export function KeyboardTargets(props: KeyboardTargetsProps) {
+  const { selection, animator, onMenu, onEnter } = props;
+  const targets = useNamedTargets(props);
+  const [focusedKey, setFocusedKey] = useState('');
+  const keys = targets.map(({ target }) => targetKey(target));
+  const tabStop = keys.includes(focusedKey) ? focusedKey : keys[0];
+  const group = useRef<HTMLDivElement>(null);
+  // When a number key selects another server, move the focus to it, so that the next key applies to that server.
+  useEffect(() => {
+    if (!group.current?.contains(document.activeElement)) return;
+    const selected = group.current.querySelector<HTMLElement>('[data-selected]');
+    if (selected && selected !== document.activeElement) focusPassively(selected);
+  }, [selection]);
+
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    const focusedButton = event.target as HTMLElement;
+    // `data-thing` holds the key of the button's target.
+    const target = targetFromKey(focusedButton.dataset['thing']);
+    if (!target || event.ctrlKey || event.metaKey || event.altKey) return;
+    const direction = arrows[event.key];
+    // In a presentation, the period key blanks the screen, because presentation remotes send that key.
+    const isPeriodKey = event.key === '.' && !useStore.getState().presenting;
+    if (isPeriodKey || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
+      onMenu(target, focusedButton);
+    } else if (event.key === 'Enter' && target.kind === 'message' && focusedButton.dataset['selected'] !== undefined) {
+      onEnter(target);
+    } else if (direction && !event.shiftKey) {
+      const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('button')];
+      const centerOf = (element: HTMLElement): Point => {
+        const { left, top, width, height } = element.getBoundingClientRect();
+        return { x: left + width / 2, y: top + height / 2 };
+      };
+      buttons[nextInDirection(centerOf(focusedButton), buttons.map(centerOf), direction)]?.focus();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  return (
+    <div ref={group} role="group" aria-label={clusterText.targets} className={styles.targets} onKeyDown={onKeyDown}>
+      {targets.map(({ target, name, at, width, height }, i) => (
+        <TargetButton
+          key={keys[i]}
+          {...{ name, width, height, animator }}
+          {...at}
+          targetId={keys[i]!}
+          messageId={target.kind === 'message' ? target.message : null}
+          isSelected={isSelected(target, selection)}
+          isTabStop={keys[i] === tabStop}
+          onFocus={setFocusedKey}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface TargetButtonProps
+  extends Point, Pick<NamedTarget, 'name' | 'width' | 'height'>, Pick<ClusterViewContent, 'animator'> {
+  /** The target's key. */
+  readonly targetId: string;
+  /** The message that the button follows, or null if it stays in place. */
+  readonly messageId: number | null;
+  readonly isSelected: boolean;
+  readonly isTabStop: boolean;
+  readonly onFocus: (targetId: string) => void;
+}
+
+const TargetButton = memo(function TargetButton(props: TargetButtonProps) {
+  const { targetId, messageId, name, x, y, width, height, animator } = props;
+  const followMessage = useCallback(
+    (element: HTMLElement | null) => void (messageId !== null && animator.setMessageButton(messageId, element)),
+    [animator, messageId],
+  );
+  return (
+    <button
+      ref={followMessage}
+      type="button"
+      className={styles.target}
+      data-thing={targetId}
+      data-selected={props.isSelected || undefined}
+      aria-label={name}
+      aria-pressed={props.isSelected}
+      tabIndex={props.isTabStop ? 0 : -1}
+      style={{ width, height, left: x - width / 2, top: y - height / 2 }}
+      onFocus={() => props.onFocus(targetId)}
+    />
+  );
+});
+
+interface NamedTarget {
+  readonly target: ClusterTarget;
+  readonly name: string;
+  /** The center of the button. */
+  readonly at: Point;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The size of a message's button, in pixels. */
+const MESSAGE_BUTTON = { width: 44, height: 44 };
+/** Message buttons start here, and the animator translates them. */
+const ORIGIN: Point = { x: 0, y: 0 };
+
+/** Returns the buttons in order, with their accessible names: servers, clients, and then messages by arrival time. */
+function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
+  const {
+    clusterLayout: { positions },
+    messages,
+    selection,
+    messageDisplayMode,
+    perspective: { viewAs },
+  } = props;
+  const pausedTime = useStore(selectPausedTime);
+  const targets = [...useServerAndClientTargets(props, pausedTime)];
+  const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
+  for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
+    const target: ClusterTarget = { kind: 'message', message: message.id };
+    if (messageDisplayMode === 'clickableGlyphs' || isSelected(target, selection))
+      targets.push({
+        target,
+        name: messageAccessibleName(message, Number.isNaN(pausedTime) ? null : pausedTime),
+        at: ORIGIN,
+        ...MESSAGE_BUTTON,
+      });
+  }
+  // A selected link has a button too, so that its menu can be reached.
+  const [a, b] = selection.kind === 'link' ? [positions[selection.from], positions[selection.to]] : [];
+  if (selection.kind === 'link' && a && b) {
+    targets.push({
+      target: selection,
+      name: clusterText.linkName(selection.from, selection.to),
+      at: pointBetween(a, b, 0.5),
+      ...MESSAGE_BUTTON,
+    });
+  }
+  return targets;
+}
+
+function useServerAndClientTargets(
+  { clusterLayout, cluster, perspective }: ClusterViewContent,
+  pausedTime: number,
+): readonly NamedTarget[] {
+  const timerFractions = useTimerFractions(pausedTime, cluster.servers);
+  const clientNames = useStore(
+    useShallow((state) => clusterLayout.clients.map(({ id }) => selectClientName(state, id))),
+  );
+  return useMemo(() => {
+    const { positions, ring, clients } = clusterLayout;
+    // When viewing as one server, the names reveal only what that server knows.
+    const { viewAs, beliefs } = perspective;
+    const targets = cluster.servers.slice(1).map((server): NamedTarget => {
+      const { id } = server;
+      const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
+      const name =
+        viewAs === 0 || viewAs === id
+          ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
+          : clusterText.believedName(id, roleVariants[0], statusVariants[0]);
+      const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * 2.7);
+      const target: ClusterTarget = { kind: 'server', server: id };
+      return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };
+    });
+    for (const [i, client] of clients.entries()) {
+      // Only clients in a list have a `messageAnchor`. Their buttons aren't enlarged, because they would overlap.
+      const { id, messageAnchor, left, right, top, bottom } = client;
+      targets.push({
+        target: { kind: 'client', client: id },
+        name: clientNames[i]!,
+        at: boxCenter(client),
+        width: right - left,
+        height: Math.max(messageAnchor ? 0 : MESSAGE_BUTTON.height, bottom - top),
+      });
+    }
+    return targets;
+  }, [clusterLayout, cluster, perspective, timerFractions, clientNames]);
+}
+
+const NO_TIMERS: readonly (number | null)[] = [];
+
+/**
+ * Returns the remaining fraction of each timer for the accessible names. It is empty during playback, because a value
+ * would be stale before a screen reader finished saying it. `live.timers` holds two numbers per server: the time the
+ * timer was set, and its deadline.
+ */
+function useTimerFractions(pausedTime: number, servers: readonly ServerState[]): readonly (number | null)[] {
+  const [fractions, setFractions] = useState(NO_TIMERS);
+  useEffect(() => {
+    if (Number.isNaN(pausedTime)) return;
+    const frame = requestAnimationFrame(() =>
+      setFractions(
+        range(live.timers.length / 2).map((i) => {
+          const fractionLeft = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
+          return Number.isNaN(fractionLeft) ? null : fractionLeft;
+        }),
+      ),
+    );
+    return () => cancelAnimationFrame(frame);
+  }, [pausedTime, servers]);
+  return Number.isNaN(pausedTime) ? NO_TIMERS : fractions;
+}

@@ -1,0 +1,149 @@
+/**
+ * Groups network faults, so that each group gets one Heal button. A partition is one group, as are a client's cut
+ * links. Every other faulty link is its own group.
+ *
+ * A stop sign is the mark on a cut link, and the partition band is the strip that separates a partition's sides.
+ */
+import { greatest, groups } from 'd3';
+import { STOP_SIGN_RADIUS } from '../../../geometry/cluster/partition.ts';
+import {
+  boxAround,
+  boxesOverlap,
+  boxContains,
+  distanceToBox,
+  boxCenter,
+  segmentIntersectsBox,
+  type Box,
+  type Point,
+} from '../../../geometry/plane.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
+import type { NetworkState } from '../../../store/index.ts';
+import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
+
+type Pair = readonly [number, number];
+
+export interface FaultGroup {
+  /** The affected links. For a client, each pair is the client id and a server id. */
+  readonly links: readonly Pair[];
+  readonly kind: 'partition' | 'link' | 'degraded' | 'client';
+  /** Whether this is the only fault in the network. */
+  readonly isOnlyFault: boolean;
+  /** The position of the Heal button. */
+  readonly buttonBox: Box;
+}
+
+/** More buttons than this would hide the cluster. A selected link still has its own Heal button. */
+const MAX_LINK_BUTTONS = 6;
+const GAP = 4;
+const DISTANCES_FROM_MARK = [GAP, 24, 44, 64];
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Returns the groups that have room for a Heal button of the given size. */
+export function groupFaults(
+  network: Pick<NetworkState, 'cuts' | 'sides'>,
+  clusterLayout: ClusterViewLayout,
+  size: Size,
+  linkFaults: readonly LinkFaultArrow[] = [],
+): FaultGroup[] {
+  const { cuts, sides } = network;
+  const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
+  const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
+  const partitionLinks = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
+  const otherCutLinks = pairs.filter((pair) => !partitionLinks.includes(pair));
+  const faultGroups: FaultGroup[] = [];
+  const bestOf = (places: readonly Point[]) =>
+    bestPosition(
+      places,
+      size,
+      clusterLayout,
+      faultGroups.map(({ buttonBox }) => buttonBox),
+    );
+  /** Moves away from the marks until there is room, because a client's links start in a crowded corner. */
+  const bestNear = (marks: readonly Box[]) =>
+    DISTANCES_FROM_MARK.map((gap) => bestOf(marks.flatMap((box) => positionsAround(box, size, gap)))).find(Boolean);
+  const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], buttonBox: Box | undefined) => {
+    if (buttonBox)
+      faultGroups.push({
+        links: affectedLinks,
+        kind,
+        isOnlyFault: affectedLinks.length === pairs.length + linkFaults.length,
+        buttonBox,
+      });
+  };
+  if (partitionLinks.length > 0) {
+    const { bandHealButton } = clusterLayout;
+    const buttonBox = bandHealButton
+      ? boxAround(boxCenter(bandHealButton), size)
+      : bestOf(partitionLinks.flatMap((pair) => positionsAtLink(pair, clusterLayout, size)));
+    add('partition', partitionLinks, buttonBox);
+  }
+  if (otherCutLinks.length <= MAX_LINK_BUTTONS)
+    for (const pair of otherCutLinks) add('link', [pair], bestOf(positionsAtLink(pair, clusterLayout, size)));
+  // Faults between servers have the client id 0. They are flaky or slow links.
+  const degradedLinks = linkFaults.filter(({ client }) => client === 0);
+  for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
+    add('degraded', [[from, to]], bestNear([box]));
+  const cutsByClient = groups(
+    linkFaults.filter(({ client }) => client !== 0),
+    ({ client }) => client,
+  );
+  for (const [client, links] of cutsByClient.slice(0, MAX_LINK_BUTTONS)) {
+    add(
+      'client',
+      links.map(({ to }) => [client, to]),
+      bestNear(links.map(({ box }) => box)),
+    );
+  }
+  return faultGroups;
+}
+
+/** Returns candidate positions next to a link's stop sign that don't cover it. */
+function positionsAtLink([a, b]: Pair, { links }: ClusterViewLayout, size: Size): Point[] {
+  const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stopSign;
+  if (!stop) return [];
+  const { x, y } = stop;
+  return positionsAround(
+    {
+      left: x - STOP_SIGN_RADIUS,
+      right: x + STOP_SIGN_RADIUS,
+      top: y - STOP_SIGN_RADIUS,
+      bottom: y + STOP_SIGN_RADIUS,
+    },
+    size,
+  );
+}
+
+function positionsAround(box: Box, { width, height }: Size, gap = GAP): Point[] {
+  const { x, y } = boxCenter(box);
+  const [offsetX, offsetY] = [width / 2 + box.right - x + gap, height / 2 + box.bottom - y + gap];
+  return [
+    { x: x + offsetX, y },
+    { x: x - offsetX, y },
+    { x, y: y + offsetY },
+    { x, y: y - offsetY },
+  ];
+}
+
+/**
+ * Picks the position that is farthest from servers and crosses the fewest links, without covering text or stop signs.
+ */
+function bestPosition(centers: readonly Point[], size: Size, clusterLayout: ClusterViewLayout, taken: readonly Box[]) {
+  const { frame, positions, ring, occupiedBoxes, links } = clusterLayout;
+  const boxes = centers.map((center) => boxAround(center, size));
+  const freeBoxes = boxes.filter(
+    (box) =>
+      boxContains(frame, box) &&
+      [...occupiedBoxes, ...taken].every((other) => !boxesOverlap(box, other)) &&
+      links.every(({ stopSign }) => !stopSign || distanceToBox(stopSign, box) > STOP_SIGN_RADIUS) &&
+      positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII * 0.9),
+  );
+  return greatest(freeBoxes, (box) => {
+    const clearance = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
+    return clearance - 50 * links.filter(({ a, b }) => segmentIntersectsBox(a, b, box, GAP)).length;
+  });
+}

@@ -1,0 +1,78 @@
+/** The items of the cluster view's Tools menu. */
+import { selectHasSidePanel } from '../../../components/clients/client-settings.ts';
+import type { MenuItem } from '../../../kit/controls/Menu.tsx';
+import { leaderOf } from '../../../../narration/index.ts';
+import { actions, type State } from '../../../store/index.ts';
+import { membershipCardText } from '../membership/text.ts';
+import { clusterText } from '../text.ts';
+
+interface ToolMenuItem extends MenuItem {
+  readonly onSelect: () => void;
+}
+
+/** A lesson and an embed each have one run that the user can't replace. */
+export const selectOffersNewRun = ({ lesson, embedded }: State): boolean => lesson === null && !embedded;
+
+/** Reports why a command was rejected. An empty message means that it succeeded. */
+export const showRejection = (message: string): void => void (message !== '' && actions.showNotice(message));
+
+/** With `holdsEverything`, the menu also has the actions that otherwise have their own buttons. */
+export function toolMenuItems(state: State, holdsEverything: boolean): readonly ToolMenuItem[] {
+  const { network, undoLabel, isWelcomeOpen } = state;
+  const hasFaults =
+    network.cuts.length > 0 || network.degradedLinks.length > 0 || network.clients.some(({ cutFrom }) => cutFrom);
+  const dialogItem = (id: 'write' | 'read' | 'membershipChange' | 'newRun', shortcut?: string): ToolMenuItem => ({
+    id,
+    label: `${clusterText[id]}…`,
+    shortcut,
+    onSelect: () => actions.openDialog(id),
+  });
+  const toolItem = (id: keyof typeof clusterText.tool, shortcut: string): ToolMenuItem => ({
+    id,
+    label: clusterText.tool[id],
+    shortcut,
+    onSelect: () => actions.setPointerTool(id),
+  });
+  const heal: ToolMenuItem = {
+    id: 'healAll',
+    label: clusterText.healEverything,
+    shortcut: 'H',
+    disabledReason: hasFaults ? '' : clusterText.nothingToHeal,
+    onSelect: () => void actions.command('healAll', {}).then(showRejection),
+  };
+  const addServer: ToolMenuItem = {
+    id: 'addServer',
+    label: membershipCardText.add,
+    disabledReason: leaderOf(state) === undefined ? clusterText.needsLeader : '',
+    onSelect: () => void actions.command('addServer', {}).then(showRejection),
+  };
+  const undo: ToolMenuItem = {
+    id: 'undo',
+    label: undoLabel || clusterText.undo,
+    disabledReason: undoLabel === '' ? clusterText.nothingToUndo : '',
+    onSelect: actions.undo,
+  };
+  const settingsItem = (id: keyof typeof clusterText.settings): ToolMenuItem => ({
+    id,
+    label: clusterText.settings[id],
+    onSelect() {
+      actions.closeWelcome();
+      actions.openPanel(id);
+    },
+  });
+  const offersRunItems = holdsEverything && !isWelcomeOpen;
+  return [
+    holdsEverything && dialogItem('write', 'W'),
+    dialogItem('read', 'R'),
+    holdsEverything && toolItem('partition', 'L'),
+    toolItem('cut', 'K'),
+    heal,
+    addServer,
+    toolItem('members', 'Shift + I'),
+    ...(selectHasSidePanel(state)
+      ? [dialogItem('membershipChange'), settingsItem('options'), settingsItem('network')]
+      : []),
+    offersRunItems && undo,
+    offersRunItems && selectOffersNewRun(state) && dialogItem('newRun'),
+  ].filter((item) => item !== false);
+}

@@ -1,0 +1,245 @@
+/**
+ * Pointer handling for the cluster view: selecting, double-clicking, dragging servers, drawing faults and opening
+ * menus.
+ */
+import { useRef, useState, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
+import { pointerPositionIn } from '../../../components/pointer-position.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { targetsAt } from '../../../geometry/cluster/hit-testing.ts';
+import { distance, type Point } from '../../../geometry/plane.ts';
+import { type DrawnPartition, linksCrossed, partitionFromGesture } from '../../../geometry/cluster/tool-gestures.ts';
+import { actions } from '../../../store/index.ts';
+import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewContent } from '../Scene.tsx';
+import { isSelected, targetFromKey, type ClusterTarget } from './targets.ts';
+import { clusterText } from '../text.ts';
+
+interface GestureInput extends ClusterViewContent {
+  readonly onMove: (server: number, to: Point) => void;
+  readonly onDefaultAction: (target: ClusterTarget, at: Point) => void;
+  /** Called on a double click on the background, which resets the positions of dragged servers. */
+  readonly onResetPositions: () => void;
+  readonly onMenu: (target: ClusterTarget, at: Point) => void;
+  /** Called when a server is clicked with the Membership tool. */
+  readonly onToggleMember: (server: number) => void;
+  /** Receives a command's error message, or '' if the command succeeded. */
+  readonly showError: (sentence: string) => void;
+}
+
+/** A press that moves less than this many pixels counts as a click. */
+const CLICK_TOLERANCE = 5;
+const LONG_PRESS_MS = 500;
+/** How far a hit area extends beyond its shape, in pixels. */
+const MOUSE_HIT_MARGIN = 24;
+const TOUCH_HIT_MARGIN = 46;
+
+const NO_PARTITION: DrawnPartition = { outline: [], servers: [] };
+const NO_LINKS: ClusterViewLayout['links'] = [];
+
+interface Press {
+  readonly start: Point;
+  readonly id: number;
+  readonly drawingTool: 'partition' | 'cut' | null;
+  /** The server under the pointer, or 0 for none. */
+  readonly server: number;
+  /** The offset from the pointer to that server's center. */
+  readonly grabOffset: Point;
+  moved: boolean;
+  /** The id of the long-press timeout, or 0 for none. */
+  timer: number;
+}
+
+export function useGestures(input: GestureInput) {
+  const [stroke, setStroke] = useState<readonly Point[]>([]);
+  const [drawingTool, setDrawing] = useState<'partition' | 'cut' | null>(null);
+  const press = useRef<Press | null>(null);
+  /** Whether to ignore the click event that follows a drag or a long press. */
+  const ignoreClick = useRef(false);
+  const lastClick = useRef<{ at: Point; target: ClusterTarget | null }>({ at: { x: -99, y: -99 }, target: null });
+  const { clusterLayout, messages, selection, animator } = input;
+  const { pointerTool } = useStoreFields('pointerTool');
+  const { positions, ring, links } = clusterLayout;
+
+  const targetsUnder = (at: Point, { nativeEvent }: MouseEvent): ClusterTarget[] => {
+    const slack =
+      (nativeEvent as globalThis.PointerEvent).pointerType === 'touch' ? TOUCH_HIT_MARGIN : MOUSE_HIT_MARGIN;
+    return targetsAt(at, {
+      servers: positions.slice(1).map((p, i) => ({ id: i + 1, at: p })),
+      serverRadius: ring.serverRadius,
+      clients: clusterLayout.clients,
+      // Only the animator knows the current positions of messages.
+      messages: messages.flatMap(({ id, deliverAt }) => {
+        const place = animator.messagePosition(id);
+        return place ? [{ id, at: place, deliverAt }] : [];
+      }),
+      links,
+      hitMargin: Math.min(slack, Math.max(8, ring.serverRadius)),
+    });
+  };
+  const choose = (target: ClusterTarget | null) => {
+    actions.dismissHint();
+    if (pointerTool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
+    else if (pointerTool === 'cut' && target?.kind === 'link') void cutAll([target]).then(input.showError);
+    else actions.select(target ?? { kind: 'none' });
+  };
+  // Each invisible keyboard button stores its target in `data-thing`.
+  const buttonTarget = (event: MouseEvent): ClusterTarget | null =>
+    event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
+
+  const { frame } = clusterLayout;
+  const { outline, servers: lassoedServers } =
+    drawingTool === 'partition'
+      ? partitionFromGesture(stroke, { positions, serverRadius: ring.serverRadius, frame })
+      : NO_PARTITION;
+  const linksToCut =
+    drawingTool === 'cut'
+      ? linksCrossed(
+          stroke,
+          links.map((link) => ({ id: link, from: link.a, to: link.b })),
+        )
+      : NO_LINKS;
+
+  const endGesture = () => {
+    if (press.current) clearTimeout(press.current.timer);
+    press.current = null;
+    setStroke([]);
+    setDrawing(null);
+  };
+
+  const handlers = {
+    onPointerDown(event: PointerEvent<HTMLElement>) {
+      if (event.isPrimary) ignoreClick.current = false;
+      if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
+      const at = pointerPositionIn(event);
+      const topTarget = targetsUnder(at, event)[0] ?? null;
+      const server = topTarget?.kind === 'server' ? topTarget.server : 0;
+      const position = positions[server] ?? at;
+      const mode = event.shiftKey
+        ? 'partition'
+        : pointerTool === 'select' || pointerTool === 'members'
+          ? null
+          : pointerTool;
+      const { clientX, clientY } = event;
+      press.current = {
+        start: at,
+        id: event.pointerId,
+        drawingTool: mode,
+        server,
+        grabOffset: { x: position.x - at.x, y: position.y - at.y },
+        moved: false,
+        timer:
+          event.pointerType === 'mouse' || !topTarget
+            ? 0
+            : window.setTimeout(() => {
+                ignoreClick.current = true;
+                endGesture();
+                input.onMenu(topTarget, { x: clientX, y: clientY });
+              }, LONG_PRESS_MS),
+      };
+    },
+    onPointerMove(event: PointerEvent<HTMLElement>) {
+      const currentPress = press.current;
+      if (currentPress?.id !== event.pointerId) return;
+      const at = pointerPositionIn(event);
+      if (!currentPress.moved && distance(currentPress.start, at) < CLICK_TOLERANCE) return;
+      if (!currentPress.moved) {
+        currentPress.moved = true;
+        clearTimeout(currentPress.timer);
+        event.currentTarget.setPointerCapture(currentPress.id);
+        if (currentPress.drawingTool) setDrawing(currentPress.drawingTool);
+      }
+      if (currentPress.drawingTool)
+        setStroke((points) => [...(points.length === 0 ? [currentPress.start] : points), at]);
+      else if (currentPress.server > 0)
+        input.onMove(
+          currentPress.server,
+          clampToFrame({ x: at.x + currentPress.grabOffset.x, y: at.y + currentPress.grabOffset.y }, clusterLayout),
+        );
+    },
+    onPointerUp(event: PointerEvent<HTMLElement>) {
+      const currentPress = press.current;
+      if (currentPress?.id !== event.pointerId) return;
+      if (currentPress.moved) {
+        ignoreClick.current = true;
+        if (currentPress.drawingTool && lassoedServers.length + linksToCut.length === 0)
+          input.showError(clusterText.nothingDrawn[currentPress.drawingTool]);
+        else if (currentPress.drawingTool === 'partition') {
+          const otherServers = positions.map((_, id) => id).filter((id) => id > 0 && !lassoedServers.includes(id));
+          void actions.command('partition', { sides: [lassoedServers, otherServers] }).then((error) => {
+            // Switch back to Select, because another stroke would replace the partition that was just drawn.
+            if (error === '') actions.setPointerTool('select');
+            input.showError(error);
+          });
+        } else if (currentPress.drawingTool === 'cut') void cutAll(linksToCut).then(input.showError);
+      }
+      endGesture();
+    },
+    onPointerCancel: endGesture,
+    // A long menu can open under the finger, so lifting the finger must not click an item.
+    onTouchEnd(event: TouchEvent<HTMLElement>) {
+      if (ignoreClick.current && event.cancelable) event.preventDefault();
+      ignoreClick.current = false;
+    },
+    onClick(event: MouseEvent<HTMLElement>) {
+      if (ignoreClick.current || isControl(event)) return void (ignoreClick.current = false);
+      const at = pointerPositionIn(event);
+      // The Cut tool looks through messages to the link that carries them.
+      const targets = targetsUnder(at, event).filter(({ kind }) => pointerTool !== 'cut' || kind !== 'message');
+      // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
+      const buttonsOwnTarget = buttonTarget(event);
+      if (event.detail === 0 && buttonsOwnTarget) return choose(buttonsOwnTarget);
+      if (event.detail > 1) return;
+      const isRepeatClick = distance(at, lastClick.current.at) < CLICK_TOLERANCE;
+      const selectedIndex = targets.findIndex((target) => isSelected(target, selection));
+      const overlappingMessages = targets.filter(({ kind }) => kind === 'message');
+      const nextTarget =
+        isRepeatClick && selectedIndex >= 0 && targets[selectedIndex]!.kind === 'message'
+          ? overlappingMessages[(selectedIndex + 1) % overlappingMessages.length]
+          : targets[0];
+      lastClick.current = { at, target: nextTarget ?? null };
+      choose(nextTarget ?? null);
+    },
+    onDoubleClick(event: MouseEvent<HTMLElement>) {
+      // With these tools, the first click has already toggled a server or cut a link.
+      if (isControl(event) || pointerTool === 'members' || pointerTool === 'cut') return;
+      const { target } = lastClick.current;
+      const hit = target ?? targetsUnder(pointerPositionIn(event), event)[0];
+      if (hit) input.onDefaultAction(hit, pointerPositionIn(event));
+      else input.onResetPositions();
+    },
+    onContextMenu(event: MouseEvent<HTMLElement>) {
+      if (isControl(event)) return;
+      event.preventDefault();
+      // A right click applies to what is under the pointer. The menu key applies to the focused button.
+      const isRightClick = event.nativeEvent.isTrusted && event.button === 2;
+      const hit =
+        (isRightClick ? null : buttonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
+      if (!hit || ignoreClick.current) return;
+      actions.dismissHint();
+      actions.select(hit);
+      input.onMenu(hit, { x: event.clientX, y: event.clientY });
+    },
+  };
+  return { handlers, stroke, outline, drawingTool, lassoedServers, linksToCut };
+}
+
+/** Cuts each link with its own command. Resolves to the last error message, or to '' on success. */
+async function cutAll(links: readonly { readonly from: number; readonly to: number }[]): Promise<string> {
+  let error = '';
+  for (const { from, to } of links) error = (await actions.command('cut', { a: from, b: to })) || error;
+  return error;
+}
+
+/** Whether an event came from a control in the cluster view, or bubbled up through a React portal such as a menu. */
+function isControl({ target, currentTarget }: MouseEvent): boolean {
+  return target instanceof Element && (!currentTarget.contains(target) || target.closest('[data-control]') !== null);
+}
+
+/** Clamps a dragged server's position to the cluster view. */
+function clampToFrame(p: Point, { frame, ring }: ClusterViewLayout): Point {
+  const margin = ring.serverRadius * 1.7;
+  return {
+    x: Math.min(Math.max(p.x, frame.left + margin), frame.right - margin),
+    y: Math.min(Math.max(p.y, frame.top + margin), frame.bottom - margin),
+  };
+}

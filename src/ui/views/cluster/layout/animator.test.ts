@@ -1,0 +1,113 @@
+import { afterEach, expect, test } from 'vitest';
+import { createRoute } from '../../../geometry/cluster/routes.ts';
+import { live } from '../../../store/index.ts';
+import { type AnimatedMessage, createClusterAnimator, type ClusterAnimator } from './animator.ts';
+
+// `live` is the mutable playback state that the animation loop reads.
+const initialLiveState = { ...live };
+afterEach(() => void Object.assign(live, initialLiveState));
+
+/** Returns a fake element that records its attributes, its style and its running animations. */
+function fakeElement() {
+  const attributes: Record<string, string> = {};
+  const animations = new Set<{ currentTime: number }>();
+  const fake = {
+    written: attributes,
+    animations,
+    style: {},
+    setAttribute: (name: string, value: string) => void (attributes[name] = value),
+    animate() {
+      const animation = { currentTime: 0, pause: () => undefined, cancel: () => void animations.delete(animation) };
+      animations.add(animation);
+      return animation;
+    },
+  };
+  return fake as unknown as Pick<typeof fake, 'written' | 'animations'> & SVGGeometryElement;
+}
+
+const straightRoute = createRoute({ x: 0, y: 100 }, { x: 400, y: 100 }, 0);
+
+/** Adds a message that is in flight from time 0 to time 100. */
+function addMessage(animator: ClusterAnimator, id: number, changes: Partial<AnimatedMessage> = {}) {
+  const [glyph, label, line] = [fakeElement(), fakeElement(), fakeElement()];
+  const flight = { sentAt: 0, deliverAt: 100, fixedFraction: null, labelPlacement: null, labelWidth: 60 };
+  animator.setMessageTrail(id, { root: fakeElement(), background: fakeElement(), line, isDashed: false });
+  animator.addMessage(id, { route: straightRoute, ...flight, ...changes }, { glyph, label });
+  return { glyph, label, trailLength: () => Number.parseFloat(line.written['stroke-dasharray']!) };
+}
+
+function drawAt(animator: ClusterAnimator, playhead: number, playing = true): void {
+  Object.assign(live, { playhead, playing });
+  animator.drawFrame();
+}
+
+test('moves the glyph along a curved route, and hides it on arrival', () => {
+  const animator = createClusterAnimator();
+  const { glyph } = addMessage(animator, 1, { route: { ...straightRoute, curve: { height: 40, span: 400 } } });
+  drawAt(animator, 50, false);
+  expect(animator.messagePosition(1)).toEqual({ x: 200, y: 140 });
+  expect(glyph.style).toEqual({ transform: 'translate(200.0px, 140.0px)', visibility: '' });
+  drawAt(animator, 100, false);
+  expect(animator.messagePosition(1)).toBeNull();
+  expect(glyph.style.visibility).toBe('hidden');
+});
+
+test('moves a glyph with an animation only during playback, and only if there are few messages', () => {
+  const animator = createClusterAnimator();
+  const { glyph } = addMessage(animator, 1);
+  drawAt(animator, 25);
+  expect([...glyph.animations]).toMatchObject([{ currentTime: 100 }]);
+  drawAt(animator, 25, false);
+  expect(glyph.animations.size).toBe(0);
+  expect(glyph.style.transform).toBe('translate(100.0px, 100.0px)');
+  for (let id = 2; id <= 100; id++) addMessage(animator, id);
+  drawAt(animator, 50);
+  expect(glyph.animations.size).toBe(0);
+  expect(glyph.style.transform).toBe('translate(200.0px, 100.0px)');
+});
+
+test('lets a trail lag by at most one frame, and only while the glyph hides its end', () => {
+  const animator = createClusterAnimator();
+  const { trailLength } = addMessage(animator, 1);
+  const lengthAt = (playhead: number, playing = true) => {
+    drawAt(animator, playhead, playing);
+    return trailLength();
+  };
+  expect([1, 2, 3, 4].map((playhead) => lengthAt(playhead))).toEqual([0, 8, 8, 16]);
+  expect([10, 20].map((playhead) => lengthAt(playhead))).toEqual([40, 80]);
+  expect(lengthAt(21, false)).toBe(84);
+});
+
+test('drains a timer ring, and shows its thick arc only in the last fifth', () => {
+  const animator = createClusterAnimator();
+  const arcs = [fakeElement(), fakeElement()] as const;
+  Object.assign(live, { timers: Float64Array.of(0, 100) });
+  animator.timerRings.setArc(1, 'rest', arcs[0]);
+  animator.timerRings.setArc(1, 'last', arcs[1]);
+  const offsetsAt = (playhead: number) => {
+    drawAt(animator, playhead);
+    return arcs.map(({ written }) => Number(written['stroke-dashoffset']));
+  };
+  expect([50, 95, 10].map(offsetsAt)).toEqual([
+    [50, 20],
+    [95, 15],
+    [10, 20],
+  ]);
+});
+
+test('hides a label while another message passes over it', () => {
+  const animator = createClusterAnimator();
+  const labelPlacement = { x: 0, y: -23, anchor: 'middle', minDistance: 0, maxDistance: 400 } as const;
+  const { label } = addMessage(animator, 1, { labelPlacement });
+  // Crosses the label when both messages are halfway.
+  addMessage(animator, 2, { route: createRoute({ x: 200, y: -60 }, { x: 200, y: 220 }, 0) });
+  const isLabelShownAt = (playhead: number, playing = true) => {
+    drawAt(animator, playhead, playing);
+    return label.style.visibility !== 'hidden';
+  };
+  expect([20, 50, 80].map((playhead) => isLabelShownAt(playhead))).toEqual([true, false, true]);
+  expect([...label.animations]).toMatchObject([{ currentTime: 320 }]);
+  // While paused, labels are placed clear of all messages, so they stay visible.
+  expect(isLabelShownAt(50, false)).toBe(true);
+  expect(label.style.transform).toBe('translate(200.0px, 100.0px)');
+});

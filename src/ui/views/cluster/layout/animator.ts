@@ -1,0 +1,261 @@
+/**
+ * Animates messages and timer rings without React. Components register their elements here after rendering. On each
+ * animation frame, the animator moves glyphs, labels and buttons, and changes the dashes of trails and rings. None of
+ * that makes the browser lay out the page or rebuild its layers.
+ */
+import { useEffect } from 'react';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { type Box, boxesOverlap, distanceToBox, type Point } from '../../../geometry/plane.ts';
+import { pointOnRoute, routeProgress, trailDashes, type MessageRoute } from '../../../geometry/cluster/routes.ts';
+import { messageLabelBox, type MessageLabelPlacement } from '../../../geometry/cluster/message-labels.ts';
+import { actions, live } from '../../../store/index.ts';
+import { createRouteFollower, type RouteFollower } from './route-follower.ts';
+import { createTimerRings, type TimerRings } from './timer-rings.ts';
+
+export interface AnimatedMessage {
+  readonly route: MessageRoute;
+  readonly sentAt: number;
+  readonly deliverAt: number;
+  /**
+   * The fraction of the route at which the message is parked, or null if it moves. A message is parked with reduced
+   * motion, or if its arrival time is unknown.
+   */
+  readonly fixedFraction: number | null;
+  /** The placement of the label, or null if it has none. */
+  readonly labelPlacement: MessageLabelPlacement | null;
+  readonly labelWidth: number;
+}
+interface MessageElements {
+  readonly glyph: SVGElement;
+  /** The label, which follows the glyph but stops short of covering a server. */
+  readonly label: SVGElement | null;
+}
+/** The lines along a message's route. */
+interface Trail {
+  readonly root: SVGElement;
+  /** Two paths along the whole route, which the animator reveals up to the glyph. */
+  readonly background: SVGElement;
+  readonly line: SVGElement;
+  readonly isDashed: boolean;
+}
+/** The drawn distances along the route are `HIDDEN` outside the message's flight, and NaN to force a redraw. */
+interface MessageEntry {
+  readonly message: AnimatedMessage;
+  readonly elements: MessageElements;
+  readonly glyph: RouteFollower;
+  readonly label: RouteFollower | null;
+  button: RouteFollower | null;
+  glyphDistance: number;
+  trailDistance: number;
+  /** Whether the label is hidden because another message is passing over it. */
+  isLabelCovered: boolean;
+}
+
+export interface ClusterAnimator {
+  readonly timerRings: TimerRings;
+  addMessage(id: number, flight: AnimatedMessage, elements: MessageElements): void;
+  removeMessage(id: number): void;
+  /** Registers a message's trail, or removes it if `trail` is null. */
+  setMessageTrail(id: number, trail: Trail | null): void;
+  /** Registers a message's keyboard button, which then follows the glyph. */
+  setMessageButton(id: number, element: HTMLElement | null): void;
+  /** Updates all elements for the current playhead. Returns whether another frame is needed. */
+  drawFrame(): boolean;
+  /** Returns the position of a message's glyph, or null if it isn't visible. */
+  messagePosition(id: number): Point | null;
+}
+
+const HIDDEN = -Infinity;
+/** Changes smaller than this many pixels aren't visible, so they are skipped. */
+const MIN_CHANGE = 0.3;
+/** Half the size of a message glyph, in pixels. */
+const GLYPH_RADIUS = 12;
+/** A label that is farther than this many pixels from its glyph is hidden, because it would seem to label another. */
+const MAX_LABEL_LAG = 24;
+/** The glyph hides the end of a trail that is at most this many pixels short. */
+const MAX_TRAIL_LAG = 8;
+/** A timer ring that moves by at most this many percent in a frame looks smooth at half the frame rate. */
+const MAX_RING_LAG = 1;
+/** With more messages than this, all share one layer, so that a large election does not create hundreds of layers. */
+const MAX_LAYERED_MESSAGES = 24;
+
+export function createClusterAnimator(): ClusterAnimator {
+  const entries = new Map<number, MessageEntry>();
+  const trails = new Map<number, Trail>();
+  const buttons = new Map<number, HTMLElement>();
+  const timerRings = createTimerRings();
+  let usesLayers = false;
+  let hasDeferredLines = false;
+
+  function drawGlyph(entry: MessageEntry, id: number): void {
+    const { message, elements } = entry;
+    const routeDistance = distanceTraveled(message);
+    if (isSameDistance(routeDistance, entry.glyphDistance, MIN_CHANGE)) return;
+    entry.glyphDistance = routeDistance;
+    const isInFlight = routeDistance !== HIDDEN;
+    const labelDistance = clampLabelDistance(message, routeDistance);
+    const showsLabel = !entry.isLabelCovered && Math.abs(labelDistance - routeDistance) <= MAX_LABEL_LAG;
+    setVisible(elements.glyph, isInFlight);
+    if (elements.label) setVisible(elements.label, isInFlight && showsLabel);
+    if (!isInFlight) return;
+    const usesOwnLayer = usesLayers && message.fixedFraction === null;
+    const button = buttons.get(id);
+    entry.button ??= button ? createRouteFollower(button, message.route) : null;
+    entry.glyph.moveTo(routeDistance, usesOwnLayer);
+    entry.button?.moveTo(routeDistance, usesOwnLayer);
+    entry.label?.moveTo(labelDistance, usesOwnLayer);
+  }
+
+  function drawTrail(entry: MessageEntry, id: number): void {
+    const { message, glyphDistance } = entry;
+    const trail = trails.get(id);
+    if (glyphDistance === entry.trailDistance) return;
+    entry.trailDistance = glyphDistance;
+    if (!trail) return;
+    setVisible(trail.root, glyphDistance !== HIDDEN);
+    if (glyphDistance === HIDDEN) return;
+    trail.background.setAttribute('stroke-dasharray', trailDashes(message.route, glyphDistance, false));
+    trail.line.setAttribute('stroke-dasharray', trailDashes(message.route, glyphDistance, trail.isDashed));
+  }
+
+  /** Trails and rings need a repaint, which is most of a frame's cost. Small changes wait for the next frame. */
+  function drawLines(): void {
+    hasDeferredLines =
+      live.playing &&
+      !hasDeferredLines &&
+      !timerRings.lagsBy(MAX_RING_LAG) &&
+      [...entries.values()].every((entry) => isSameDistance(entry.glyphDistance, entry.trailDistance, MAX_TRAIL_LAG));
+    if (hasDeferredLines) return;
+    entries.forEach(drawTrail);
+    timerRings.draw();
+  }
+
+  function redraw(id: number): void {
+    const entry = entries.get(id);
+    if (!entry) return;
+    entry.glyphDistance = entry.trailDistance = Number.NaN;
+    drawGlyph(entry, id);
+    drawTrail(entry, id);
+  }
+
+  /** Hides labels that another message or label is passing over. While paused, labels are already placed clear of messages. */
+  function hideCoveredLabels(): void {
+    const labeledEntries = [...entries.values()].filter(({ message }) => message.labelPlacement);
+    if (labeledEntries.length === 0) return;
+    const places = [...entries.values()].map((entry) => ({ entry, at: positionOf(entry.message) }));
+    const shownBoxes: Box[] = [];
+    for (const entry of labeledEntries) {
+      const { message } = entry;
+      const routeDistance = distanceTraveled(message);
+      if (routeDistance === HIDDEN) continue;
+      const labelPoint = pointOnRoute(message.route, clampLabelDistance(message, routeDistance));
+      const box = messageLabelBox(labelPoint, message.labelPlacement!, message.labelWidth);
+      const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
+      const covered =
+        live.playing &&
+        (places.some((other) => other.entry !== entry && isOver(other.at)) ||
+          shownBoxes.some((other) => boxesOverlap(box, other)));
+      if (!covered) shownBoxes.push(box);
+      if (covered === entry.isLabelCovered) continue;
+      entry.isLabelCovered = covered;
+      entry.glyphDistance = Number.NaN;
+    }
+  }
+
+  function chooseLayers(): void {
+    const shouldUseLayers = live.playing && entries.size <= MAX_LAYERED_MESSAGES;
+    if (shouldUseLayers === usesLayers) return;
+    usesLayers = shouldUseLayers;
+    for (const entry of entries.values()) entry.glyphDistance = Number.NaN;
+  }
+
+  return {
+    timerRings,
+    addMessage(id, message, elements) {
+      entries.set(id, {
+        message,
+        elements,
+        glyph: createRouteFollower(elements.glyph, message.route),
+        label: elements.label && createRouteFollower(elements.label, message.route),
+        button: null,
+        glyphDistance: Number.NaN,
+        trailDistance: Number.NaN,
+        isLabelCovered: false,
+      });
+      chooseLayers();
+      redraw(id);
+    },
+    removeMessage(id) {
+      const entry = entries.get(id);
+      for (const follower of [entry?.glyph, entry?.label, entry?.button]) follower?.release();
+      entries.delete(id);
+    },
+    setMessageTrail(id, trail) {
+      if (!trail) return void trails.delete(id);
+      trails.set(id, trail);
+      redraw(id);
+    },
+    setMessageButton(id, element) {
+      const entry = entries.get(id);
+      entry?.button?.release();
+      if (entry) entry.button = null;
+      if (!element) return void buttons.delete(id);
+      buttons.set(id, element);
+      redraw(id);
+    },
+    drawFrame() {
+      chooseLayers();
+      hideCoveredLabels();
+      entries.forEach(drawGlyph);
+      drawLines();
+      return live.playing;
+    },
+    messagePosition(id) {
+      const flight = entries.get(id)?.message;
+      return flight ? positionOf(flight) : null;
+    },
+  };
+}
+
+/** Returns `HIDDEN` before the message is sent and after it arrives. */
+function distanceTraveled({ route, sentAt, deliverAt, fixedFraction }: AnimatedMessage): number {
+  if (live.playhead < sentAt || live.playhead >= deliverAt) return HIDDEN;
+  return route.length * (fixedFraction ?? routeProgress(sentAt, deliverAt, live.playhead));
+}
+
+function positionOf(message: AnimatedMessage): Point | null {
+  const routeDistance = distanceTraveled(message);
+  return routeDistance === HIDDEN ? null : pointOnRoute(message.route, routeDistance);
+}
+
+const isSameDistance = (a: number, b: number, tolerance: number): boolean => a === b || Math.abs(a - b) < tolerance;
+
+const clampLabelDistance = ({ labelPlacement }: AnimatedMessage, routeDistance: number): number =>
+  labelPlacement ? Math.min(labelPlacement.maxDistance, Math.max(labelPlacement.minDistance, routeDistance)) : 0;
+
+function setVisible({ style }: SVGElement, isVisible: boolean): void {
+  const visibility = isVisible ? '' : 'hidden';
+  if (style.visibility !== visibility) style.visibility = visibility;
+}
+
+const NO_ARGUMENTS = {};
+const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null> => {
+  const choices = await actions.fetchNextEventChoices();
+  return (
+    choices &&
+    new Map(
+      choices.flatMap(({ subject }) => (subject.kind === 'timer' ? [[subject.server, subject.fractionRemaining]] : [])),
+    )
+  );
+};
+
+/** With the manual clock, freezes the timer rings so that they show the order in which the timers would expire. */
+export function useManualTimers(animator: ClusterAnimator): void {
+  const { isManualClock } = useStoreFields('isManualClock');
+  const fixedFractions = useWorkerQuery(fetchTimerFractions, isManualClock ? NO_ARGUMENTS : null);
+  useEffect(
+    () => animator.timerRings.setFixedFractions(isManualClock ? (fixedFractions ?? null) : null),
+    [isManualClock, fixedFractions, animator],
+  );
+}

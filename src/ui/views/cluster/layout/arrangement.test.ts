@@ -1,0 +1,124 @@
+/** @module-tag slow */
+import { range } from 'd3';
+import { describe, expect, test } from 'vitest';
+import { boxesOverlap, boxContains, distance, distanceToBox, segmentIntersectsBox } from '../../../geometry/plane.ts';
+import { isOnSideOf } from '../../../geometry/cluster/captions.ts';
+import { layOutClusterView, type ClusterViewLayoutInput } from './arrangement.ts';
+
+const PRESENTATION = { toolbar: 'none', showsDetails: true } as const;
+const viewSizes = {
+  'a laptop': { width: 596, height: 460 },
+  'a desktop': { width: 1020, height: 520 },
+  'a phone': { width: 390, height: 210, toolbar: 'menu' },
+  'a projector': { width: 960, height: 240, ...PRESENTATION },
+  'a projector with a question': { width: 601, height: 246, ...PRESENTATION },
+} as const;
+const HEALTHY = { size: 5, cuts: [], sides: [], draggedPositions: new Map(), labeledServers: [] };
+
+/** Returns a partition that separates the given servers from the others. */
+function partition(side: readonly number[], size = 5): Pick<ClusterViewLayoutInput, 'cuts' | 'sides'> {
+  const others = range(1, size + 1).filter((id) => !side.includes(id));
+  const cuts = side.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const]));
+  return { sides: [side, others], cuts };
+}
+/** Every server by itself, and every pair of neighbors. */
+const MINORITIES = range(1, 6).flatMap((id) => [[id], [id, (id % 5) + 1]]);
+
+describe.each(Object.entries(viewSizes))('on %s', (name, viewSize) => {
+  test.each([3, 5])('no server moves when the first client appears or gets a number, with %i servers', (size) => {
+    const input = { ...viewSize, ...HEALTHY, size };
+    const { positions, clients } = layOutClusterView(input);
+    expect(clients).toEqual([]);
+    for (const showsClientNumbers of [false, true]) {
+      const withClient = layOutClusterView({ ...input, clientCount: 1, showsClientNumbers });
+      expect(withClient.positions).toEqual(positions);
+      expect(withClient.clients[0]!.statusLineCount).toBeGreaterThan(0);
+    }
+  });
+
+  test.each([1, 2, 3, 8, 20])('each of %i clients has its own space, and up to three have a status', (count) => {
+    for (const size of [3, 5, 9]) {
+      for (const network of [HEALTHY, partition([1, 2], size)]) {
+        const input = { ...viewSize, ...HEALTHY, ...network, size, clientCount: count, showsClientNumbers: true };
+        const { clients, occupiedBoxes, positions, ring, frame, partitionBand: band } = layOutClusterView(input);
+        expect(clients.map(({ id }) => id)).toEqual(range(1, count + 1));
+        for (const client of clients) {
+          expect(boxContains(frame, client) && boxContains(client, client.nameBox)).toBe(true);
+          expect(occupiedBoxes.filter((box) => box !== client && boxesOverlap(box, client))).toEqual([]);
+          for (const p of positions.slice(1)) expect(distanceToBox(p, client)).toBeGreaterThan(ring.serverRadius * 1.6);
+          expect(band && segmentIntersectsBox(band.a, band.b, client)).toBeFalsy();
+          if (count <= 3) expect(client.statusLineCount).toBeGreaterThan(0);
+        }
+      }
+    }
+  });
+
+  test('no caption is on the wrong side of a partition’s band', () => {
+    for (const minority of MINORITIES) {
+      const network = partition(minority);
+      const { sideCaptions, partitionBand, positions } = layOutClusterView({
+        ...viewSize,
+        ...HEALTHY,
+        ...network,
+        clientCount: 1,
+      });
+      if (name === 'a laptop' || name === 'a desktop')
+        expect([partitionBand, ...sideCaptions], `${minority}`).not.toContain(null);
+      // A flat ring has no room for a band around a server at the bottom.
+      if (!partitionBand) continue;
+      for (const [i, box] of sideCaptions.entries())
+        if (box) expect(isOnSideOf(positions[network.sides[i]![0]!]!, box, partitionBand)).toBe(true);
+    }
+  });
+
+  test('five servers and two clients leave enough space for a partition band', () => {
+    const { positions, ring, partitionBand } = layOutClusterView({
+      ...viewSize,
+      ...HEALTHY,
+      ...partition([1, 2]),
+      clientCount: 2,
+    });
+    expect(distance(positions[2]!, positions[3]!)).toBeGreaterThan(ring.serverRadius * 4);
+    expect(partitionBand).not.toBeNull();
+  });
+});
+
+test('the client keeps its position when the network is partitioned or a server is dragged', () => {
+  const input = { ...viewSizes['a laptop'], ...HEALTHY, clientCount: 1 };
+  const { clients } = layOutClusterView(input);
+  expect(layOutClusterView({ ...input, ...partition([1, 2]) }).clients).toEqual(clients);
+  expect(layOutClusterView({ ...input, draggedPositions: new Map([[2, { x: 400, y: 200 }]]) }).clients).toEqual(
+    clients,
+  );
+});
+
+test('on a phone, the client shrinks to its name so that both sides have a caption', () => {
+  const { clients, sideCaptions } = layOutClusterView({
+    ...viewSizes['a phone'],
+    ...HEALTHY,
+    ...partition([1, 2]),
+    clientCount: 1,
+  });
+  expect(clients).toMatchObject([{ statusLineCount: 0 }]);
+  expect(sideCaptions).not.toContain(null);
+});
+
+test('on a phone, a candidate has room for its tally', () => {
+  for (const id of range(1, 6)) {
+    const { labelSlots } = layOutClusterView({
+      ...viewSizes['a phone'],
+      ...HEALTHY,
+      labeledServers: [id],
+      candidates: [id],
+    });
+    expect(labelSlots[id]!.lineCount, `S${id}`).toBeGreaterThan(1);
+  }
+});
+
+test.each(['a laptop', 'a projector'] as const)('on %s, every server has a label that covers no link', (name) => {
+  const { labelSlots, links } = layOutClusterView({ ...viewSizes[name], ...HEALTHY });
+  for (const slot of labelSlots.slice(1)) {
+    expect(slot.lineCount).toBeGreaterThan(1);
+    expect(links.filter(({ a, b }) => segmentIntersectsBox(a, b, slot))).toEqual([]);
+  }
+});

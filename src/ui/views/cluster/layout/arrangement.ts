@@ -1,0 +1,340 @@
+/**
+ * Computes the layout of the cluster view. It runs when the servers, the cuts or the size change, never on every frame.
+ */
+import { cross, range } from 'd3';
+import { placeCaption } from '../../../geometry/cluster/captions.ts';
+import {
+  type ClientForm,
+  type ClientPlacement,
+  placeClientsInCorners,
+} from '../../../geometry/cluster/client-placement.ts';
+import { layOutClientList } from '../../../geometry/cluster/client-list.ts';
+import { outlineCenterline } from '../../../geometry/cluster/hulls.ts';
+import { closestLineOf, placeServerLabels, type LabelSlot } from '../../../geometry/cluster/server-labels.ts';
+import {
+  PARTITION_BAND_WIDTH,
+  type PartitionBand,
+  placeHealButton,
+  separatingBand,
+  trimBand,
+} from '../../../geometry/cluster/partition.ts';
+import { type Box, boxAround, boxCenter, insetBox, type Point } from '../../../geometry/plane.ts';
+import { layOutRing, SERVER_CLEARANCE_RADII, type RingLayout } from '../../../geometry/cluster/ring.ts';
+import { linkShapes } from './link-shapes.ts';
+
+export interface ClusterViewLayoutInput {
+  readonly width: number;
+  readonly height: number;
+  /** The number of servers. */
+  readonly size: number;
+  readonly cuts: readonly (readonly [number, number])[];
+  readonly sides: readonly (readonly number[])[];
+  /** The positions of servers that the user has dragged, by id. */
+  readonly draggedPositions: ReadonlyMap<number, Point>;
+  /** The servers that get a label in a narrow view or in a cluster of 10 or more. Otherwise, all of them do. */
+  readonly labeledServers: readonly number[];
+  /** The labeled servers that have a vote tally, which is worth covering a link for. */
+  readonly candidates?: readonly number[];
+  /** Whether labels and captions must say more, because the page has no side panel for the details. */
+  readonly showsDetails?: boolean;
+  /** The server groups to outline. `hasJointTallies` is whether they are C_old and C_new, which get tallies. */
+  readonly groups?: readonly (readonly number[])[];
+  readonly hasJointTallies?: boolean;
+  /** The number of clients to place. */
+  readonly clientCount?: number;
+  /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
+  readonly showsClientNumbers?: boolean;
+  /** How much room to leave for the tools. */
+  readonly toolbar?: ToolbarForm;
+  /** Whether to leave room for the membership card above the toolbar. */
+  readonly hasMembershipCard?: boolean;
+}
+
+/** A row of buttons at the bottom, a single menu button in the upper left corner, or no tools at all. */
+export type ToolbarForm = 'row' | 'menu' | 'none';
+
+export interface LinkShape {
+  readonly from: number;
+  readonly to: number;
+  readonly a: Point;
+  readonly b: Point;
+  /**
+   * 'crossing' is a link cut by the partition band. 'oneWay' means that only the direction from `from` to `to` is cut.
+   */
+  readonly state: 'open' | 'crossing' | 'cut' | 'oneWay';
+  /** The position of the stop sign, or null if the link works or crosses the partition band. */
+  readonly stopSign: Point | null;
+}
+
+export interface ClusterViewLayout {
+  readonly frame: Box;
+  /** Whether the view is too narrow for the labels of messages. */
+  readonly compact: boolean;
+  readonly showsDetails: boolean;
+  readonly ring: RingLayout;
+  readonly positions: readonly Point[];
+  /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
+  readonly wideRingServers: readonly number[];
+  /** The space for each server's label, indexed by id. */
+  readonly labelSlots: readonly LabelSlot[];
+  /** A single unnumbered client is omitted if there is no room for it. */
+  readonly clients: readonly ClientPlacement[];
+  /** The areas that labels, captions, the toolbar and clients occupy. */
+  readonly occupiedBoxes: readonly Box[];
+  /** The areas that the tools occupy. */
+  readonly toolBoxes: readonly Box[];
+  /** The strip that is drawn between the two sides of a partition, or null if there is none. */
+  readonly partitionBand: PartitionBand | null;
+  /** The space for the Heal button on the band, or null if there is none. */
+  readonly bandHealButton: Box | null;
+  /** The caption of each side of a partition, or null if it has no room. */
+  readonly sideCaptions: readonly (Box | null)[];
+  /** The upper right corner during joint consensus, and otherwise null. */
+  readonly jointTallies: Box | null;
+  readonly links: readonly LinkShape[];
+  /**
+   * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
+   */
+  readonly sideLetters: readonly string[];
+  /** The font scale of the labels. */
+  readonly fontScale: number;
+}
+
+const NO_GROUPS: readonly never[] = [];
+/** Below this width in pixels, plain followers and messages have no labels. */
+const COMPACT_MAX_WIDTH = 480;
+/** A smaller view has a single menu button instead of a row of tools. */
+const MIN_SIZE_FOR_TOOLBAR_ROW = { width: 500, height: 290 };
+const TOOLBAR_ROW_HEIGHT = 56;
+const MENU_BUTTON: Box = { left: 8, top: 0, right: 88, bottom: 50 };
+/** The membership card has a status text above its buttons, which is shorter in a small view. */
+const CARD_HEIGHT = 96;
+const SMALL_CARD_HEIGHT = 72;
+/** A caption is one line. A detailed one adds a sentence of up to two lines. */
+export const CAPTION_SIZE = { width: 116, height: 20 };
+const DETAILED_CAPTION_SIZE = { width: 190, height: 56 };
+/** More captions than this would crowd the view. */
+const MAX_SIDE_CAPTIONS = 5;
+const JOINT_TALLIES_SIZE = { width: 134, height: 58 };
+/** With more servers than this, links aren't drawn, because they would merge into a gray disc. */
+const MAX_LINKED_SERVERS = 9;
+
+/** Returns the radius of a timer ring, as a multiple of the server's radius. */
+export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.54 : 1.28);
+/** The gap between the timer ring and the ends of message routes, as a multiple of the server's radius. */
+const ROUTE_GAP = 0.24;
+
+/** Returns the distance in pixels from a server's center to the ends of its message routes. */
+export const serverClearance = (
+  { ring, wideRingServers }: Pick<ClusterViewLayout, 'ring' | 'wideRingServers'>,
+  id: number,
+): number => ring.serverRadius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
+
+/** Returns the space of each server's icon, of the term at its lower right, and of its partition side's letter. */
+export const serverIconBoxes = ({
+  positions,
+  ring: { serverRadius: r },
+  sideLetters,
+}: ClusterViewLayout): readonly Box[] =>
+  positions.slice(1).flatMap(({ x, y }, i) => {
+    const square = (offset: number, size: number) =>
+      boxAround({ x: x + offset, y: y + offset }, { width: size, height: size });
+    return [square(0, 2 * r), square(r, 20), ...(sideLetters[i + 1] ? [square(-r, 20)] : [])];
+  });
+
+/** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
+export const MAX_OUTLINE_RADIUS = 1.65;
+
+export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
+
+export const isCompactWidth = (width: number): boolean => width < COMPACT_MAX_WIDTH;
+
+export const toolbarFormFor = (width: number, height: number): ToolbarForm =>
+  width >= MIN_SIZE_FOR_TOOLBAR_ROW.width && height >= MIN_SIZE_FOR_TOOLBAR_ROW.height ? 'row' : 'menu';
+
+/** Lays out the cluster view. A single unnumbered client shrinks to its name if a caption needs its corner. */
+export function layOutClusterView(input: ClusterViewLayoutInput): ClusterViewLayout {
+  const layout = layOutWithClients(input, 'withStatus');
+  const countCaptions = ({ sideCaptions }: ClusterViewLayout) => sideCaptions.filter((box) => box !== null).length;
+  const hasAllCaptions = countCaptions(layout) === layout.sideCaptions.length;
+  if (hasAllCaptions || layout.clients.length !== 1 || input.showsClientNumbers) return layout;
+  const tighterLayout = layOutWithClients(input, 'nameOnly');
+  return countCaptions(tighterLayout) > countCaptions(layout) ? tighterLayout : layout;
+}
+
+/** Lays out the tools, the ring and the clients first, and then fits the text into the space that remains. */
+function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: ClientForm): ClusterViewLayout {
+  const { width, height, size, sides, draggedPositions, showsDetails = false } = input;
+  const frame: Box = { left: 0, top: 0, right: width, bottom: height };
+  const compact = isCompactWidth(width);
+  const { toolBoxes, freeArea } = layOutTools(input, frame);
+  const jointTallies = input.hasJointTallies
+    ? { ...frame, left: width - JOINT_TALLIES_SIZE.width, bottom: JOINT_TALLIES_SIZE.height }
+    : null;
+  const reservedBoxes = jointTallies ? [...toolBoxes, jointTallies] : toolBoxes;
+  const { ring, clients, serverArea } = layOutRingAndClients(input, freeArea, reservedBoxes, singleClientForm);
+  const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
+  const fixedBoxes = [...reservedBoxes, ...clients];
+  const partitionBand = bandBetween(sides, positions, ring, serverArea, fixedBoxes);
+  const bandHealButton =
+    partitionBand &&
+    placeHealButton(partitionBand, {
+      frame: insetBox(frame, 6),
+      obstacles: fixedBoxes,
+      serverPositions: positions.slice(1),
+      serverClearanceRadius: ring.serverRadius * timerRingRadius(true),
+    });
+  const fontScale = compact ? 0.94 : ring.serverRadius > 34 || showsDetails ? 1.1 : 1;
+  const drawing = { frame, compact, ring, positions, partitionBand, fontScale, clients };
+  const obstacles = bandHealButton ? [...fixedBoxes, bandHealButton] : fixedBoxes;
+  const { labelSlots, captions } = layOutText(input, drawing, obstacles);
+  const occupiedBoxes = [...obstacles, ...filledSlots(labelSlots), ...captions.filter((box) => box !== null)];
+  return {
+    ...drawing,
+    showsDetails,
+    wideRingServers: [],
+    labelSlots,
+    occupiedBoxes,
+    toolBoxes,
+    bandHealButton,
+    sideCaptions: captions,
+    jointTallies,
+    links:
+      size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, occupiedBoxes, partitionBand, ring.serverRadius),
+    sideLetters: positions.map((_, id) => {
+      const side = partitionBand ? -1 : sides.findIndex((members) => members.includes(id));
+      return side < 0 ? '' : sideLetter(side);
+    }),
+  };
+}
+
+function layOutTools({ toolbar = 'row', hasMembershipCard = false }: ClusterViewLayoutInput, frame: Box) {
+  const cardHeight = toolbar === 'row' ? CARD_HEIGHT : SMALL_CARD_HEIGHT;
+  const rowsTop = frame.bottom - (toolbar === 'row' ? TOOLBAR_ROW_HEIGHT : 0) - (hasMembershipCard ? cardHeight : 0);
+  const toolBoxes = [
+    ...(toolbar === 'menu' ? [MENU_BUTTON] : []),
+    ...(rowsTop < frame.bottom ? [{ ...frame, top: rowsTop + 6 }] : []),
+  ];
+  return { toolBoxes, freeArea: { ...frame, bottom: rowsTop } };
+}
+
+/** Clients go in the corners if they fit, and otherwise in a list that takes its space from the ring. */
+function layOutRingAndClients(
+  input: ClusterViewLayoutInput,
+  area: Box,
+  toolBoxes: readonly Box[],
+  singleClientForm: ClientForm,
+) {
+  const { size, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false, toolbar } = input;
+  const ring = layOutRing(size, area);
+  const isNumbered = showsClientNumbers || clientCount > 1;
+  const clients = placeClientsInCorners(clientCount, isNumbered ? 'numbered' : singleClientForm, {
+    serverPositions: ring.positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+    frame: area,
+    obstacles: toolBoxes,
+  });
+  // In a small view, the membership card takes the place of the list.
+  if (clients || !isNumbered || (hasMembershipCard && toolbar === 'menu'))
+    return { ring, clients: clients ?? [], serverArea: area };
+  const { placements, serverArea } = layOutClientList(clientCount, area);
+  return { ring: layOutRing(size, serverArea), clients: placements, serverArea };
+}
+
+const pointsOf = (ids: readonly number[], positions: readonly Point[]) => ids.flatMap((id) => positions[id] ?? []);
+
+function bandBetween(
+  sides: ClusterViewLayoutInput['sides'],
+  positions: readonly Point[],
+  { mode, serverRadius }: RingLayout,
+  area: Box,
+  obstacles: readonly Box[],
+): PartitionBand | null {
+  if (sides.length !== 2 || mode !== 'ring') return null;
+  const clearance = serverRadius * 1.4 + PARTITION_BAND_WIDTH / 2;
+  const [firstSide, secondSide] = sides.map((side) => pointsOf(side, positions));
+  const band = separatingBand(firstSide!, secondSide!, clearance, insetBox(area, PARTITION_BAND_WIDTH / 2));
+  return band && trimBand(band, obstacles);
+}
+
+type Drawing = Pick<
+  ClusterViewLayout,
+  'frame' | 'compact' | 'ring' | 'positions' | 'partitionBand' | 'fontScale' | 'clients'
+>;
+
+const filledSlots = (slots: readonly LabelSlot[]) => slots.filter(({ lineCount }) => lineCount > 0);
+
+/** Labels choose their places first. If that leaves no room for a caption, they give up all but one line. */
+function layOutText(input: ClusterViewLayoutInput, drawing: Drawing, obstacles: readonly Box[]) {
+  const labelSlots = layOutLabels(input, drawing, obstacles);
+  const captions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots)]);
+  if (!captions.includes(null)) return { labelSlots, captions };
+  const firstCaptions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots).map(closestLineOf)]);
+  const obstaclesWithCaptions = [...obstacles, ...firstCaptions.filter((box) => box !== null)];
+  return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: firstCaptions };
+}
+
+function layOutLabels(
+  input: ClusterViewLayoutInput,
+  drawing: Drawing,
+  obstacles: readonly Box[],
+): readonly LabelSlot[] {
+  const { size, labeledServers, showsDetails, groups = NO_GROUPS } = input;
+  const { ring, positions, compact } = drawing;
+  const labelsAll = ring.mode === 'ring' && (!compact || showsDetails);
+  return placeServerLabels({
+    ...ring,
+    ...drawing,
+    // Inside a dense ring, a tally would disappear under the candidate's own requests.
+    tallIds: ring.mode === 'ring' ? (input.candidates ?? []) : [],
+    ids: labelsAll ? range(1, size + 1) : ring.mode === 'grid' ? [] : labeledServers,
+    obstacles,
+    clientPositions: drawing.clients.map(({ nameBox }) => boxCenter(nameBox)),
+    outlineCenterlines: groups.flatMap((ids) => {
+      const members = pointsOf(ids, positions);
+      const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
+      return outlineCenterline({ members, nonMembers, center: ring.center });
+    }),
+    // A label may overlap an outline slightly, because text doesn't fill its line box.
+    outlineRadius: MAX_OUTLINE_RADIUS * ring.serverRadius - 4,
+  });
+}
+
+/** Returns a box for each side of the partition, or null where there is no room. */
+function layOutCaptions(
+  input: ClusterViewLayoutInput,
+  drawing: Drawing,
+  otherBoxes: readonly Box[],
+): readonly (Box | null)[] {
+  const { size, sides, showsDetails } = input;
+  if (sides.length === 0) return [];
+  const { frame, ring, positions, partitionBand, compact } = drawing;
+  const obstacles = [...otherBoxes];
+  const linkedIds = size > MAX_LINKED_SERVERS ? [] : range(1, size + 1);
+  const allLinks = cross(linkedIds, linkedIds)
+    .filter(([from, to]) => from < to)
+    .map(([from, to]) => ({
+      a: positions[from]!,
+      b: positions[to]!,
+      isBlocked: partitionBand !== null && sides[0]!.includes(from) !== sides[0]!.includes(to),
+    }));
+  const surroundings = {
+    serverPositions: positions.slice(1),
+    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII + 4,
+    frame,
+    obstacles,
+    partitionBand,
+    links: allLinks.filter(({ isBlocked }) => !isBlocked),
+    blockedLinks: allLinks.filter(({ isBlocked }) => isBlocked),
+  };
+  const sizes = showsDetails && !compact ? [DETAILED_CAPTION_SIZE, CAPTION_SIZE] : [CAPTION_SIZE];
+  return sides.map((ids, i) => {
+    for (const captionSize of i < MAX_SIDE_CAPTIONS ? sizes : []) {
+      const box = placeCaption({ ...captionSize, members: pointsOf(ids, positions) }, surroundings);
+      if (!box) continue;
+      obstacles.push(box);
+      return box;
+    }
+    return null;
+  });
+}

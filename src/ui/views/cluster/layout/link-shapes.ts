@@ -1,0 +1,45 @@
+/** Computes the shape and state of each link between servers. */
+import { isDirectionCut } from '../../../components/commands/available-commands.ts';
+import { type PartitionBand, placeStopSigns } from '../../../geometry/cluster/partition.ts';
+import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
+import type { ClusterViewLayoutInput, LinkShape } from './arrangement.ts';
+
+export function linkShapes(
+  { size, cuts, sides }: ClusterViewLayoutInput,
+  positions: readonly Point[],
+  occupiedBoxes: readonly Box[],
+  band: PartitionBand | null,
+  radius: number,
+): LinkShape[] {
+  const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
+  const shapes: LinkShape[] = [];
+  for (let i = 1; i <= size; i++) {
+    for (let j = i + 1; j <= size; j++) {
+      const [forwardCut, backwardCut] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
+      const [from, to] = backwardCut && !forwardCut ? [j, i] : [i, j];
+      // 'crossing' is a cut link that the partition band crosses, so it needs no stop sign.
+      const state =
+        forwardCut && backwardCut
+          ? band && sideOf(i) !== sideOf(j)
+            ? 'crossing'
+            : 'cut'
+          : forwardCut || backwardCut
+            ? 'oneWay'
+            : 'open';
+      shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stopSign: null });
+    }
+  }
+  const cutShapes = shapes.filter(({ state }) => state === 'cut');
+  const stopFractions = placeStopSigns(
+    cutShapes.map(({ a, b }) => ({ from: a, to: b })),
+    positions.slice(1),
+    occupiedBoxes,
+    radius * SERVER_CLEARANCE_RADII,
+  );
+  return shapes.map((shape) => {
+    const i = cutShapes.indexOf(shape);
+    if (i >= 0) return { ...shape, stopSign: pointBetween(shape.a, shape.b, stopFractions[i]!) };
+    return shape.state === 'oneWay' ? { ...shape, stopSign: pointBetween(shape.a, shape.b, 0.3) } : shape;
+  });
+}

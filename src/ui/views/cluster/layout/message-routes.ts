@@ -1,0 +1,125 @@
+/** The route that a message takes across the cluster view. */
+import { boxCenter, type Point } from '../../../geometry/plane.ts';
+import type { ClientPlacement } from '../../../geometry/cluster/client-placement.ts';
+import { findDetour, reverseDetour } from '../../../geometry/cluster/detour.ts';
+import { createRoute, type MessageRoute, ROUTE_MIDPOINT, shortenRoute } from '../../../geometry/cluster/routes.ts';
+import type { MessageInFlight } from '../../../store/index.ts';
+import { type ClusterViewLayout, serverClearance } from './arrangement.ts';
+
+/** Half the height of a message glyph. */
+export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
+/** Each direction of a link keeps this many pixels to the right, so that opposite messages never overlap. */
+const LANE_OFFSET = 6;
+/** The gap between a client and its messages. */
+const CLIENT_GAP = 6;
+/** A duplicate travels this many pixels beside its original. */
+const DUPLICATE_OFFSET = 10;
+
+type RouteEnds = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
+
+/**
+ * Returns a message's route between two servers, or a server and a client. The id 0 in `from` or `to` stands for the
+ * client. Returns null if an endpoint doesn't exist.
+ */
+export function routeBetween(
+  { from, to, fate, duplicate, client: clientId = 1 }: RouteEnds,
+  clusterLayout: ClusterViewLayout,
+): MessageRoute | null {
+  const client = clusterLayout.clients.find(({ id }) => id === clientId);
+  const [a, b] = [endpointPosition(from, to, clusterLayout, client), endpointPosition(to, from, clusterLayout, client)];
+  if (!a || !b) return null;
+  const offset = duplicate ? DUPLICATE_OFFSET : 0;
+  const [fromClearance, toClearance] = [serverClearance(clusterLayout, from), serverClearance(clusterLayout, to)];
+  const fullRoute = !isClientMessage({ from, to })
+    ? shortenRoute(createRoute(a, b, 0, LANE_OFFSET + offset), fromClearance, toClearance)
+    : client
+      ? (cachedDetour(client, from, to, clusterLayout) ??
+        shortenRoute(
+          createRoute(a, b, 0, offset),
+          from === 0 ? edgeOfClient(client, a, b) : fromClearance,
+          to === 0 ? edgeOfClient(client, b, a) : toClearance,
+        ))
+      : shortenRoute(
+          createRoute(a, b, 0),
+          from === 0 ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
+          to === 0 ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
+        );
+  // A message that will be lost ends halfway.
+  return fate === 'lose' ? { ...fullRoute, length: fullRoute.length * ROUTE_MIDPOINT } : fullRoute;
+}
+
+/** Routes are needed on every frame, and finding a detour is expensive. */
+const detourCache = new WeakMap<ClusterViewLayout, Map<string, MessageRoute | null>>();
+
+/** Returns a curved route between a client and a server that avoids servers and labels, or null if none is in the way. */
+function cachedDetour(
+  client: ClientPlacement,
+  from: number,
+  to: number,
+  clusterLayout: ClusterViewLayout,
+): MessageRoute | null {
+  const cache = detourCache.get(clusterLayout) ?? new Map<string, MessageRoute | null>();
+  detourCache.set(clusterLayout, cache);
+  const key = `${client.id} ${from || to}`;
+  if (!cache.has(key)) cache.set(key, detourTo(from || to, client, clusterLayout));
+  const route = cache.get(key) ?? null;
+  return route && to === 0 ? reverseDetour(route) : route;
+}
+
+function detourTo(server: number, client: ClientPlacement, clusterLayout: ClusterViewLayout): MessageRoute | null {
+  const { positions, ring, labelSlots, sideCaptions, clients, toolBoxes, frame } = clusterLayout;
+  // The grid layout has no space between its servers.
+  if (ring.mode === 'grid') return null;
+  const [center, to] = [client.messageAnchor ?? boxCenter(client.nameBox), positions[server]!];
+  return findDetour({
+    from: createRoute(center, to, edgeOfClient(client, center, to)).from,
+    to,
+    targetClearance: serverClearance(clusterLayout, server),
+    serverPositions: positions.filter((_, id) => id > 0 && id !== server),
+    serverRadius: ring.serverRadius,
+    obstacles: [
+      ...toolBoxes,
+      ...labelSlots.filter(({ lineCount }) => lineCount > 0),
+      ...sideCaptions.filter((box) => box !== null),
+      ...clients.filter((other) => other !== client).map(({ nameBox }) => nameBox),
+    ],
+    frame,
+  });
+}
+
+/** Returns the distance from a client's center to its edge toward a server, including the status line below it. */
+function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
+  // A client in a list has a fixed point where its messages start and end.
+  if (clientBox.messageAnchor) return 0;
+  const [dx, dy] = [to.x - center.x, to.y - center.y];
+  const { left, right, top, bottom } = dy > 0.22 * Math.abs(dx) ? clientBox : nameBox;
+  const horizontalScale = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
+  const verticalScale = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
+  return Math.min(horizontalScale, verticalScale) * Math.hypot(dx, dy);
+}
+
+/**
+ * Returns the position of an endpoint. If a client has no room, its messages start next to their server, outside the
+ * ring if possible.
+ */
+function endpointPosition(
+  id: number,
+  other: number,
+  { positions, ring, frame }: ClusterViewLayout,
+  client?: ClientPlacement,
+): Point | undefined {
+  if (id !== 0) return positions[id];
+  if (client) return client.messageAnchor ?? boxCenter(client.nameBox);
+  const p = positions[other] ?? ring.center;
+  const outwardAngle = Math.atan2(p.y - ring.center.y, p.x - ring.center.x);
+  const reach = ring.serverRadius * 3;
+  const inFrame = ({ x, y }: Point) =>
+    x > frame.left + 8 && x < frame.right - 8 && y > frame.top + 8 && y < frame.bottom - 8;
+  const spots = [0, -0.7, 0.7, -1.2, 1.2].map((angleOffset) => ({
+    x: p.x + Math.cos(outwardAngle + angleOffset) * reach,
+    y: p.y + Math.sin(outwardAngle + angleOffset) * reach,
+  }));
+  return spots.find(inFrame) ?? { x: p.x, y: p.y + reach };
+}
+
+export const isClientMessage = ({ from, to }: Pick<RouteEnds, 'from' | 'to'>): boolean => from === 0 || to === 0;

@@ -1,0 +1,39 @@
+import { pointOnRoute, routeSegments, type MessageRoute } from '../../../geometry/cluster/routes.ts';
+import type { Point } from '../../../geometry/plane.ts';
+import { createTransformTrack } from '../../../kit/transform-track.ts';
+
+/** Moves an element that is positioned at the cluster view's origin along a route. */
+export interface RouteFollower {
+  /**
+   * With `usesOwnLayer`, the browser moves the element without repainting anything. Without it, the element is
+   * sharper, and takes no memory for a layer.
+   */
+  moveTo(routeDistance: number, usesOwnLayer: boolean): void;
+  release(): void;
+}
+
+const translationTo = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
+
+export function createRouteFollower(element: HTMLElement | SVGElement, route: MessageRoute): RouteFollower {
+  let track: Animation | null = null;
+
+  function release(): void {
+    track?.cancel();
+    track = null;
+  }
+
+  return {
+    moveTo(routeDistance, usesOwnLayer) {
+      if (usesOwnLayer) {
+        track ??= createTransformTrack(element, pointsOf(route).map(translationTo), route.length);
+        track.currentTime = routeDistance;
+      } else {
+        release();
+        element.style.transform = translationTo(pointOnRoute(route, routeDistance));
+      }
+    },
+    release,
+  };
+}
+
+const pointsOf = (route: MessageRoute): readonly Point[] => [route.from, ...routeSegments(route).map(({ b }) => b)];

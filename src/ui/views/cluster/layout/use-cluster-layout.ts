@@ -1,0 +1,84 @@
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { selectClientsAreNumbered } from '../../../components/clients/client-status.ts';
+import type { Point } from '../../../geometry/plane.ts';
+import { type ServerState, type State, useStore } from '../../../store/index.ts';
+import { isCompactWidth, layOutClusterView, type ClusterViewLayout, type ToolbarForm } from './arrangement.ts';
+
+interface ClusterViewLayoutOptions {
+  readonly width: number;
+  readonly height: number;
+  readonly toolbar: ToolbarForm;
+  readonly draggedPositions: ReadonlyMap<number, Point>;
+  readonly groups: readonly { readonly kind: string; readonly servers: readonly number[] }[];
+  readonly clientCount: number;
+}
+
+/** From this many servers on, the ring has no room for every label at any width. */
+const CROWDED_SERVER_COUNT = 10;
+/** Below this height in pixels, a narrow view has no room to spell out what a crown already shows. */
+const MIN_HEIGHT_FOR_LEADER_LABEL = 250;
+
+/** Lays out the cluster view for the state in the store. The result keeps its identity until the layout changes. */
+export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterViewLayout {
+  const { width, height, toolbar, draggedPositions, groups, clientCount } = options;
+  const size = useStore((state) => state.serverCount);
+  const { cuts, sides } = useStore((state) => state.network);
+  const showsClientNumbers = useStore(selectClientsAreNumbered);
+  const showsDetails = useStore(({ presenting, embedded }) => presenting || embedded);
+  const hasMembershipCard = useStore(({ pointerTool }) => pointerTool === 'members');
+  const labeledServers = useStore(useShallow((state) => chooseLabeledServers(state, width, height)));
+  const candidates = useStore(useShallow(({ servers }) => labeledServers.filter((id) => isCandidate(servers[id]))));
+  return useMemo(
+    () =>
+      layOutClusterView({
+        ...{ width, height, size, cuts, sides, draggedPositions, labeledServers, candidates, toolbar },
+        ...{ clientCount, showsClientNumbers, showsDetails, hasMembershipCard },
+        groups: groups.map(({ servers }) => servers),
+        // The first group is C_old during joint consensus.
+        hasJointTallies: groups[0]?.kind === 'old',
+      }),
+    [
+      width,
+      height,
+      size,
+      cuts,
+      sides,
+      draggedPositions,
+      labeledServers,
+      candidates,
+      toolbar,
+      clientCount,
+      showsClientNumbers,
+      showsDetails,
+      hasMembershipCard,
+      groups,
+    ],
+  );
+}
+
+/** Returns the servers that get a label if there is no room for all labels. */
+function chooseLabeledServers(state: State, width: number, height: number): readonly number[] {
+  const { servers, serverCount, selection, viewAsServer, comparedBranch, pointerTool } = state;
+  const isCrowded = serverCount >= CROWDED_SERVER_COUNT;
+  if (!isCrowded && !isCompactWidth(width)) return [];
+  // In these modes, the labels are the point.
+  const labelsAll = !isCrowded && (viewAsServer !== 0 || comparedBranch !== 0 || pointerTool === 'members');
+  const isLabeled = (server: ServerState) =>
+    isCandidate(server) ||
+    hasUnusualState(server) ||
+    (server.role === 'leader' && (isCrowded || height >= MIN_HEIGHT_FOR_LEADER_LABEL)) ||
+    (isCrowded && selection.kind === 'server' && selection.server === server.id);
+  return servers.slice(1).flatMap((server) => (labelsAll || isLabeled(server) ? [server.id] : []));
+}
+
+const isCandidate = (server: ServerState | undefined): boolean =>
+  server?.status === 'up' && (server.role === 'candidate' || server.role === 'preCandidate');
+
+const hasUnusualState = ({ status, nonVoterStatus, clockRate, incomingSnapshot }: ServerState): boolean =>
+  status !== 'up' ||
+  // 'none' is a non-member. `clockRate` is set only for a drifting clock.
+  nonVoterStatus === 'learner' ||
+  nonVoterStatus === 'none' ||
+  clockRate !== undefined ||
+  incomingSnapshot !== undefined;

@@ -1,0 +1,31 @@
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import type { Box } from '../../../geometry/plane.ts';
+import { FaultGlyph } from '../../../kit/glyphs/index.ts';
+import type { DisplayedCluster } from '../servers/status-lines.ts';
+import { jointQuorumProgress } from './groups.ts';
+import styles from './JointTallies.module.css';
+import { groupText } from './text.ts';
+
+/** Names the outlines of C_old and C_new, and shows how many servers in each have agreed to the next decision. */
+export function JointTallies({ box, cluster }: { readonly box: Box; readonly cluster: DisplayedCluster }) {
+  const { rows, decision } = jointQuorumProgress(cluster);
+  return (
+    // `data-spoiler` hides the tallies while they could reveal the answer to a lesson question.
+    <div className={styles.tallies} data-spoiler="" style={{ left: box.left, top: box.top }}>
+      <span>{groupText.title(decision)}</span>
+      {rows.map(({ group, members, agreeingServers, quorumSize }) => {
+        const hasMajority = agreeingServers.length >= quorumSize;
+        const text = decision
+          ? groupText.count(group, agreeingServers.length, members.length)
+          : groupText.size(group, members.length);
+        return (
+          <b key={group} data-group={group} data-majority={hasMajority || undefined}>
+            <i />
+            <SubscriptText text={text} />
+            {hasMajority && <FaultGlyph kind="heal" size={14} label={groupText.hasMajority} />}
+          </b>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** Draws an outline around each group that must reach a majority. */
+import { memo } from 'react';
+import { groupOutlinePath, outlineCenterline } from '../../../geometry/cluster/hulls.ts';
+import { type ClusterViewLayout, MAX_OUTLINE_RADIUS } from '../layout/arrangement.ts';
+import type { ServerGroup } from './groups.ts';
+import styles from './group-outlines.module.css';
+
+/**
+ * The distance of each outline from its servers, in server radii. C_old and C_new differ, so that both are visible around
+ * a shared server. `first` and `second` are two disjoint majorities, which share no server.
+ */
+const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, first: 1.6, second: 1.6 };
+/** The minimum distance from an outline to a server outside its group, in server radii. */
+const CLEARANCE = 1.2;
+
+interface GroupOutline extends ServerGroup {
+  readonly path: string;
+  /** The segments between consecutive members, which the outline follows. */
+  readonly centerline: ReturnType<typeof outlineCenterline>;
+}
+
+/** Returns the outline of each group for which one can be drawn. */
+export function groupOutlinesOf(
+  groups: readonly ServerGroup[],
+  { positions, ring }: ClusterViewLayout,
+): readonly GroupOutline[] {
+  if (ring.mode !== 'ring') return [];
+  return groups.flatMap((group) => {
+    const members = group.servers.flatMap((id) => positions[id] ?? []);
+    const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
+    const [outlineRadius, clearance] = [OUTLINE_RADII[group.kind] * ring.serverRadius, CLEARANCE * ring.serverRadius];
+    const outlineInput = { members, nonMembers, center: ring.center, outlineRadius, clearance };
+    const path = groupOutlinePath(outlineInput);
+    return path === '' ? [] : [{ ...group, path, centerline: outlineCenterline(outlineInput) }];
+  });
+}
+
+interface Props {
+  readonly outlines: readonly GroupOutline[];
+}
+
+/** The area inside the outlines, which is drawn below the links. */
+export const GroupAreas = memo(function GroupAreas({ outlines }: Props) {
+  return outlines.map(({ kind, path }) => <path key={kind} className={styles.area} d={path} />);
+});
+
+/** Draw these above the servers' backdrops, which would otherwise hide the arcs around the servers. */
+export const GroupOutlines = memo(function GroupOutlines({ outlines }: Props) {
+  return outlines.map(({ kind, path }) => <path key={kind} className={styles[kind]} d={path} />);
+});

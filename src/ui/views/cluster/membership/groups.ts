@@ -1,0 +1,90 @@
+/**
+ * The server groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities.
+ */
+import { useMemo } from 'react';
+import {
+  activeJointConfiguration,
+  nextDecision,
+  type PendingDecision,
+} from '../../../components/quorum/pending-decisions.ts';
+import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { votersAmong, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
+import { serversStoringEntryAt } from '../../../../narration/state/cluster-status.ts';
+import { actions, type Explanation, mainViolation, type State, useStore } from '../../../store/index.ts';
+import type { DisplayedCluster } from '../servers/status-lines.ts';
+
+export interface ServerGroup {
+  /** 'old' has a solid outline and 'new' a dashed one. 'first' and 'second' are the numbered disjoint majorities. */
+  readonly kind: 'old' | 'new' | 'first' | 'second';
+  readonly servers: readonly number[];
+}
+
+type QuorumConflict = Explanation['quorumConflicts'][number];
+
+const selectViolationEvent = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
+const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
+  (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
+
+/** Returns the groups to outline. The array keeps its identity while the groups don't change. */
+export function useServerGroups(cluster: DisplayedCluster): readonly ServerGroup[] {
+  const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
+  const joint = useMemo(() => activeJointConfiguration(cluster), [cluster]);
+  return useMemo(() => {
+    if (conflict) return disjointGroups(conflict);
+    return joint
+      ? [
+          { kind: 'old', servers: joint.outgoing },
+          { kind: 'new', servers: joint.voters },
+        ]
+      : [];
+  }, [conflict, joint]);
+}
+
+/** Returns the two quorums of a conflict if they are disjoint (Figure 10). */
+function disjointGroups({ decisions, overlap }: QuorumConflict): readonly ServerGroup[] {
+  const [firstDecision, secondDecision] = decisions;
+  if (!firstDecision || !secondDecision || overlap.length > 0) return [];
+  const quorum = ({ configuration, agreeingServers }: QuorumConflict['decisions'][number]) =>
+    votersAmong(configuration, agreeingServers);
+  return [
+    { kind: 'first', servers: quorum(firstDecision) },
+    { kind: 'second', servers: quorum(secondDecision) },
+  ];
+}
+
+/**
+ * Returns the cluster to use for labels. With disjoint majorities, the leaders disagree about the configuration, so no
+ * server is labeled as a non-member.
+ */
+export function clusterForLabels(cluster: DisplayedCluster, groups: readonly ServerGroup[]): DisplayedCluster {
+  if (groups[0]?.kind !== 'first') return cluster;
+  const servers = cluster.servers.map((server) => {
+    if (server?.nonVoterStatus === undefined) return server!;
+    const { nonVoterStatus: _, ...rest } = server;
+    return rest;
+  });
+  return { ...cluster, servers };
+}
+
+interface JointQuorumProgress {
+  readonly rows: readonly QuorumRow[];
+  /** The next commit or election, or null if there is none that needs both majorities. */
+  readonly decision: PendingDecision | null;
+}
+
+/**
+ * Counts the servers in C_old and in C_new that have agreed to the next decision. Like the headline, it counts the
+ * servers that store an entry, even if their replies haven't reached the leader.
+ */
+export function jointQuorumProgress(cluster: DisplayedCluster): JointQuorumProgress {
+  const configuration = activeJointConfiguration(cluster);
+  if (configuration === undefined) return { rows: [], decision: null };
+  const decision = nextDecision(cluster);
+  // A candidate that doesn't have C_old,new in its log needs only one majority.
+  if (decision === null || decision.configuration.outgoing.length === 0)
+    return { rows: quorumRows(configuration, []), decision: null };
+  const { kind, server, index, agreeingServers } = decision;
+  const storingServers = kind === 'commit' ? serversStoringEntryAt(cluster, server, index) : [];
+  // The page doesn't know who stores an entry that is scrolled out of view, so the acknowledgments count too.
+  return { rows: quorumRows(configuration, [...agreeingServers, ...storingServers]), decision };
+}

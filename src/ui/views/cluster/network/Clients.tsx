@@ -1,0 +1,162 @@
+import { memo } from 'react';
+import {
+  serversAwaitedBy,
+  clientStatusLine,
+  selectLatestOperation,
+  selectLinearizabilityConflict,
+  selectClientsAreNumbered,
+  wrongResponseLine,
+} from '../../../components/clients/client-status.ts';
+import type { ClientPlacement } from '../../../geometry/cluster/client-placement.ts';
+import { segmentsPath } from '../../../geometry/paths.ts';
+import { boxCenter } from '../../../geometry/plane.ts';
+import { routePath } from '../../../geometry/cluster/routes.ts';
+import { firstThatFits } from '../../../geometry/text-width.ts';
+import { ClientShape } from '../../../kit/glyphs/index.ts';
+import { type ClientOperationState, type State, useStore } from '../../../store/index.ts';
+import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import styles from './Clients.module.css';
+import { routeBetween } from '../layout/message-routes.ts';
+import { clusterText } from '../text.ts';
+
+/**
+ * Returns the number of clients to draw. A single client appears once it is first used. Clients beyond the configured
+ * count remain while they are waiting or selected.
+ */
+export function selectDisplayedClientCount(state: State): number {
+  const { clientOperations, selection, network } = state;
+  const selectedClient = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
+  const waitingClients = clientOperations.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
+  // `cutFrom` is set if a client's links are cut.
+  const isNeeded =
+    clientOperations.length > 0 || selectClientsAreNumbered(state) || network.clients[0]?.cutFrom !== undefined;
+  return Math.max(isNeeded ? network.settings.clients : 0, selectedClient, ...waitingClients);
+}
+
+interface ClientsProps {
+  readonly clusterLayout: ClusterViewLayout;
+  /** The id of the selected client, or 0 for none. */
+  readonly selectedClientId: number;
+  /** Whether the user is viewing as one server, which can't know the clients' state. */
+  readonly isDimmed: boolean;
+}
+
+const NAME_FONT_SIZE = 13.5;
+
+/** Draws the clients, each with its status. */
+export const Clients = memo(function Clients({ clusterLayout, selectedClientId, isDimmed }: ClientsProps) {
+  const clientOperations = useStore((state) => state.clientOperations);
+  const run = useStore((state) => state.run);
+  const isSingleClient = !useStore(selectClientsAreNumbered);
+  const conflict = useStore(selectLinearizabilityConflict);
+  return clusterLayout.clients.map((place) => {
+    const { id, nameBox } = place;
+    const operation = isDimmed ? undefined : selectLatestOperation({ clientOperations, run }, id);
+    const wrongResponse = wrongResponseLine(conflict, operation);
+    const isWrong = wrongResponse !== undefined;
+    const { x, y } = boxCenter(nameBox);
+    const [width, height] = [nameBox.right - nameBox.left, nameBox.bottom - nameBox.top];
+    return (
+      <g
+        key={id}
+        className={styles.client}
+        textAnchor="middle"
+        data-alone={isSingleClient || undefined}
+        data-wrong={isWrong || undefined}
+        data-unknown={isDimmed || undefined}
+      >
+        <g transform={`translate(${x} ${y})`}>
+          <ClientShape id={id} width={width} height={height} fontSize={NAME_FONT_SIZE} />
+        </g>
+        {selectedClientId === id && (
+          <rect
+            className={styles.selected}
+            x={nameBox.left - 4}
+            y={nameBox.top - 4}
+            width={width + 8}
+            height={height + 8}
+            rx="9"
+          />
+        )}
+        {isWrong && (
+          <g className={styles.alarm} transform={`translate(${nameBox.right - 1} ${nameBox.top + 1})`}>
+            <circle r="7.5" />
+            <path d="M0,-4.5v5.5m0,1.5v2" />
+          </g>
+        )}
+        {operation && (
+          <StatusLines
+            placement={place}
+            lines={[
+              clientStatusLine(operation),
+              wrongResponse ?? (isSingleClient ? [] : responseSourceTexts(operation)),
+            ]}
+            hideInQuestion={isSingleClient}
+          />
+        )}
+      </g>
+    );
+  });
+});
+
+function responseSourceTexts({ outcome, target }: ClientOperationState): readonly string[] {
+  if (outcome === 'done') return clusterText.responseFrom(target);
+  return outcome === 'pending' ? clusterText.noResponseYet : [];
+}
+
+const STATUS_FONT_SIZE = 13;
+const LINE_HEIGHT = 17;
+const GAP = 10;
+
+/** Draws as many status lines as there is room for, using the longest text that fits on each. */
+function StatusLines({
+  placement,
+  lines,
+  hideInQuestion,
+}: {
+  readonly placement: ClientPlacement;
+  readonly lines: readonly (readonly string[])[];
+  /** Whether a lesson question hides the lines. A numbered client's status stays, because questions rely on it. */
+  readonly hideInQuestion: boolean;
+}) {
+  const { nameBox, right, bottom } = placement;
+  // Only the clients in a list have a `messageAnchor`, the point where their messages start.
+  const isBesideName = placement.messageAnchor !== undefined;
+  const left = isBesideName ? nameBox.right + GAP : placement.left;
+  const top = isBesideName
+    ? boxCenter(nameBox).y - (placement.statusLineCount * LINE_HEIGHT) / 2
+    : bottom - placement.statusLineCount * LINE_HEIGHT;
+  return lines.slice(0, placement.statusLineCount).map((texts, i) => (
+    <text
+      key={i}
+      className={i === 0 ? styles.line : styles.more}
+      x={isBesideName ? left : (left + right) / 2}
+      y={top + (i + 1) * LINE_HEIGHT - 5}
+      fontSize={STATUS_FONT_SIZE}
+      textAnchor={isBesideName ? 'start' : undefined}
+      data-spoiler={hideInQuestion ? '' : undefined}
+    >
+      {firstThatFits(texts, right - left, STATUS_FONT_SIZE)}
+    </text>
+  ));
+}
+
+/** Draws a dotted line from each client to each server that it is waiting for. */
+export const PendingRequestLines = memo(function PendingRequestLines({
+  clusterLayout,
+}: Pick<ClientsProps, 'clusterLayout'>) {
+  const operations = useStore((state) => state.clientOperations);
+  const paths = clusterLayout.clients.flatMap(({ id, nameBox, messageAnchor }) =>
+    serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
+      // The id 0 stands for the client.
+      const route = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, clusterLayout);
+      // For a client in the second column, first draw a segment that leads out of the list.
+      const exitPath =
+        messageAnchor && messageAnchor.x < nameBox.left
+          ? segmentsPath([{ a: { ...messageAnchor, x: nameBox.left }, b: messageAnchor }])
+          : '';
+      return route ? [exitPath + routePath(route)] : [];
+    }),
+  );
+  return paths.length > 0 && <path className={styles.waits} d={paths.join('')} />;
+});

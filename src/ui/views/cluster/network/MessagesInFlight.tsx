@@ -1,0 +1,163 @@
+import { sort } from 'd3';
+import { memo, type ReactNode, useMemo } from 'react';
+import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { byLabelPriority, chooseLabeledMessages, labelGroupOf } from '../../../geometry/message-priority.ts';
+import { layOutQueues } from '../../../geometry/cluster/message-queues.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
+import { routeProgress } from '../../../geometry/cluster/routes.ts';
+import { textWidth } from '../../../geometry/text-width.ts';
+import { placeRestingGlyphs } from '../../../geometry/cluster/resting-glyphs.ts';
+import { placeStationaryLabels } from '../../../geometry/cluster/resting-labels.ts';
+import { type MessageInFlight, useStore } from '../../../store/index.ts';
+import { serverIconBoxes, type ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterAnimator } from '../layout/animator.ts';
+import type { SnapshotLabel } from '../servers/snapshot-notes.ts';
+import { routeBetween } from '../layout/message-routes.ts';
+import viewStyles from '../ClusterView.module.css';
+import { EndedMessage, type EndedMessagePlacement } from './EndedMessage.tsx';
+import { MessageLine, MessageTrail } from './message-lines.tsx';
+import { MESSAGE_LABEL_SIZE, MovingMessage } from './MovingMessage.tsx';
+import { selectPausedTime } from './use-messages.ts';
+
+interface MessagesInFlightProps {
+  readonly clusterLayout: ClusterViewLayout;
+  readonly messages: readonly MessageInFlight[];
+  /** The snapshot transfers that have a label on their link. Their messages get no label of their own. */
+  readonly snapshotLabels: readonly SnapshotLabel[];
+  readonly selectedMessageId: number;
+  /** The selected message, if it has been delivered or lost. */
+  readonly endedPlacement: EndedMessagePlacement | null;
+  /** The server whose perspective is shown, or 0 for none. Messages from other servers are dimmed. */
+  readonly viewAs: number;
+  /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
+  readonly showsGlyphs: boolean;
+  readonly animator: ClusterAnimator;
+  /** The layer with the servers and labels, which goes above the messages' lines and below their glyphs. */
+  readonly children: ReactNode;
+}
+
+/** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
+export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
+  const { clusterLayout, messages, snapshotLabels, selectedMessageId, endedPlacement, viewAs, showsGlyphs, animator } =
+    props;
+  // Phones and large clusters have no room for message labels.
+  const hasRoomForLabels = !clusterLayout.compact && clusterLayout.ring.mode === 'ring';
+  // With the manual clock, every message waits, so none is marked as held.
+  const { isManualClock, reducedMotion } = useStoreFields('isManualClock', 'reducedMotion');
+  const pausedTime = useStore(selectPausedTime);
+  const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
+  const { routeFractions, collapsedCounts, collapsedIds } = useMemo(() => {
+    const parkedMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
+    const list = parkedMessages.map((message) => {
+      // Negative ids give each client its own queues.
+      const { id, from, to, client = 0 } = message;
+      return {
+        id,
+        from: from || -client,
+        to: to || -client,
+        routeLength: routeBetween(message, clusterLayout)?.length ?? 0,
+      };
+    });
+    return layOutQueues(list, selectedMessageId);
+  }, [messages, clusterLayout, reducedMotion, selectedMessageId]);
+  // While paused, place all glyphs and then all labels together, so that none of them covers text.
+  const paused = useMemo(() => {
+    if (Number.isNaN(pausedTime) || !showsGlyphs) return null;
+    const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
+    const list = selectedFirst.flatMap((message) => {
+      const { id, from, to, client, sentAt, deliverAt } = message;
+      const route = routeBetween(message, clusterLayout);
+      // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
+      if (!route || (collapsedIds.has(id) && !collapsedCounts.has(id))) return [];
+      const routeDistance = route.length * (routeFractions.get(id) ?? routeProgress(sentAt, deliverAt, pausedTime));
+      const labelWidth =
+        !hasRoomForLabels || collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
+          ? 0
+          : textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
+      return [{ id, lane: `${from} ${to} ${client}`, group: labelGroupOf(message), route, routeDistance, labelWidth }];
+    });
+    const { positions, ring, occupiedBoxes, frame } = clusterLayout;
+    const glyphs = placeRestingGlyphs(list, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
+    const placed = list.map((item) => {
+      const { routeDistance, isSmall } = glyphs.get(item.id)!;
+      return { ...item, routeDistance, labelWidth: isSmall ? 0 : item.labelWidth };
+    });
+    const labels = placeStationaryLabels(placed, {
+      serverPositions: positions.slice(1),
+      serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+      occupiedBoxes,
+      frame,
+    });
+    const fractions = new Map(placed.map(({ id, route, routeDistance }) => [id, routeDistance / (route.length || 1)]));
+    return { glyphs, labels, fractions };
+  }, [
+    messages,
+    snapshotLabels,
+    clusterLayout,
+    showsGlyphs,
+    hasRoomForLabels,
+    routeFractions,
+    collapsedCounts,
+    collapsedIds,
+    pausedTime,
+    selectedMessageId,
+  ]);
+  const routedMessages = messages.filter((message) => routeBetween(message, clusterLayout));
+  const routeProps = (message: MessageInFlight) => ({
+    clusterLayout,
+    message,
+    isDimmed: viewAs !== 0 && message.from !== viewAs,
+  });
+  const isSmall = (id: number) => paused?.glyphs.get(id)?.isSmall;
+  const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));
+  // Draw the counts last, so that they are above the other messages.
+  const drawOrder = [...separateMessages, ...routedMessages.filter(({ id }) => collapsedIds.has(id))];
+  return (
+    <>
+      <svg className={viewStyles.layer} aria-hidden="true">
+        {showsGlyphs
+          ? separateMessages.map((message) => (
+              <MessageTrail
+                key={message.id}
+                {...routeProps(message)}
+                reducedMotion={reducedMotion}
+                arrowDistance={isSmall(message.id) ? paused!.glyphs.get(message.id)!.routeDistance : null}
+                animator={animator}
+              />
+            ))
+          : routedMessages.map((message) => <MessageLine key={message.id} {...routeProps(message)} />)}
+        {endedPlacement && <EndedMessage {...endedPlacement} />}
+      </svg>
+      {props.children}
+      <div className={viewStyles.layer} aria-hidden="true">
+        {showsGlyphs &&
+          drawOrder.map((message) => {
+            const { id } = message;
+            return (
+              <MovingMessage
+                key={id}
+                {...routeProps(message)}
+                collapsedCount={isSmall(id) ? 0 : collapsedIds.has(id) ? (collapsedCounts.get(id) ?? 0) : null}
+                isLabeled={
+                  !collapsedIds.has(id) &&
+                  !hasSnapshotLabel(message, snapshotLabels) &&
+                  (paused
+                    ? paused.labels.has(id)
+                    : hasRoomForLabels && (labeledIds.has(id) || id === selectedMessageId))
+                }
+                pausedLabel={paused?.labels.get(id) ?? null}
+                isSelected={id === selectedMessageId}
+                manual={isManualClock}
+                fixedFraction={(paused?.fractions ?? routeFractions).get(id) ?? null}
+                animator={animator}
+              />
+            );
+          })}
+      </div>
+    </>
+  );
+});
+
+const hasSnapshotLabel = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotLabel[]): boolean =>
+  kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);

@@ -1,0 +1,137 @@
+import { memo, useLayoutEffect, useMemo, useRef } from 'react';
+import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
+import { type MessageLabelPlacement, placeMessageLabel } from '../../../geometry/cluster/message-labels.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
+import { textWidth } from '../../../geometry/text-width.ts';
+import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
+import type { ClusterAnimator } from '../layout/animator.ts';
+import { MESSAGE_GLYPH_HALF_HEIGHT } from '../layout/message-routes.ts';
+import { type RouteProps, useRoute } from './message-lines.tsx';
+import styles from './network.module.css';
+
+export const MESSAGE_LABEL_SIZE = 13;
+export const SELECTION_RING_RADIUS = 20;
+
+interface MovingMessageProps extends RouteProps {
+  /** Null if the message has a glyph. Otherwise, the count to show, or 0 to show nothing. */
+  readonly collapsedCount: number | null;
+  readonly isLabeled: boolean;
+  /** The label's placement while paused. */
+  readonly pausedLabel: MessageLabelPlacement | null;
+  readonly isSelected: boolean;
+  readonly manual: boolean;
+  /** The fraction of the route at which the message is parked, or null if it moves. */
+  readonly fixedFraction: number | null;
+  readonly animator: ClusterAnimator;
+}
+
+/** Draws a message's glyph and label. Each is its own `svg` element, so that the browser can move it as a layer. */
+export const MovingMessage = memo(function MovingMessage(props: MovingMessageProps) {
+  const {
+    clusterLayout,
+    message,
+    isDimmed,
+    collapsedCount,
+    isLabeled,
+    pausedLabel,
+    isSelected,
+    manual,
+    fixedFraction,
+    animator,
+  } = props;
+  // `count` is the number of entries in an AppendEntries request, or the index that a successful reply acknowledges.
+  const { id, kind, term, sentAt, deliverAt, count, fate } = message;
+  const isCollapsed = collapsedCount !== null;
+  const route = useRoute(props);
+  const text = isLabeled ? inFlightMessageLabel(message) : '';
+  const labelWidth = useMemo(() => textWidth(text, MESSAGE_LABEL_SIZE, true), [text]);
+  const labelPlacement = useMemo(() => {
+    if (text === '' || pausedLabel) return pausedLabel;
+    const { positions, ring, occupiedBoxes } = clusterLayout;
+    // The clearance also keeps labels off a candidate's timer ring and term.
+    const placement = placeMessageLabel(
+      route,
+      labelWidth,
+      positions.slice(1),
+      ring.serverRadius * SERVER_CLEARANCE_RADII,
+      occupiedBoxes,
+    );
+    // If the label would overlap other text, show it only when the message is selected.
+    return placement.isFree || isSelected ? placement : null;
+  }, [text, labelWidth, pausedLabel, route, clusterLayout, isSelected]);
+
+  const glyph = useRef<SVGSVGElement>(null);
+  const label = useRef<SVGSVGElement>(null);
+  useLayoutEffect(() => {
+    animator.addMessage(
+      id,
+      { route, sentAt, deliverAt, fixedFraction, labelPlacement, labelWidth },
+      { glyph: glyph.current!, label: label.current },
+    );
+    return () => animator.removeMessage(id);
+  }, [animator, id, route, sentAt, deliverAt, fixedFraction, labelPlacement, labelWidth]);
+
+  return (
+    <>
+      <svg ref={glyph} className={styles.mover} data-unknown={isDimmed || undefined}>
+        {/* The trail must not show through a dimmed glyph. */}
+        {isDimmed && !isCollapsed && <circle className={styles.plate} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
+        {isSelected && (
+          <circle className={isCollapsed ? styles.endedRoute : styles.selection} r={SELECTION_RING_RADIUS} />
+        )}
+        {!isCollapsed && (
+          <MessageShape
+            kind={kind}
+            term={term}
+            entryCount={count}
+            unit={MESSAGE_GLYPH_HALF_HEIGHT}
+            direction={route.angle}
+          />
+        )}
+        {isCollapsed && collapsedCount > 0 && <CountBadge count={collapsedCount} />}
+        {!isCollapsed && fate === 'held' && !manual && <HeldIcon />}
+      </svg>
+      {labelPlacement && (
+        <svg ref={label} className={styles.mover} data-unknown={isDimmed || undefined}>
+          <text
+            className={styles.label}
+            data-selected={isSelected ? '' : undefined}
+            x={labelPlacement.x}
+            y={labelPlacement.y}
+            textAnchor={labelPlacement.anchor}
+          >
+            {text}
+          </text>
+        </svg>
+      )}
+    </>
+  );
+});
+
+function HeldIcon() {
+  return (
+    <g transform={`translate(0 ${-MESSAGE_GLYPH_HALF_HEIGHT * 2.1})`}>
+      <circle className={styles.plate} r="8" />
+      <FaultShape kind="pause" unit={6} />
+    </g>
+  );
+}
+
+/** A badge with the number of additional messages that are waiting. */
+function CountBadge({ count }: { readonly count: number }) {
+  return (
+    <>
+      <rect
+        className={styles.count}
+        x={-MESSAGE_GLYPH_HALF_HEIGHT - 3}
+        y={-MESSAGE_GLYPH_HALF_HEIGHT}
+        width={2 * MESSAGE_GLYPH_HALF_HEIGHT + 6}
+        height={2 * MESSAGE_GLYPH_HALF_HEIGHT}
+        rx={MESSAGE_GLYPH_HALF_HEIGHT}
+      />
+      <text className={styles.number} y="4.6" textAnchor="middle">
+        +{count}
+      </text>
+    </>
+  );
+}

@@ -1,0 +1,59 @@
+/** Places the link faults other than cuts between servers: flaky or slow directions, and cut client links. */
+import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
+import { type Box, boxesOverlap, distanceToBox } from '../../../geometry/plane.ts';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
+import { pointOnRoute, type MessageRoute } from '../../../geometry/cluster/routes.ts';
+import { textWidth } from '../../../geometry/text-width.ts';
+import type { NetworkState } from '../../../store/index.ts';
+import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { routeBetween } from '../layout/message-routes.ts';
+
+export interface LinkFaultArrow {
+  readonly from: number;
+  readonly to: number;
+  /** The client whose link is cut, or 0 for a link between servers. */
+  readonly client: number;
+  readonly route: MessageRoute;
+  /** The description of the fault, or '' for a cut, which gets a stop sign instead. */
+  readonly text: string;
+  /** The position of the label or the stop sign. */
+  readonly box: Box;
+}
+
+export const LINK_FAULT_FONT_SIZE = 13;
+const HALF_HEIGHT = 10;
+/** Candidate positions as fractions of the route, best first. */
+const CANDIDATE_FRACTIONS = [0.35, 0.5, 0.2, 0.65, 0.8];
+
+export function linkFaultArrows(
+  { degradedLinks, clients, cuts }: NetworkState,
+  clusterLayout: ClusterViewLayout,
+): readonly LinkFaultArrow[] {
+  const { occupiedBoxes, positions, ring } = clusterLayout;
+  const faultyLinks = [
+    ...degradedLinks
+      .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
+      .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
+    // `cutFrom` lists the servers that a client can't reach. In `from`, 0 stands for the client.
+    ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
+  ];
+  const linkFaults: LinkFaultArrow[] = [];
+  const isFree = (box: Box) =>
+    ![...occupiedBoxes, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
+    positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII);
+  for (const link of faultyLinks) {
+    const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, clusterLayout);
+    if (!route) continue;
+    const halfWidth = Math.max(HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
+    // Put the label on the outer side of its lane, so that the labels of the two directions don't get confused.
+    const [dx, dy] = [-Math.sin(route.angle), Math.cos(route.angle)];
+    const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + HALF_HEIGHT * Math.abs(dy);
+    const boxes = CANDIDATE_FRACTIONS.map((fraction) => {
+      const point = pointOnRoute(route, route.length * fraction);
+      const [x, y] = [point.x + dx * offset, point.y + dy * offset];
+      return { left: x - halfWidth, right: x + halfWidth, top: y - HALF_HEIGHT, bottom: y + HALF_HEIGHT };
+    });
+    linkFaults.push({ ...link, route, box: boxes.find(isFree) ?? boxes[0]! });
+  }
+  return linkFaults;
+}

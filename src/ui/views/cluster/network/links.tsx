@@ -1,0 +1,237 @@
+/** Draws the links between servers, and the messages that were blocked or lost. */
+import { memo, useEffect, useRef, useState } from 'react';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import { FaultShape } from '../../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../../kit/term-colors.ts';
+import {
+  PARTITION_BAND_WIDTH,
+  STOP_SIGN_RADIUS,
+  type PartitionBand,
+  bandCrossingFraction,
+} from '../../../geometry/cluster/partition.ts';
+import { segmentsPath } from '../../../geometry/paths.ts';
+import { pointBetween, distance, type Point } from '../../../geometry/plane.ts';
+import { createRoute, pointOnRoute, routeProgress, shortenRoute } from '../../../geometry/cluster/routes.ts';
+import type { Run } from '../../../../sim/state/types.ts';
+import {
+  actions,
+  live,
+  type MessageInFlight,
+  type ServerState,
+  type State,
+  type TimelineMessage,
+  useStore,
+} from '../../../store/index.ts';
+import { type ClusterViewLayout, serverClearance, type LinkShape } from '../layout/arrangement.ts';
+import { routeBetween } from '../layout/message-routes.ts';
+import styles from './network.module.css';
+
+interface LinksProps {
+  readonly clusterLayout: ClusterViewLayout;
+  readonly selected: { readonly from: number; readonly to: number } | null;
+  /** The links that the Cut tool's current stroke crosses. */
+  readonly linksToCut: readonly LinkShape[];
+  /** The messages whose own lines replace the lines of their links. */
+  readonly messages: readonly Pick<MessageInFlight, 'from' | 'to'>[];
+}
+
+const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+
+/** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
+export const NetworkLinks = memo(function NetworkLinks({ clusterLayout, selected, linksToCut, messages }: LinksProps) {
+  const { ring, links, partitionBand } = clusterLayout;
+  const { center, rx, ry } = ring;
+  const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
+  const cuts = linksWithState('cut');
+  const hasManyCuts = cuts.length > 4;
+  const highlightedLinks = links.filter(
+    (link) =>
+      linksToCut.includes(link) ||
+      (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
+  );
+  const busyKeys = new Set(messages.map(({ from, to }) => linkKey(from, to)));
+  const idleLinks = linksWithState('open').filter(({ from, to }) => !busyKeys.has(linkKey(from, to)));
+  return (
+    <g fill="none">
+      {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}
+      {ring.mode === 'denseRing' && <ellipse className={styles.ring} cx={center.x} cy={center.y} rx={rx} ry={ry} />}
+      <path className={styles.open} d={segmentsPath(idleLinks)} />
+      <path className={hasManyCuts ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
+      {linksWithState('oneWay').map((link) => (
+        <OneWay key={linkKey(link.from, link.to)} link={link} clusterLayout={clusterLayout} />
+      ))}
+      {highlightedLinks.map((link) => (
+        <path key={linkKey(link.from, link.to)} className={styles.marked} d={segmentsPath([link])} />
+      ))}
+      {partitionBand && <Hatching band={partitionBand} />}
+      {cuts.map(({ from, to, stopSign }) => (
+        <g key={linkKey(from, to)} transform={`translate(${stopSign!.x} ${stopSign!.y})`}>
+          <FaultShape kind="circledCross" unit={hasManyCuts ? 7.2 : STOP_SIGN_RADIUS} />
+        </g>
+      ))}
+    </g>
+  );
+});
+
+/** Draws a one-way cut: an arrow for the working direction, next to a stub with a stop sign for the other. */
+function OneWay({ link, clusterLayout }: { link: LinkShape; clusterLayout: ClusterViewLayout }) {
+  const [fromClearance, toClearance] = [
+    serverClearance(clusterLayout, link.from),
+    serverClearance(clusterLayout, link.to),
+  ];
+  const workingRoute = shortenRoute(createRoute(link.b, link.a, 0, 5), toClearance, fromClearance);
+  const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), fromClearance, toClearance);
+  const stubLength = Math.min(60, blocked.length * 0.25);
+  const toDegrees = (angle: number) => (angle * 180) / Math.PI;
+  return (
+    <>
+      <path
+        className={styles.works}
+        d={`M0,0H${workingRoute.length}m-9,-5l9,5 -9,5`}
+        transform={`translate(${workingRoute.from.x} ${workingRoute.from.y}) rotate(${toDegrees(workingRoute.angle)})`}
+      />
+      <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${toDegrees(blocked.angle)})`}>
+        <path className={styles.cut} d={`M0,0H${stubLength}`} />
+        <g transform={`translate(${stubLength + STOP_SIGN_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
+          <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
+        </g>
+      </g>
+    </>
+  );
+}
+
+function Hatching({ band }: { band: PartitionBand }) {
+  const length = Math.hypot(band.b.x - band.a.x, band.b.y - band.a.y);
+  const angle = (Math.atan2(band.b.y - band.a.y, band.b.x - band.a.x) * 180) / Math.PI;
+  const halfWidth = PARTITION_BAND_WIDTH / 2;
+  return (
+    <g className={styles.band} transform={`translate(${band.a.x} ${band.a.y}) rotate(${angle})`}>
+      <rect fill="url(#hatch-danger)" y={-halfWidth} width={length} height={PARTITION_BAND_WIDTH} rx="2" />
+    </g>
+  );
+}
+
+/** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
+const selectNetworkDelay = ({ network: { settings } }: State) => Math.max(10_000, settings.latency + settings.jitter);
+/** -1 skips the query if no link is cut or playback is fast. */
+const selectBlockedQueryTime = ({ network, playing, speed, clock }: State): number =>
+  network.cuts.length === 0 || (playing && speed > 1) ? -1 : clock;
+const MAX_BLOCKED = 60;
+const NONE_BLOCKED: readonly TimelineMessage[] = [];
+
+/** Returns the messages that cut links have recently blocked. */
+export function useBlockedMessages(): readonly TimelineMessage[] {
+  const networkDelay = useStore(selectNetworkDelay);
+  const queryTime = useStore(selectBlockedQueryTime);
+  // Changes when another run or branch is shown, which requires a new query.
+  const { historyVersion } = useStoreFields('historyVersion');
+  const [messages, setMessages] = useState(NONE_BLOCKED);
+
+  useEffect(() => {
+    let isCurrent = true;
+    if (queryTime >= 0)
+      void actions.fetchTimeline(Math.max(0, queryTime - networkDelay), queryTime, MAX_BLOCKED).then((timeline) => {
+        const blocked = timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - networkDelay);
+        if (isCurrent) setMessages(blocked.length === 0 ? NONE_BLOCKED : blocked);
+      });
+    return () => {
+      isCurrent = false;
+    };
+  }, [networkDelay, queryTime, historyVersion]);
+  return queryTime >= 0 ? messages : NONE_BLOCKED;
+}
+
+interface BlockedProps {
+  readonly blocked: readonly TimelineMessage[];
+  readonly clusterLayout: ClusterViewLayout;
+}
+
+/**
+ * Draws a dashed line from the sender to a stop sign. Only the newest message in each direction is drawn, because an
+ * isolated leader's heartbeats would otherwise pile up.
+ */
+export const BlockedMessages = memo(function BlockedMessages({ blocked, clusterLayout }: BlockedProps) {
+  const { positions, partitionBand, links, ring } = clusterLayout;
+  if (ring.mode !== 'ring') return null;
+  const newestByDirection = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
+  return [...newestByDirection].map(([key, { from, to, term }]) => {
+    const [a, b] = [positions[from], positions[to]];
+    if (!a || !b) return null;
+    const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stopSign;
+    const bandFraction = partitionBand && bandCrossingFraction(a, b, partitionBand, STOP_SIGN_RADIUS + 9);
+    const stopFraction = bandFraction ?? (stop ? distance(a, stop) / distance(a, b) : null);
+    if (stopFraction === null) return null;
+    const start = pointBetween(a, b, Math.min(stopFraction, serverClearance(clusterLayout, from) / distance(a, b)));
+    const end = pointBetween(a, b, stopFraction);
+    return (
+      <g key={key} data-term={termColorSlot(term)} fill="none">
+        <path className={styles.blocked} d={segmentsPath([{ a: start, b: end }])} />
+        <g transform={`translate(${end.x} ${end.y})`}>
+          <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
+        </g>
+      </g>
+    );
+  });
+});
+
+interface Loss {
+  readonly id: number;
+  readonly at: Point;
+}
+/** Showing more lost messages at the same time would be distracting. */
+const MAX_LOSSES = 12;
+
+interface LossesProps {
+  readonly clusterLayout: ClusterViewLayout;
+  readonly messages: readonly MessageInFlight[];
+  /** Whether messages have glyphs. Losses aren't shown for plain lines, which can't be told apart. */
+  readonly showsGlyphs: boolean;
+}
+
+/** Draws a cross where a message was lost. The cross fades out over 600 ms of real time. */
+export const LostMessages = memo(function LostMessages({ clusterLayout, messages, showsGlyphs }: LossesProps) {
+  const { servers, run, jumpCount } = useStoreFields('servers', 'run', 'jumpCount');
+  const [losses, setLosses] = useState<readonly Loss[]>([]);
+  const [seenJumps, setSeenJumps] = useState(jumpCount);
+  if (jumpCount !== seenJumps) {
+    setSeenJumps(jumpCount);
+    setLosses([]);
+  }
+  const previousRender = useRef({ messages, jumps: jumpCount, showsGlyphs });
+
+  useEffect(() => {
+    const previous = previousRender.current;
+    previousRender.current = { messages, jumps: jumpCount, showsGlyphs };
+    // Messages that disappear because of a jump in time weren't lost.
+    if (previous.jumps !== jumpCount || !previous.showsGlyphs) return;
+    const stillInFlight = new Set(messages.map(({ id }) => id));
+    const newLosses = previous.messages.flatMap((message) => {
+      const { id, sentAt, deliverAt } = message;
+      const route =
+        stillInFlight.has(id) || !wasLost(message, servers, run) ? null : routeBetween(message, clusterLayout);
+      return route
+        ? [{ id, at: pointOnRoute(route, route.length * routeProgress(sentAt, deliverAt, live.playhead)) }]
+        : [];
+    });
+    if (newLosses.length > 0) setLosses((currentLosses) => [...currentLosses, ...newLosses].slice(-MAX_LOSSES));
+  }, [clusterLayout, messages, showsGlyphs, servers, run, jumpCount]);
+
+  return losses.map(({ id, at }) => (
+    <g
+      key={id}
+      className={styles.loss}
+      transform={`translate(${at.x} ${at.y})`}
+      onAnimationEnd={() => setLosses((currentLosses) => currentLosses.filter((loss) => loss.id !== id))}
+    >
+      <FaultShape kind="lost" unit={10} />
+    </g>
+  ));
+});
+
+/** Whether a message that just disappeared was lost by the network, dropped early, or sent to a crashed server. */
+function wasLost(message: MessageInFlight, servers: readonly ServerState[], run: Run | null): boolean {
+  const { id, fate, deliverAt, to } = message;
+  if (fate === 'lose' || servers[to]?.status === 'down') return true;
+  const wasDelivered = run?.commands.some(({ name, args }) => name === 'deliver' && args['message'] === id);
+  return deliverAt > live.playhead && !wasDelivered;
+}

@@ -1,0 +1,89 @@
+/** The lines along the routes of messages. */
+import { memo, useLayoutEffect, useMemo, useRef } from 'react';
+import { pointOnRoute, type MessageRoute, routePath, TRAIL_DASH, TRAIL_GAP } from '../../../geometry/cluster/routes.ts';
+import { isReplyKind } from '../../../kit/glyphs/index.ts';
+import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
+import type { MessageInFlight } from '../../../store/index.ts';
+import type { ClusterAnimator } from '../layout/animator.ts';
+import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { isClientMessage, routeBetween } from '../layout/message-routes.ts';
+import styles from './network.module.css';
+
+const colorSlotOf = (message: MessageInFlight) =>
+  isClientMessage(message) ? undefined : termColorSlot(colorTermOfMessage(message.kind, message.term));
+
+export interface RouteProps {
+  readonly clusterLayout: ClusterViewLayout;
+  readonly message: MessageInFlight;
+  readonly isDimmed: boolean;
+}
+
+export function useRoute({ clusterLayout, message: { from, to, fate, duplicate, client } }: RouteProps): MessageRoute {
+  return useMemo(
+    () => routeBetween({ from, to, fate, duplicate, client }, clusterLayout)!,
+    [clusterLayout, from, to, fate, duplicate, client],
+  );
+}
+
+const lineGroupAttributes = ({ message, isDimmed }: RouteProps) => ({
+  className: styles.flight,
+  'data-kind': message.kind,
+  'data-reply': isReplyKind(message.kind) || undefined,
+  'data-term': colorSlotOf(message),
+  'data-unknown': isDimmed || undefined,
+});
+
+const dashesOf = (message: MessageInFlight) => (isReplyKind(message.kind) ? `${TRAIL_DASH} ${TRAIL_GAP}` : undefined);
+
+/** Draws only a message's route. At high speeds, a moving glyph would be gone before anyone could see it. */
+export const MessageLine = memo(function MessageLine(props: RouteProps) {
+  return (
+    <path {...lineGroupAttributes(props)} d={routePath(useRoute(props))} strokeDasharray={dashesOf(props.message)} />
+  );
+});
+
+interface MessageTrailProps extends RouteProps {
+  readonly reducedMotion: boolean;
+  /** Where along the route an arrowhead stands in for a glyph that has no room, or null. */
+  readonly arrowDistance: number | null;
+  readonly animator: ClusterAnimator;
+}
+
+/** Draws a line behind a message's glyph and a dotted line ahead of it. With reduced motion, it draws an arrow. */
+export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps) {
+  const { message, reducedMotion, arrowDistance, animator } = props;
+  const route = useRoute(props);
+  const path = routePath(route);
+  const tipDistance = arrowDistance !== null ? arrowDistance + 5 : reducedMotion ? route.length : null;
+  const root = useRef<SVGGElement>(null);
+  const background = useRef<SVGPathElement>(null);
+  const line = useRef<SVGPathElement>(null);
+  const { id } = message;
+  const isDashed = isReplyKind(message.kind);
+  useLayoutEffect(() => {
+    animator.setMessageTrail(id, {
+      root: root.current!,
+      background: background.current!,
+      line: line.current!,
+      isDashed,
+    });
+    return () => animator.setMessageTrail(id, null);
+  }, [animator, id, isDashed]);
+  return (
+    <g ref={root} {...lineGroupAttributes(props)}>
+      <path className={reducedMotion ? undefined : styles.ahead} d={path} strokeDasharray={dashesOf(message)} />
+      <path ref={background} className={styles.under} d={path} />
+      <path ref={line} d={path} />
+      {tipDistance !== null && (
+        <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route, tipDistance)} />
+      )}
+    </g>
+  );
+});
+
+/** Returns the transform for an arrowhead at a distance along a route. */
+function tipOf(route: MessageRoute, routeDistance: number): string {
+  const [beforeTip, tip] = [pointOnRoute(route, routeDistance - 1), pointOnRoute(route, routeDistance)];
+  const degrees = (Math.atan2(tip.y - beforeTip.y, tip.x - beforeTip.x) * 180) / Math.PI;
+  return `translate(${tip.x} ${tip.y}) rotate(${degrees})`;
+}

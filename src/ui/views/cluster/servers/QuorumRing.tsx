@@ -1,0 +1,107 @@
+/** A leader's timer ring, which appears with CheckQuorum (CQ-1) and during a leadership transfer (LT-4). */
+import { memo, useEffect, useMemo, useState } from 'react';
+import { configurationKnownTo } from '../../../../narration/index.ts';
+import { quorumRingPaths } from '../../../geometry/cluster/quorum-ring.ts';
+import { useStore } from '../../../store/index.ts';
+import type { ClusterAnimator } from '../layout/animator.ts';
+import styles from './servers.module.css';
+import type { DisplayedCluster } from './status-lines.ts';
+
+interface Props {
+  readonly id: number;
+  readonly radius: number;
+  readonly width: number;
+  /** The number of servers that have replied since the last check. 1 of 1 draws a plain timer ring. */
+  readonly replyCount: number;
+  readonly voterCount: number;
+  readonly quorumSize: number;
+  readonly animator: ClusterAnimator;
+}
+
+/**
+ * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer:
+ * the animator treats them as the timer's main arc, which it calls `rest`.
+ */
+export const QuorumRing = memo(function QuorumRing({
+  id,
+  radius,
+  width,
+  replyCount,
+  voterCount,
+  quorumSize,
+  animator,
+}: Props) {
+  const ring = useMemo(
+    () => quorumRingPaths(radius, replyCount, voterCount, quorumSize),
+    [radius, replyCount, voterCount, quorumSize],
+  );
+  return (
+    <>
+      <path className={styles.heard} d={ring.repliedArcs.path} />
+      <path className={styles.silent} d={ring.remainingArcs.path} />
+      {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
+      <path
+        ref={(element) => animator.timerRings.setArc(id, 'rest', element)}
+        className={styles.timer}
+        d={ring.repliedArcs.path}
+        strokeWidth={width}
+        pathLength={100 * ring.repliedArcs.arcCount}
+        strokeDasharray="100 200"
+        strokeDashoffset="100"
+      />
+      {voterCount > 1 && <path className={styles.majority} d={ring.majorityBar} />}
+    </>
+  );
+});
+
+/**
+ * During playback, a drop in the count is delayed by this many real milliseconds. Each check resets the count and most
+ * servers reply immediately, so the ring would otherwise flicker.
+ */
+const DROP_DELAY = 400;
+
+/**
+ * Returns how many voters have replied to each leader since its last check, indexed by id. Other servers get undefined.
+ */
+export function useQuorumResponses(cluster: DisplayedCluster): readonly (number | undefined)[] {
+  const playing = useStore((state) => state.playing);
+  // A string, so that equal counts compare as equal.
+  const currentKey = useMemo(
+    () => (cluster.servers.some((server) => server?.respondedServers) ? serializeReplyCounts(cluster) : ''),
+    [cluster],
+  );
+  const [shownKey, setShownKey] = useState(currentKey);
+  const [counts, shownCounts] = useMemo(
+    () => [parseReplyCounts(currentKey), parseReplyCounts(shownKey)],
+    [currentKey, shownKey],
+  );
+  const hasDropped = playing && counts.some((count = 0, id) => count > 0 && count < (shownCounts[id] ?? 0));
+  if (!hasDropped && shownKey !== currentKey) setShownKey(currentKey);
+
+  useEffect(() => {
+    if (!hasDropped) return;
+    const timer = setTimeout(() => setShownKey(''), DROP_DELAY);
+    return () => clearTimeout(timer);
+  }, [hasDropped]);
+
+  return useMemo(
+    () => (hasDropped ? counts.map((count, id) => count && Math.max(count, shownCounts[id] ?? 0)) : counts),
+    [counts, shownCounts, hasDropped],
+  );
+}
+
+/**
+ * Only voters count, although learners reply too (LN-1). One ring can't show the two majorities of joint consensus, so
+ * a leader then gets no count.
+ */
+const serializeReplyCounts = (cluster: DisplayedCluster): string =>
+  cluster.servers
+    .map((server) => {
+      if (!server?.respondedServers) return undefined;
+      const { voters, outgoing } = configurationKnownTo(cluster, server.id).configuration;
+      return outgoing.length > 0 ? undefined : server.respondedServers.filter((id) => voters.includes(id)).length;
+    })
+    .join(' ');
+
+const parseReplyCounts = (text: string): readonly (number | undefined)[] =>
+  text === '' ? [] : text.split(' ').map((count) => (count === '' ? undefined : Number(count)));

@@ -1,0 +1,120 @@
+import { memo, type ReactNode } from 'react';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { termColorSlot } from '../../../kit/term-colors.ts';
+import { LABEL_LINE_HEIGHT, type LabelSlot, SPARE_SHARE_ABOVE } from '../../../geometry/cluster/server-labels.ts';
+import { firstThatFits, textWidth } from '../../../geometry/text-width.ts';
+import styles from './servers.module.css';
+import { chunksWidth } from './snapshot-notes.ts';
+import { VoteTally, type VoteTallyRow, voteTallySize } from './VoteTally.tsx';
+import { SnapshotChunks } from './SnapshotTransfers.tsx';
+
+interface LabelProps {
+  readonly slot: LabelSlot;
+  readonly fontScale: number;
+  /** Alternative texts for the role, longest first and separated by newlines. The first that fits is shown. */
+  readonly roleVariants: string;
+  /** Alternative texts for the status line, in the same format. */
+  readonly statusVariants: string;
+  /** A second status line, shown unless the vote boxes or `diffLabel` need its space. */
+  readonly secondStatusVariants?: string;
+  /** Whether to hide the status lines during a lesson question, because they could give away the answer. */
+  readonly hideInQuestion: boolean;
+  readonly term: number;
+  /** A candidate's votes. There are two rows during joint consensus. */
+  readonly tallyRows?: readonly VoteTallyRow[] | undefined;
+  /** Whether the votes are pre-votes. */
+  readonly isPreVote?: boolean;
+  /** The number of snapshot chunks received, out of `totalChunks`. If that is 0, no progress is shown. */
+  readonly receivedChunks?: number | undefined;
+  readonly totalChunks?: number | undefined;
+  /** How the server differs in the compared branch or the planned configuration, or '' if it doesn't. */
+  readonly diffLabel: string;
+  /** Alternative texts for the first-visit hint, which replaces the status lines. */
+  readonly hintVariants?: string;
+  /** The width of the cluster view, which no text may leave. */
+  readonly viewWidth: number;
+}
+
+const ROLE_FONT_SIZE = 15;
+const STATUS_FONT_SIZE = 13.5;
+const MIN_FONT_SIZE = 13;
+
+/** Draws one line of a label, given the y of the line's top. */
+type Row = (top: number) => ReactNode;
+/** Reserves a line for the second row of a tally. */
+const EMPTY_ROW: Row = () => null;
+
+/** Draws a server's role, status lines and votes in its label slot. */
+export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
+  const { slot, fontScale } = props;
+  if (slot.lineCount === 0) return null;
+  const rows = rowsOf(props);
+  const lineHeight = LABEL_LINE_HEIGHT * fontScale;
+  const spareHeight = (slot.lineCount - rows.length) * lineHeight;
+  const top = slot.top + spareHeight * SPARE_SHARE_ABOVE[slot.side];
+  return (
+    <g className={styles.label} textAnchor={slot.anchor}>
+      {rows.map((row, i) => (
+        <g key={i}>{row(top + i * lineHeight)}</g>
+      ))}
+    </g>
+  );
+});
+
+/** Returns the lines that fit in the slot, from top to bottom. */
+function rowsOf(props: LabelProps): readonly Row[] {
+  const { slot, fontScale, roleVariants, statusVariants, hideInQuestion, term, diffLabel, viewWidth } = props;
+  const { secondStatusVariants = '', hintVariants = '', tallyRows = [], isPreVote = false } = props;
+  const { receivedChunks = 0, totalChunks = 0 } = props;
+  const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
+  const fit = (variants: string, size = statusSize, isBold = false) =>
+    firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
+  // A role, a difference or a tally is drawn even if it is wider than the slot, so it may have to move into the view.
+  const leftEdgeInView = (width: number) => Math.max(2, Math.min(leftEdgeIn(slot, width), viewWidth - width - 2));
+  const textRow = (text: string, fontSize: number, attributes: object): Row[] => {
+    if (text === '') return [];
+    const width = textWidth(text, fontSize);
+    const x = leftEdgeIn(slot, 0) + leftEdgeInView(width) - leftEdgeIn(slot, width);
+    return [
+      (top) => (
+        <text {...attributes} x={x} y={top + 0.74 * LABEL_LINE_HEIGHT * fontScale} fontSize={fontSize}>
+          <SubscriptText text={text} inSvg />
+        </text>
+      ),
+    ];
+  };
+  const statusRow = (variants: string) =>
+    textRow(fit(variants), statusSize, { className: styles.line, 'data-spoiler': hideInQuestion || undefined });
+
+  const roleText = fit(roleVariants, roleSize, true) || roleVariants.split('\n').at(-1)!;
+  // `data-control` keeps the hint out of exported images.
+  const hint = textRow(fit(hintVariants), statusSize, { className: styles.hint, 'data-control': '' });
+  const textRows = [
+    ...textRow(roleText, roleSize, { className: styles.role }),
+    ...(hint.length > 0 ? hint : [...statusRow(statusVariants), ...statusRow(secondStatusVariants)]),
+  ];
+  const tallyRow: Row = (top) => (
+    <g transform={`translate(${leftEdgeInView(voteTallySize(tallyRows).width)} ${top + 1})`}>
+      <VoteTally rows={tallyRows} term={term} isPreVote={isPreVote} />
+    </g>
+  );
+  const chunkRow: Row = (top) => (
+    <g
+      data-term={termColorSlot(term)}
+      transform={`translate(${leftEdgeIn(slot, chunksWidth(totalChunks))} ${top + 2})`}
+    >
+      <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
+    </g>
+  );
+  // These rows replace text from the bottom up. A difference can even replace the role, which the icon's shape shows too.
+  const diffRows = textRow(diffLabel, statusSize, { className: styles.diffLabel });
+  const wantedBoxRows = tallyRows
+    .map((_, i) => (i === 0 ? tallyRow : EMPTY_ROW))
+    .concat(totalChunks > 0 ? [chunkRow] : []);
+  const boxRows = slot.lineCount - diffRows.length >= Math.max(2, wantedBoxRows.length) ? wantedBoxRows : [];
+  return [...textRows.slice(0, slot.lineCount - diffRows.length - boxRows.length), ...diffRows, ...boxRows];
+}
+
+/** Returns the left edge of content of the given width in a slot. With a width of 0, that is the text anchor. */
+const leftEdgeIn = ({ left, right, anchor }: LabelSlot, width: number): number =>
+  anchor === 'start' ? left : anchor === 'end' ? right - width : (left + right - width) / 2;

@@ -1,0 +1,47 @@
+/** Label text for what a server believes about the others, and for how the compared branch differs. */
+import { formatDuration } from '../../../../narration/index.ts';
+import { otherBranchText } from '../../../../narration/navigation/differences.ts';
+import { lastKnownStateText } from '../../../../narration/state/knowledge.ts';
+import { plainText } from '../../../../narration/core/parts.ts';
+import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
+import { clusterText } from '../text.ts';
+
+/** A server's believed role and when it was last heard from. Each is a list of alternative texts, longest first. */
+export interface ServerBelief {
+  readonly roleVariants: readonly string[];
+  readonly statusVariants: readonly string[];
+}
+
+const NO_EVENT = -1;
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+
+export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<number, ServerBelief> {
+  return new Map(
+    knowledge.others.map((lastContact) => {
+      const beliefText = capitalize(plainText(lastKnownStateText(lastContact)));
+      if (lastContact.event === NO_EVENT)
+        return [lastContact.server, { roleVariants: [beliefText, clusterText.unknownRole], statusVariants: [] }];
+      const elapsedText = formatDuration(Math.max(0, now - lastContact.at));
+      return [
+        lastContact.server,
+        {
+          roleVariants: [
+            clusterText.accordingTo(beliefText, knowledge.server),
+            beliefText,
+            ...clusterText.believedRole(lastContact.role, lastContact.term),
+          ],
+          statusVariants: clusterText.lastHeard(elapsedText),
+        },
+      ];
+    }),
+  );
+}
+
+/** Describes each server's first difference, which is its most significant one. */
+export function firstDifferencesOf(comparison: BranchComparisonResult): ReadonlyMap<number, string> {
+  const lines = new Map<number, string>();
+  for (const { what, servers, b: otherBranchValue } of comparison.differences)
+    for (const server of servers)
+      if (!lines.has(server)) lines.set(server, otherBranchText(comparison.b, what, otherBranchValue));
+  return lines;
+}

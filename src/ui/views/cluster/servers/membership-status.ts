@@ -1,0 +1,63 @@
+/** Label text for servers that aren't ordinary voters (MC-2, LN-1). */
+import { range } from 'd3';
+import {
+  type PlannedConfiguration,
+  memberKindOf,
+  plannedConfiguration,
+} from '../../../components/membership/planned-configuration.ts';
+import { configurationKnownTo, quorumOf } from '../../../../narration/index.ts';
+import type { ServerState, State } from '../../../store/index.ts';
+import { clusterText } from '../text.ts';
+
+type Membership = Pick<State, 'membership'>;
+
+/** Returns the label that replaces "Follower" for a learner or a non-member, or '' to use the role. */
+export function membershipLabel({ id, role, nonVoterStatus }: ServerState, { membership }: Membership): string {
+  if (role !== 'follower') return '';
+  if (nonVoterStatus === 'learner') return clusterText.membership.learner;
+  if (nonVoterStatus !== 'none') return '';
+  const { voters, learners } = plannedConfiguration(membership);
+  return [...voters, ...learners].includes(id) ? clusterText.membership.newServer : clusterText.membership.none;
+}
+
+/** Returns alternative texts for a server's membership status, longest first, or [] for an ordinary voter. */
+export function membershipLine(
+  { id, role, nonVoterStatus }: ServerState,
+  { membership }: Membership,
+  omitsRoutine = false,
+): readonly string[] {
+  const { current: configuration, change } = membership;
+  if (change?.catchUp?.servers.includes(id)) return clusterText.membership.catchingUp(change.catchUp.round);
+  if (nonVoterStatus === 'learner') return clusterText.membership.learnerStatus;
+  if (nonVoterStatus === 'none') return role === 'follower' ? [] : [clusterText.membership.none.toLowerCase()];
+  // During joint consensus, `outgoing` is C_old and `voters` is C_new. Otherwise, `outgoing` is empty.
+  if (configuration.outgoing.length === 0) return [];
+  if (!configuration.outgoing.includes(id)) return clusterText.membership.onlyInNew;
+  if (configuration.voters.includes(id)) return omitsRoutine ? [] : clusterText.membership.inOldAndNew;
+  return role === 'leader' ? clusterText.membership.leaderWillStepDown : clusterText.membership.onlyInOld;
+}
+
+/**
+ * Returns the voters in a server's configuration and the size of its quorum. During joint consensus, it uses C_new.
+ */
+export function quorumKnownTo(cluster: Membership & Pick<State, 'disabledRules' | 'serverCount'>, id: number) {
+  const { voters } = configurationKnownTo(cluster, id).configuration;
+  return {
+    voters,
+    voterCount: voters.length,
+    quorumSize: quorumOf({ serverCount: voters.length, disabledRules: cluster.disabledRules }),
+  };
+}
+
+/** Returns a label for each server that the chosen membership change would affect. */
+export const plannedChangeLabels = (
+  currentPlan: PlannedConfiguration,
+  draft: PlannedConfiguration,
+  size: number,
+): ReadonlyMap<number, string> =>
+  new Map(
+    range(1, size + 1).flatMap((id) => {
+      const kind = memberKindOf(draft, id);
+      return kind === memberKindOf(currentPlan, id) ? [] : [[id, clusterText.membership.planned[kind]] as const];
+    }),
+  );

@@ -1,0 +1,133 @@
+/** The two layers that draw the servers. They don't depend on the messages, which change far more often. */
+import { memo } from 'react';
+import type { RoleName } from '../../../../raft/core/types.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
+import type { Selection, ServerState } from '../../../store/index.ts';
+import type { ClusterAnimator } from '../layout/animator.ts';
+import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { LeaseBar } from './LeaseBar.tsx';
+import { quorumKnownTo } from './membership-status.ts';
+import { ServerLabels } from './ServerLabels.tsx';
+import type { SnapshotLabel } from './snapshot-notes.ts';
+import { SnapshotTransfers } from './SnapshotTransfers.tsx';
+import type { DisplayedCluster } from './status-lines.ts';
+import { DiskWrites, ServerBackdrop, ServerIcon } from './tokens.tsx';
+import type { IgnoredRequestMark } from './UnansweredRequests.tsx';
+import type { ServerPerspective } from './use-server-perspective.ts';
+
+interface LayerProps {
+  readonly clusterLayout: ClusterViewLayout;
+  readonly cluster: DisplayedCluster;
+  /** The role to draw for each server, indexed by id. */
+  readonly roles: readonly RoleName[];
+  readonly perspective: ServerPerspective;
+  /** How many servers have recently replied to each leader, indexed by id. */
+  readonly replyCounts: readonly (number | undefined)[];
+}
+
+const isDimmed = (id: number, { viewAs }: ServerPerspective): boolean => viewAs !== 0 && viewAs !== id;
+
+const shapeProps = (server: ServerState, { clusterLayout, roles, perspective }: LayerProps) => ({
+  id: server.id,
+  ...clusterLayout.positions[server.id]!,
+  radius: clusterLayout.ring.serverRadius,
+  hasWideTimerRing: clusterLayout.wideRingServers.includes(server.id),
+  role: roles[server.id]!,
+  status: server.status,
+  term: server.currentTerm,
+  membership: server.nonVoterStatus,
+  isDimmed: isDimmed(server.id, perspective),
+});
+
+interface ServerBackdropsProps extends LayerProps {
+  readonly selection: Selection;
+  /** The servers inside the partition lasso. */
+  readonly lassoedServers: readonly number[];
+  readonly groupOutlines: readonly { readonly servers: readonly number[] }[];
+  readonly animator: ClusterAnimator;
+}
+
+/** Draws what is under the servers: their highlights and timer rings. */
+export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdropsProps) {
+  const { cluster, perspective, replyCounts, selection, lassoedServers, groupOutlines, animator } = props;
+  const highlightOf = (id: number) => {
+    if (selection.kind === 'server' && selection.server === id) return 'selected';
+    if (lassoedServers.includes(id)) return 'caught';
+    return perspective.diffLabels.has(id) ? 'differs' : 'none';
+  };
+  return cluster.servers
+    .slice(1)
+    .map((server) => (
+      <ServerBackdrop
+        key={server.id}
+        {...shapeProps(server, props)}
+        {...quorumRingCounts(server, replyCounts[server.id], quorumKnownTo(cluster, server.id))}
+        isInsideOutline={groupOutlines.some((hull) => hull.servers.includes(server.id))}
+        highlight={highlightOf(server.id)}
+        animator={animator}
+      />
+    ));
+});
+
+/**
+ * Returns the counts for a leader's quorum ring. A leadership transfer without CheckQuorum gets a plain timer ring.
+ */
+function quorumRingCounts(
+  { role, transferee, respondedServers }: ServerState,
+  replyCount: number | undefined,
+  { voterCount, quorumSize }: ReturnType<typeof quorumKnownTo>,
+) {
+  if (role === 'leader' && replyCount !== undefined) return { replyCount, voterCount, quorumSize };
+  // `transferee` is the target of a leadership transfer in progress. Only CheckQuorum tracks `respondedServers`.
+  return transferee === undefined && respondedServers === undefined ? NO_RING : TIMER_ONLY;
+}
+const NO_RING = { replyCount: 0, voterCount: 1, quorumSize: 1 };
+const TIMER_ONLY = { replyCount: 1, voterCount: 1, quorumSize: 1 };
+
+interface ServerIconsProps extends LayerProps {
+  readonly snapshotLabels: readonly SnapshotLabel[];
+  readonly ignoredRequests: readonly IgnoredRequestMark[];
+  /** Whether playback is slow enough for the first-visit hint. */
+  readonly allowsHint: boolean;
+}
+
+/** Draws the servers with their labels and badges. */
+export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
+  const { clusterLayout, cluster, perspective, replyCounts, snapshotLabels, ignoredRequests, allowsHint } = props;
+  const { playing, firstVisitHint, lesson, presenting } = useStoreFields(
+    'playing',
+    'firstVisitHint',
+    'lesson',
+    'presenting',
+  );
+  const { ring, positions, sideLetters } = clusterLayout;
+  const servers = cluster.servers.slice(1);
+  const showsHint = firstVisitHint === 'crashLeader' && allowsHint && lesson === null && !presenting;
+  const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
+  return (
+    <>
+      {servers.map((server) => (
+        <ServerIcon key={server.id} {...shapeProps(server, props)} sideLetter={sideLetters[server.id]!} />
+      ))}
+      {servers.map(
+        ({ id, lease, status, currentTerm }) =>
+          lease &&
+          status === 'up' &&
+          !isDimmed(id, perspective) && (
+            <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.serverRadius} />
+          ),
+      )}
+      <ServerLabels
+        clusterLayout={clusterLayout}
+        cluster={cluster}
+        perspective={perspective}
+        replyCounts={replyCounts}
+        snapshotLabels={snapshotLabels}
+        ignoredRequests={ignoredRequests}
+        hintedLeader={hintedLeader?.id ?? 0}
+      />
+      <SnapshotTransfers snapshotLabels={snapshotLabels} cluster={cluster} viewAs={perspective.viewAs} />
+      {!playing && <DiskWrites servers={servers} clusterLayout={clusterLayout} />}
+    </>
+  );
+});

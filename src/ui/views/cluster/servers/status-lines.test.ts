@@ -1,0 +1,208 @@
+import { describe, expect, test } from 'vitest';
+import { sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
+import type { ServerState } from '../../../store/index.ts';
+import { serverStatusLines, snapshotInFlightTo, type DisplayedCluster, partitionSideLine } from './status-lines.ts';
+
+// In `sampleState`, a partition separates S1, the leader of term 3, and S2 from the rest. S4 is a candidate in term 4.
+const { network, logs } = sampleState;
+const cluster = (changes: Partial<DisplayedCluster> = {}): DisplayedCluster => ({ ...sampleState, ...changes });
+const withCuts = (cuts: DisplayedCluster['network']['cuts']): DisplayedCluster['network'] => ({ ...network, cuts });
+const line = (id: number, state: DisplayedCluster = cluster()) => serverStatusLines(state.servers[id]!, state)[0][0];
+const connectedCluster = (...changedServers: ReturnType<typeof makeServer>[]) =>
+  cluster({
+    network: withCuts([]),
+    servers: [
+      sampleServers[0]!,
+      ...[1, 2, 3, 4, 5].map((id) => changedServers.find((server) => server.id === id) ?? makeServer(id)),
+    ],
+  });
+
+test('each server in a partitioned cluster gets the right status line', () => {
+  expect([1, 2, 3, 4, 5].map((id) => line(id))).toEqual([
+    'stale, no new commits',
+    'following S1',
+    'voted for S4',
+    'has 1 vote, needs 3',
+    'still in term 3',
+  ]);
+});
+
+test('a leader shows its commitIndex, or the replication progress of its next entry', () => {
+  const leader = { role: 'leader', matchIndex: [0, 5, 5, 5, 5, 5] } as const;
+  expect(line(1, connectedCluster(makeServer(1, leader)))).toBe('commitIndex 5');
+  const leaderWithNewEntry = makeServer(1, { ...leader, lastIndex: 6 });
+  const [s2, s3] = [makeServer(2, { lastIndex: 6 }), makeServer(3, { lastIndex: 6 })];
+  expect(line(1, connectedCluster(leaderWithNewEntry, s2))).toBe('entry 6: 2 of 3 replicas');
+  const logsWithThirdCopy = { ...logs, rows: logs.rows.with(3, logs.rows[2]!) };
+  expect(line(1, { ...connectedCluster(leaderWithNewEntry, s2, s3), logs: logsWithThirdCopy })).toBe(
+    'needs replies for entry 6',
+  );
+});
+
+test('a leader with an uncommitted entry from an earlier term needs an entry from its own term', () => {
+  const newLeader = makeServer(1, { role: 'leader', currentTerm: 4, lastIndex: 6 });
+  expect(line(1, connectedCluster(newLeader))).toBe('needs an entry from its term');
+  // With this rule disabled, the leader commits entries of any term by counting replicas.
+  expect(line(1, { ...connectedCluster(newLeader), disabledRules: ['commitsByCount'] })).toBe(
+    'entry 6: 1 of 3 replicas',
+  );
+});
+
+test('a leader that can send to a majority but not receive from one cannot commit', () => {
+  const withLeader = connectedCluster(makeServer(1, { role: 'leader' }));
+  const inboundCut = [2, 3, 4].map((id) => [id, 1] as const);
+  expect(line(1, { ...withLeader, network: withCuts(inboundCut) })).toBe('no new commits');
+});
+
+test('a leader cannot commit while a majority is down', () => {
+  const downServers = [2, 3, 4].map((id) => makeServer(id, { status: 'down' }));
+  expect(line(1, connectedCluster(makeServer(1, { role: 'leader' }), ...downServers))).toBe('no new commits');
+});
+
+test('a leader with a majority can still commit while the minority side has a higher term', () => {
+  const withLeader = cluster({
+    network: withCuts([1, 2].flatMap((a) => [3, 4, 5].flatMap((b) => [[a, b] as const, [b, a] as const]))),
+    servers: [
+      sampleServers[0]!,
+      makeServer(1, { role: 'candidate', currentTerm: 9 }),
+      makeServer(2, { currentTerm: 9 }),
+      makeServer(3, { role: 'leader', currentTerm: 3, commitIndex: 5, lastIndex: 5 }),
+      makeServer(4, { currentTerm: 3 }),
+      makeServer(5, { currentTerm: 3 }),
+    ],
+  });
+  expect(line(3, withLeader)).toBe('commitIndex 5');
+  expect(partitionSideLine([3, 4, 5], withLeader)).toBe('S3 is the leader and can commit');
+});
+
+test('a follower whose leader crashed has lost contact with it', () => {
+  expect(line(2, connectedCluster(makeServer(1, { role: 'leader', status: 'down' })))).toBe('lost contact with S1');
+});
+
+test('a follower with no known leader and no vote is waiting for a leader', () => {
+  expect(line(2, connectedCluster(makeServer(2, { leaderId: 0, votedFor: 0 })))).toBe('waiting for a leader');
+});
+
+describe('protocol extensions', () => {
+  const lines = (id: number, state: DisplayedCluster, context: Parameters<typeof serverStatusLines>[2] = {}) =>
+    serverStatusLines(state.servers[id]!, state, context).map(([longest = '']) => longest);
+  const leader = { role: 'leader', matchIndex: [0, 5, 5, 5, 5, 5] } as const;
+
+  test('a pre-candidate shows the term of its PreVote', () => {
+    expect(line(5, connectedCluster(makeServer(5, { role: 'preCandidate' })))).toBe('PreVote for term 4');
+  });
+
+  test('a leader with CheckQuorum shows its reply count, after any replication progress', () => {
+    const checkQuorumCluster = connectedCluster(makeServer(1, leader));
+    expect(lines(1, checkQuorumCluster, { recentReplyCount: 4, lineCount: 2 })).toEqual([
+      'heard from 4 of 5',
+      'recently, needs 3',
+    ]);
+    expect(lines(1, checkQuorumCluster, { recentReplyCount: 4 })).toEqual(['4 of 5 active, needs 3', '']);
+    const replicatingCluster = connectedCluster(makeServer(1, { ...leader, lastIndex: 6 }));
+    expect(lines(1, replicatingCluster, { recentReplyCount: 4, lineCount: 2 })).toEqual([
+      'entry 6: 1 of 3 replicas',
+      '4 of 5 active, needs 3',
+    ]);
+  });
+
+  test('a count that has just restarted does not look like a lost majority, unless the majority is lost', () => {
+    const healthyCluster = connectedCluster(makeServer(1, leader));
+    expect(lines(1, healthyCluster, { recentReplyCount: 1 })).toEqual(['quorum check: 1 of 5 so far', '']);
+    expect(lines(1, healthyCluster, { recentReplyCount: 2, lineCount: 2 })).toEqual([
+      'checking its quorum',
+      '2 of 5 so far',
+    ]);
+    const inboundCut = { ...healthyCluster, network: withCuts([2, 3, 4, 5].map((id) => [id, 1])) };
+    expect(lines(1, inboundCut, { recentReplyCount: 1 })).toEqual(['1 of 5 active, needs 3', '']);
+  });
+
+  test('a leader shows its transfer target, and where its log starts', () => {
+    expect(lines(1, connectedCluster(makeServer(1, { ...leader, transferee: 2 })))).toEqual(['transferring to S2', '']);
+    expect(lines(1, connectedCluster(makeServer(1, { ...leader, snapshotIndex: 3 })))).toEqual([
+      'commitIndex 5',
+      'log starts at index 4',
+    ]);
+  });
+
+  test('a follower with leader stickiness shows which candidates it ignores', () => {
+    expect(lines(2, connectedCluster(makeServer(1, leader)), { ignoredCandidates: [4, 5] })).toEqual([
+      'following S1',
+      'ignoring S4, S5',
+    ]);
+  });
+
+  test('a follower shows its incoming snapshot, or its log if the link’s label already shows the snapshot', () => {
+    const outgoingSnapshots = [{ to: 2, last: 3, chunkNumber: 2, chunkCount: 4, chunkSize: 10 }];
+    const laggingFollower = { lastIndex: 1, incomingSnapshot: { lastIncludedIndex: 3, receivedLength: 10 } };
+    const transferCluster = connectedCluster(
+      makeServer(1, { ...leader, outgoingSnapshots }),
+      makeServer(2, laggingFollower),
+    );
+    expect(line(2, transferCluster)).toBe('receiving chunk 2 of 4');
+    expect(lines(2, transferCluster, { lineCount: 2 })[0]).toBe('receiving snapshot 1–3');
+    expect(lines(2, transferCluster, { snapshotLabel: { isBrief: true } })[0]).toBe('receiving snapshot 1–3');
+    expect(lines(2, transferCluster, { snapshotLabel: { isBrief: false } })[0]).toBe('log ends at index 1');
+    expect(snapshotInFlightTo(transferCluster.servers[2]!, transferCluster)).toMatchObject({
+      receivedChunks: 1,
+      totalChunks: 4,
+    });
+    expect(snapshotInFlightTo(transferCluster.servers[3]!, transferCluster)).toBeUndefined();
+  });
+});
+
+test('half of the servers can elect a leader if the majority rule is disabled', () => {
+  const fourServers = sampleServers.slice(0, 5).map((server): ServerState => ({ ...server, role: 'follower' }));
+  const crossCuts = [1, 2].flatMap((a) => [3, 4].map((b) => [a, b] as const));
+  const evenlySplitCluster = cluster({ servers: fourServers, serverCount: 4, network: withCuts(crossCuts) });
+  expect(partitionSideLine([3, 4], evenlySplitCluster)).toBe('cannot elect a leader');
+  expect(partitionSideLine([3, 4], { ...evenlySplitCluster, disabledRules: ['halfIsEnough'] })).toBe(
+    'can elect a leader and commit',
+  );
+  const withCandidate = {
+    ...evenlySplitCluster,
+    servers: fourServers.with(3, makeServer(3, { role: 'candidate', votes: [0, 0, 0, 1, 0] })),
+  };
+  expect(line(3, withCandidate)).toBe('has 1 vote, needs 3');
+  expect(line(3, { ...withCandidate, disabledRules: ['halfIsEnough'] })).toBe('has 1 vote, needs 2');
+});
+
+describe('a side of a partition uses the configurations of its own servers', () => {
+  const configuration = (...voters: number[]) => ({ voters, outgoing: [], learners: [] });
+  const fullConfiguration = configuration(1, 2, 3, 4, 5);
+  /** S1 and S2 use a smaller configuration than the other side. */
+  const membership = {
+    ...sampleState.membership,
+    current: fullConfiguration,
+    configurationByServer: [-1, 1, 1, 0, 0, 0],
+    configurationsInUse: [
+      { index: 0, configuration: fullConfiguration },
+      { index: 5, configuration: configuration(1, 2) },
+    ],
+  };
+
+  test('a leader with a majority of its own configuration can commit', () => {
+    expect(partitionSideLine([1, 2], cluster({ membership }))).toBe('S1 is the leader and can commit');
+  });
+  test('a follower with such a majority can be elected', () => {
+    const followers = sampleServers.with(1, makeServer(1)).with(2, makeServer(2));
+    expect(partitionSideLine([1, 2], cluster({ membership, servers: followers }))).toBe(
+      'can elect a leader and commit',
+    );
+  });
+});
+
+test('each side of a partition shows whether it can elect a leader and commit', () => {
+  expect(partitionSideLine([1, 2], cluster())).toBe('S1 is still a leader but cannot commit new entries');
+  expect(partitionSideLine([3, 4, 5], cluster())).toBe('can elect a leader and commit');
+  const withCrashedServer = cluster({
+    servers: sampleServers.map((server, id) => (id === 3 ? makeServer(3, { status: 'down' }) : server)),
+  });
+  expect(partitionSideLine([3, 4, 5], withCrashedServer)).toBe('needs 1 more running server');
+  const cutsWithinSide = [...cluster().network.cuts, [3, 4], [4, 5], [5, 3]] as const;
+  expect(partitionSideLine([3, 4, 5], cluster({ network: withCuts(cutsWithinSide) }))).toBe('cannot elect a leader');
+  const withLeader = cluster({
+    servers: sampleServers.map((server, id) => (id === 4 ? makeServer(4, { role: 'leader', currentTerm: 4 }) : server)),
+  });
+  expect(partitionSideLine([3, 4, 5], withLeader)).toBe('S4 is the leader and can commit');
+});

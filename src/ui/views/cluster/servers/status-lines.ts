@@ -1,0 +1,262 @@
+/** Chooses the status lines for a server, and for a side of a partition. */
+import { pendingElection } from '../../../components/quorum/pending-decisions.ts';
+import {
+  formatClock,
+  isJoint,
+  leaderCommitProgress,
+  quorumRows,
+  serverReachability,
+  whyLeaderIsIsolated,
+} from '../../../../narration/index.ts';
+import { canWin } from '../../../../narration/state/cluster-status.ts';
+import { quorumStatusForServer, quorumStatusForCluster, isCut } from '../../../../narration/state/cluster-view.ts';
+import type { ServerState, State } from '../../../store/index.ts';
+import { readStatusLines } from './read-status-lines.ts';
+import { quorumKnownTo, membershipLine, membershipLabel } from './membership-status.ts';
+import { clusterText } from '../text.ts';
+
+export type DisplayedCluster = Pick<
+  State,
+  'servers' | 'serverCount' | 'membership' | 'network' | 'logs' | 'disabledRules'
+>;
+
+/**
+ * Returns the alternatives for a server's main label, longest first. Being down, paused or a non-voter takes priority
+ * over the role.
+ */
+export function roleLabels(server: ServerState, cluster: DisplayedCluster): readonly string[] {
+  if (server.status === 'down') return [clusterText.down];
+  if (server.status === 'paused') return [server.isPausedWithClockRunning ? clusterText.stalled : clusterText.paused];
+  const membershipText = membershipLabel(server, cluster);
+  if (membershipText !== '') return [membershipText];
+  return [clusterText.role[server.role], ...(server.role === 'preCandidate' ? [clusterText.preVote] : [])];
+}
+
+/**
+ * Whether a server still acts as the leader although the cluster has moved on: either a later term has a leader, or a
+ * later term has begun and this server can't reach a majority.
+ */
+export const isStaleLeader = (server: ServerState, cluster: DisplayedCluster): boolean =>
+  server.role === 'leader' &&
+  server.status === 'up' &&
+  (cluster.servers.some((other) => other?.role === 'leader' && other.currentTerm > server.currentTerm) ||
+    (hasStaleTerm(server, cluster) && whyLeaderIsIsolated(cluster, server) !== ''));
+
+/** Inputs for the status lines that don't come from the server's own state. */
+export interface ServerStatusContext {
+  /** The current time, used for leases. */
+  readonly now?: number;
+  /** The number of status lines that fit in the label slot. */
+  readonly lineCount?: 1 | 2;
+  /** How many servers have recently replied to this leader, or undefined without CheckQuorum. */
+  readonly recentReplyCount?: number | undefined;
+  /** The candidates that this server ignores because of leader stickiness. */
+  readonly ignoredCandidates?: readonly number[];
+  /** The label that this server's incoming snapshot already has on its link, if any. */
+  readonly snapshotLabel?: { readonly isBrief: boolean } | undefined;
+  /** Whether to omit the lines for normal operation, which the headline, the logs and the side panel cover. */
+  readonly omitsRoutine?: boolean;
+}
+
+/** Alternative texts, longest first. The first that fits is shown. */
+type Line = readonly string[];
+
+/** Returns a server's main status line and a secondary line. Either may be empty. */
+export function serverStatusLines(
+  server: ServerState,
+  cluster: DisplayedCluster,
+  context: ServerStatusContext = {},
+): readonly [Line, Line] {
+  const [line, secondLine] = roleLines(server, cluster, context);
+  const [firstReadLine, secondReadLine] = readStatusLines(server, context.now ?? 0);
+  if (!firstReadLine) return [line, secondLine];
+  // `votes` is empty unless the server is a candidate or a pre-candidate.
+  const isBusy = server.status !== 'up' || server.votes.length > 0;
+  if (isBusy) return [line, firstReadLine];
+  // The read status takes one line, so get the one-line form of the role's status.
+  const [shortRoleLine] = roleLines(server, cluster, { ...context, lineCount: 1 });
+  return secondReadLine || context.lineCount !== 2 || shortRoleLine.length === 0
+    ? [firstReadLine, secondReadLine ?? []]
+    : [shortRoleLine, firstReadLine];
+}
+
+function roleLines(
+  server: ServerState,
+  cluster: DisplayedCluster,
+  context: ServerStatusContext,
+): readonly [Line, Line] {
+  const { status, role, statusChangedAt, queuedInputCount, snapshotIndex } = server;
+  if (status === 'down') return [clusterText.crashedAt(`${formatClock(statusChangedAt)} s`), []];
+  if (status === 'paused') return [clusterText.pausedSince(`${formatClock(statusChangedAt)} s`, queuedInputCount), []];
+  if (role === 'preCandidate') return [clusterText.preVoteFor(server.currentTerm + 1), []];
+  const membershipText = membershipLine(server, cluster, context.omitsRoutine);
+  const { voterCount, quorumSize } = quorumKnownTo(cluster, server.id);
+  if (role === 'candidate') return [votesLine(server, cluster), membershipText];
+  const logStart = snapshotIndex === 0 || context.omitsRoutine ? [] : clusterText.logStartsAt(snapshotIndex + 1);
+  const { ignoredCandidates = [], recentReplyCount } = context;
+  if (role === 'follower') {
+    const line = followerLine(server, cluster, context);
+    const secondLine = ignoredCandidates.length > 0 ? clusterText.ignoring(ignoredCandidates) : logStart;
+    if (membershipText.length === 0) return [line, secondLine];
+    return [
+      membershipText,
+      server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none'
+        ? clusterText.membership.notVoting
+        : secondLine,
+    ];
+  }
+  // The target of a leadership transfer, or 0 for none.
+  const { transferee = 0 } = server;
+  if (recentReplyCount === undefined) {
+    const line = transferee === 0 ? leaderLine(server, cluster, context) : clusterText.transferring(transferee);
+    // The joint tallies already show the counts for C_old and C_new.
+    if (isJoint(cluster.membership.current))
+      return [
+        membershipText,
+        !context.omitsRoutine && isCommitting(server, cluster) ? clusterText.needsBothMajorities : [],
+      ];
+    return membershipText.length === 0 ? [line, logStart] : [membershipText, line];
+  }
+  // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
+  const isStillCounting = recentReplyCount < quorumSize && whyLeaderIsIsolated(cluster, server) === '';
+  const countLine = isStillCounting
+    ? clusterText.quorumCheckInProgress(recentReplyCount, voterCount)
+    : clusterText.quorumCount(recentReplyCount, voterCount, quorumSize);
+  if (transferee !== 0) return [clusterText.transferring(transferee), countLine];
+  if (isCommitting(server, cluster)) return [leaderLine(server, cluster, context), countLine];
+  if (context.lineCount !== 2) return [countLine, []];
+  return isStillCounting
+    ? clusterText.quorumCheckInProgressLines(recentReplyCount, voterCount)
+    : clusterText.quorumCountLines(recentReplyCount, voterCount, quorumSize);
+}
+
+/** Returns a candidate's vote count, separately for C_old and C_new during joint consensus. */
+function votesLine(server: ServerState, cluster: DisplayedCluster): Line {
+  const { configuration, agreeingServers } = pendingElection(cluster, server);
+  if (!isJoint(configuration))
+    return clusterText.votes(agreeingServers.length, quorumKnownTo(cluster, server.id).quorumSize);
+  const [oldVotes, newVotes] = quorumRows(configuration, agreeingServers).map((row) => row.agreeingServers.length);
+  return clusterText.jointVotes(oldVotes!, newVotes!);
+}
+
+/** Whether a leader that can reach a majority has an entry that it hasn't committed yet. */
+const isCommitting = (server: ServerState, cluster: DisplayedCluster): boolean =>
+  whyLeaderIsIsolated(cluster, server) === '' && leaderCommitProgress(cluster, server).needs !== 'nothing';
+
+function leaderLine(server: ServerState, cluster: DisplayedCluster, { omitsRoutine }: ServerStatusContext): Line {
+  if (omitsRoutine && isStaleLeader(server, cluster)) return [];
+  if (whyLeaderIsIsolated(cluster, server) !== '')
+    return hasStaleTerm(server, cluster) ? clusterText.staleAndIsolated : clusterText.cannotCommit;
+  const progress = leaderCommitProgress(cluster, server);
+  if (omitsRoutine && progress.needs !== 'currentTermEntry') return [];
+  switch (progress.needs) {
+    case 'nothing':
+      return server.commitIndex === 0 ? clusterText.nothingCommitted : clusterText.committed(server.commitIndex);
+    case 'unknown':
+      return clusterText.uncommitted(server.lastIndex - server.commitIndex);
+    case 'currentTermEntry':
+      return clusterText.needsOwnEntry;
+    case 'replicas':
+      return clusterText.replicas(
+        progress.nextToCommit.index,
+        progress.nextToCommit.agreedCount,
+        progress.nextToCommit.needed,
+      );
+    case 'replies':
+      return clusterText.awaitsReplies(progress.nextToCommit.index);
+  }
+}
+
+/**
+ * Returns the snapshot that is being sent to a server and how many chunks have arrived, or undefined if there is none.
+ */
+export function snapshotInFlightTo(server: ServerState, cluster: Pick<DisplayedCluster, 'servers' | 'network'>) {
+  const { id, currentTerm, incomingSnapshot, snapshotIndex } = server;
+  const leader = cluster.servers.find((other) => other?.outgoingSnapshots && other.currentTerm >= currentTerm);
+  const transfer = leader?.outgoingSnapshots?.find(({ to }) => to === id);
+  if (!leader || !transfer || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
+  const { last: lastIncludedIndex, chunkNumber, chunkCount: totalChunks, chunkSize } = transfer;
+  const receivedChunks =
+    incomingSnapshot?.lastIncludedIndex === lastIncludedIndex
+      ? Math.ceil(incomingSnapshot.receivedLength / chunkSize)
+      : 0;
+  return {
+    from: leader.id,
+    lastIncludedIndex,
+    chunkNumber,
+    totalChunks,
+    receivedChunks: snapshotIndex >= lastIncludedIndex ? totalChunks : receivedChunks,
+  };
+}
+
+function followerLine(
+  server: ServerState,
+  cluster: DisplayedCluster,
+  { snapshotLabel, lineCount, omitsRoutine }: ServerStatusContext,
+): Line {
+  const { leaderId, votedFor, currentTerm, id } = server;
+  const leader = cluster.servers[leaderId];
+  const snapshot = snapshotInFlightTo(server, cluster);
+  if (snapshot) {
+    const { lastIncludedIndex, chunkNumber, totalChunks } = snapshot;
+    if (snapshotLabel?.isBrief === false) return clusterText.logEndsAt(server.lastIndex);
+    // The chunks are already drawn next to the link, or on the second line.
+    return snapshotLabel || lineCount === 2
+      ? clusterText.receivingSnapshot(lastIncludedIndex)
+      : clusterText.receivingChunk(chunkNumber, totalChunks);
+  }
+  const hearsLeader =
+    leader?.role === 'leader' &&
+    leader.status === 'up' &&
+    leader.currentTerm === currentTerm &&
+    !isCut(cluster, leaderId, id);
+  if (hearsLeader) return omitsRoutine ? [] : clusterText.following(leaderId);
+  if (currentTerm < highestTerm(cluster)) return clusterText.stillInTerm(currentTerm);
+  if (leaderId !== 0) return clusterText.lostContact(leaderId);
+  if (votedFor !== 0 && votedFor !== id) return clusterText.votedFor(votedFor);
+  return omitsRoutine ? [] : clusterText.waitingForLeader;
+}
+
+/**
+ * Whether some server has a higher term. That doesn't depose the leader by itself, because candidates on a minority
+ * side keep increasing their terms.
+ */
+function hasStaleTerm(leader: ServerState, cluster: DisplayedCluster): boolean {
+  return leader.currentTerm < highestTerm(cluster);
+}
+
+function highestTerm({ servers }: DisplayedCluster): number {
+  return Math.max(0, ...servers.slice(1).map(({ currentTerm }) => currentTerm));
+}
+
+/** Describes whether one side of a partition can elect a leader and commit. */
+export function partitionSideLine(side: readonly number[], cluster: DisplayedCluster): string {
+  const runningServers = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
+  const leader = runningServers
+    .filter(({ role }) => role === 'leader')
+    .sort((a, b) => b.currentTerm - a.currentTerm)[0];
+  // Each server uses its own configuration, which may differ from the newest leader's.
+  if (leader && whyLeaderIsIsolated(cluster, leader) === '') return clusterText.side.leaderCanCommit(leader.id);
+  if (shortfallOf(quorumStatusForCluster(cluster, side)) > 0) {
+    if (leader) return clusterText.side.leaderCannotCommit(leader.id);
+    return runningServers.some((server) => canWin(cluster, server))
+      ? clusterText.side.canElect
+      : clusterText.side.cannotElect;
+  }
+  const runningQuorum = quorumStatusForCluster(
+    cluster,
+    runningServers.map(({ id }) => id),
+  );
+  const shortfall = shortfallOf(runningQuorum);
+  if (shortfall > 0) return clusterText.side.needsMoreServers(shortfall);
+  if (leader && !hasStaleTerm(leader, cluster)) return clusterText.side.leaderCannotCommit(leader.id);
+  const lacksQuorum = ({ id }: ServerState) =>
+    shortfallOf(quorumStatusForServer(cluster, id, serverReachability(cluster, id).responding)) > 0;
+  if (runningServers.every(lacksQuorum)) return clusterText.side.cannotElect;
+  return runningQuorum.agreedCount === runningQuorum.needed && side.length > 3
+    ? clusterText.side.canElectIfAll(runningQuorum.needed)
+    : clusterText.side.canElect;
+}
+
+const shortfallOf = ({ agreedCount, needed }: ReturnType<typeof quorumStatusForCluster>): number =>
+  Math.max(0, needed - agreedCount);

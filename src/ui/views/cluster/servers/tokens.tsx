@@ -1,0 +1,247 @@
+import { memo, useEffect, useMemo, useState } from 'react';
+import { DiskWriteShape, type GlyphRole, type GlyphStatus, ServerShape } from '../../../kit/glyphs/index.ts';
+import type { ServerState } from '../../../store/index.ts';
+import { type ClusterViewLayout, serverClearance, timerRingRadius } from '../layout/arrangement.ts';
+import type { ClusterAnimator } from '../layout/animator.ts';
+import { QuorumRing } from './QuorumRing.tsx';
+import styles from './servers.module.css';
+
+interface ServerShapeProps {
+  readonly id: number;
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  /** Whether the server needs the wider timer ring. */
+  readonly hasWideTimerRing: boolean;
+  readonly role: GlyphRole;
+  readonly status: GlyphStatus;
+  readonly membership: ServerState['nonVoterStatus'];
+  /** Whether to dim the server, because the user is viewing as a different one. */
+  readonly isDimmed: boolean;
+}
+
+interface ServerIconProps extends ServerShapeProps {
+  readonly term: number;
+  /** The letter of the server's partition side, or '' for none. */
+  readonly sideLetter: string;
+}
+
+/** Draws a server at its place in the ring. */
+export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
+  const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membership, isDimmed } = props;
+  // Shrink the leader's crown slightly so that it fits inside the timer ring.
+  const radius = role === 'leader' && hasWideTimerRing ? 0.92 * r : r;
+  return (
+    <g
+      className={styles.token}
+      data-role={role}
+      data-status={status}
+      data-unknown={isDimmed || undefined}
+      transform={`translate(${x} ${y})`}
+    >
+      <ServerShape {...{ id, role, status, term, radius, membership }} />
+      {sideLetter !== '' && (
+        <g transform={`translate(${-0.95 * r} ${-r})`}>
+          <rect className={styles.letterBox} x="-9.5" y="-9.5" width="19" height="19" rx="4" />
+          <text className={styles.letter} y="4.8">
+            {sideLetter}
+          </text>
+        </g>
+      )}
+    </g>
+  );
+});
+
+interface ServerBackdropProps extends ServerShapeProps {
+  /** Whether the server is inside a group outline. */
+  readonly isInsideOutline: boolean;
+  /** The highlight: selected by the user, caught in the partition lasso, or different in the compared branch. */
+  readonly highlight: 'none' | 'selected' | 'caught' | 'differs';
+  /** How many voters have recently replied to this leader. 0 means that the leader has no timer. */
+  readonly replyCount: number;
+  readonly voterCount: number;
+  readonly quorumSize: number;
+  readonly animator: ClusterAnimator;
+}
+
+/**
+ * Draws what is under a server: a circle that hides the links, the highlight and the election timer. Timers animate on
+ * every frame, so they are in a separate layer to avoid repainting the text.
+ */
+export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdropProps) {
+  const {
+    id,
+    x,
+    y,
+    radius: r,
+    hasWideTimerRing,
+    role,
+    status,
+    isInsideOutline,
+    highlight,
+    membership,
+    isDimmed,
+    replyCount,
+    voterCount,
+    quorumSize,
+    animator,
+  } = props;
+  const ringScale = timerRingRadius(hasWideTimerRing);
+  const timer = { id, radius: r * ringScale, width: Math.max(2, r * 0.1), animator };
+  // A crown is taller than a circle, and its corners reach farther.
+  const hasCrown = role === 'leader' && status !== 'down';
+  const highlightRadius = r * Math.max(ringScale + 0.26, hasCrown ? 1.72 : 0);
+  return (
+    <g
+      className={styles.ground}
+      data-status={status}
+      data-unknown={isDimmed || undefined}
+      transform={`translate(${x} ${y})`}
+    >
+      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (ringScale + 0.28)} />
+      {highlight !== 'none' && (
+        <circle className={styles[highlight]} cy={hasCrown ? -0.1 * r : 0} r={highlightRadius} />
+      )}
+      {status !== 'down' && role !== 'leader' && membership !== 'learner' && <Timer {...timer} />}
+      {status !== 'down' && role === 'leader' && replyCount > 0 && (
+        // Center the ring on the crown.
+        <g transform={`translate(0 ${-0.13 * r})`}>
+          <QuorumRing {...timer} replyCount={replyCount} voterCount={voterCount} quorumSize={quorumSize} />
+        </g>
+      )}
+    </g>
+  );
+});
+
+/** `rest` is the main arc, which shows all of the remaining time. `last` is the thicker arc for the final 20%. */
+const ARCS = [
+  { arc: 'rest', length: 100, thickness: 1 },
+  { arc: 'last', length: 20, thickness: 2 },
+] as const;
+
+/**
+ * A ring that is full after a reset and drains clockwise. The last 20% is twice as thick. The animator moves both arcs.
+ */
+function Timer({
+  id,
+  radius,
+  width,
+  animator,
+}: {
+  id: number;
+  radius: number;
+  width: number;
+  animator: ClusterAnimator;
+}) {
+  return (
+    <g transform="rotate(-90)">
+      <circle className={styles.track} r={radius} strokeWidth={width} />
+      {ARCS.map(({ arc, length, thickness }) => (
+        <circle
+          key={arc}
+          ref={(element) => animator.timerRings.setArc(id, arc, element)}
+          className={styles.timer}
+          r={radius}
+          strokeWidth={width * thickness}
+          pathLength={100}
+          strokeDasharray={`${length} 200`}
+          strokeDashoffset={length}
+        />
+      ))}
+    </g>
+  );
+}
+
+/** Whether the role is candidate or pre-candidate. Their diamond shape is wider than a circle. */
+export const isElecting = (role: GlyphRole | undefined): boolean => role === 'candidate' || role === 'preCandidate';
+
+/** The minimum real milliseconds between two displayed role changes. Faster changes are merged to avoid flicker. */
+const MIN_ROLE_DURATION = 400;
+
+interface ShownRole {
+  readonly role: GlyphRole;
+  readonly since: number;
+}
+
+/**
+ * Returns the role to draw for each server, indexed by id. It is exact while paused, and throttled during playback.
+ */
+export function useThrottledRoles(servers: readonly ServerState[], playing: boolean): readonly GlyphRole[] {
+  const currentRoles = useMemo(() => servers.map((server) => server?.role ?? 'follower'), [servers]);
+  const [shownRoles, setShownRoles] = useState<readonly ShownRole[]>([]);
+  const isOutdated = playing && currentRoles.some((role, id) => shownRoles[id]?.role !== role);
+
+  useEffect(() => {
+    if (!isOutdated) return;
+    const delays = currentRoles.flatMap((role, id) => {
+      const shownRole = shownRoles[id];
+      return shownRole?.role === role ? [] : (shownRole?.since ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
+    });
+    const settle = () => setShownRoles((previousRoles) => merge(previousRoles, currentRoles, performance.now()));
+    const timer = setTimeout(settle, Math.max(0, Math.min(...delays)));
+    return () => clearTimeout(timer);
+  }, [isOutdated, currentRoles, shownRoles]);
+
+  return useMemo(
+    () => (playing ? currentRoles.map((role, id) => shownRoles[id]?.role ?? role) : currentRoles),
+    [playing, currentRoles, shownRoles],
+  );
+}
+
+/** Returns the layout with wide timer rings for candidates, and for leaders that have a timer. */
+export function useTimerRingLayout(
+  clusterLayout: ClusterViewLayout,
+  servers: readonly ServerState[],
+  roles: readonly GlyphRole[],
+) {
+  // A string, so that equal lists compare as equal.
+  const wideServerIds = useMemo(() => {
+    // A leader has a timer with CheckQuorum (`respondedServers` is set) and during a leadership transfer.
+    const isWide = ({ id, status, respondedServers, transferee }: ServerState) =>
+      status !== 'down' && (isElecting(roles[id]) || respondedServers !== undefined || transferee !== undefined);
+    return servers.flatMap((server) => (server && isWide(server) ? [server.id] : [])).join(' ');
+  }, [servers, roles]);
+  return useMemo(
+    () =>
+      wideServerIds === ''
+        ? clusterLayout
+        : { ...clusterLayout, wideRingServers: wideServerIds.split(' ').map(Number) },
+    [clusterLayout, wideServerIds],
+  );
+}
+
+function merge(
+  previousRoles: readonly ShownRole[],
+  currentRoles: readonly GlyphRole[],
+  realTime: number,
+): readonly ShownRole[] {
+  return currentRoles.map((role, id) => {
+    const shownRole = previousRoles[id];
+    return shownRole && (shownRole.role === role || realTime - shownRole.since < MIN_ROLE_DURATION)
+      ? shownRole
+      : { role, since: realTime };
+  });
+}
+
+/** Half the size of the disk write icon, in pixels. */
+const ICON_HALF_SIZE = 11;
+
+/** Draws an icon for a pending disk write next to its server, on the side opposite the label. */
+export const DiskWrites = memo(function DiskWrites(props: {
+  readonly servers: readonly ServerState[];
+  readonly clusterLayout: ClusterViewLayout;
+}) {
+  const { positions, ring, labelSlots } = props.clusterLayout;
+  return props.servers.map(({ id, status, pendingWriteCount }) => {
+    const at = positions[id];
+    if (!at || status === 'down' || pendingWriteCount === 0) return null;
+    const iconOffset = serverClearance(props.clusterLayout, id) + 0.1 * ring.serverRadius + ICON_HALF_SIZE;
+    const x = labelSlots[id]?.anchor === 'end' ? at.x + iconOffset : at.x - iconOffset;
+    return (
+      <g key={id} className={styles.write} transform={`translate(${x} ${at.y})`}>
+        <circle r={ICON_HALF_SIZE * 1.5} />
+        <DiskWriteShape unit={ICON_HALF_SIZE} />
+      </g>
+    );
+  });
+});

@@ -1,0 +1,187 @@
+/** The text of the cluster view, except for the Membership tool. A list holds alternatives, longest first. */
+import { SERVER_LABELS } from '../../components/text/server-labels.ts';
+import { pluralize, plural } from '../../../narration/index.ts';
+import type { RoleName } from '../../../raft/core/types.ts';
+
+export const clusterText = {
+  cluster: 'Cluster',
+  targets: 'Servers and messages',
+  responseFrom: (server: number) => [`response from S${server}`, `from S${server}`],
+  noResponseYet: ['no response yet', 'waiting'],
+  viewingAs: (id: number) => `Viewing as S${id}`,
+  showEverything: 'Show everything',
+  accordingTo: (belief: string, observer: number) => `${belief}, according to S${observer}`,
+  unknownRole: 'Unknown',
+  believedRole: (role: RoleName | 'preVoteGranter' | 'unknown', term: number) => {
+    if (role === 'unknown') return [`In term ${term}?`];
+    if (role === 'preVoteGranter') return [`Pre-vote granted, term ${term}`, 'Pre-voted'];
+    return [`${clusterText.role[role]}, term ${term}?`, `${clusterText.role[role]}?`];
+  },
+  /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */
+  believedName: (id: number, role = '', line = '') =>
+    `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
+  lastHeard: (elapsed: string) => [`last heard ${elapsed} ago`, `${elapsed} ago`],
+  inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
+  pile: (count: number, a: number, b: number) =>
+    `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
+  selectionOnly: 'Select a server to see its messages.',
+
+  role: SERVER_LABELS,
+  /** A server's place in the configuration, when it isn't an ordinary voter. */
+  membership: {
+    /** The server's status after the chosen membership change. */
+    planned: { voter: 'will join', learner: 'will be a learner', none: 'will leave' },
+    learner: SERVER_LABELS.learner,
+    newServer: 'New server',
+    none: SERVER_LABELS.nonMember,
+    catchingUp: (round: number) => [`catching up, round ${round}`, 'catching up'],
+    notVoting: ['not a voter', ''],
+    learnerStatus: ['receives all entries', 'gets all entries'],
+    onlyInOld: ['only in C_old', 'in C_old'],
+    onlyInNew: ['only in C_new', 'in C_new'],
+    inOldAndNew: ['in C_old and C_new', 'in both'],
+    leaderWillStepDown: ['only in C_old, will step down', 'only in C_old', 'in C_old'],
+  },
+  /** The short label of a pre-candidate. */
+  preVote: 'PreVote',
+  staleLeader: 'Stale leader',
+  down: SERVER_LABELS.down,
+  paused: SERVER_LABELS.paused,
+  /** The server is paused, but its clock keeps running. */
+  stalled: 'Stalled',
+  crashedAt: (at: string) => [`crashed at ${at}`, `since ${at}`, at],
+  pausedSince: (at: string, queuedCount: number) =>
+    queuedCount === 0 ? [`since ${at}`] : [`since ${at}, ${queuedCount} queued`, `${queuedCount} queued`],
+  votes: (count: number, needed: number) => [
+    `has ${pluralize(count, 'vote', 'votes')}, needs ${needed}`,
+    `${count} of ${needed} votes`,
+    `${count} of ${needed}`,
+  ],
+  jointVotes: (oldVotes: number, newVotes: number) => [
+    `votes: ${oldVotes} in C_old, ${newVotes} in C_new`,
+    `votes: ${oldVotes} old, ${newVotes} new`,
+    `${oldVotes} old, ${newVotes} new`,
+  ],
+  needsBothMajorities: ['needs both majorities', 'needs both'],
+  cannotCommit: ['no new commits'],
+  staleAndIsolated: ['stale, no new commits', 'no new commits'],
+  replicas: (index: number, count: number, needed: number) => [
+    `entry ${index}: ${count} of ${needed} replicas`,
+    `${count} of ${needed} replicas`,
+    `${count} of ${needed}`,
+  ],
+  awaitsReplies: (index: number) => [`needs replies for entry ${index}`, 'waiting for replies', 'needs replies'],
+  needsOwnEntry: ['needs an entry from its term', 'needs a new entry', 'needs an entry'],
+  uncommitted: (count: number) => [`${count} past commitIndex`, `${count} pending`],
+  committed: (index: number) => [`commitIndex ${index}`, `commit ${index}`],
+  nothingCommitted: ['nothing to commit', ''],
+  following: (leader: number) => [`following S${leader}`, `follows S${leader}`],
+  preVoteFor: (term: number) => [`PreVote for term ${term}`, `for term ${term}`],
+  votedFor: (candidate: number) => [`voted for S${candidate}`],
+  transferring: (to: number) => [`transferring to S${to}`, `transfer to S${to}`, `target: S${to}`],
+  /** CheckQuorum's count on two lines. `quorumCount` is the same on one line. */
+  quorumCountLines: (heard: number, total: number, needed: number) =>
+    [
+      [`heard from ${heard} of ${total}`, `${heard} of ${total} active`],
+      [`recently, needs ${needed}`, `needs ${needed}`],
+    ] as const,
+  quorumCount: (heard: number, total: number, needed: number) => [
+    `${heard} of ${total} active, needs ${needed}`,
+    `${heard} of ${total} active`,
+  ],
+  /** The CheckQuorum count just after it has restarted, when the missing replies are still expected. */
+  quorumCheckInProgressLines: (heard: number, total: number) =>
+    [['checking its quorum', 'quorum check'], [`${heard} of ${total} so far`]] as const,
+  quorumCheckInProgress: (heard: number, total: number) => [
+    `quorum check: ${heard} of ${total} so far`,
+    `quorum check: ${heard} of ${total}`,
+    `${heard} of ${total} so far`,
+  ],
+  ignoring: (candidates: readonly number[]) => [`ignoring ${candidates.map((id) => `S${id}`).join(', ')}`],
+  logStartsAt: (index: number) => [`log starts at index ${index}`, `log starts at ${index}`, `log from ${index}`],
+  logEndsAt: (index: number) =>
+    index === 0 ? ['log is empty'] : [`log ends at index ${index}`, `log ends at ${index}`, `log to ${index}`],
+  receivingSnapshot: (last: number) => [
+    `receiving snapshot ${clusterText.indexRange(1, last)}`,
+    'receiving snapshot',
+    'InstallSnapshot',
+    'snapshot',
+  ],
+  receivingChunk: (chunk: number, total: number) => [
+    `receiving chunk ${chunk} of ${total}`,
+    `chunk ${chunk} of ${total}`,
+  ],
+  stillInTerm: (term: number) => [`still in term ${term}`, `term ${term}`],
+  lostContact: (leader: number) => [`lost contact with S${leader}`, `can’t hear S${leader}`, `lost S${leader}`],
+  waitingForLeader: ['waiting for a leader', 'waiting'],
+
+  snapshotTitle: (last: number, chunk: number, total: number) =>
+    `InstallSnapshot, ${total === 1 ? `up to entry ${last}` : `chunk ${chunk} of ${total}`}`,
+  shortSnapshotTitle: (chunk: number, total: number) =>
+    total === 1 ? 'InstallSnapshot' : `InstallSnapshot ${chunk}/${total}`,
+  indexRange: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
+  /** Separates a snapshot from the entries that will be sent after it. */
+  then: 'then',
+  noReply: 'no reply',
+
+  side: {
+    /** `letter` identifies the side if no band separates the sides, and is '' otherwise. */
+    title: (letter: string, isMajority: boolean, size: number, total: number) =>
+      `${letter === '' ? (isMajority ? 'Majority' : 'Minority') : `Side ${letter}`}: ${size} of ${total}`,
+    runningTitle: (letter: string, count: number) =>
+      letter === '' ? `${count} running here` : `Side ${letter}: ${count} running`,
+    jointTitle: (letter: string, hasQuorum: boolean) =>
+      letter === ''
+        ? hasQuorum
+          ? 'Joint quorum'
+          : 'No joint quorum'
+        : `${letter}: ${hasQuorum ? 'joint' : 'no'} quorum`,
+    leaderCanCommit: (leader: number) => `S${leader} is the leader and can commit`,
+    canElect: 'can elect a leader and commit',
+    canElectIfAll: (n: number) => `can commit only if all ${n} respond`,
+    needsMoreServers: (n: number) => `needs ${n} more running ${plural(n, 'server', 'servers')}`,
+    leaderCannotCommit: (leader: number) => `S${leader} is still a leader but cannot commit new entries`,
+    cannotElect: 'cannot elect a leader',
+  },
+
+  toolbar: 'Cluster tools',
+  tools: 'Tools',
+  tool: { partition: 'Partition', cut: 'Cut a link', members: 'Membership' },
+  done: 'Done',
+  write: 'Write',
+  writeName: 'Client write',
+  read: 'Read',
+  membershipChange: 'Choose voters and learners',
+  needsLeader: 'Only a leader can add a server',
+  healEverything: 'Heal everything',
+  nothingToHeal: 'No link has a fault',
+  undo: 'Undo',
+  nothingToUndo: 'Nothing to undo',
+  newRun: 'New run',
+  settings: { options: 'Protocol options…', network: 'Network settings…' },
+  /** For a wide view and for a narrow one. */
+  instructions: {
+    select: ['', ''],
+    partition: [
+      'Draw around the servers on one side, or draw a line between the two sides.',
+      'Draw a line between the two sides.',
+    ],
+    cut: ['Click a link, or drag across several links.', 'Tap a link to cut it.'],
+    members: ['', ''],
+  } as const,
+  nothingDrawn: {
+    partition: 'No partition was created. Draw around some of the servers, or draw a line between them.',
+    cut: 'No link was cut. Drag across a line between two servers.',
+  },
+
+  /** The first-visit hint next to the leader. */
+  hint: ['Double-click to crash it.', 'Double-click it.'],
+  hintTouch: ['Double-tap to crash it.', 'Double-tap it.'],
+
+  linkName: (a: number, b: number) => `Link between S${a} and S${b}`,
+  healClient: (client: number) => `Heal C${client}’s links`,
+  healDirection: (from: number, to: number) => `Heal the link from S${from} to S${to}`,
+  heal: 'Heal',
+  healPartition: 'Heal the partition',
+  healLink: (a: number, b: number) => `Heal the link between S${a} and S${b}`,
+};
