@@ -1,92 +1,48 @@
 /** Builds the store from its slices, lowest first. A slice receives only slices that were created before it. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import { type BookmarkActions, createBookmarks } from './commands/bookmarks.ts';
-import { type BranchActions, createBranches } from './commands/branches.ts';
-import { type CommandActions, createCommands } from './commands/commands.ts';
-import { type AnnouncerActions, createAnnouncer } from './commentary/announcer.ts';
-import { createEventList, type EventListActions } from './commentary/event-list.ts';
-import { createHint, type HintActions } from './commentary/hint.ts';
+import { create } from 'zustand';
+import { createBookmarks } from './commands/bookmarks.ts';
+import { createBranches } from './commands/branches.ts';
+import { createCommands } from './commands/commands.ts';
+import { createAnnouncer } from './commentary/announcer.ts';
+import { createEventList } from './commentary/event-list.ts';
+import { createHint } from './commentary/hint.ts';
 import { createDeferredSliceLoader } from './deferred-actions.ts';
-import type { DeferredActions } from './deferred-slices.ts';
 import type { StoreEnvironment } from './environment.ts';
 import { createProgressTracker } from './lessons/progress.ts';
 import { createLessonPolicy } from './lessons/restrictions.ts';
-import { type AutosaveActions, createAutosave } from './lifecycle/autosave.ts';
-import { type CrashRecoveryActions, createCrashRecovery } from './lifecycle/crash-recovery.ts';
+import { createAutosave } from './lifecycle/autosave.ts';
+import { createCrashRecovery } from './lifecycle/crash-recovery.ts';
 import { createPreviousRun } from './lifecycle/previous-run.ts';
-import { createRunCapture, type RunCapture } from './lifecycle/run-capture.ts';
-import { createRuns, type RunActions, type Runs } from './lifecycle/runs.ts';
+import { createRunCapture } from './lifecycle/run-capture.ts';
+import { createRuns } from './lifecycle/runs.ts';
 import type { LinkResolver } from './links/link-target.ts';
 import { createUrlSync } from './links/url-sync.ts';
-import { createNotices, type NoticeActions } from './notices/notices.ts';
-import { createPages, type PageActions } from './playback/pages.ts';
-import { createPlayback, type PlaybackActions } from './playback/playback.ts';
-import { createPlayer, type Player } from './playback/player.ts';
-import { createTimeSearch, type TimeSearchActions } from './playback/time-search.ts';
-import { createSeek, type SeekActions } from './playback/seek.ts';
+import { createNotices } from './notices/notices.ts';
+import { createPages } from './playback/pages.ts';
+import { createPlayback } from './playback/playback.ts';
+import { createPlayer } from './playback/player.ts';
+import { createTimeSearch } from './playback/time-search.ts';
+import { createSeek } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
 import type { PresentationEnvironment } from './presentation/environment.ts';
-import { createPresentation, type PresentationActions } from './presentation/presentation.ts';
+import { createPresentation } from './presentation/presentation.ts';
 import { createFramePublisher } from './run/frames.ts';
-import { createLiveState, type WritableLiveState } from './run/live.ts';
+import { createLiveState } from './run/live.ts';
 import { expireNoticesOnJump } from './run/notice-expiry.ts';
-import { createQueries, type QueryActions } from './run/queries.ts';
-import { createWorkerSession, type WorkerSession } from './run/session.ts';
+import { createQueries } from './run/queries.ts';
+import { createWorkerSession } from './run/session.ts';
 import { loadCompletedScenarios } from './scenarios/completion.ts';
-import { type BaseUrlActions, createBaseUrl } from './sharing/base-url.ts';
+import { createBaseUrl } from './sharing/base-url.ts';
 import { initialState, type State } from './state.ts';
-import { createDeviceStorage, type DeviceStorage } from './storage/device-storage.ts';
-import { createSettingsNavigation, type SettingsNavigationActions } from './view/settings-navigation.ts';
-import { createView, type ViewActions } from './view/view.ts';
-import { createWelcome, type WelcomeActions } from './welcome/welcome.ts';
+import { createDeviceStorage } from './storage/device-storage.ts';
+import { createSettingsNavigation } from './view/settings-navigation.ts';
+import { createView } from './view/view.ts';
+import { createWelcome } from './welcome/welcome.ts';
 
-/** Everything that views can do. */
-export interface Actions
-  extends
-    NoticeActions,
-    ViewActions,
-    SettingsNavigationActions,
-    QueryActions,
-    TimeSearchActions,
-    PlaybackActions,
-    SeekActions,
-    PageActions,
-    AnnouncerActions,
-    EventListActions,
-    HintActions,
-    RunActions,
-    AutosaveActions,
-    CrashRecoveryActions,
-    WelcomeActions,
-    CommandActions,
-    BranchActions,
-    BookmarkActions,
-    BaseUrlActions,
-    DeferredActions,
-    PresentationActions {}
+export type AppStore = ReturnType<typeof createAppStore>;
+export type Actions = AppStore['actions'];
 
-export interface AppStore {
-  readonly store: UseBoundStore<StoreApi<State>>;
-  /** The values that change on every animation frame, which are kept out of the state. */
-  readonly live: WritableLiveState;
-  readonly actions: Actions;
-  /** Call once: reads the stored data, starts the worker and opens the run in the URL. */
-  start(): Promise<void>;
-  /** Loads the slices that the first screen doesn't need, so that their actions won't have to wait. */
-  loadDeferredSlices(): Promise<unknown>;
-
-  // For the model checker's stores, which are created when their page loads, and for tests. Views don't use these.
-  readonly storage: DeviceStorage;
-  readonly session: WorkerSession;
-  readonly player: Player;
-  readonly runs: Runs;
-  readonly capture: RunCapture;
-}
-
-export function createAppStore(
-  environment: StoreEnvironment,
-  presentationEnvironment?: PresentationEnvironment,
-): AppStore {
+export function createAppStore(environment: StoreEnvironment, presentationEnvironment?: PresentationEnvironment) {
   const store = create<State>()(() => ({ ...initialState }));
   // Decides what the user may do while a lesson is open.
   const policy = createLessonPolicy(store.getState);
@@ -197,7 +153,8 @@ export function createAppStore(
     presentationEnvironment,
   );
 
-  const actions: Actions = {
+  /** Everything that views can do. */
+  const actions = deferred.addActionsTo({
     ...notices.actions,
     ...view.actions,
     ...settingsNavigation,
@@ -217,10 +174,10 @@ export function createAppStore(
     ...branchActions,
     ...bookmarks,
     ...baseUrl,
-    ...deferred.actions,
     ...presentation.actions,
-  };
+  });
 
+  /** Call once: reads the stored data, starts the worker and opens the run in the URL. */
   async function start(): Promise<void> {
     store.setState({ reducedMotion: environment.prefersReducedMotion(), embedded: environment.isEmbeddedPage() });
     persistPreferences(store, storage);
@@ -238,5 +195,18 @@ export function createAppStore(
     urlSync.start();
   }
 
-  return { store, live, actions, start, loadDeferredSlices: deferred.load, storage, session, player, runs, capture };
+  return {
+    store,
+    live,
+    actions,
+    start,
+    /** Loads the slices that the first screen doesn't need, so that their actions won't have to wait. */
+    loadDeferredSlices: deferred.load,
+    // For the stores that are created when their page loads, and for tests. Views don't use these.
+    storage,
+    session,
+    player,
+    runs,
+    capture,
+  };
 }

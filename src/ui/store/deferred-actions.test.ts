@@ -12,3 +12,10 @@ test('actions keep their order while their code loads, and are synchronous after
   actions.openQuizItem('q01', 0);
   expect(store.getState().page).toBe('quiz');
 });
+
+test('a deferred action is the same function before and after its code has loaded', async () => {
+  const { actions, loadDeferredSlices } = createAppStore(new FakeEnvironment());
+  const { leaveLesson } = actions;
+  await loadDeferredSlices();
+  expect(actions.leaveLesson).toBe(leaveLesson);
+});

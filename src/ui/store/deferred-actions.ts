@@ -2,74 +2,7 @@
 import type { DeferredActions, DeferredSliceDependencies, DeferredSlices } from './deferred-slices.ts';
 import { storeText } from './text.ts';
 
-export interface DeferredSliceLoader {
-  /** Calls keep their order while the code loads, and are synchronous afterward. */
-  readonly actions: DeferredActions;
-  load(): Promise<DeferredSlices>;
-}
-
-const ACTION_NAMES = [
-  'startWithLogs',
-  'fetchRandomPuzzle',
-  // Saved scenarios
-  'fetchSavedScenarios',
-  'saveScenario',
-  'addScenario',
-  'renameSavedScenario',
-  'removeSavedScenario',
-  'fetchDraft',
-  'saveDraft',
-  // Scenarios
-  'fetchLibrary',
-  'fetchPreview',
-  'fetchPlayedScenario',
-  'openScenario',
-  'openRandomScenario',
-  'checkScenario',
-  'openScenarioText',
-  'fetchScenarioText',
-  'testScenario',
-  'addStoryStep',
-  'updateStoryStep',
-  'removeStoryStep',
-  'setScenarioTitle',
-  // Lessons
-  'openLesson',
-  'openPlan',
-  'openScenarioAsLesson',
-  'fetchLessonRuns',
-  'leaveLesson',
-  'leaveLessonAtStep',
-  'continueLesson',
-  'goToPreviousLessonStep',
-  'goToLessonStep',
-  'submitObservation',
-  'skipTask',
-  'showDecidingEvent',
-  'draftAnswer',
-  'submitAnswer',
-  'setHandCount',
-  'revealAnswer',
-  // Quiz and syllabus
-  'fetchDueQuizItems',
-  'openQuizItem',
-  'answerQuiz',
-  'openQuizExampleRun',
-  'fetchLessonCatalog',
-  'fetchSyllabus',
-  'fetchResultsCsv',
-  'eraseProgress',
-  // Sharing
-  'fetchLink',
-  'fetchTrace',
-  'fetchEventTable',
-  'fetchRangeData',
-  'fetchStateHash',
-] as const;
-
-type ActionName = (typeof ACTION_NAMES)[number];
-
-export function createDeferredSliceLoader(dependencies: DeferredSliceDependencies): DeferredSliceLoader {
+export function createDeferredSliceLoader(dependencies: DeferredSliceDependencies) {
   let loading: Promise<DeferredSlices> | null = null;
   let loadedSlices: DeferredSlices | null = null;
 
@@ -90,12 +23,28 @@ export function createDeferredSliceLoader(dependencies: DeferredSliceDependencie
     throw error;
   }
 
-  function forward(name: ActionName, args: unknown[]): unknown {
+  /** Calls keep their order while the code loads, and are synchronous afterward. */
+  function forward(name: keyof DeferredActions, args: unknown[]): unknown {
     const call = ({ actions }: DeferredSlices): unknown => Reflect.apply(actions[name], undefined, args);
     return loadedSlices === null ? load().then(call, reportFailure) : call(loadedSlices);
   }
 
-  const entries = ACTION_NAMES.map((name) => [name, (...args: unknown[]) => forward(name, args)]);
-  // The compiler rejects the result if the list lacks a name.
-  return { actions: Object.fromEntries(entries) as Pick<DeferredActions, ActionName>, load };
+  // The actions' names are unknown until their code has loaded, so each forwarding function is created when it is first
+  // read. It is then kept, because React compares callbacks by identity.
+  const actions = new Proxy<Record<string, unknown>>(
+    {},
+    {
+      get: (forwarders, name: keyof DeferredActions) =>
+        (forwarders[name] ??= (...args: unknown[]) => forward(name, args)),
+      has: () => true,
+    },
+  ) as DeferredActions;
+
+  return {
+    actions,
+    load,
+    /** Makes every action that the object lacks a deferred one. */
+    addActionsTo: <Actions extends object>(loadedActions: Actions): Actions & DeferredActions =>
+      Object.setPrototypeOf(loadedActions, actions),
+  };
 }

@@ -2,14 +2,14 @@
 import type { StoreApi } from 'zustand';
 import type { BranchActions } from './commands/branches.ts';
 import type { StoreEnvironment } from './environment.ts';
-import { createLessonPlayer, type LessonActions, type LessonPlayer } from './lessons/lesson-player.ts';
+import { createLessonPlayer } from './lessons/lesson-player.ts';
 import type { ProgressTracker } from './lessons/progress.ts';
-import { createQuiz, type QuizActions } from './lessons/quiz.ts';
-import { createSyllabus, type SyllabusActions } from './lessons/syllabus.ts';
-import { createInitialLogs, type InitialLogActions } from './lifecycle/initial-logs.ts';
+import { createQuiz } from './lessons/quiz.ts';
+import { createSyllabus } from './lessons/syllabus.ts';
+import { createInitialLogs } from './lifecycle/initial-logs.ts';
 import type { RunCapture } from './lifecycle/run-capture.ts';
 import type { Runs } from './lifecycle/runs.ts';
-import { createRunHashWriter, type RunHashWriter } from './links/link-writer.ts';
+import { createRunHashWriter } from './links/link-writer.ts';
 import type { Notices } from './notices/notices.ts';
 import type { PageActions } from './playback/pages.ts';
 import type { PlaybackActions } from './playback/playback.ts';
@@ -18,34 +18,21 @@ import type { SeekActions } from './playback/seek.ts';
 import type { LessonPolicy } from './run/lesson-policy.ts';
 import type { QueryActions } from './run/queries.ts';
 import type { WorkerSession } from './run/session.ts';
-import { createPuzzles, type PuzzleActions } from './scenarios/puzzles.ts';
-import { createScenarios, type ScenarioActions, type Scenarios } from './scenarios/scenarios.ts';
-import { createStoryEditor, type StoryEditorActions } from './scenarios/story-editor.ts';
+import { createPuzzles } from './scenarios/puzzles.ts';
+import { createScenarios } from './scenarios/scenarios.ts';
+import { createStoryEditor } from './scenarios/story-editor.ts';
 import type { BaseUrlActions } from './sharing/base-url.ts';
-import { createSharing, type SharingActions } from './sharing/sharing.ts';
+import { createSharing } from './sharing/sharing.ts';
 import type { State } from './state.ts';
 import type { DeviceStorage } from './storage/device-storage.ts';
-import { createSavedScenarios, type SavedScenarioActions } from './storage/saved-scenarios.ts';
+import { createSavedScenarios } from './storage/saved-scenarios.ts';
 
-/** Each of these returns a promise or nothing, because it may have to wait for this module to load. */
-export interface DeferredActions
-  extends
-    InitialLogActions,
-    PuzzleActions,
-    SavedScenarioActions,
-    ScenarioActions,
-    StoryEditorActions,
-    LessonActions,
-    QuizActions,
-    SyllabusActions,
-    SharingActions {}
+export type DeferredSlices = ReturnType<typeof createDeferredSlices>;
+export type DeferredActions = DeferredSlices['actions'];
 
-export interface DeferredSlices {
-  readonly actions: DeferredActions;
-  readonly scenarios: Scenarios;
-  readonly lessons: LessonPlayer;
-  readonly writeRunHash: RunHashWriter;
-}
+/** A deferred action returns a promise or nothing, because it may have to wait for this module to load. */
+// oxlint-disable-next-line typescript/no-invalid-void-type
+type DeferrableAction = (...args: never[]) => Promise<unknown> | void;
 
 export interface DeferredSliceDependencies {
   readonly store: StoreApi<State>;
@@ -66,11 +53,11 @@ export interface DeferredSliceDependencies {
   readonly baseUrl: BaseUrlActions;
 }
 
-export function createDeferredSlices(dependencies: DeferredSliceDependencies): DeferredSlices {
+export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
   const scenarios = createScenarios(dependencies);
   const lessons = createLessonPlayer({ ...dependencies, scenarios });
   const writeRunHash = createRunHashWriter({ ...dependencies, scenarios });
-  const actions: DeferredActions = {
+  const actions = {
     ...createInitialLogs(dependencies),
     ...createPuzzles(dependencies),
     ...createSavedScenarios(dependencies.environment.storage),
@@ -81,6 +68,6 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies): D
     ...createQuiz({ ...dependencies, scenarios }),
     ...createSyllabus(dependencies),
     ...createSharing({ ...dependencies, writeRunHash }),
-  };
+  } satisfies Record<string, DeferrableAction>;
   return { actions, scenarios, lessons, writeRunHash };
 }

@@ -1,5 +1,5 @@
 /** Grades a batch of files in a worker, one submission at a time, and adds the results to an assignment's grades. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import { writeAssignment } from '../../../formats/assignment/file.ts';
 import { matchBatch, studentLabel } from '../../../grading/students.ts';
 import type { GradeRow, SubmittedFile } from '../../../grading/types.ts';
@@ -34,19 +34,6 @@ export interface GradingState extends BatchState {
   readonly lastChange: GradeChange | null;
 }
 
-export interface Grading {
-  readonly useGrading: UseBoundStore<StoreApi<GradingState>>;
-  /** Cancels any other batch. A string is pasted text. */
-  gradeBatch(saved: SavedAssignment, input: readonly File[] | string): Promise<void>;
-  /** Leaves the grades as they were before the batch. */
-  cancelGrading(): void;
-  clearGrades(saved: SavedAssignment): void;
-  /** `row` is one of `saved.grades`. */
-  removeGrade(saved: SavedAssignment, row: GradeRow): void;
-  removeNamesakes(): void;
-  undoLastChange(): void;
-}
-
 const MAX_MEGABYTES = 200;
 const IDLE: BatchState = { id: '', progress: null, problem: '' };
 
@@ -73,10 +60,12 @@ const earlierRows = (count: number): string => pluralize(count, 'earlier row', '
 export const canUndo = ({ id, after }: GradeChange, saved: SavedAssignment): boolean =>
   saved.id === id && JSON.stringify(saved.grades) === JSON.stringify(after);
 
+export type Grading = ReturnType<typeof createGrading>;
+
 export function createGrading(
   { useSavedAssignments, saveAssignment, reloadAssignments }: SavedAssignments,
   startWorker: () => WorkerLike,
-): Grading {
+) {
   const useGrading = create<GradingState>()(() => ({ ...IDLE, lastChange: null }));
   let activeClient: GradingClient | null = null;
 
@@ -86,6 +75,7 @@ export function createGrading(
     useGrading.setState(state);
   }
 
+  /** Cancels any other batch. A string is pasted text. */
   async function gradeBatch({ id, assignment }: SavedAssignment, input: readonly File[] | string): Promise<void> {
     stop({ id, progress: { done: 0, total: 0 }, problem: '' });
     const client: GradingClient = (activeClient = connectWorkerOnDemand(startWorker));
@@ -157,9 +147,11 @@ export function createGrading(
   return {
     useGrading,
     gradeBatch,
-    cancelGrading: () => stop(IDLE),
-    clearGrades: (saved) => changeGrades(saved, [], text.cleared),
-    removeGrade: (saved, row) =>
+    /** Leaves the grades as they were before the batch. */
+    cancelGrading: (): void => stop(IDLE),
+    clearGrades: (saved: SavedAssignment): void => changeGrades(saved, [], text.cleared),
+    /** `row` is one of `saved.grades`. */
+    removeGrade: (saved: SavedAssignment, row: GradeRow): void =>
       changeGrades(
         saved,
         saved.grades.filter((other) => other !== row),

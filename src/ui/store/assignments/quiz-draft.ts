@@ -11,12 +11,6 @@ export interface QuizDraft {
   readonly ownQuestions: readonly MultipleChoiceQuestion[];
 }
 
-export interface QuizDraftStorage {
-  loadQuizDraft(): QuizDraft;
-  /** Saves only the fields that have changed, so that typing a title keeps the questions from another tab. */
-  saveQuizDraft(draft: QuizDraft, previous: QuizDraft): void;
-}
-
 export const EMPTY_QUIZ_DRAFT: QuizDraft = { title: '', instructions: '', questionKeys: [], ownQuestions: [] };
 
 const KEY = 'quizDraft';
@@ -35,13 +29,14 @@ const storedSchema = v.object({
   ownQuestions: v.array(v.object({ text: v.string(), answers: v.array(optionSchema) })),
 });
 
-export function createQuizDraftStorage(storage: DeviceStorage): QuizDraftStorage {
+export function createQuizDraftStorage(storage: DeviceStorage) {
   let hasFailed = false;
   const loadQuizDraft = (): QuizDraft =>
     storage.load(KEY, (value) => (v.is(storedSchema, value) ? value : null)) ?? EMPTY_QUIZ_DRAFT;
   return {
     loadQuizDraft,
-    saveQuizDraft(draft, previous) {
+    /** Saves only the fields that have changed, so that typing a title keeps the questions from another tab. */
+    saveQuizDraft(draft: QuizDraft, previous: QuizDraft): void {
       const changes = FIELDS.filter((field) => hasFailed || draft[field] !== previous[field]).map((field) => [
         field,
         draft[field],

@@ -1,6 +1,6 @@
 /** The instructor's assignments and their grades, which are saved in this browser. */
 import * as v from 'valibot';
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import { readAssignment, writeAssignment } from '../../../formats/assignment/file.ts';
 import type { Assignment } from '../../../formats/assignment/types.ts';
 import { withStudentFromSource } from '../../../grading/submissions/lms-names.ts';
@@ -14,17 +14,6 @@ export interface SavedAssignment {
   readonly grades: readonly GradeRow[];
   /** False if storage is full or blocked, so that the last change exists only in this tab. */
   readonly isStored: boolean;
-}
-
-export interface SavedAssignments {
-  /** Newest first. */
-  readonly useSavedAssignments: UseBoundStore<StoreApi<{ readonly list: readonly SavedAssignment[] }>>;
-  /** Returns the id. An assignment that is already saved keeps its id and its grades. */
-  addAssignment(assignment: Assignment): string;
-  saveAssignment(saved: Omit<SavedAssignment, 'isStored'>): void;
-  removeAssignment(id: string): void;
-  /** Reads the changes of other tabs. */
-  reloadAssignments(): void;
 }
 
 const KEY = 'assignments';
@@ -45,7 +34,9 @@ const gradeRowSchema = v.object({
 /** `task` is the text of `task.json`. */
 const storedSchema = v.object({ task: v.string(), grades: v.array(gradeRowSchema) });
 
-export function createSavedAssignments(storage: DeviceStorage): SavedAssignments {
+export type SavedAssignments = ReturnType<typeof createSavedAssignments>;
+
+export function createSavedAssignments(storage: DeviceStorage) {
   /** The changes that could not be stored, by id. Null is a deletion. */
   const unstoredChanges = new Map<string, SavedAssignment | null>();
   const loadList = (): readonly SavedAssignment[] =>
@@ -53,7 +44,9 @@ export function createSavedAssignments(storage: DeviceStorage): SavedAssignments
       ...loadStoredList(storage).filter(({ id }) => !unstoredChanges.has(id)),
       ...[...unstoredChanges.values()].filter((saved) => saved !== null),
     ].sort((a, b) => (a.id < b.id ? 1 : -1));
+  /** Newest first. */
   const useSavedAssignments = create(() => ({ list: loadList() }));
+  /** Reads the changes of other tabs. */
   const reloadAssignments = (): void => useSavedAssignments.setState({ list: loadList() });
 
   /** Starts from the stored list, so that the changes of another tab are kept. */
@@ -62,8 +55,10 @@ export function createSavedAssignments(storage: DeviceStorage): SavedAssignments
     if (storeList(storage, loadList())) unstoredChanges.clear();
     reloadAssignments();
   }
-  const saveAssignment: SavedAssignments['saveAssignment'] = (saved) => change(saved.id, { ...saved, isStored: false });
+  const saveAssignment = (saved: Omit<SavedAssignment, 'isStored'>): void =>
+    change(saved.id, { ...saved, isStored: false });
 
+  /** Returns the id. An assignment that is already saved keeps its id and its grades. */
   function addAssignment(assignment: Assignment): string {
     const list = loadList();
     const task = writeAssignment(assignment);
@@ -78,7 +73,7 @@ export function createSavedAssignments(storage: DeviceStorage): SavedAssignments
     useSavedAssignments,
     addAssignment,
     saveAssignment,
-    removeAssignment: (id) => change(id, null),
+    removeAssignment: (id: string): void => change(id, null),
     reloadAssignments,
   };
 }

@@ -1,6 +1,6 @@
 /** A student's work on assignments, which is saved in this browser until it is handed in and afterward. */
 import * as v from 'valibot';
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
 import { readStoredRun } from '../run/stored-run-reader.ts';
 import type { StoredRun } from '../run/stored-run.ts';
@@ -13,13 +13,6 @@ export interface WorkInProgress {
   readonly choices: Readonly<Record<number, number>>;
   readonly answers: PuzzleAnswers;
   readonly run: StoredRun | null;
-}
-
-export interface StudentWorkStore {
-  /** By assignment id. An assignment is missing until `loadWork` has been called for it. */
-  readonly useWork: UseBoundStore<StoreApi<Readonly<Record<string, WorkInProgress>>>>;
-  loadWork(id: string): WorkInProgress;
-  updateWork(id: string, getChanges: (work: WorkInProgress) => Partial<WorkInProgress>): void;
 }
 
 export const NO_WORK: WorkInProgress = { name: '', choices: {}, answers: { winners: [], lastSafeIndex: 0 }, run: null };
@@ -38,7 +31,10 @@ function readWork(value: unknown): WorkInProgress | null {
   return run === null && value.run !== null ? null : { ...value, run };
 }
 
-export function createStudentWork(storage: DeviceStorage): StudentWorkStore {
+export type StudentWorkStore = ReturnType<typeof createStudentWork>;
+
+export function createStudentWork(storage: DeviceStorage) {
+  /** By assignment id. An assignment is missing until `loadWork` has been called for it. */
   const useWork = create<Readonly<Record<string, WorkInProgress>>>()(() => ({}));
   /** For these assignments, this tab has newer work than storage does. */
   const unstoredIds = new Set<string>();
@@ -53,7 +49,7 @@ export function createStudentWork(storage: DeviceStorage): StudentWorkStore {
   return {
     useWork,
     loadWork,
-    updateWork(id, getChanges) {
+    updateWork(id: string, getChanges: (work: WorkInProgress) => Partial<WorkInProgress>): void {
       // Another tab may have answered other questions.
       const work = loadWork(id);
       const newWork = { ...work, ...getChanges(work) };

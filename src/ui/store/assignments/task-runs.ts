@@ -7,16 +7,6 @@ import type { OpenScenario } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
 import type { StudentWorkStore } from './student-work.ts';
 
-/** These resolve with '', or with an error message. `link` is the text after `#assignment/`. */
-export interface TaskRuns {
-  startTask(task: RunAssignment, link: string): Promise<string>;
-  /** Starts the task if there is no saved work. */
-  continueTask(task: RunAssignment, link: string): Promise<string>;
-  openSubmittedRun(sharedRun: SharedRun): Promise<string>;
-  /** Saves the open run after each change, until the returned function is called. */
-  autosaveTask(task: RunAssignment, link: string): () => void;
-}
-
 const SAVE_DELAY_MS = 300;
 const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
 
@@ -36,10 +26,11 @@ const toRunAt = (
   scenario,
 });
 
+/** The functions that open a run resolve with '', or with an error message. `link` is the text after `#assignment/`. */
 export function createTaskRuns(
   { store, actions, runs, capture }: Pick<AppStore, 'store' | 'actions' | 'runs' | 'capture'>,
   { loadWork, updateWork }: StudentWorkStore,
-): TaskRuns {
+) {
   async function showOnceOpen(opening: Promise<string>): Promise<string> {
     const problem = await opening;
     if (problem === '') store.setState({ page: 'run' });
@@ -57,6 +48,7 @@ export function createTaskRuns(
     return showOnceOpen(runs.switchToPrebuiltRun(toRunAt({ run, moment: end, end }, scenario)));
   }
 
+  /** Saves the open run after each change, until the returned function is called. */
   function autosaveTask(task: RunAssignment, link: string): () => void {
     let timer: ReturnType<typeof setTimeout> | null = null;
     function saveChanges(): void {
@@ -80,7 +72,8 @@ export function createTaskRuns(
 
   return {
     startTask,
-    async continueTask(task, link) {
+    /** Starts the task if there is no saved work. */
+    async continueTask(task: RunAssignment, link: string): Promise<string> {
       if (store.getState().scenario?.assignment === link) return showOnceOpen(Promise.resolve(''));
       const { run } = loadWork(assignmentId(task));
       if (run === null) return startTask(task, link);
@@ -88,7 +81,8 @@ export function createTaskRuns(
       const scenario = { ...scenarioWithoutStory(task.title), ...run.scenario, title: task.title, assignment: link };
       return open({ ...run, scenario });
     },
-    openSubmittedRun: (sharedRun) => open(toRunAt(sharedRun, scenarioWithoutStory(sharedRun.title))),
+    openSubmittedRun: (sharedRun: SharedRun): Promise<string> =>
+      open(toRunAt(sharedRun, scenarioWithoutStory(sharedRun.title))),
     autosaveTask,
   };
 }

@@ -5,20 +5,13 @@ import { MAX_BOOKMARKS, trimBookmarkNote } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
 import type { BranchActions } from './branches.ts';
 
-export interface BookmarkActions {
-  addBookmark(note?: string): void;
-  renameBookmark(id: number, note: string): void;
-  removeBookmark(id: number): void;
-  goToBookmark(id: number): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly seek: Pick<SeekActions, 'seekMoment'>;
   readonly branchActions: Pick<BranchActions, 'showBranch'>;
 }
 
-export function createBookmarks({ store, seek, branchActions }: Dependencies): BookmarkActions {
+export function createBookmarks({ store, seek, branchActions }: Dependencies) {
   const { getState, setState, subscribe } = store;
   subscribe(({ branches, bookmarks }, previousState) => {
     if (branches === previousState.branches) return;
@@ -27,7 +20,7 @@ export function createBookmarks({ store, seek, branchActions }: Dependencies): B
   });
 
   return {
-    addBookmark(note = '') {
+    addBookmark(note = ''): void {
       const { branch, eventCount, clock, bookmarks } = getState();
       const id = Math.max(0, ...bookmarks.map((bookmark) => bookmark.id)) + 1;
       const newBookmark: Bookmark = {
@@ -38,14 +31,15 @@ export function createBookmarks({ store, seek, branchActions }: Dependencies): B
       };
       setState({ bookmarks: [...bookmarks, newBookmark].slice(-MAX_BOOKMARKS) });
     },
-    renameBookmark(id, note) {
+    renameBookmark(id: number, note: string): void {
       const bookmarks = getState().bookmarks.map((candidate) =>
         candidate.id === id ? { ...candidate, note: trimBookmarkNote(note) } : candidate,
       );
       setState({ bookmarks });
     },
-    removeBookmark: (id) => setState({ bookmarks: getState().bookmarks.filter((candidate) => candidate.id !== id) }),
-    goToBookmark(id) {
+    removeBookmark: (id: number): void =>
+      setState({ bookmarks: getState().bookmarks.filter((candidate) => candidate.id !== id) }),
+    goToBookmark(id: number): void {
       const { bookmarks, branch } = getState();
       const bookmark = bookmarks.find((candidate) => candidate.id === id);
       if (bookmark === undefined) return;

@@ -15,24 +15,6 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 
-export interface BranchActions {
-  undo(): void;
-  redo(): void;
-  showBranch(branch: BranchId): void;
-  renameBranch(branch: BranchId, name: string): void;
-  removeBranch(branch: BranchId): void;
-  /**
-   * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
-   */
-  startWhatIfReplay(whatIfChange: WhatIfSwitch, compare?: boolean): void;
-  /** Goes back to just before an event that delivered a message, turns the rule off, and delivers the message again. */
-  replayDeliveryWithoutRule(delivery: Pick<EventRow, 'id' | 'message'>, rule: MutantId): void;
-  /** 0 ends the comparison. */
-  compareWithBranch(branch: BranchId): void;
-  /** With the manual clock, chooses the next event at random. */
-  takeRandomEvent(): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState>;
   readonly notices: Notices;
@@ -42,7 +24,9 @@ interface Dependencies {
   readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
 
-export function createBranches({ store, notices, player, search, runs, policy }: Dependencies): BranchActions {
+export type BranchActions = ReturnType<typeof createBranches>;
+
+export function createBranches({ store, notices, player, search, runs, policy }: Dependencies) {
   const { getState, setState, subscribe } = store;
 
   subscribe(({ branches, branch, comparedBranch }, previousState) => {
@@ -69,6 +53,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     if (removedIds.length > 0) notices.show('info', branchesRemovedText(removedIds), 'branches');
   }
 
+  /** 0 ends the comparison. */
   function compareWithBranch(branch: BranchId): void {
     const comparedBranch = branch === getState().branch ? 0 : branch;
     // The Details tab shows the differences.
@@ -82,32 +67,41 @@ export function createBranches({ store, notices, player, search, runs, policy }:
   }
 
   return {
-    undo() {
+    undo(): void {
       if (showIfRejected(policy.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
       void move({ type: 'undo' });
     },
-    redo: () => void move({ type: 'redo' }),
-    showBranch(branch) {
+    redo: (): void => void move({ type: 'redo' }),
+    showBranch(branch: BranchId): void {
       const { branch: previousBranch, comparedBranch } = getState();
       // Switching to the other branch of a comparison swaps the two, so the comparison continues.
       if (branch === comparedBranch) setState({ comparedBranch: previousBranch });
       void changeBranch({ op: 'show', branch });
     },
-    renameBranch: (branch, name) => void changeBranch({ op: 'rename', branch, name }),
-    removeBranch: (branch) => void remove(branch),
+    renameBranch: (branch: BranchId, name: string): void => void changeBranch({ op: 'rename', branch, name }),
+    removeBranch: (branch: BranchId): void => void remove(branch),
     compareWithBranch,
-    async startWhatIfReplay(whatIfChange, compare = false) {
+    /**
+     * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
+     */
+    async startWhatIfReplay(whatIfChange: WhatIfSwitch, compare = false): Promise<void> {
       const { branch } = getState();
       if (showIfRejected(policy.whyCommandsBlocked())) return;
       if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
     },
-    async replayDeliveryWithoutRule({ id: event, message }, rule) {
+    /** Goes back to just before an event that delivered a message, turns the rule off, and delivers the message again. */
+    async replayDeliveryWithoutRule(
+      { id: event, message }: Pick<EventRow, 'id' | 'message'>,
+      rule: MutantId,
+    ): Promise<void> {
       if (showIfRejected(policy.whyCommandsBlocked())) return;
       if (!(await move({ type: 'seek', to: { kind: 'before', event } }))) return;
       if (!(await move({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
       await move({ type: 'runCommand', name: 'deliver', args: { message } });
       setState({ selection: { kind: 'message', message }, explanationQuery: null });
     },
-    takeRandomEvent: () => void (showIfRejected(policy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
+    /** With the manual clock, chooses the next event at random. */
+    takeRandomEvent: (): void =>
+      void (showIfRejected(policy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
   };
 }

@@ -16,14 +16,6 @@ import type { ViewState } from '../view/state.ts';
 import type { ViewSlice } from '../view/view.ts';
 import { reportRedirect } from './redirects.ts';
 
-export interface CommandActions {
-  /**
-   * Runs a command at the current time. Resolves with '' on success, and otherwise with the reason for the rejection.
-   */
-  readonly command: CommandFunction<Promise<string>>;
-  changeSetting(setting: SettingId, value: number): Promise<string>;
-}
-
 /** These commands start a membership change that takes several steps. */
 const MULTI_STEP_COMMANDS: ReadonlySet<CommandName> = new Set(['replaceServer', 'removeServer']);
 
@@ -38,18 +30,12 @@ interface Dependencies {
   readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked'>;
 }
 
-export function createCommands({
-  store,
-  notices,
-  view,
-  session,
-  search,
-  eventList,
-  hint,
-  policy,
-}: Dependencies): CommandActions {
+export function createCommands({ store, notices, view, session, search, eventList, hint, policy }: Dependencies) {
   const { getState, setState } = store;
 
+  /**
+   * Runs a command at the current time. Resolves with '' on success, and otherwise with the reason for the rejection.
+   */
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
     const rejection = policy.whyCommandsBlocked();
     if (rejection !== '') return rejection;
@@ -77,9 +63,9 @@ export function createCommands({
   }
 
   return {
-    command,
+    command: command as CommandFunction<Promise<string>>,
     // Releasing a slider at its old value must not add a command.
-    changeSetting: async (setting, value) =>
+    changeSetting: async (setting: SettingId, value: number): Promise<string> =>
       // `setDial` is the command that changes a setting.
       getState().network.settings[setting] === value ? '' : command('setDial', { dial: setting, value }),
   };

@@ -13,11 +13,6 @@ import type { WelcomeState } from '../welcome/state.ts';
 import type { CommentaryState } from './state.ts';
 import type * as AnnouncementText from './announcement-text.ts';
 
-export interface AnnouncerActions {
-  /** Announces the state of the cluster to screen readers. */
-  announceState(): void;
-}
-
 /** The minimum real time between two polite announcements during playback. */
 const MIN_INTERVAL_MS = 2500;
 /** The maximum number of events that wait to be announced. Older ones are only counted. */
@@ -31,7 +26,7 @@ interface Dependencies {
   readonly frames: Pick<FramePublisher, 'onBeforeFrame' | 'onVerdict'>;
 }
 
-export function createAnnouncer({ store, environment, frames }: Dependencies): AnnouncerActions {
+export function createAnnouncer({ store, environment, frames }: Dependencies) {
   const { getState, setState } = store;
   let pendingEvents: EventRow[] = [];
   let skippedCount = 0;
@@ -105,5 +100,8 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     clearPending(frame);
   });
 
-  return { announceState: () => void announcePolitely((texts, state) => texts.clusterStateAnnouncement(state)) };
+  return {
+    /** Announces the state of the cluster to screen readers. */
+    announceState: (): void => void announcePolitely((texts, state) => texts.clusterStateAnnouncement(state)),
+  };
 }

@@ -15,19 +15,6 @@ import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import type { CommentaryState, EventListState } from './state.ts';
 
-export interface EventListActions {
-  setEventFilter(filter: EventListState['filter'], server: ServerId): void;
-  showOlderEvents(): void;
-  showPendingEvents(): void;
-  freezeEventList(isFrozen: boolean): void;
-}
-
-export interface EventList {
-  readonly actions: EventListActions;
-  /** Updates the list immediately after a command or a seek, unless the list is frozen. */
-  refresh(): void;
-}
-
 /** The number of rows per query, which keeps a reply smaller than a frame. */
 const PAGE_SIZE = 24;
 const MAX_ROWS = 480;
@@ -44,7 +31,9 @@ interface Dependencies {
   readonly player: Pick<Player, 'onTick'>;
 }
 
-export function createEventList({ store, live, session, frames, player }: Dependencies): EventList {
+export type EventList = ReturnType<typeof createEventList>;
+
+export function createEventList({ store, live, session, frames, player }: Dependencies) {
   const { getState, setState, subscribe } = store;
   let isFrozen = false;
   let lastRowAt = -Infinity;
@@ -113,7 +102,8 @@ export function createEventList({ store, live, session, frames, player }: Depend
   }
 
   const isShown = ({ panelOpen, panelTab }: State) => panelOpen && panelTab === 'events';
-  const refresh = () => void fetchNewest(isFrozen ? 0 : Infinity);
+  /** Updates the list immediately after a command or a seek, unless the list is frozen. */
+  const refresh = (): void => void fetchNewest(isFrozen ? 0 : Infinity);
   subscribe((state, previousState) => {
     const hasJustPaused = previousState.playing && !state.playing;
     if (hasJustPaused || (isShown(state) && !isShown(previousState))) refresh();
@@ -130,12 +120,12 @@ export function createEventList({ store, live, session, frames, player }: Depend
     void fetchNewest(isFrozen ? 0 : 1);
   });
 
-  const actions: EventListActions = {
-    setEventFilter(filter, server) {
+  const actions = {
+    setEventFilter(filter: EventListState['filter'], server: ServerId): void {
       update({ filter, server, rows: [], pendingRowCount: 0 });
       refresh();
     },
-    async showOlderEvents() {
+    async showOlderEvents(): Promise<void> {
       const { rows } = getState().eventList;
       const oldestRow = rows.at(-1);
       if (!oldestRow) return;
@@ -144,8 +134,8 @@ export function createEventList({ store, live, session, frames, player }: Depend
       if (page !== null && currentRows.at(-1) === oldestRow)
         update({ rows: [...currentRows, ...page.rows].slice(0, 2 * MAX_ROWS) });
     },
-    showPendingEvents: () => void fetchNewest(Infinity),
-    freezeEventList(shouldFreeze) {
+    showPendingEvents: (): void => void fetchNewest(Infinity),
+    freezeEventList(shouldFreeze: boolean): void {
       isFrozen = shouldFreeze;
     },
   };

@@ -6,10 +6,6 @@ import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { WelcomeState } from '../welcome/state.ts';
 import type { CommentaryState } from './state.ts';
 
-export interface HintActions {
-  dismissHint(): void;
-}
-
 const KEY = 'hintSeen';
 /** The real time from the start of playback until the hint can appear. */
 const DELAY_MS = 8000;
@@ -20,7 +16,9 @@ interface Dependencies {
   readonly player: Pick<Player, 'onTick'>;
 }
 
-export function createHint({ store, storage, player }: Dependencies): HintActions {
+export type HintActions = ReturnType<typeof createHint>;
+
+export function createHint({ store, storage, player }: Dependencies) {
   const { getState, setState } = store;
   /** Null until it has been read from storage. */
   let dismissed: boolean | null = null;
@@ -38,7 +36,7 @@ export function createHint({ store, storage, player }: Dependencies): HintAction
   });
 
   return {
-    dismissHint() {
+    dismissHint(): void {
       if (isDismissed()) return;
       dismissed = true;
       storage.save(KEY, true);

@@ -2,7 +2,7 @@
  * The store of the experiment page. The user makes a prediction, and then a worker runs the trials in batches. A
  * setting is one variant of the experiment, such as a range of election timeouts.
  */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { Experiment, TrialScenario } from '../../../content/experiment/index.ts';
 import type { ExperimentApi } from '../../../workers/experiment/protocol.ts';
 import { connectWorkerOnDemand } from '../../../workers/rpc/client.ts';
@@ -20,31 +20,8 @@ export interface ExperimentState {
   readonly allSeries: readonly TrialSeries[];
 }
 
-export interface ExperimentActions {
-  setPrediction(changes: Partial<ExperimentState['prediction']>): void;
-  setTrialCount(trials: number): void;
-  /** Submits the prediction and runs the missing trials. */
-  start(): void;
-  stop(): void;
-  /** Discards the prediction and the results. */
-  reset(): void;
-  /** Stops the experiment and its worker, and keeps the results. */
-  leave(): void;
-  /** Returns one trial as a scenario, or null if the worker crashed. */
-  fetchTrial(setting: string, seed: number): Promise<TrialScenario | null>;
-}
-
-export interface ExperimentStore {
-  readonly useExperiment: UseBoundStore<StoreApi<ExperimentState>>;
-  readonly experimentActions: ExperimentActions;
-}
-
 /** `trials` is the initial number of trials per setting. */
-export function createExperimentStore(
-  { id, settings }: Experiment,
-  startWorker: () => WorkerLike,
-  trials: number,
-): ExperimentStore {
+export function createExperimentStore({ id, settings }: Experiment, startWorker: () => WorkerLike, trials: number) {
   const resizeSeries = (targetCount: number, previousSeries: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
       const series = previousSeries[i] ?? createTrialSeries(setting, 0);
@@ -92,11 +69,11 @@ export function createExperimentStore(
   return {
     useExperiment,
     experimentActions: {
-      setPrediction(changes) {
+      setPrediction(changes: Partial<ExperimentState['prediction']>): void {
         if (getState().phase === 'predicting')
           setState(({ prediction }) => ({ prediction: { ...prediction, ...changes } }));
       },
-      setTrialCount(targetCount) {
+      setTrialCount(targetCount: number): void {
         const { phase, allSeries } = getState();
         if (phase === 'running') return;
         const resizedSeries = resizeSeries(targetCount, allSeries);
@@ -104,26 +81,30 @@ export function createExperimentStore(
           phase === 'done' && resizedSeries.some((series) => series.trials.length < series.targetCount);
         setState({ targetCount, allSeries: resizedSeries, phase: needsMoreTrials ? 'stopped' : phase });
       },
-      start() {
+      /** Submits the prediction and runs the missing trials. */
+      start(): void {
         const { phase, prediction } = getState();
         if (phase === 'running' || prediction.fastest === '' || prediction.longestTail === '') return;
         setState({ phase: 'running' });
         void runTrials();
       },
-      stop() {
+      stop(): void {
         if (getState().phase !== 'running') return;
         setState({ phase: 'stopped' });
         client.close();
       },
-      reset() {
+      /** Discards the prediction and the results. */
+      reset(): void {
         client.close();
         setState(({ targetCount }) => ({ ...NO_PREDICTION, allSeries: resizeSeries(targetCount, []) }));
       },
-      leave() {
+      /** Stops the experiment and its worker, and keeps the results. */
+      leave(): void {
         if (getState().phase === 'running') setState({ phase: 'stopped' });
         client.close();
       },
-      async fetchTrial(setting, seed) {
+      /** Returns one trial as a scenario, or null if the worker crashed. */
+      async fetchTrial(setting: string, seed: number): Promise<TrialScenario | null> {
         const reply = await client.request({ type: 'getTrialScenario', experiment: id, setting, seed });
         if (reply?.error) fail();
         return reply?.value ?? null;

@@ -1,5 +1,5 @@
 /** The state of checking one history file, and the client of the worker that does it. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
 import type { HistoryCheckApi, HistoryCheckOutcome } from '../../../workers/history-check/protocol.ts';
 import { type RpcClient, connectWorker } from '../../../workers/rpc/client.ts';
@@ -15,16 +15,6 @@ export interface HistoryCheckState {
   readonly result: HistoryCheckStatus;
 }
 
-export interface HistoryCheckStore {
-  readonly useHistoryCheck: UseBoundStore<StoreApi<HistoryCheckState>>;
-  readonly historyActions: {
-    /** Cancels any check that is running. */
-    check(file: File, initialValue?: string | null): Promise<void>;
-    showExcerpt(query: ExcerptQuery): void;
-    close(): void;
-  };
-}
-
 const MAX_MEGABYTES = 200;
 const NO_FILE_STATE: HistoryCheckState = { file: null, initialValue: null, result: { type: 'checking' } };
 
@@ -35,7 +25,7 @@ const errorText = {
     'The check stopped unexpectedly. Try again, or use the “raftarium history” command (see Help > Command line).',
 } as const;
 
-export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryCheckStore {
+export function createHistoryCheckStore(startWorker: () => WorkerLike) {
   const useHistoryCheck = create<HistoryCheckState>()(() => NO_FILE_STATE);
   const { getState, setState } = useHistoryCheck;
   let client: RpcClient<HistoryCheckApi> | null = null;
@@ -51,6 +41,7 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
     setState({ result: { type: 'rejected', problem: { line: 0, problem, source: '' } } });
   }
 
+  /** Cancels any check that is running. */
   async function check(file: File, initialValue: string | null = null): Promise<void> {
     stopWorker();
     setState({ file, initialValue, result: { type: 'checking' } });
@@ -79,6 +70,6 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
 
   return {
     useHistoryCheck,
-    historyActions: { check, showExcerpt: (query) => void showExcerpt(query), close },
+    historyActions: { check, showExcerpt: (query: ExcerptQuery): void => void showExcerpt(query), close },
   };
 }

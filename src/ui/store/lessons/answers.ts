@@ -7,34 +7,25 @@ import type { SliceStore } from '../slice.ts';
 import type { ProgressTracker } from './progress.ts';
 import type { LessonState, OpenLesson } from './state.ts';
 
-export interface AnswerActions {
-  /** Sets the answer without submitting it. */
-  draftAnswer(answer: LessonAnswer | null): void;
-  submitAnswer(): void;
-  /** `option` is the zero-based index of an answer option. */
-  setHandCount(option: number, count: number): void;
-  /** Submits the hand counts and lets the run continue. */
-  revealAnswer(): void;
-}
-
 const MAX_HANDS = 999;
 
 export function createAnswerActions(
   { getState, setState }: SliceStore<LessonState>,
   progress: ProgressTracker,
   dispatch: (event: LessonEvent) => void,
-): AnswerActions {
+) {
   const getLessonIfAsking = (): OpenLesson | null => {
     const { lesson } = getState();
     return lesson?.position.phase === 'asking' ? lesson : null;
   };
 
   return {
-    draftAnswer(answerDraft) {
+    /** Sets the answer without submitting it. */
+    draftAnswer(answerDraft: LessonAnswer | null): void {
       const openLesson = getLessonIfAsking();
       if (openLesson !== null) setState({ lesson: { ...openLesson, answerDraft } });
     },
-    submitAnswer() {
+    submitAnswer(): void {
       const openLesson = getLessonIfAsking();
       const step = openLesson?.lesson.steps[openLesson.position.step];
       if (!openLesson || !step?.question || !isCompleteAnswer(step.question.prompt, openLesson.answerDraft)) return;
@@ -49,7 +40,8 @@ export function createAnswerActions(
         misconception: grade.wrongAnswerFeedback?.misconception ?? '',
       });
     },
-    setHandCount(option, count) {
+    /** `option` is the zero-based index of an answer option. */
+    setHandCount(option: number, count: number): void {
       const openLesson = getLessonIfAsking();
       if (openLesson?.handCounts[option] === undefined || !Number.isFinite(count)) return;
       const clampedCount = Math.min(MAX_HANDS, Math.max(0, Math.round(count)));
@@ -60,7 +52,8 @@ export function createAnswerActions(
         },
       });
     },
-    revealAnswer() {
+    /** Submits the hand counts and lets the run continue. */
+    revealAnswer(): void {
       const openLesson = getLessonIfAsking();
       if (openLesson !== null)
         dispatch({ kind: 'submitAnswer', answer: { kind: 'classPoll', voteCounts: openLesson.handCounts } });

@@ -13,20 +13,6 @@ import type { SliceStore } from '../slice.ts';
 import { containsLessonRun, type LoadedLessonRun, isAtMoment } from './lesson-runs.ts';
 import type { RunControl } from './run-control.ts';
 
-export interface LessonDriver {
-  /**
-   * Moves the run to `target` and then calls `onArrived`. Cancels any earlier call. If the target is in a different
-   * run, `open` opens that run. Resolves with '', or with the reason why the run can't be opened.
-   */
-  driveTo(target: PlaybackTarget, lessonRun: LoadedLessonRun, open?: RunOpener): Promise<string>;
-  /** Returns to the lesson's branch, and resolves with the marker's moment, or null if there is no such marker. */
-  locateMarker(marker: RunMarker): Promise<Moment | null>;
-  /** Resolves when the latest `driveTo` has ended or started to play, so that nothing is about to jump. */
-  whenSettled(): Promise<void>;
-  /** Stops controlling the run. */
-  stop(): void;
-}
-
 type RunOpener = (lessonRun: LoadedLessonRun) => Promise<string>;
 
 interface Dependencies {
@@ -40,7 +26,7 @@ export function createLessonDriver(
   { store, player, runs, control }: Dependencies,
   onArrived: () => void,
   onRunReplaced: () => void,
-): LessonDriver {
+) {
   const { getState, subscribe } = store;
   let runName = '';
   let activeRun: LoadedLessonRun | null = null;
@@ -82,6 +68,10 @@ export function createLessonDriver(
     return containsLessonRun(lessonRun, getState()) ? '' : openRun(lessonRun, reload);
   }
 
+  /**
+   * Moves the run to `target` and then calls `onArrived`. Cancels any earlier call. If the target is in a different
+   * run, `open` opens that run. Resolves with '', or with the reason why the run can't be opened.
+   */
   function driveTo(target: PlaybackTarget, lessonRun: LoadedLessonRun, open: RunOpener = reload): Promise<string> {
     let settle = () => {};
     settled = new Promise((resolve) => (settle = resolve));
@@ -128,19 +118,27 @@ export function createLessonDriver(
     return isCurrent() && isOnLessonBranch() && control.jumpTo(moment);
   }
 
+  /** Stops controlling the run. */
   function stop(): void {
     lastDriveId++;
     runName = '';
     activeRun = limitMoment = null;
   }
 
+  /** Returns to the lesson's branch, and resolves with the marker's moment, or null if there is no such marker. */
   async function locateMarker(marker: RunMarker): Promise<Moment | null> {
     const lessonRun = activeRun;
     if (lessonRun === null || (await returnTo(lessonRun)) !== '') return null;
     return momentIn(lessonRun, marker);
   }
 
-  return { driveTo, locateMarker, whenSettled: () => settled, stop };
+  return {
+    driveTo,
+    locateMarker,
+    /** Resolves when the latest `driveTo` has ended or started to play, so that nothing is about to jump. */
+    whenSettled: (): Promise<void> => settled,
+    stop,
+  };
 }
 
 const momentIn = (lessonRun: LoadedLessonRun, marker: RunMarker | null): Moment | null =>

@@ -27,7 +27,7 @@ import type { Scenarios } from '../scenarios/scenarios.ts';
 import { findIncompleteQuestion } from '../scenarios/story-editor.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
-import { type AnswerActions, createAnswerActions, createEmptyHandCounts } from './answers.ts';
+import { createAnswerActions, createEmptyHandCounts } from './answers.ts';
 import { createLessonDriver } from './driver.ts';
 import { findContinuingSequenceId } from './following-lesson.ts';
 import { type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
@@ -40,47 +40,6 @@ import { fetchLessonCatalog } from './syllabus.ts';
 import { lessonText } from './text.ts';
 
 export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
-
-export interface LessonActions extends AnswerActions {
-  /**
-   * Opens a lesson at the step with this id. If `step` is '', the lesson resumes where the user stopped. `plan` is the
-   * id of the lesson plan or topic to follow. By default, the current one continues if it contains the lesson.
-   */
-  openLesson(id: string, step?: string, plan?: string): Promise<void>;
-  /** Opens a plan at the item with this index, ready for `startPresentation`. Resolves with whether it is open. */
-  openPlan(plan: Plan, firstItem?: number): Promise<boolean>;
-  /** Opens the current scenario as a lesson that consists of its notes and questions. */
-  openScenarioAsLesson(): Promise<void>;
-  /** Simulates the runs of a lesson without opening it. Resolves with null if the simulation has stopped. */
-  fetchLessonRuns(lesson: Lesson): Promise<LoadedLessonRuns | null>;
-  /** Closes the lesson, and leaves its run open for the user to explore. */
-  leaveLesson(): void;
-  /** Closes the lesson once its run has reached the current step. */
-  leaveLessonAtStep(): Promise<void>;
-  continueLesson(): void;
-  goToPreviousLessonStep(): void;
-  goToLessonStep(step: number): void;
-  submitObservation(option: number): void;
-  skipTask(): void;
-  /** Goes to and selects the event that proves the right answer, or that disproves the user's wrong answer. */
-  showDecidingEvent(which: 'right' | 'wrong'): void;
-}
-
-export interface LessonPlayer {
-  readonly actions: LessonActions;
-  /** If `step` is '', resumes where the user stopped. Resolves with '', or with an error message. */
-  openAt(id: string, step: string, openMode: LessonOpenMode): Promise<string>;
-  /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
-  openLinkedQuestion(question: LinkedQuestion, link: string, openMode: LessonOpenMode): Promise<string>;
-  /** Opens the plan's current part, by default at its start. Resolves like `openAt`. */
-  openPlanPart(plan: OpenPlan, openMode: LessonOpenMode, position?: LessonPosition): Promise<string>;
-  /** Opens a lesson with this state, whichever run is open now. Resolves like `openAt`. */
-  open(openLesson: OpenLesson, openMode: LessonOpenMode): Promise<string>;
-  /** Moves the open lesson directly to a position. */
-  jumpTo(position: LessonPosition): void;
-  /** Resolves when the run has reached the lesson's position or is playing toward it. */
-  whenSettled(): Promise<void>;
-}
 
 type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'plan'>;
 const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
@@ -99,6 +58,9 @@ interface Dependencies {
   readonly progress: ProgressTracker;
 }
 
+export type LessonPlayer = ReturnType<typeof createLessonPlayer>;
+export type LessonActions = LessonPlayer['actions'];
+
 export function createLessonPlayer({
   store,
   notices,
@@ -109,7 +71,7 @@ export function createLessonPlayer({
   branchActions,
   scenarios,
   progress,
-}: Dependencies): LessonPlayer {
+}: Dependencies) {
   const { getState, setState, subscribe } = store;
   const control = createRunControl({ store, player });
   const stepView = createStepView(store, branchActions);
@@ -234,6 +196,7 @@ export function createLessonPlayer({
     );
   }
 
+  /** Opens a lesson with this state, whichever run is open now. Resolves like `openAt`. */
   async function open(openLesson: OpenLesson, openMode: LessonOpenMode): Promise<string> {
     const target = playbackTargetFor(openLesson.lesson, openLesson.position);
     driver.stop();
@@ -252,6 +215,7 @@ export function createLessonPlayer({
     return problem === '' ? '' : lessonText.cannotOpen(problem);
   }
 
+  /** If `step` is '', resumes where the user stopped. Resolves with '', or with an error message. */
   async function openAt(id: string, stepId: string, openMode: LessonOpenMode): Promise<string> {
     const lookup = await findLesson(id);
     if ('problem' in lookup) return lookup.problem;
@@ -272,6 +236,7 @@ export function createLessonPlayer({
   const textOf = async ({ text, title }: OpenScenario): Promise<string> =>
     text || scenarios.actions.fetchScenarioText(title);
 
+  /** Opens the current scenario as a lesson that consists of its notes and questions. */
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
     const sourceRun = branches.length > 1 ? capture.getCurrent() : null;
@@ -307,6 +272,7 @@ export function createLessonPlayer({
     void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
+  /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
   async function openLinkedQuestion(
     question: LinkedQuestion,
     sharedLinkHash: string,
@@ -317,6 +283,7 @@ export function createLessonPlayer({
     return start(lesson, lesson.steps.length - 1, { isFromScenario: true, sharedLinkHash }, openMode);
   }
 
+  /** Opens the plan's current part, by default at its start. Resolves like `openAt`. */
   function openPlanPart(plan: OpenPlan, openMode: LessonOpenMode, position?: LessonPosition): Promise<string> {
     const isFromScenario = plan.source.items[plan.itemIndexes[plan.part]!]!.kind !== 'lesson';
     return start(plan.lessons[plan.part]!, position ?? 0, { isFromScenario, plan }, openMode);
@@ -333,6 +300,7 @@ export function createLessonPlayer({
     else dispatch({ kind: 'continue' });
   }
 
+  /** Goes to and selects the event that proves the right answer, or that disproves the user's wrong answer. */
   function showDecidingEvent(which: 'right' | 'wrong'): void {
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
@@ -350,17 +318,24 @@ export function createLessonPlayer({
     return findContinuingSequenceId(getState(), catalog, id);
   }
 
-  const actions: LessonActions = {
-    async openLesson(id, step = '', requestedPlan) {
+  const actions = {
+    /**
+     * Opens a lesson at the step with this id. If `step` is '', the lesson resumes where the user stopped. `plan` is the
+     * id of the lesson plan or topic to follow. By default, the current one continues if it contains the lesson.
+     */
+    async openLesson(id: string, step = '', requestedPlan?: string): Promise<void> {
       progress.setPlan(requestedPlan ?? (await getContinuingPlan(id)));
       const problem = await openAt(id, step, 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
     },
-    openPlan: async (plan, firstItem = 0) =>
+    /** Opens a plan at the item with this index, ready for `startPresentation`. Resolves with whether it is open. */
+    openPlan: async (plan: Plan, firstItem = 0): Promise<boolean> =>
       (await import('./open-plan.ts')).openPlan({ notices, play: scenarios.load, openPlanPart }, plan, firstItem),
     openScenarioAsLesson,
-    fetchLessonRuns: (lesson) => loadLessonRuns(lesson, scenarios),
-    leaveLesson() {
+    /** Simulates the runs of a lesson without opening it. Resolves with null if the simulation has stopped. */
+    fetchLessonRuns: (lesson: Lesson): Promise<LoadedLessonRuns | null> => loadLessonRuns(lesson, scenarios),
+    /** Closes the lesson, and leaves its run open for the user to explore. */
+    leaveLesson(): void {
       const { lesson } = getState();
       if (lesson === null) return;
       releaseRun();
@@ -370,25 +345,36 @@ export function createLessonPlayer({
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
       if (lesson.sourceRun) restoreRun(lesson.sourceRun);
     },
-    leaveLessonAtStep: () => driver.whenSettled().then(() => actions.leaveLesson()),
+    /** Closes the lesson once its run has reached the current step. */
+    leaveLessonAtStep: (): Promise<void> => driver.whenSettled().then(() => actions.leaveLesson()),
     continueLesson,
-    goToPreviousLessonStep() {
+    goToPreviousLessonStep(): void {
       const { lesson } = getState();
       if (lesson === null) return;
       const { step, phase } = lesson.position;
       dispatch({ kind: 'goToStep', step: phase === 'ended' ? step : step - 1 });
     },
-    goToLessonStep: (step) => dispatch({ kind: 'goToStep', step }),
+    goToLessonStep: (step: number): void => dispatch({ kind: 'goToStep', step }),
     ...createAnswerActions(store, progress, dispatch),
-    submitObservation: (option) => dispatch({ kind: 'answerObservation', option }),
-    skipTask() {
+    submitObservation: (option: number): void => dispatch({ kind: 'answerObservation', option }),
+    skipTask(): void {
       dispatch({ kind: 'taskDone' });
       dispatch({ kind: 'continue' });
     },
     showDecidingEvent,
   };
 
-  const jumpTo = (position: LessonPosition) => moveTo(getState().lesson!, position, false);
+  /** Moves the open lesson directly to a position. */
+  const jumpTo = (position: LessonPosition): void => moveTo(getState().lesson!, position, false);
 
-  return { actions, openAt, openLinkedQuestion, openPlanPart, open, jumpTo, whenSettled: driver.whenSettled };
+  return {
+    actions,
+    openAt,
+    openLinkedQuestion,
+    openPlanPart,
+    open,
+    jumpTo,
+    /** Resolves when the run has reached the lesson's position or is playing toward it. */
+    whenSettled: driver.whenSettled,
+  };
 }

@@ -10,24 +10,14 @@ const MAX_ANSWERS = 2000;
 
 type Change = (progress: LessonProgress) => LessonProgress;
 
-export interface ProgressTracker {
-  /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
-  load(): void;
-  /** Returns the id of the step to resume at, or '' for the first step. */
-  getResumeStep(lesson: string): string;
-  recordStep(lesson: string, step: string, done: boolean): void;
-  /** Sets the id of the lesson plan or topic that the user is following. Pass '' to clear it. */
-  setPlan(plan: string): void;
-  recordAnswer(answer: Omit<GivenAnswer, 'when'>): void;
-  erase(): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<LessonState>;
   readonly storage: DeviceStorage;
 }
 
-export function createProgressTracker({ store, storage }: Dependencies): ProgressTracker {
+export type ProgressTracker = ReturnType<typeof createProgressTracker>;
+
+export function createProgressTracker({ store, storage }: Dependencies) {
   const { getState, setState } = store;
   /** The changes that couldn't be saved because storage is blocked or full. */
   let unsavedChanges: readonly Change[] = [];
@@ -45,26 +35,29 @@ export function createProgressTracker({ store, storage }: Dependencies): Progres
   }
 
   return {
-    load: () => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
-    getResumeStep: (lesson) => readLatestProgress().lessons[lesson]?.step ?? '',
-    recordStep: (lesson, step, hasEnded) =>
+    /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
+    load: (): void => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
+    /** Returns the id of the step to resume at, or '' for the first step. */
+    getResumeStep: (lesson: string): string => readLatestProgress().lessons[lesson]?.step ?? '',
+    recordStep: (lesson: string, step: string, hasEnded: boolean): void =>
       update((progress) => {
         const { [lesson]: previousEntry, ...otherEntries } = progress.lessons;
         const done = hasEnded || (previousEntry?.done ?? false);
         if (previousEntry?.step === step && previousEntry.done === done) return progress;
         return { ...progress, lessons: { ...otherEntries, [lesson]: { step, done } } };
       }),
-    setPlan: (plan) =>
+    /** Sets the id of the lesson plan or topic that the user is following. Pass '' to clear it. */
+    setPlan: (plan: string): void =>
       update((progress) => {
         const { plan: previousPlan = '', ...rest } = progress;
         if (previousPlan === plan) return progress;
         return plan === '' ? rest : { ...rest, plan };
       }),
-    recordAnswer(answer) {
+    recordAnswer(answer: Omit<GivenAnswer, 'when'>): void {
       const timestampedAnswer = { ...answer, when: new Date().toISOString() };
       update((progress) => ({ ...progress, answers: [...progress.answers, timestampedAnswer].slice(-MAX_ANSWERS) }));
     },
-    erase() {
+    erase(): void {
       unsavedChanges = [];
       setState({ progress: NO_PROGRESS });
       storage.remove(KEY);

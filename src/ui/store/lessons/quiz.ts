@@ -14,16 +14,6 @@ import type { ProgressTracker } from './progress.ts';
 import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
-export interface QuizActions {
-  /** Returns the quiz items that are due, based on the completed lessons and earlier answers. */
-  fetchDueQuizItems(): Promise<readonly DueQuizItem[]>;
-  /** Opens the quiz at this item. `variantIndex` is zero-based. */
-  openQuizItem(item: string, variantIndex: number): void;
-  answerQuiz(dueItem: DueQuizItem, option: number): void;
-  /** Opens the run that proves the item's answer, at the decisive moment and with a caption. */
-  openQuizExampleRun(item: string): Promise<void>;
-}
-
 interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState & LifecycleState & CommentaryState>;
   readonly notices: Notices;
@@ -33,19 +23,21 @@ interface Dependencies {
   readonly progress: Pick<ProgressTracker, 'recordAnswer'>;
 }
 
-export function createQuiz({ store, notices, pages, runs, scenarios, progress }: Dependencies): QuizActions {
+export function createQuiz({ store, notices, pages, runs, scenarios, progress }: Dependencies) {
   return {
-    async fetchDueQuizItems() {
+    /** Returns the quiz items that are due, based on the completed lessons and earlier answers. */
+    async fetchDueQuizItems(): Promise<readonly DueQuizItem[]> {
       const { LESSONS, QUIZ } = await import('../../../content/index.ts');
       const { lessons, answers } = store.getState().progress;
       const completedLessons = Object.keys(lessons).filter((id) => lessons[id]!.done);
       return dueQuizItems(QUIZ, LESSONS, { done: completedLessons, answers });
     },
-    openQuizItem(item, variantIndex) {
+    /** Opens the quiz at this item. `variantIndex` is zero-based. */
+    openQuizItem(item: string, variantIndex: number): void {
       pages.setPage('quiz');
       store.setState({ quizPreset: { item, variantIndex } });
     },
-    answerQuiz({ item, variantIndex, variant }, option) {
+    answerQuiz({ item, variantIndex, variant }: DueQuizItem, option: number): void {
       const chosenOption = variant.answers[option];
       if (chosenOption === undefined) return;
       const { right: isCorrect, wrongAnswerFeedback: feedback } = gradeOption(chosenOption);
@@ -59,7 +51,8 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
         misconception,
       });
     },
-    async openQuizExampleRun(id) {
+    /** Opens the run that proves the item's answer, at the decisive moment and with a caption. */
+    async openQuizExampleRun(id: string): Promise<void> {
       const { QUIZ, PROOF_CAPTIONS } = await import('../../../content/index.ts');
       const item = QUIZ.find((candidate) => candidate.id === id);
       if (item === undefined) return notices.show('problem', lessonText.unknownQuizItem(id));

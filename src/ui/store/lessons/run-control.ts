@@ -9,26 +9,14 @@ import { hasReached } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 
-export interface RunControl {
-  /** Hides everything after this moment, or removes the limit if null. Resolves with false if the request fails. */
-  setPlaybackLimit(moment: Moment | null): Promise<boolean>;
-  /**
-   * Plays to a moment and pauses there. `playAndLinger` also lingers on the last event, and `slowReplay` does that at
-   * about half speed. The user can pause, resume or step on the way. Resolves with true on arrival, and with false if
-   * the branch changes or a later call cancels this one.
-   */
-  playTo(moment: Moment, mode: 'play' | 'playAndLinger' | 'slowReplay'): Promise<boolean>;
-  jumpTo(moment: Moment): Promise<boolean>;
-  /** Resolves with true when the condition is next met, and with false if it is null or a later call replaces it. */
-  waitForCondition(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean>;
-}
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
 }
 
-export function createRunControl({ store, player }: Dependencies): RunControl {
+export type RunControl = ReturnType<typeof createRunControl>;
+
+export function createRunControl({ store, player }: Dependencies) {
   const { getState, subscribe } = store;
   let cancelPlay = () => {};
   let cancelWatch = () => {};
@@ -59,11 +47,17 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
   }
 
   return {
-    async setPlaybackLimit(moment) {
+    /** Hides everything after this moment, or removes the limit if null. Resolves with false if the request fails. */
+    async setPlaybackLimit(moment: Moment | null): Promise<boolean> {
       cancelPlay();
       return (await player.pauseAndRequest({ type: 'setHold', at: moment }))?.ok === true;
     },
-    async playTo(moment, mode) {
+    /**
+     * Plays to a moment and pauses there. `playAndLinger` also lingers on the last event, and `slowReplay` does that at
+     * about half speed. The user can pause, resume or step on the way. Resolves with true on arrival, and with false if
+     * the branch changes or a later call cancels this one.
+     */
+    async playTo(moment: Moment, mode: 'play' | 'playAndLinger' | 'slowReplay'): Promise<boolean> {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
       // `historyVersion` changes whenever another run or branch is shown.
@@ -79,11 +73,12 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
       player.endGuidedPlayback(guidance);
       return arrived;
     },
-    async jumpTo(moment) {
+    async jumpTo(moment: Moment): Promise<boolean> {
       cancelPlay();
       return (await player.pauseAndRequest({ type: 'seek', to: { kind: 'moment', moment } }))?.ok === true;
     },
-    async waitForCondition(condition) {
+    /** Resolves with true when the condition is next met, and with false if it is null or a later call replaces it. */
+    async waitForCondition(condition: { readonly name: string; readonly args: CommandArgs } | null): Promise<boolean> {
       cancelWatch();
       const watchId = ++lastWatchId;
       const reply = await player.pauseAndRequest({ type: 'watchCondition', condition });

@@ -4,19 +4,14 @@ import type { BranchActions } from '../commands/branches.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 
-export interface StepView {
-  /** Also clears the selection and ends any branch comparison, because both belong to the previous step. */
-  show(lesson: Lesson, step: number): void;
-  restore(): void;
-}
-
 export function createStepView(
   { getState, setState }: SliceStore<ViewState>,
   branchActions: Pick<BranchActions, 'compareWithBranch'>,
-): StepView {
+) {
   let userViews: Pick<ViewState, 'historyView' | 'singleView' | 'isPictureShown'> | null = null;
   return {
-    show(lesson, step) {
+    /** Also clears the selection and ends any branch comparison, because both belong to the previous step. */
+    show(lesson: Lesson, step: number): void {
       const { historyView, singleView, isPictureShown, comparedBranch } = getState();
       userViews ??= { historyView, singleView, isPictureShown };
       const { slide, task } = lesson.steps[step]!;
@@ -30,7 +25,7 @@ export function createStepView(
       });
       if (comparedBranch !== 0) branchActions.compareWithBranch(0);
     },
-    restore() {
+    restore(): void {
       if (userViews !== null) setState(userViews);
       userViews = null;
     },

@@ -20,14 +20,6 @@ export interface Syllabus extends LessonCatalog {
   readonly quiz: readonly QuizItem[];
 }
 
-export interface SyllabusActions {
-  fetchLessonCatalog(): Promise<LessonCatalog>;
-  fetchSyllabus(): Promise<Syllabus>;
-  /** The user's answers as CSV, with a header row. */
-  fetchResultsCsv(): Promise<string>;
-  eraseProgress(): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<LessonState>;
   readonly notices: Notices;
@@ -39,15 +31,18 @@ export async function fetchLessonCatalog(): Promise<LessonCatalog> {
   return { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS };
 }
 
-export function createSyllabus({ store, notices, progress }: Dependencies): SyllabusActions {
+export type SyllabusActions = ReturnType<typeof createSyllabus>;
+
+export function createSyllabus({ store, notices, progress }: Dependencies) {
   return {
     fetchLessonCatalog,
-    async fetchSyllabus() {
+    async fetchSyllabus(): Promise<Syllabus> {
       const [catalog, { QUIZ }] = await Promise.all([fetchLessonCatalog(), import('../../../content/index.ts')]);
       return { ...catalog, quiz: QUIZ };
     },
-    fetchResultsCsv: () => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
-    eraseProgress() {
+    /** The user's answers as CSV, with a header row. */
+    fetchResultsCsv: (): Promise<string> => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
+    eraseProgress(): void {
       progress.erase();
       notices.show('info', lessonText.erased);
     },

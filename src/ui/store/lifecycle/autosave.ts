@@ -7,11 +7,6 @@ import type { PreviousRun } from './previous-run.ts';
 import type { RunCapture } from './run-capture.ts';
 import type { Runs } from './runs.ts';
 
-export interface AutosaveActions {
-  /** Saves immediately, for example because the page is closing. */
-  saveRun(): void;
-}
-
 const DEBOUNCE_MS = 400;
 const PLAYING_INTERVAL_MS = 2000;
 const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'scenario'] as const;
@@ -25,14 +20,7 @@ interface Dependencies {
   readonly runs: Pick<Runs, 'isUntouched'>;
 }
 
-export function createAutosave({
-  store,
-  environment,
-  player,
-  capture,
-  previousRun,
-  runs,
-}: Dependencies): AutosaveActions {
+export function createAutosave({ store, environment, player, capture, previousRun, runs }: Dependencies) {
   let savedAt = -Infinity;
   let cancelPendingSave = () => {};
 
@@ -59,5 +47,8 @@ export function createAutosave({
     save();
   });
 
-  return { saveRun: save };
+  return {
+    /** Saves immediately, for example because the page is closing. */
+    saveRun: save,
+  };
 }

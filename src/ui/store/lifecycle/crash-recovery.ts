@@ -12,10 +12,6 @@ import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { RunCapture } from './run-capture.ts';
 
-export interface CrashRecoveryActions {
-  restartWorker(): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly live: LiveState;
@@ -25,14 +21,7 @@ interface Dependencies {
   readonly capture: RunCapture;
 }
 
-export function createCrashRecovery({
-  store,
-  live,
-  notices,
-  session,
-  player,
-  capture,
-}: Dependencies): CrashRecoveryActions {
+export function createCrashRecovery({ store, live, notices, session, player, capture }: Dependencies) {
   let hasCrashed = false;
 
   function restartWorker(): void {

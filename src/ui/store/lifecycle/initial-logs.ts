@@ -9,15 +9,8 @@ import { toStoredRun } from '../run/stored-run.ts';
 import { storeText } from '../text.ts';
 import type { Runs } from './runs.ts';
 
-interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log'> {
+export interface StartingServer extends Pick<InitialServer, 'currentTerm' | 'log'> {
   readonly down: boolean;
-}
-
-export interface InitialLogActions {
-  /**
-   * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
-   */
-  startWithLogs(servers: readonly StartingServer[]): Promise<void>;
 }
 
 interface Dependencies {
@@ -26,9 +19,12 @@ interface Dependencies {
   readonly runs: Pick<Runs, 'switchToPrebuiltRun'>;
 }
 
-export function createInitialLogs({ environment, notices, runs }: Dependencies): InitialLogActions {
+export function createInitialLogs({ environment, notices, runs }: Dependencies) {
   return {
-    async startWithLogs(servers) {
+    /**
+     * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
+     */
+    async startWithLogs(servers: readonly StartingServer[]): Promise<void> {
       const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
       // `known` is the stored name for the end of the recorded part of the run.
       const storedRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };

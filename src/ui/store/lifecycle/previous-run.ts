@@ -8,18 +8,6 @@ import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { LifecycleState } from './state.ts';
 
-export interface PreviousRun {
-  /** Call once, at startup. */
-  load(): Promise<void>;
-  /** Offers to continue the run if it contains the user's work. `load` does this for a URL without a link. */
-  offer(): void;
-  /** The run that `load` found; null if there was none or it has been discarded. */
-  get(): StoredRun | null;
-  /** Withdraws the offer to continue. The stored copy stays until it is overwritten. */
-  discard(): void;
-  overwrite(storedRun: StoredRun): void;
-}
-
 const KEY = 'run';
 
 interface Dependencies {
@@ -28,9 +16,12 @@ interface Dependencies {
   readonly storage: DeviceStorage;
 }
 
-export function createPreviousRun({ store, environment, storage }: Dependencies): PreviousRun {
+export type PreviousRun = ReturnType<typeof createPreviousRun>;
+
+export function createPreviousRun({ store, environment, storage }: Dependencies) {
   let savedRun: StoredRun | null = null;
 
+  /** Call once, at startup. */
   async function load(): Promise<void> {
     // A first visit doesn't download the code that validates a run.
     if (!storage.has(KEY)) return;
@@ -40,6 +31,7 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     if (isEmptyHash(environment.getHash())) offer();
   }
 
+  /** Offers to continue the run if it contains the user's work. `load` does this for a URL without a link. */
   function offer(): void {
     if (savedRun === null) return;
     const { scenario, run, at } = savedRun;
@@ -55,6 +47,7 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
       store.setState({ previousRun: { at, commandCount, ...(noteCount > 0 && { noteCount }) } });
   }
 
+  /** Withdraws the offer to continue. The stored copy stays until it is overwritten. */
   function discard(): void {
     savedRun = null;
     store.setState({ previousRun: null });
@@ -65,5 +58,12 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     storage.save(KEY, storedRun);
   }
 
-  return { load, offer, get: () => savedRun, discard, overwrite };
+  return {
+    load,
+    offer,
+    /** The run that `load` found; null if there was none or it has been discarded. */
+    get: (): StoredRun | null => savedRun,
+    discard,
+    overwrite,
+  };
 }

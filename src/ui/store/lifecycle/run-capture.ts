@@ -9,22 +9,15 @@ import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import type { SliceStore } from '../slice.ts';
 
-export interface RunCapture {
-  /** Null when there is no run yet. */
-  getCurrent(): StoredRun | null;
-  /** Whether `getCurrent` has all branches. */
-  hasAllBranches(): boolean;
-  /** Returns all branches, fetching them if necessary, or null if there is only one. */
-  fetchBranches(): Promise<StoredBranches | null>;
-}
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly session: Pick<WorkerSession, 'request'>;
   readonly policy: Pick<LessonPolicy, 'getPresentedScenario'>;
 }
 
-export function createRunCapture({ store, session, policy }: Dependencies): RunCapture {
+export type RunCapture = ReturnType<typeof createRunCapture>;
+
+export function createRunCapture({ store, session, policy }: Dependencies) {
   const { getState, subscribe } = store;
   let exportedBranches: StoredBranches | null = null;
 
@@ -38,15 +31,18 @@ export function createRunCapture({ store, session, policy }: Dependencies): RunC
     if (state.branches !== previousState.branches) void refresh();
   });
 
-  const hasAllBranches = () => {
+  /** Whether `getCurrent` has all branches. */
+  const hasAllBranches = (): boolean => {
     const { branches, branch } = getState();
     return branches.length < 2 || withCurrentBranch(getState(), exportedBranches)?.shown === branch;
   };
 
   return {
-    getCurrent: () => storedRun(getState(), exportedBranches, policy.getPresentedScenario()),
+    /** Null when there is no run yet. */
+    getCurrent: (): StoredRun | null => storedRun(getState(), exportedBranches, policy.getPresentedScenario()),
     hasAllBranches,
-    async fetchBranches() {
+    /** Returns all branches, fetching them if necessary, or null if there is only one. */
+    async fetchBranches(): Promise<StoredBranches | null> {
       if (!hasAllBranches()) await refresh();
       return withCurrentBranch(getState(), exportedBranches);
     },

@@ -19,33 +19,6 @@ import type { PreviousRun } from './previous-run.ts';
 import type { RunCapture } from './run-capture.ts';
 import type { LifecycleState } from './state.ts';
 
-export interface RunActions {
-  newRun(changes: { readonly seed?: number; readonly servers?: number }): void;
-  restartWithSameSeed(): void;
-  restartWithNewSeed(): void;
-  /** Reopens the run that was saved during the user's last visit. */
-  continuePreviousRun(): void;
-  discardPreviousRun(): void;
-}
-
-export interface Runs {
-  readonly actions: RunActions;
-  /** Opens a run without remembering the current one. These methods resolve with '', or with an error message. */
-  load(storedRun: StoredRun, playing: boolean): Promise<string>;
-  /** Opens a run, and remembers the current one for undo. */
-  switchTo(storedRun: StoredRun, options: SwitchOptions): Promise<string>;
-  /** Like `switchTo`, but paused. A single undo closes the run, instead of undoing the commands that it came with. */
-  switchToPrebuiltRun(storedRun: StoredRun): Promise<string>;
-  /** Whether the user has changed nothing since the run was opened. */
-  isUntouched(storedRun: StoredRun): boolean;
-  /** Whether all of the run's commands came from the first visit's demo. */
-  hasOnlyDemoWrites(): boolean;
-  /** Returns to the previous run if the current one has no command to undo. Returns whether it did. */
-  undoNewRun(): boolean;
-  /** Fires when a run that needs a new browser history entry starts to open. The state still shows the old run. */
-  onLeaveRun(listener: LeaveListener): void;
-}
-
 /** A callback passed to `onOpened` runs once the new run is shown, and never if the worker rejects that run. */
 type LeaveListener = (departedRun: StoredRun | null, onOpened: (callback: () => void) => void) => void;
 
@@ -73,6 +46,9 @@ interface Dependencies {
   readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
 
+export type Runs = ReturnType<typeof createRuns>;
+export type RunActions = Runs['actions'];
+
 export function createRuns({
   store,
   environment,
@@ -83,7 +59,7 @@ export function createRuns({
   capture,
   previousRun,
   policy,
-}: Dependencies): Runs {
+}: Dependencies) {
   const { getState, setState } = store;
   let runBeforeSwitch: StoredRun | null = null;
   let openedRun: StoredRun | null = null;
@@ -129,6 +105,7 @@ export function createRuns({
     if (problem !== '' && openId === lastOpenId) notices.show('problem', problem, STARTING_LOGS_TOPIC);
   }
 
+  /** Opens a run, and remembers the current one for undo. Resolves with '', or with an error message. */
   async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: SwitchOptions): Promise<string> {
     previousRun.discard();
     const previousUndoTarget = runBeforeSwitch;
@@ -174,11 +151,13 @@ export function createRuns({
     if (undoLabel !== getState().undoLabel) setState({ undoLabel });
   });
 
-  const actions: RunActions = {
-    newRun: (changes) => void restart({ seed: environment.randomSeed(), ...changes }),
-    restartWithSameSeed: () => void restart({}),
-    restartWithNewSeed: () => void restart({ seed: environment.randomSeed() }),
-    continuePreviousRun() {
+  const actions = {
+    newRun: (changes: { readonly seed?: number; readonly servers?: number }): void =>
+      void restart({ seed: environment.randomSeed(), ...changes }),
+    restartWithSameSeed: (): void => void restart({}),
+    restartWithNewSeed: (): void => void restart({ seed: environment.randomSeed() }),
+    /** Reopens the run that was saved during the user's last visit. */
+    continuePreviousRun(): void {
       const storedRun = previousRun.get();
       previousRun.discard();
       if (storedRun) void open(storedRun, false);
@@ -189,19 +168,25 @@ export function createRuns({
   return {
     actions,
     switchTo,
-    switchToPrebuiltRun(storedRun) {
+    /** Like `switchTo`, but paused. A single undo closes the run, instead of undoing the commands that it came with. */
+    switchToPrebuiltRun(storedRun: StoredRun): Promise<string> {
       prebuiltRun = storedRun;
       return switchTo(storedRun, { playing: false, addHistoryEntry: true });
     },
+    /** Opens a run without remembering the current one. Resolves like `switchTo`. */
     load: open,
-    isUntouched: ({ run, branches, bookmarks, scenario }) =>
+    /** Whether the user has changed nothing since the run was opened. */
+    isUntouched: ({ run, branches, bookmarks, scenario }: StoredRun): boolean =>
       run.commands.length === openedRun?.run.commands.length &&
       bookmarks.length === openedRun.bookmarks.length &&
       scenario?.story.length === openedRun.scenario?.story.length &&
       (branches === null) === (openedRun.branches === null),
+    /** Fires when a run that needs a new browser history entry starts to open. The state still shows the old run. */
     onLeaveRun: leaveEvent.subscribe,
-    hasOnlyDemoWrites: () => areAllDemoWrites(getState().run?.commands ?? [], getState().demoWriteCount),
-    undoNewRun() {
+    /** Whether all of the run's commands came from the first visit's demo. */
+    hasOnlyDemoWrites: (): boolean => areAllDemoWrites(getState().run?.commands ?? [], getState().demoWriteCount),
+    /** Returns to the previous run if the current one has no command to undo. Returns whether it did. */
+    undoNewRun(): boolean {
       // Commands in the current run are undone first.
       if (runBeforeSwitch === null || getState().undoLabel !== storeText.undoNewRun) return false;
       const storedRun = runBeforeSwitch;

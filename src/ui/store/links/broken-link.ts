@@ -12,15 +12,6 @@ export interface BrokenLink {
   readonly url: string;
 }
 
-export interface BrokenLinkNotice {
-  /** `getCurrentHash` returns the hash of the run that is shown instead. */
-  show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void;
-  /** Whether the broken link should stay in the address bar instead of being replaced with `hash`. */
-  shouldKeepUrl(hash: string): Promise<boolean>;
-  /** Call when the address bar no longer shows the broken link. */
-  stopKeepingUrl(): void;
-}
-
 interface BrokenLinkCallbacks {
   /** Puts the broken link back in the address bar. */
   readonly restoreHash: (hash: string) => void;
@@ -40,7 +31,7 @@ interface Dependencies {
 export function createBrokenLinkNotice(
   { store, environment, notices }: Dependencies,
   { restoreHash, onDismissed }: BrokenLinkCallbacks,
-): BrokenLinkNotice {
+) {
   /** The hash of the current run at the time of the error. The broken link stays until that hash changes. */
   let hashAtError: Promise<string> | null = null;
 
@@ -51,6 +42,7 @@ export function createBrokenLinkNotice(
     onDismissed();
   });
 
+  /** `getCurrentHash` returns the hash of the run that is shown instead. */
   function show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void {
     const copy = async () => {
       if (await environment.copyToClipboard(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_TOPIC);
@@ -65,7 +57,9 @@ export function createBrokenLinkNotice(
 
   return {
     show,
-    shouldKeepUrl: async (hash) => hashAtError !== null && (await hashAtError) === hash,
-    stopKeepingUrl: () => (hashAtError = null),
+    /** Whether the broken link should stay in the address bar instead of being replaced with `hash`. */
+    shouldKeepUrl: async (hash: string): Promise<boolean> => hashAtError !== null && (await hashAtError) === hash,
+    /** Call when the address bar no longer shows the broken link. */
+    stopKeepingUrl: (): void => void (hashAtError = null),
   };
 }

@@ -33,11 +33,6 @@ import { createVisitedRuns } from './visited-runs.ts';
 
 type State = NoticeState & ViewState & RunState & WelcomeState & LessonState;
 
-export interface UrlSync {
-  /** Call once, at startup: opens the URL's target and starts listening for hash changes. */
-  start(): void;
-}
-
 /** The real time from the last change until the URL is updated. */
 const DEBOUNCE_MS = 500;
 
@@ -78,7 +73,7 @@ export function createUrlSync({
   runs,
   resolveLink,
   writeRunHash,
-}: Dependencies): UrlSync {
+}: Dependencies) {
   const { getState, setState, subscribe } = store;
   const visitedRuns = createVisitedRuns();
   /** The hash that this slice last read or wrote. */
@@ -370,7 +365,8 @@ export function createUrlSync({
   }
 
   return {
-    start() {
+    /** Call once, at startup: opens the URL's target and starts listening for hash changes. */
+    start(): void {
       currentHash = browserHash = environment.getHash();
       if (isEmptyHash(currentHash)) shownHash = currentHash;
       // If the hash changes before the first run has opened, the new link counts as the first.

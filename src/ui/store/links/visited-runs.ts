@@ -3,23 +3,18 @@ import type { LinkViewState } from '../../../formats/link/types.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import type { LinkTarget } from './link-target.ts';
 
-export interface VisitedRuns {
-  /** `viewState` is the open view and tab, and the selection. Does nothing if there is no hash or no run. */
-  remember(hash: string | null, storedRun: StoredRun | null, viewState: LinkViewState): void;
-  get(hash: string): LinkTarget | undefined;
-}
-
 const MAX_VISITED_RUNS = 20;
 
-export function createVisitedRuns(): VisitedRuns {
+export function createVisitedRuns() {
   const targets = new Map<string, LinkTarget>();
   return {
-    remember(hash, storedRun, viewState) {
+    /** `viewState` is the open view and tab, and the selection. Does nothing if there is no hash or no run. */
+    remember(hash: string | null, storedRun: StoredRun | null, viewState: LinkViewState): void {
       if (hash === null || storedRun === null) return;
       targets.delete(hash);
       targets.set(hash, { kind: 'run', storedRun, viewState, getNotice: () => '', warning: '' });
       if (targets.size > MAX_VISITED_RUNS) targets.delete(targets.keys().next().value!);
     },
-    get: (hash) => targets.get(hash),
+    get: (hash: string): LinkTarget | undefined => targets.get(hash),
   };
 }

@@ -21,17 +21,6 @@ export interface TitledFoundRun {
   readonly title: string;
 }
 
-export interface FoundRunActions {
-  /**
-   * Plays it as a new branch if it starts in the current run, and otherwise as a new run. Resolves with '' or an error.
-   */
-  play(foundRun: TitledFoundRun): Promise<string>;
-  /** Opens it as a new run and presents it step by step. Resolves with '' or an error. */
-  present(foundRun: TitledFoundRun): Promise<string>;
-  /** Returns a link that opens before the first step and has a note for each step. */
-  fetchLink(foundRun: TitledFoundRun): Promise<string>;
-}
-
 /** Truncates the title to the limit for scenario files, because the run may be saved as one. */
 const truncateTitle = (title: string): string =>
   title.length > STORY_LIMITS.title ? `${title.slice(0, STORY_LIMITS.title - 1)}…` : title;
@@ -53,7 +42,7 @@ interface Dependencies {
   >;
 }
 
-export function createFoundRuns({ store, player, runs, actions }: Dependencies): FoundRunActions {
+export function createFoundRuns({ store, player, runs, actions }: Dependencies) {
   const { getState } = store;
   const seek = (moment: Moment) => player.pauseAndRequest({ type: 'seek', to: { kind: 'moment', moment } });
 
@@ -99,7 +88,10 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
   }
 
   return {
-    async play(foundRun) {
+    /**
+     * Plays it as a new branch if it starts in the current run, and otherwise as a new run. Resolves with '' or an error.
+     */
+    async play(foundRun: TitledFoundRun): Promise<string> {
       const { start } = foundRun;
       const { run, recordedEnd, reducedMotion } = getState();
       const startsInCurrentRun =
@@ -110,7 +102,8 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
       if (!reducedMotion) actions.play();
       return '';
     },
-    async present(foundRun) {
+    /** Opens it as a new run and presents it step by step. Resolves with '' or an error. */
+    async present(foundRun: TitledFoundRun): Promise<string> {
       // Always open a new run, because a branch can't have its own notes.
       const problem = await open(foundRun, foundRun.title);
       if (problem !== '') return problem;
@@ -118,7 +111,8 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
       actions.startPresentation();
       return '';
     },
-    async fetchLink({ run, title }) {
+    /** Returns a link that opens before the first step and has a note for each step. */
+    async fetchLink({ run, title }: TitledFoundRun): Promise<string> {
       const sharedRun = {
         run: run.run,
         branches: null,

@@ -2,7 +2,7 @@
  * The "Break it" game: the user chooses events to cause a violation with one rule disabled, and then tries with all
  * rules enabled.
  */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { ModelChoice } from '../../../model-checker/types.ts';
 import type { GameLevel, GamePosition, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
@@ -34,17 +34,6 @@ export interface GameScore {
   readonly hints: number;
 }
 
-export interface GameActions {
-  readonly useGame: UseBoundStore<StoreApi<GameState>>;
-  /** Resumes the current round, or starts the first unsolved level. */
-  enter(): Promise<void>;
-  startLevel(level: GameLevel, isRuleOn?: boolean): Promise<void>;
-  takeStep(choice: ModelChoice): Promise<void>;
-  undo(): Promise<void>;
-  requestHint(): void;
-  leave(): void;
-}
-
 /** How many steps the user may take beyond par, which is the length of the shortest solution. */
 const EXTRA_STEPS = 2;
 const KEY = 'scores';
@@ -64,7 +53,7 @@ export function toRoundQuery(
   };
 }
 
-export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike): GameActions {
+export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike) {
   const useGame = create<GameState>()(() => ({ levels: [], round: null, search: null, scores: {}, problem: '' }));
   const { getState, setState } = useGame;
   const client = createModelCheckerClient(startWorker);
@@ -115,24 +104,25 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
 
   return {
     useGame,
-    enter: () => enter().catch(fail),
-    startLevel: (level, isRuleOn) => begin(level, isRuleOn).catch(fail),
-    async takeStep(choice) {
+    /** Resumes the current round, or starts the first unsolved level. */
+    enter: (): Promise<void> => enter().catch(fail),
+    startLevel: (level: GameLevel, isRuleOn?: boolean): Promise<void> => begin(level, isRuleOn).catch(fail),
+    async takeStep(choice: ModelChoice): Promise<void> {
       const { round } = getState();
       if (round && !round.violatesProperty && getStepsLeft(round) > 0)
         await playChoices(round, [...choicesOf(round), choice]).catch(fail);
     },
-    async undo() {
+    async undo(): Promise<void> {
       const { round } = getState();
       if (round) await playChoices(round, choicesOf(round).slice(0, -1)).catch(fail);
     },
-    requestHint() {
+    requestHint(): void {
       const { round, search } = getState();
       if (round === null || search !== null) return;
       setState({ round: { ...round, hintsUsed: round.hintsUsed + 1 } });
       searchFor({ ...toRoundQuery(round, getStepsLeft(round)), priorSteps: choicesOf(round) });
     },
-    leave() {
+    leave(): void {
       searchFor(null);
       client.close();
     },

@@ -1,5 +1,5 @@
 /** The model checker's form (a start state, a question and bounds) and the output next to it. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { ModelCheckBounds, RuleNecessity, NextOutcome, ModelCheckQuery } from '../../../model-checker/types.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type {
@@ -53,26 +53,6 @@ interface OutcomePath {
   readonly run: RunDiagram;
 }
 
-export interface QueryFormActions {
-  readonly useQueryForm: UseBoundStore<StoreApi<QueryFormState>>;
-  /** Fills in the form, and starts the search immediately if the preset has a start or a question. */
-  applyPreset(preset: ModelCheckPreset): Promise<void>;
-  /** Defaults to the current moment of the run. */
-  setStart(start?: ModelCheckStart): Promise<void>;
-  setDisabledRule(disabledRule: MutantId | undefined): Promise<void>;
-  setQuestion(question: ModelCheckQuery): Promise<void>;
-  setBounds(bounds: Partial<ModelCheckBounds>): void;
-  search(): Promise<void>;
-  /**
-   * Restores an earlier search in the form and shows its result. With `bounds`, repeats the search with those bounds.
-   */
-  restoreSearch(entry: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void>;
-  listNextOutcomes(): Promise<void>;
-  selectOutcome(outcome: NextOutcome): Promise<void>;
-  /** Call when the page closes. Terminates all workers and resets the form. */
-  leave(): Promise<void>;
-}
-
 export const toModelCheckQuery = ({ start, question, bounds, customBounds }: ModelCheckForm): ModelCheckRequest => ({
   start,
   question,
@@ -88,7 +68,7 @@ export function createQueryForm(
   { store, actions }: Dependencies,
   client: ModelCheckerClient,
   results: ModelCheckResults,
-): QueryFormActions {
+) {
   const useQueryForm = create<QueryFormState>()(() => ({ form: null, output: { kind: 'waiting' } }));
   const { getState, setState } = useQueryForm;
   const show = (output: ModelCheckOutput) => setState({ output });
@@ -171,20 +151,27 @@ export function createQueryForm(
 
   return {
     useQueryForm,
-    applyPreset: (preset) => enqueue(() => applyPreset(preset)),
-    setStart: (start) => enqueue(async () => void (await fillForm(start ?? (await getCurrentStart()), null))),
-    setDisabledRule(disabledRule) {
+    /** Fills in the form, and starts the search immediately if the preset has a start or a question. */
+    applyPreset: (preset: ModelCheckPreset): Promise<void> => enqueue(() => applyPreset(preset)),
+    /** Defaults to the current moment of the run. */
+    setStart: (start?: ModelCheckStart): Promise<void> =>
+      enqueue(async () => void (await fillForm(start ?? (await getCurrentStart()), null))),
+    setDisabledRule(disabledRule: MutantId | undefined): Promise<void> {
       const { form } = getState();
       if (form !== null) changeForm({ start: { ...form.start, disabledRule } });
       return withForm(refreshBounds);
     },
-    setQuestion(question) {
+    setQuestion(question: ModelCheckQuery): Promise<void> {
       changeForm({ question });
       return withForm(refreshBounds);
     },
-    setBounds: (bounds) => changeForm({ customBounds: { ...getState().form?.customBounds, ...bounds } }),
-    search: () => withForm(search),
-    restoreSearch: ({ id, query }, bounds) =>
+    setBounds: (bounds: Partial<ModelCheckBounds>): void =>
+      changeForm({ customBounds: { ...getState().form?.customBounds, ...bounds } }),
+    search: (): Promise<void> => withForm(search),
+    /**
+     * Restores an earlier search in the form and shows its result. With `bounds`, repeats the search with those bounds.
+     */
+    restoreSearch: ({ id, query }: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void> =>
       enqueue(async () => {
         const form = await fillForm(query.start, query.question);
         const customBounds = Object.entries(bounds ?? query.bounds).filter(
@@ -193,13 +180,14 @@ export function createQueryForm(
         changeForm({ customBounds: Object.fromEntries(customBounds) });
         showSearch(getState().form!, bounds ? results.search({ ...query, bounds }) : id);
       }),
-    listNextOutcomes: () => withForm(listNextOutcomes),
-    selectOutcome: (outcome) =>
+    listNextOutcomes: (): Promise<void> => withForm(listNextOutcomes),
+    selectOutcome: (outcome: NextOutcome): Promise<void> =>
       enqueue(async () => {
         const { output } = getState();
         if (output.kind === 'nextOutcomes') show({ ...output, selectedPath: await fetchPath(outcome, output.start) });
       }),
-    leave() {
+    /** Call when the page closes. Terminates all workers and resets the form. */
+    leave(): Promise<void> {
       client.close();
       return enqueue(() => {
         client.close();

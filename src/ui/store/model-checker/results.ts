@@ -1,5 +1,5 @@
 /** The model checker searches since the page was loaded, newest first. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { deepEqual } from '../deep-equal.ts';
@@ -9,23 +9,14 @@ export interface ModelCheckEntry extends ModelCheckState {
   readonly id: number;
 }
 
-export interface ModelCheckResults {
-  readonly useModelCheckResults: UseBoundStore<StoreApi<{ readonly searches: readonly ModelCheckEntry[] }>>;
-  /** Starts a search and returns its id. It replaces any earlier search with the same query. */
-  search(query: ModelCheckRequest): number;
-  stop(id: number): void;
-  resume(id: number): void;
-  /** Returns false if no search was running. */
-  stopAll(): boolean;
-  releaseAll(): void;
-}
-
 const MAX_RESULTS = 10;
 /** Each search can use several cores and up to a gigabyte. */
 const MAX_WORKERS = 2;
 
-export function createModelCheckResults(startWorker: () => WorkerLike): ModelCheckResults {
-  const useModelCheckResults: ModelCheckResults['useModelCheckResults'] = create(() => ({
+export type ModelCheckResults = ReturnType<typeof createModelCheckResults>;
+
+export function createModelCheckResults(startWorker: () => WorkerLike) {
+  const useModelCheckResults = create(() => ({
     searches: [] as readonly ModelCheckEntry[],
   }));
   /** The searches that still have a worker, oldest first. */
@@ -45,7 +36,8 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
 
   return {
     useModelCheckResults,
-    search(query) {
+    /** Starts a search and returns its id. It replaces any earlier search with the same query. */
+    search(query: ModelCheckRequest): number {
       for (const [i, entry] of useModelCheckResults.getState().searches.entries())
         if (i >= MAX_RESULTS - 1 || deepEqual(entry.query, query)) remove(entry.id);
       for (const search of runningSearches.values()) if (runningSearches.size >= MAX_WORKERS) search.release();
@@ -56,14 +48,15 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
       );
       return id;
     },
-    stop: (id) => runningSearches.get(id)?.stop(),
-    resume: (id) => runningSearches.get(id)?.resume(),
-    stopAll() {
+    stop: (id: number): void => runningSearches.get(id)?.stop(),
+    resume: (id: number): void => runningSearches.get(id)?.resume(),
+    /** Returns false if no search was running. */
+    stopAll(): boolean {
       const wasSearching = useModelCheckResults.getState().searches.some(({ phase }) => phase === 'searching');
       for (const search of runningSearches.values()) search.stop();
       return wasSearching;
     },
-    releaseAll() {
+    releaseAll(): void {
       for (const search of runningSearches.values()) search.release();
     },
   };

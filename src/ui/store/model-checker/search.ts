@@ -15,12 +15,6 @@ export interface ModelCheckState extends ModelCheckUpdate {
   readonly problem: string;
 }
 
-export interface RunningModelCheck {
-  stop(): void;
-  resume(): void;
-  release(): void;
-}
-
 /** The real time per slice. The counters would be unreadable if they updated more often. */
 const SLICE_MS = 500;
 const NOT_STARTED: ModelCheckUpdate = {
@@ -29,12 +23,14 @@ const NOT_STARTED: ModelCheckUpdate = {
   foundRun: null,
 };
 
+export type RunningModelCheck = ReturnType<typeof startModelCheck>;
+
 /** `onChange` is called immediately, and again after every change. */
 export function startModelCheck(
   startWorker: () => WorkerLike,
   query: ModelCheckRequest,
   onChange: (state: ModelCheckState) => void,
-): RunningModelCheck {
+) {
   const client = createModelCheckerClient(startWorker);
   let state: ModelCheckState = { ...NOT_STARTED, query, phase: 'searching', assumptions: [], problem: '' };
   let isWorking = false;
@@ -64,5 +60,5 @@ export function startModelCheck(
 
   client.request({ type: 'startCheck', ...query }).then((assumptions) => change({ assumptions }), fail);
   resume();
-  return { stop: () => change({ phase: 'stopped' }), resume, release: () => change({ phase: 'released' }) };
+  return { stop: (): void => change({ phase: 'stopped' }), resume, release: (): void => change({ phase: 'released' }) };
 }

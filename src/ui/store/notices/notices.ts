@@ -2,27 +2,17 @@
 import type { SliceStore } from '../slice.ts';
 import type { Notice, NoticeState } from './state.ts';
 
-export interface NoticeActions {
-  /** Shows an informational notice. A notice with a button stays until the user responds. */
-  showNotice(text: string, button?: Notice['button']): void;
-  dismissNotice(id: number): void;
-}
-
-export interface Notices {
-  readonly actions: NoticeActions;
-  /** Replaces the previous notice with the same topic. A notice without a topic replaces one with the same text. */
-  show(severity: Notice['severity'], text: string, topic?: string, button?: Notice['button']): void;
-  dismissAll(matches: (notice: Notice) => boolean): void;
-}
-
 const MAX_NOTICES = 4;
 
 /** Whether the notice needs no response. Only the newest such notice is kept, so that they don't pile up. */
 const isTransient = ({ severity, button }: Notice): boolean => severity === 'info' && button === undefined;
 
-export function createNotices({ getState, setState }: SliceStore<NoticeState>): Notices {
+export type Notices = ReturnType<typeof createNotices>;
+
+export function createNotices({ getState, setState }: SliceStore<NoticeState>) {
   let lastId = 0;
 
+  /** Replaces the previous notice with the same topic. A notice without a topic replaces one with the same text. */
   function show(severity: Notice['severity'], text: string, topic = '', button?: Notice['button']): void {
     const notice = { id: ++lastId, severity, text, topic, ...(button && { button }) };
     const isReplaced = (earlier: Notice) =>
@@ -41,8 +31,9 @@ export function createNotices({ getState, setState }: SliceStore<NoticeState>): 
     show,
     dismissAll,
     actions: {
-      showNotice: (text, button) => show('info', text, '', button),
-      dismissNotice: (id) => dismissAll((notice) => notice.id === id),
+      /** Shows an informational notice. A notice with a button stays until the user responds. */
+      showNotice: (text: string, button?: Notice['button']): void => show('info', text, '', button),
+      dismissNotice: (id: number): void => dismissAll((notice) => notice.id === id),
     },
   };
 }

@@ -1,5 +1,5 @@
 /** The user's own lesson plans, and the one that is open in the editor. Every change is saved immediately. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import { readPlanFile } from '../../../formats/plan/file.ts';
 import { PLAN_LIMITS, TOO_LARGE, writePlanFile } from '../../../formats/plan/schema.ts';
 import type { Plan, PlanResult } from '../../../formats/plan/types.ts';
@@ -27,28 +27,11 @@ export interface PlansState {
   readonly message: PlanMessage | null;
 }
 
-export interface PlanActions {
-  /** Reads the plans from storage again, because another tab may have changed them. */
-  refresh(): void;
-  open(id: string): void;
-  openNewPlan(): void;
-  /** Saves a copy under a title that is not taken, and opens it. */
-  addCopy(plan: Plan): void;
-  /** Changes the open plan. Returns '', or the reason why the change was rejected. */
-  edit(change: (plan: Plan) => Plan | PlanResult): string;
-  deleteOpenPlan(): void;
-  importFile(file: File): Promise<void>;
-  showMessage(message: PlanMessage): void;
-}
-
 const DEFAULT_CLASS_MINUTES = 50;
 /** A character takes at most this many bytes in the encodings that a file may have. */
 const MAX_BYTES_PER_CHARACTER = 3;
 
-export function createPlansStore(
-  storage: DeviceStorage,
-  createId: () => string,
-): { readonly usePlans: UseBoundStore<StoreApi<PlansState>>; readonly planActions: PlanActions } {
+export function createPlansStore(storage: DeviceStorage, createId: () => string) {
   /** Changes stay here while storage is full or blocked, and every later save tries them again. */
   const unsavedChanges = new Map<string, Plan | null>();
   const loaded = loadPlans(storage);
@@ -94,6 +77,7 @@ export function createPlansStore(
     open(id);
   }
 
+  /** Saves a copy under a title that is not taken, and opens it. */
   const addCopy = (plan: Plan): void =>
     save(createId(), { ...plan, title: freeName(plan.title, titlesOf(getState().plans), PLAN_LIMITS.title) });
 
@@ -105,7 +89,8 @@ export function createPlansStore(
       open,
       addCopy,
       showMessage,
-      refresh() {
+      /** Reads the plans from storage again, because another tab may have changed them. */
+      refresh(): void {
         const { plans: storedPlans, unreadableCount } = loadPlans(storage);
         const plans = withUnsavedChanges(storedPlans);
         // A plan that another tab has deleted stays open here, and its next change saves it again.
@@ -114,20 +99,21 @@ export function createPlansStore(
         setState({ plans, unreadableCount });
         if (!deepEqual(storedPlan, openPlan)) setState({ openPlan: storedPlan, message: null });
       },
-      openNewPlan: () => setState({ ...newSelection(getState().plans), message: null }),
-      edit(change) {
+      openNewPlan: (): void => setState({ ...newSelection(getState().plans), message: null }),
+      /** Changes the open plan. Returns '', or the reason why the change was rejected. */
+      edit(change: (plan: Plan) => Plan | PlanResult): string {
         const { openId, openPlan } = getState();
         const result = change(openPlan);
         if ('problem' in result) return result.problem;
         save(openId, 'plan' in result ? result.plan : result);
         return '';
       },
-      deleteOpenPlan() {
+      deleteOpenPlan(): void {
         const { openId, openPlan } = getState();
         save(openId, null);
         showMessage({ text: plansText.deleted(openPlan.title), undo: () => save(openId, openPlan) });
       },
-      async importFile(file) {
+      async importFile(file: File): Promise<void> {
         const result = await readFile(file);
         if ('problem' in result)
           return showMessage({ text: plansText.cannotImport(file.name, result.problem), isProblem: true });

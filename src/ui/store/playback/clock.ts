@@ -25,30 +25,10 @@ interface ClockDependencies {
   onTick(realTime: number): void;
 }
 
-export interface PlaybackClock {
-  start(): void;
-  stop(): void;
-  /** Call when the page becomes visible again. */
-  resumeAfterHidden(): void;
-  /** Requests the current frame again because the viewport has changed. */
-  refresh(): void;
-  /** Advances the worker to the playhead, so that the next request applies to the moment that is drawn. */
-  catchUp(): void;
-  /** `isClockFrame` is true if the frame is the reply to `requestFrame`. */
-  receiveFrame(frame: Frame, isClockFrame: boolean): void;
-  /** Call when the requested frame will never arrive. */
-  abandonRequest(): void;
-  /** Call when another request is about to change the current time, and then call `resumeRequests`. */
-  suspendRequests(): void;
-  resumeRequests(): void;
-  /** While paused, advances to this simulated time. */
-  advanceTo(to: number): void;
-}
-
 /** A longer gap between frames, in real time, counts as only this long, so that playback doesn't jump ahead. */
 const MAX_FRAME_MS = 100;
 
-export function createPlaybackClock(dependencies: ClockDependencies): PlaybackClock {
+export function createPlaybackClock(dependencies: ClockDependencies) {
   const { environment, live } = dependencies;
   let isLoopRunning = false;
   let requestedTo: number | null = null;
@@ -107,9 +87,11 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     requestedTo = Math.floor(targetTime);
     dependencies.requestFrame(requestedTo);
   }
+  /** Advances the worker to the playhead, so that the next request applies to the moment that is drawn. */
   function catchUp(): void {
     if (isAheadOfWorker) sendRequest();
   }
+  /** Requests the current frame again because the viewport has changed. */
   function refresh(): void {
     isInStep = false;
     if (live.playing) return;
@@ -126,18 +108,20 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
     realElapsed(realTime, previousRealTime) * 1000 * live.speed;
 
   return {
-    start() {
+    start(): void {
       live.playing = true;
       startLoop();
     },
-    stop() {
+    stop(): void {
       live.playing = false;
       catchUp();
     },
+    /** Call when the page becomes visible again. */
     resumeAfterHidden: startLoop,
     refresh,
     catchUp,
-    receiveFrame(frame, isClockFrame) {
+    /** `isClockFrame` is true if the frame is the reply to `requestFrame`. */
+    receiveFrame(frame: Frame, isClockFrame: boolean): void {
       isInStep = isClockFrame && frame.now === requestedTo;
       isAheadOfWorker = false;
       if (!isInStep) targetTime = frame.now;
@@ -147,17 +131,20 @@ export function createPlaybackClock(dependencies: ClockDependencies): PlaybackCl
       live.timers = frame.timers;
       if (isClockFrame && needsRefresh) refresh();
     },
-    abandonRequest() {
+    /** Call when the requested frame will never arrive. */
+    abandonRequest(): void {
       requestedTo = null;
     },
-    suspendRequests() {
+    /** Call when another request is about to change the current time, and then call `resumeRequests`. */
+    suspendRequests(): void {
       suspendCount++;
     },
-    resumeRequests() {
+    resumeRequests(): void {
       suspendCount--;
       if (suspendCount === 0 && requestedTo === null && needsRefresh) refresh();
     },
-    advanceTo(to) {
+    /** While paused, advances to this simulated time. */
+    advanceTo(to: number): void {
       targetTime = to;
       refresh();
     },

@@ -17,31 +17,25 @@ const INITIAL_DWELL_MS = 500;
 /** Playback dwells on a repeated kind of event at least this many times, even in a small cluster. */
 const MIN_REPEATS = 2;
 
-export interface DwellTimer {
-  /** Call when the lesson starts playing toward a new target. */
-  begin(realTime: number): void;
-  /** `marks` are the event's `EventMark` flags. If the event decides a question, playback always dwells on it. */
-  recordEvent(marks: number, decidesQuestion: boolean, clusterSize: number): void;
-  /** Returns the remaining dwell time in real milliseconds. */
-  getRemainingMs(realTime: number): number;
-}
-
 /** `now` returns the real time and `duration` the length of one dwell, both in milliseconds. */
-export function createDwellTimer(now: () => number, duration: () => number): DwellTimer {
+export function createDwellTimer(now: () => number, duration: () => number) {
   let dwellEndsAt = -Infinity;
   let countByKind = new Map<number, number>();
   return {
-    begin(realTime) {
+    /** Call when the lesson starts playing toward a new target. */
+    begin(realTime: number): void {
       dwellEndsAt = realTime + INITIAL_DWELL_MS;
       countByKind = new Map();
     },
-    recordEvent(marks, decidesQuestion, clusterSize) {
+    /** `marks` are the event's `EventMark` flags. If the event decides a question, playback always dwells on it. */
+    recordEvent(marks: number, decidesQuestion: boolean, clusterSize: number): void {
       const kind = marks & DWELL_MARKS;
       const occurrences = (countByKind.get(kind) ?? 0) + 1;
       countByKind.set(kind, occurrences);
       if (decidesQuestion || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
         dwellEndsAt = now() + duration();
     },
-    getRemainingMs: (realTime) => Math.max(0, dwellEndsAt - realTime),
+    /** Returns the remaining dwell time in real milliseconds. */
+    getRemainingMs: (realTime: number): number => Math.max(0, dwellEndsAt - realTime),
   };
 }

@@ -4,25 +4,14 @@ import type { SliceStore } from '../slice.ts';
 import type { ModelCheckPreset, ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 
-export interface PageActions {
-  /** `section` is a lowercase id, such as a topic on Learn. */
-  setPage(page: ViewState['page'], section?: string): void;
-  /** Records the section that a page chose by itself, so that Back, a reload and Share lead to the same one. */
-  setDefaultSection(section: string): void;
-  /** Records the logs on the log puzzle page, for its URL. */
-  setLogPuzzle(puzzle: ViewState['logPuzzle']): void;
-  /** Records the query whose result the model checker shows, for its URL. */
-  setShownModelCheck(query: ViewState['shownModelCheck']): void;
-  /** Opens the model checker's page. */
-  openModelChecker(preset?: ModelCheckPreset): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState>;
   readonly player: Pick<Player, 'play' | 'pause'>;
 }
 
-export function createPages({ store, player }: Dependencies): PageActions {
+export type PageActions = ReturnType<typeof createPages>;
+
+export function createPages({ store, player }: Dependencies) {
   /** Set if a page covered the run while it was playing. The run resumes only if it hasn't jumped since. */
   let pausedAt: Pick<RunState, 'historyVersion' | 'jumpCount'> | null = null;
 
@@ -35,6 +24,7 @@ export function createPages({ store, player }: Dependencies): PageActions {
     if (!hasVisitedTeach && (page === 'teach' || page === 'assignments')) store.setState({ hasVisitedTeach: true });
   });
 
+  /** `section` is a lowercase id, such as a topic on Learn. */
   function setPage(page: ViewState['page'], pageSection = ''): void {
     const { playing, historyVersion, jumpCount, page: previousPage } = store.getState();
     if (page === 'run') {
@@ -49,10 +39,14 @@ export function createPages({ store, player }: Dependencies): PageActions {
 
   return {
     setPage,
-    setDefaultSection: (pageSection) => store.setState({ pageSection, isDefaultSection: true }),
-    setLogPuzzle: (logPuzzle) => store.setState({ logPuzzle }),
-    setShownModelCheck: (shownModelCheck) => store.setState({ shownModelCheck }),
-    openModelChecker(preset = {}) {
+    /** Records the section that a page chose by itself, so that Back, a reload and Share lead to the same one. */
+    setDefaultSection: (pageSection: string): void => store.setState({ pageSection, isDefaultSection: true }),
+    /** Records the logs on the log puzzle page, for its URL. */
+    setLogPuzzle: (logPuzzle: ViewState['logPuzzle']): void => store.setState({ logPuzzle }),
+    /** Records the query whose result the model checker shows, for its URL. */
+    setShownModelCheck: (shownModelCheck: ViewState['shownModelCheck']): void => store.setState({ shownModelCheck }),
+    /** Opens the model checker's page. */
+    openModelChecker(preset: ModelCheckPreset = {}): void {
       // A new object makes an open page run the same query again.
       store.setState({ modelCheckPreset: { ...preset }, shownModelCheck: null });
       setPage('modelChecker');

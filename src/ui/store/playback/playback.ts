@@ -6,18 +6,6 @@ import type { Player } from './player.ts';
 import type { TimeSearchActions } from './time-search.ts';
 import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
-export interface PlaybackActions {
-  play(): void;
-  pause(): void;
-  togglePlay(): void;
-  setAutoSpeed(): void;
-  setSpeed(speed: number): void;
-  /** Sets the speed at which a run with the manual clock is replayed: one of `MANUAL_SPEEDS`. */
-  setManualSpeed(speed: number): void;
-  increaseSpeed(): void;
-  decreaseSpeed(): void;
-}
-
 type State = RunState & PlaybackState;
 
 interface Dependencies {
@@ -27,7 +15,9 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
 }
 
-export function createPlayback({ store, notices, player, search }: Dependencies): PlaybackActions {
+export type PlaybackActions = ReturnType<typeof createPlayback>;
+
+export function createPlayback({ store, notices, player, search }: Dependencies) {
   const { getState, setState } = store;
 
   function play(): void {
@@ -42,7 +32,8 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
     player.pause();
   }
   const setSpeed = (speed: number) => player.setSpeedMode({ kind: 'fixed', speed });
-  const setManualSpeed = (manualSpeed: number) => setState({ manualSpeed });
+  /** Sets the speed at which a run with the manual clock is replayed: one of `MANUAL_SPEEDS`. */
+  const setManualSpeed = (manualSpeed: number): void => setState({ manualSpeed });
   /**
    * Moves to the next faster or slower step. It starts from the chosen speed, or from the current one in Auto mode. The
    * measured speed would be misleading at a fixed setting, because the machine may be too slow or the setting too
@@ -63,11 +54,11 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   return {
     play,
     pause,
-    togglePlay: () => (getState().playing ? pause() : play()),
-    setAutoSpeed: () => (getState().isManualClock ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
-    setSpeed: (speed) => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
+    togglePlay: (): void => (getState().playing ? pause() : play()),
+    setAutoSpeed: (): void => (getState().isManualClock ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
+    setSpeed: (speed: number): void => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
     setManualSpeed,
-    increaseSpeed: () => changeSpeed(1),
-    decreaseSpeed: () => changeSpeed(-1),
+    increaseSpeed: (): void => changeSpeed(1),
+    decreaseSpeed: (): void => changeSpeed(-1),
   };
 }

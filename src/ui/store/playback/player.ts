@@ -23,24 +23,6 @@ import { getAutoSpeed, getManualStepDuration, isKeyMessage } from './pace.ts';
 import { createSpeedometer } from './speedometer.ts';
 import type { PlaybackState, SpeedMode } from './state.ts';
 
-export interface Player {
-  /** With `guided`, playback pauses at the given moment. Otherwise, it continues until the user pauses. */
-  play(guided?: GuidedPlayback): void;
-  pause(): void;
-  setSpeedMode(mode: SpeedMode): void;
-  resumeAfterHidden(): void;
-  /** Pauses, and sends a request that changes the current moment. */
-  pauseAndRequest(request: MoveRequest): Promise<SimulationReply<Frame> | null>;
-  /** Removes this guidance if it is still the active one. */
-  endGuidedPlayback(guidance: GuidedPlayback): void;
-  /** Pauses, and advances to this time. */
-  advanceTo(to: Micros): void;
-  /** Why time can't advance from the current moment; '' if it can. */
-  whyCannotAdvance(): string;
-  /** Fires on each animation frame while playing. */
-  onTick(listener: (realTime: number) => void): void;
-}
-
 /** A lesson's limit on playback. It applies until `endGuidedPlayback`, even after a pause. */
 export interface GuidedPlayback {
   readonly stopAt: Moment;
@@ -72,7 +54,9 @@ interface Dependencies {
   readonly policy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
 }
 
-export function createPlayer({ store, environment, live, view, session, frames, policy }: Dependencies): Player {
+export type Player = ReturnType<typeof createPlayer>;
+
+export function createPlayer({ store, environment, live, view, session, frames, policy }: Dependencies) {
   // Measures the playback speed that is really achieved.
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
@@ -247,7 +231,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   session.onBeforeMove(clock.catchUp);
 
   return {
-    play(guidance) {
+    /** With `guided`, playback pauses at the given moment. Otherwise, it continues until the user pauses. */
+    play(guidance?: GuidedPlayback): void {
       if (store.getState().phase !== 'ready') return;
       if (guidance) dwell.begin(environment.realTime());
       guidedPlayback = guidance ?? guidedPlayback;
@@ -257,31 +242,36 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       clock.start();
     },
     pause,
-    endGuidedPlayback(guidance) {
+    /** Removes this guidance if it is still the active one. */
+    endGuidedPlayback(guidance: GuidedPlayback): void {
       if (guidedPlayback === guidance) guidedPlayback = null;
     },
-    setSpeedMode(speedMode) {
+    setSpeedMode(speedMode: SpeedMode): void {
       speedometer.reset();
       if (speedMode.kind === 'fixed') live.reportedSpeed = speedMode.speed;
       store.setState({ speedMode, isTooSlow: false, speed: live.reportedSpeed });
     },
     resumeAfterHidden: clock.resumeAfterHidden,
-    async pauseAndRequest(request) {
+    /** Pauses, and sends a request that changes the current moment. */
+    async pauseAndRequest(request: MoveRequest): Promise<SimulationReply<Frame> | null> {
       if (live.playing) pause();
       clock.suspendRequests();
       const reply = await session.request({ ...request, view: getViewport() });
       clock.resumeRequests();
       return reply;
     },
-    advanceTo(to) {
+    /** Pauses, and advances to this time. */
+    advanceTo(to: Micros): void {
       if (live.playing) pause();
       clock.advanceTo(to);
     },
-    whyCannotAdvance() {
+    /** Why time can't advance from the current moment; '' if it can. */
+    whyCannotAdvance(): string {
       const state = store.getState();
       if (isAtPlaybackLimit(state)) return policy.whyPlaybackLimited();
       return isManualClockIdle(state) ? storeText.manualClockIdle : '';
     },
+    /** Fires on each animation frame while playing. */
     onTick: tick.subscribe,
   };
 }

@@ -15,21 +15,6 @@ import type { Player } from './player.ts';
 import type { PlaybackState } from './state.ts';
 import type { TimeSearchActions } from './time-search.ts';
 
-export interface SeekActions {
-  /** Steps forward one event. */
-  step(): void;
-  stepBack(): void;
-  /** Moves by this many simulated microseconds, backward if negative. */
-  seekBy(offset: Micros): void;
-  goToStart(): void;
-  goToEnd(): void;
-  /** Goes to this time, clamped to the recorded run. */
-  seek(at: Micros): void;
-  /** Goes to just after the event (the default) or just before it, and selects the event. */
-  seekEvent(event: EventId, side?: 'before' | 'after'): void;
-  seekMoment(moment: Moment): void;
-}
-
 type State = ViewState & RunState & PlaybackState;
 
 const MOVING_FIELDS = ['playing', 'clock', 'eventCount', 'historyVersion'] as const;
@@ -41,7 +26,9 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
 }
 
-export function createSeek({ store, notices, player, search }: Dependencies): SeekActions {
+export type SeekActions = ReturnType<typeof createSeek>;
+
+export function createSeek({ store, notices, player, search }: Dependencies) {
   const { getState, setState } = store;
   /** The target of the seek that is in flight. */
   let activeTarget: SeekTarget | null = null;
@@ -87,9 +74,11 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
   }
 
   return {
-    step: () => void stepOneEvent('step'),
-    stepBack: () => void stepOneEvent('stepBack'),
-    seekBy(offset) {
+    /** Steps forward one event. */
+    step: (): void => void stepOneEvent('step'),
+    stepBack: (): void => void stepOneEvent('stepBack'),
+    /** Moves by this many simulated microseconds, backward if negative. */
+    seekBy(offset: Micros): void {
       const { recordedEnd, playbackLimit } = getState();
       const to = Math.max(0, Math.round(pendingTime() + offset));
       if (to <= recordedEnd.now) return void seek({ kind: 'time', at: to });
@@ -99,17 +88,19 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
       else if (playbackLimit === null) player.advanceTo(to);
       else void seek({ kind: 'end' });
     },
-    goToStart: () => void seek({ kind: 'start' }),
-    goToEnd() {
+    goToStart: (): void => void seek({ kind: 'start' }),
+    goToEnd(): void {
       if (isAtPlaybackLimit(getState())) notices.show('info', player.whyCannotAdvance(), 'transport');
       else void seek({ kind: 'end' });
     },
-    seek: (at) => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),
-    seekEvent(event, side = 'after') {
+    /** Goes to this time, clamped to the recorded run. */
+    seek: (at: Micros): void => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),
+    /** Goes to just after the event (the default) or just before it, and selects the event. */
+    seekEvent(event: EventId, side: 'before' | 'after' = 'after'): void {
       setState({ selection: { kind: 'event', event } });
       void seek({ kind: side, event });
     },
-    seekMoment: (moment) => void seek({ kind: 'moment', moment }),
+    seekMoment: (moment: Moment): void => void seek({ kind: 'moment', moment }),
   };
 }
 

@@ -1,22 +1,17 @@
 /** Measures the speed that the machine really reaches. */
 import type { Micros } from '../../../sim/state/types.ts';
 
-export interface Speedometer {
-  /**
-   * Records the playhead at a real time. Returns the speed over the last complete window, or null before the first.
-   */
-  read(playhead: Micros, realTime: number): number | null;
-  reset(): void;
-}
-
 /** The real time over which the speed is measured. */
 const WINDOW_MS = 700;
 
-export function createSpeedometer(): Speedometer {
+export function createSpeedometer() {
   let windowStart: { readonly playhead: Micros; readonly realTime: number } | null = null;
   let speed: number | null = null;
   return {
-    read(playhead, realTime) {
+    /**
+     * Records the playhead at a real time. Returns the speed over the last complete window, or null before the first.
+     */
+    read(playhead: Micros, realTime: number): number | null {
       windowStart ??= { playhead, realTime };
       if (realTime - windowStart.realTime >= WINDOW_MS) {
         speed = (playhead - windowStart.playhead) / 1000 / (realTime - windowStart.realTime);
@@ -24,7 +19,7 @@ export function createSpeedometer(): Speedometer {
       }
       return speed;
     },
-    reset() {
+    reset(): void {
       windowStart = null;
       speed = null;
     },

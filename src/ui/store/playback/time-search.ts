@@ -16,20 +16,6 @@ import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
-export interface TimeSearchActions {
-  /** Goes to the next event of one of the kinds in `keyEventKinds`. */
-  nextKeyEvent(): void;
-  previousKeyEvent(): void;
-  goToNextMessageArrival(): void;
-  goToPreviousMessageArrival(): void;
-  /** Advances until the named condition is met. The `timeSearch` state is set in the meantime. */
-  runUntil(condition: string, args: CommandArgs): void;
-  /** Advances to a time past the recorded end. The `timeSearch` state is set in the meantime. */
-  runToTime(at: Micros): void;
-  cancelTimeSearch(): void;
-  setKeyEventKinds(interests: readonly KeyEventKind[]): void;
-}
-
 type SliceRequest = Extract<MoveRequest, { giveUpAt: Micros }>;
 /** A search request without the fields that `find` fills in. */
 type SearchRequest = SliceRequest extends infer S
@@ -54,7 +40,9 @@ interface Dependencies {
   readonly player: Pick<Player, 'pauseAndRequest' | 'whyCannotAdvance'>;
 }
 
-export function createTimeSearch({ store, notices, player }: Dependencies): TimeSearchActions {
+export type TimeSearchActions = ReturnType<typeof createTimeSearch>;
+
+export function createTimeSearch({ store, notices, player }: Dependencies) {
   const { getState, setState } = store;
   let timeSearch: TimeSearch | null = null;
 
@@ -114,14 +102,17 @@ export function createTimeSearch({ store, notices, player }: Dependencies): Time
   const keyEventGoal = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().keyEventKinds) });
 
   return {
-    nextKeyEvent: () => void findEvent(keyEventGoal(), 1, storeText.searchingForKeyEvent, storeText.noKeyEventAhead),
-    previousKeyEvent: () =>
+    /** Goes to the next event of one of the kinds in `keyEventKinds`. */
+    nextKeyEvent: (): void =>
+      void findEvent(keyEventGoal(), 1, storeText.searchingForKeyEvent, storeText.noKeyEventAhead),
+    previousKeyEvent: (): void =>
       void findEvent(keyEventGoal(), -1, storeText.searchingForKeyEvent, storeText.noKeyEventBefore),
-    goToNextMessageArrival: () =>
+    goToNextMessageArrival: (): void =>
       void findEvent({ kind: 'message' }, 1, storeText.searchingForMessage, storeText.noMessageAhead),
-    goToPreviousMessageArrival: () =>
+    goToPreviousMessageArrival: (): void =>
       void findEvent({ kind: 'message' }, -1, storeText.searchingForMessage, storeText.noMessageBefore),
-    async runUntil(condition, rawArgs) {
+    /** Advances until the named condition is met. The `timeSearch` state is set in the meantime. */
+    async runUntil(condition: string, rawArgs: CommandArgs): Promise<void> {
       // This import is fast, because the "Run until" dialog has already loaded the module.
       const { conditionNotReachedText, parseCondition, runUntilText } =
         await import('../../../narration/navigation/run-until.ts');
@@ -133,7 +124,8 @@ export function createTimeSearch({ store, notices, player }: Dependencies): Time
       if (isGoalMet === false)
         notices.show('info', whyNotFound(conditionNotReachedText(name, args, CONDITION_SEARCH_RANGE)), 'transport');
     },
-    runToTime(at) {
+    /** Advances to a time past the recorded end. The `timeSearch` state is set in the meantime. */
+    runToTime(at: Micros): void {
       const { clock, recordedEnd, isManualClock } = getState();
       if (isManualClock) notices.show('info', storeText.manualClockIdle, 'transport');
       else
@@ -144,7 +136,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies): Time
         ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'transport'));
     },
     cancelTimeSearch,
-    setKeyEventKinds: (keyEventKinds) => setState({ keyEventKinds }),
+    setKeyEventKinds: (keyEventKinds: readonly KeyEventKind[]): void => setState({ keyEventKinds }),
   };
 }
 

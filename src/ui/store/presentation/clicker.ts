@@ -18,24 +18,18 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
 }
 
-export interface Clicker {
-  /** Does one thing: finishes an animation, closes a round, reveals an answer, or goes on to the next slide. */
-  next(): void | Promise<void>;
-  /** Goes back one slide, except after a question's first round, where it asks the question again. */
-  previous(): void | Promise<void>;
-  reveal(): void;
-}
-
 /** Opens the neighbors of a lesson that is not a part of an open plan. */
 interface Neighbors {
   openNextLesson(currentLesson: OpenLesson): Promise<void>;
   openPreviousLesson(currentLesson: OpenLesson): Promise<void>;
 }
 
+export type Clicker = ReturnType<typeof createClicker>;
+
 export function createClicker(
   { store, lessons, notices, search, polls }: Dependencies,
   { openNextLesson, openPreviousLesson }: Neighbors,
-): Clicker {
+) {
   function reveal(): void {
     if (store.getState().lesson?.position.phase !== 'asking') return;
     polls.actions.closeRound();
@@ -58,7 +52,8 @@ export function createClicker(
 
   return {
     reveal,
-    next() {
+    /** Does one thing: finishes an animation, closes a round, reveals an answer, or goes on to the next slide. */
+    next(): void | Promise<void> {
       const { lesson, embedded } = store.getState();
       if (lesson === null) return search.nextKeyEvent();
       // An embed shows only the lesson that its author chose.
@@ -76,7 +71,8 @@ export function createClicker(
           return lessons.actions.continueLesson();
       }
     },
-    previous() {
+    /** Goes back one slide, except after a question's first round, where it asks the question again. */
+    previous(): void | Promise<void> {
       const { lesson, embedded } = store.getState();
       if (lesson === null) return search.previousKeyEvent();
       const pollState = polls.store.getState();

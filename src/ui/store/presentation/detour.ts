@@ -10,11 +10,6 @@ import type { ViewState } from '../view/state.ts';
 import { slidePosition } from './slide-positions.ts';
 import { NOT_PRESENTING, type PresentationState } from './state.ts';
 
-export interface Detour {
-  start(): void;
-  end(): Promise<void>;
-}
-
 interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState & PresentationState>;
   readonly notices: Pick<Notices, 'show'>;
@@ -24,7 +19,7 @@ interface Dependencies {
   readonly lessons: LessonPlayer;
 }
 
-export function createDetour({ store, notices, player, capture, runs, lessons }: Dependencies): Detour {
+export function createDetour({ store, notices, player, capture, runs, lessons }: Dependencies) {
   const { getState, setState } = store;
 
   function reopen(lesson: OpenLesson): Promise<string> {
@@ -33,12 +28,12 @@ export function createDetour({ store, notices, player, capture, runs, lessons }:
   }
 
   return {
-    start() {
+    start(): void {
       player.pause();
       setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: capture.getCurrent() } });
       lessons.actions.leaveLesson();
     },
-    async end() {
+    async end(): Promise<void> {
       const { detour, embedded } = getState();
       if (detour === null) return;
       const { lesson, run } = detour;

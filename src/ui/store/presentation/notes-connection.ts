@@ -15,20 +15,10 @@ export interface NotesConnectionState {
   readonly speakerNotes: SpeakerNotes | null;
 }
 
-export interface NotesConnection {
-  getState(): NotesConnectionState;
-  /** Subscribes to state changes, and returns a function that unsubscribes. */
-  onChange(listener: () => void): () => void;
-  /** Polls the presentation. Call every `POLL_INTERVAL_MS`. */
-  poll(): void;
-  sendCommand(command: NotesCommand): void;
-  setHandCount(option: number, count: number): void;
-  /** Notifies the presentation that this window is closing. A later `poll` reconnects. */
-  leave(): void;
-}
+export type NotesConnection = ReturnType<typeof createNotesConnection>;
 
 /** `time` returns milliseconds from any clock. */
-export function createNotesConnection(channel: PresentationChannel, time: () => number): NotesConnection {
+export function createNotesConnection(channel: PresentationChannel, time: () => number) {
   let presentationId = '';
   let lastReplyAt = time();
   let state: NotesConnectionState = { presentationStatus: 'waiting', speakerNotes: null };
@@ -43,6 +33,10 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     presentationId = '';
     if (state.presentationStatus === 'open') setState({ ...state, presentationStatus: 'closed' });
   }
+  function sendIfConnected(message: NotesWindowMessage): void {
+    if (presentationId !== '') send(message);
+  }
+
   channel.listen((data) => {
     const message = parseProjectorMessage(data);
     if (message === null || (presentationId !== '' && message.presentation !== presentationId)) return;
@@ -51,6 +45,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     lastReplyAt = time();
     setState({ presentationStatus: 'open', speakerNotes: message.note });
   });
+  /** Polls the presentation. Call every `POLL_INTERVAL_MS`. */
   function poll(): void {
     if (time() - lastReplyAt > TIMEOUT_MS) disconnect();
     // The projector replies to `ask` with the current notes.
@@ -59,16 +54,18 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
   poll();
 
   return {
-    getState: () => state,
-    onChange(listener) {
+    getState: (): NotesConnectionState => state,
+    /** Subscribes to state changes, and returns a function that unsubscribes. */
+    onChange(listener: () => void): () => void {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
     poll,
-    sendCommand: (command) =>
-      presentationId !== '' && send({ kind: 'act', presentation: presentationId, act: command }),
-    setHandCount: (option, count) =>
-      presentationId !== '' && send({ kind: 'hands', presentation: presentationId, option, count }),
-    leave: () => presentationId !== '' && send({ kind: 'gone', presentation: presentationId }),
+    sendCommand: (command: NotesCommand): void =>
+      sendIfConnected({ kind: 'act', presentation: presentationId, act: command }),
+    setHandCount: (option: number, count: number): void =>
+      sendIfConnected({ kind: 'hands', presentation: presentationId, option, count }),
+    /** Notifies the presentation that this window is closing. A later `poll` reconnects. */
+    leave: (): void => sendIfConnected({ kind: 'gone', presentation: presentationId }),
   };
 }

@@ -18,20 +18,14 @@ import type { PresentationState } from './state.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
-export interface PollLink {
-  /** Call when the user starts a presentation, but not when a reload returns to one. */
-  begin(): void;
-  /** Makes this tab the one that hosts the poll. */
-  takeOver(): void;
-}
-
-export function linkPolls(store: SliceStore<State>, polls: Polls): PollLink {
+export function linkPolls(store: SliceStore<State>, polls: Polls) {
   const { actions } = polls;
   /** Each opening of a lesson has its own runs. */
   let lastPresentedRuns: OpenLesson['runs'] | undefined;
   /** Identifies the poll whose join code was shown automatically. */
   let introducedSecret = '';
 
+  /** Makes this tab the one that hosts the poll. */
   const takeOver = (): void => actions.resume('presentation');
 
   function follow(): void {
@@ -57,7 +51,8 @@ export function linkPolls(store: SliceStore<State>, polls: Polls): PollLink {
 
   return {
     takeOver,
-    begin() {
+    /** Call when the user starts a presentation, but not when a reload returns to one. */
+    begin(): void {
       const { presenting, lesson, detour } = store.getState();
       if (!presenting) return;
       if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();

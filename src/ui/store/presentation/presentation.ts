@@ -18,36 +18,6 @@ import { browserPresentationEnvironment, type PresentationEnvironment } from './
 import type { Presenter } from './presenter.ts';
 import { NOT_PRESENTING, type PresentationState } from './state.ts';
 
-export interface PresentationActions {
-  /** Full screen where the browser allows it. A scenario with notes or questions is presented as a lesson. */
-  startPresentation(): void;
-  leavePresentation(): void;
-  /** Handles the clicker: goes to the next slide, or to the next key event if no lesson is open. */
-  presentNext(): void;
-  presentPrevious(): void;
-  /** Closes the question's round and reveals its answer. */
-  presentAnswer(): void;
-  /** Leaves the slide for the Playground or the model checker, at the slide's moment. */
-  startDetour(page: 'run' | 'modelChecker'): void;
-  /** Returns to the slide where the detour started. */
-  endDetour(): void;
-  /** Ends the presentation without returning to its slide. */
-  discardDetour(): void;
-  setScreenBlank(blank: boolean): void;
-  setPointerRing(pointer: PresentationState['pointerRing']): void;
-  setSpotlight(on: boolean): void;
-  setProjectorExplanationOpen(shown: boolean): void;
-  setProjectorLogs(shown: boolean): void;
-  /** Returns '' on success, and otherwise the reason why the window can't be opened. */
-  openNotesWindow(): string;
-}
-
-export interface Presentation {
-  readonly actions: PresentationActions;
-  /** Call once, at startup: returns to the presentation if the page was reloaded during one. */
-  restore(): void;
-}
-
 export interface PresenterDependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'>;
@@ -67,10 +37,12 @@ interface Dependencies extends Omit<PresenterDependencies, 'lessons'> {
   readonly loadLessonPlayer: () => Promise<LessonPlayer>;
 }
 
+export type Presentation = ReturnType<typeof createPresentation>;
+
 export function createPresentation(
   dependencies: Dependencies,
   browser: PresentationEnvironment = browserPresentationEnvironment,
-): Presentation {
+) {
   const { store, notices, lessonActions, loadLessonPlayer } = dependencies;
   const { getState, setState, subscribe } = store;
   let loading: Promise<Presenter> | null = null;
@@ -89,31 +61,41 @@ export function createPresentation(
     });
   }
 
-  const actions: PresentationActions = {
-    startPresentation() {
+  const actions = {
+    /** Full screen where the browser allows it. A scenario with notes or questions is presented as a lesson. */
+    startPresentation(): void {
       if (getState().presenting) return;
       setState({ ...NOT_PRESENTING, presenting: true });
       withPresenter((presenter) => presenter.begin());
     },
-    leavePresentation() {
+    leavePresentation(): void {
       setState(NOT_PRESENTING);
       const { lesson } = getState();
       // Close a lesson that was built from the scenario, but keep a shared question and the place in a plan.
       if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.plan) lessonActions.leaveLesson();
     },
-    presentNext: () => withPresenter((presenter) => presenter.press('next')),
-    presentPrevious: () => withPresenter((presenter) => presenter.press('previous')),
-    presentAnswer: () => withPresenter((presenter) => presenter.press('reveal')),
-    startDetour: (page) => withPresenter((presenter) => presenter.startDetour(page)),
-    endDetour: () => withPresenter((presenter) => presenter.endDetour()),
-    discardDetour: () => setState({ detour: null }),
-    setScreenBlank: (isScreenBlank) => setState({ isScreenBlank }),
-    setPointerRing: (pointerRing) => setState({ pointerRing }),
-    setSpotlight: (isSpotlightOn) => setState({ isSpotlightOn }),
-    setProjectorExplanationOpen: (isProjectorExplanationOpen) => setState({ isProjectorExplanationOpen }),
-    setProjectorLogs: (projectorLogsOverride) => setState({ projectorLogsOverride }),
-    // Browsers open a window only during the user's gesture, so this can't wait for the code to load.
-    openNotesWindow: () => loadedPresenter?.openNotesWindow() ?? storeText.loadFailed,
+    /** Handles the clicker: goes to the next slide, or to the next key event if no lesson is open. */
+    presentNext: (): void => withPresenter((presenter) => presenter.press('next')),
+    presentPrevious: (): void => withPresenter((presenter) => presenter.press('previous')),
+    /** Closes the question's round and reveals its answer. */
+    presentAnswer: (): void => withPresenter((presenter) => presenter.press('reveal')),
+    /** Leaves the slide for the Playground or the model checker, at the slide's moment. */
+    startDetour: (page: 'run' | 'modelChecker'): void => withPresenter((presenter) => presenter.startDetour(page)),
+    /** Returns to the slide where the detour started. */
+    endDetour: (): void => withPresenter((presenter) => presenter.endDetour()),
+    /** Ends the presentation without returning to its slide. */
+    discardDetour: (): void => setState({ detour: null }),
+    setScreenBlank: (isScreenBlank: boolean): void => setState({ isScreenBlank }),
+    setPointerRing: (pointerRing: PresentationState['pointerRing']): void => setState({ pointerRing }),
+    setSpotlight: (isSpotlightOn: boolean): void => setState({ isSpotlightOn }),
+    setProjectorExplanationOpen: (isProjectorExplanationOpen: boolean): void =>
+      setState({ isProjectorExplanationOpen }),
+    setProjectorLogs: (projectorLogsOverride: boolean): void => setState({ projectorLogsOverride }),
+    /**
+     * Returns '' on success, and otherwise the reason why the window can't be opened. Browsers open a window only
+     * during the user's gesture, so this can't wait for the code to load.
+     */
+    openNotesWindow: (): string => loadedPresenter?.openNotesWindow() ?? storeText.loadFailed,
   };
 
   // A presentation would hide a page that opens, for example after Back.
@@ -121,6 +103,7 @@ export function createPresentation(
     if (presenting && page !== 'run' && page !== previousState.page) actions.leavePresentation();
   });
 
+  /** Call once, at startup: returns to the presentation if the page was reloaded during one. */
   function restore(): void {
     const savedPlace = browser.takePosition();
     if (savedPlace === '') return;

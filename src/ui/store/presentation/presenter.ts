@@ -14,18 +14,9 @@ import { restorePlace, serializePlace } from './reload.ts';
 import { lastSlidePosition } from './slide-positions.ts';
 import { presentationText } from './text.ts';
 
-export interface Presenter {
-  /** Prepares a presentation that has just started. */
-  begin(): Promise<void>;
-  /** Returns to the place that was saved before a reload. */
-  restore(savedPlace: string): Promise<void>;
-  press(button: keyof Clicker): void;
-  startDetour(page: 'run' | 'modelChecker'): void;
-  endDetour(): void;
-  openNotesWindow(): string;
-}
+export type Presenter = ReturnType<typeof createPresenter>;
 
-export function createPresenter(dependencies: PresenterDependencies, browser: PresentationEnvironment): Presenter {
+export function createPresenter(dependencies: PresenterDependencies, browser: PresentationEnvironment) {
   const { store, environment, pages, capture, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
   const polls = pollsOf(dependencies.storage);
@@ -161,11 +152,13 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   }
 
   return {
-    begin() {
+    /** Prepares a presentation that has just started. */
+    begin(): Promise<void> {
       pollLink.begin();
       return enqueue(begin);
     },
-    restore: (savedPlace) =>
+    /** Returns to the place that was saved before a reload. */
+    restore: (savedPlace: string): Promise<void> =>
       enqueue(() =>
         restorePlace(dependencies, savedPlace, () => {
           setState({ presenting: true });
@@ -173,14 +166,14 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
         }),
       ),
     press,
-    startDetour: (page) =>
+    startDetour: (page: 'run' | 'modelChecker'): void =>
       void enqueue(() => {
         if (isOnDetour()) return;
         detour.start();
         if (page === 'modelChecker') pages.openModelChecker();
       }),
-    endDetour: () => void enqueue(detour.end),
-    openNotesWindow() {
+    endDetour: (): void => void enqueue(detour.end),
+    openNotesWindow(): string {
       const name = browser.presentationName();
       if (connection === null) return presentationText.unsupported;
       return browser.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;

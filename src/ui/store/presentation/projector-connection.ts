@@ -40,11 +40,7 @@ interface Dependencies {
   readonly getNextLessonTitle: () => string;
 }
 
-export interface ProjectorConnection {
-  /** Sends the notes if they have changed. */
-  refresh(): void;
-  close(): void;
-}
+export type ProjectorConnection = ReturnType<typeof createProjectorConnection>;
 
 export function createProjectorConnection({
   channel,
@@ -56,7 +52,7 @@ export function createProjectorConnection({
   getPollNotes,
   setNotesWindowOpen,
   getNextLessonTitle,
-}: Dependencies): ProjectorConnection {
+}: Dependencies) {
   let timer: TalkTimer = parseTalkTimer(environment.loadTalkTimer());
   let lastSentJson = '';
   let cancelTimeout = () => {};
@@ -104,12 +100,13 @@ export function createProjectorConnection({
     if (command === 'start' || command === 'stop' || command === 'reset') updateTimer(command);
     else runCommand(command);
   });
+  /** Sends the notes if they have changed. */
   const refresh = (): void => void (store.getState().notesWindowOpen && sendNotes(false));
   const unsubscribe = store.subscribe(refresh);
 
   return {
     refresh,
-    close() {
+    close(): void {
       unsubscribe();
       markNotesWindowClosed();
       send({ kind: 'closed', presentation: id });

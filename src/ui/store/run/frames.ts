@@ -17,23 +17,6 @@ import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.t
 import type { FrameListener, WorkerSession } from './session.ts';
 import type { HeadlineText, RunState } from './state.ts';
 
-export interface FramePublisher {
-  /** Whether the next frame to arrive during playback will be published. */
-  isDue(realTime: number): boolean;
-  /** Called on each animation frame: publishes a frame that arrived too early, if no other has followed it. */
-  tick(realTime: number): void;
-  /** Publishes everything now, regardless of the rate limits. */
-  publishNow(realTime: number): void;
-  /** A frame has arrived, and the state doesn't reflect it yet. */
-  onBeforeFrame(listener: FrameListener): void;
-  /** A frame has been merged. While playing, the state may reflect it only later. */
-  onAfterFrame(listener: (frame: Frame) => void): void;
-  /** The first linearizability verdict has arrived, and the state doesn't reflect it yet. */
-  onVerdict(listener: (verdict: ClientVerdict) => void): void;
-  /** The merged frames have been written to the state. */
-  onPublish(listener: (mergedFrame: MergedFrame) => void): void;
-}
-
 const PUBLISH_INTERVAL_MS = 85;
 /** With the manual clock, playback can take events in quicker succession, and each of them should be shown. */
 const MANUAL_CLOCK_INTERVAL_MS = 50;
@@ -50,7 +33,9 @@ interface Dependencies {
   readonly session: Pick<WorkerSession, 'request' | 'onFrame'>;
 }
 
-export function createFramePublisher({ store, environment, live, notices, session }: Dependencies): FramePublisher {
+export type FramePublisher = ReturnType<typeof createFramePublisher>;
+
+export function createFramePublisher({ store, environment, live, notices, session }: Dependencies) {
   const { getState, setState } = store;
   let mergedFrame = emptyMergedFrame;
   let publishedFrame: MergedFrame | null = null;
@@ -131,8 +116,10 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   }
 
   const getInterval = () => (mergedFrame.isManualClock ? MANUAL_CLOCK_INTERVAL_MS : PUBLISH_INTERVAL_MS);
-  const isDue = (realTime: number) => realTime - publishedAt >= getInterval();
+  /** Whether the next frame to arrive during playback will be published. */
+  const isDue = (realTime: number): boolean => realTime - publishedAt >= getInterval();
 
+  /** Called on each animation frame: publishes a frame that arrived too early, if no other has followed it. */
   function tick(realTime: number): void {
     if (mergedFrame !== publishedFrame && realTime - publishedAt >= 2 * getInterval()) publish(realTime);
   }
@@ -140,10 +127,15 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   return {
     isDue,
     tick,
+    /** Publishes everything now, regardless of the rate limits. */
     publishNow: publish,
+    /** A frame has arrived, and the state doesn't reflect it yet. */
     onBeforeFrame: beforeFrame.subscribe,
+    /** A frame has been merged. While playing, the state may reflect it only later. */
     onAfterFrame: afterFrame.subscribe,
+    /** The first linearizability verdict has arrived, and the state doesn't reflect it yet. */
     onVerdict: verdictArrival.subscribe,
+    /** The merged frames have been written to the state. */
     onPublish: publication.subscribe,
   };
 }

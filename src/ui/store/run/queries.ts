@@ -9,7 +9,6 @@ import type {
 import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   BranchId,
-  NextEventChoice,
   BranchComparisonResult,
   Explanation,
   ServerKnowledge,
@@ -23,7 +22,6 @@ import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type {
   EventDetail,
   FiringsQuery,
-  MessageDetail,
   SimulationApi,
   SimulationParams,
 } from '../../../workers/simulation/protocol.ts';
@@ -32,44 +30,15 @@ import type { SliceStore } from '../slice.ts';
 import type { WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';
 
-/** A query resolves with null if it fails, or if the run or the branch changes before the reply. */
-export interface QueryActions {
-  /** Returns the row of one event, which may be in the future. */
-  fetchEvent(event: EventId): Promise<EventRow | null>;
-  /** Returns the newest event, or the newest key event, up to the current moment. */
-  fetchLatestEvent(filter: 'all' | 'key'): Promise<EventRow | null>;
-  /** Returns a message's fields, what has become of it, and the other half of its RPC. */
-  fetchMessage(message: MessageId): Promise<MessageDetail | null>;
-  fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
-  fetchEventDetail(event: EventId): Promise<EventDetail | null>;
-  fetchRuleCounts(): Promise<readonly RuleCount[] | null>;
-  fetchRuleFirings(query: FiringsQuery): Promise<readonly EventRow[] | null>;
-  fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null>;
-  fetchServerKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
-  fetchBranchComparison(branch: BranchId): Promise<BranchComparisonResult | null>;
-  /** Returns these clients' operations in a time range. `bars` is null if there are too many to draw. */
-  fetchOperationBars(
-    range: CheckedTimeRange,
-    clients: readonly number[],
-  ): Promise<{ readonly bars: readonly OperationBar[] | null } | null>;
-  fetchLinearization(): Promise<LinearizationTail | null>;
-  fetchLinearizabilityResult(range: CheckedTimeRange): Promise<LinearizabilityResult | null>;
-  /** Replays the run with each read mode. `comparison` is null if the run is too long for that. */
-  fetchReadModeComparison(): Promise<{ readonly comparison: ReadModeComparison | null } | null>;
-  /** Returns the client history in the format that `raftarium history` reads. */
-  fetchHistoryFile(): Promise<string | null>;
-  /** Returns the data for a picture. A query with its own `source` doesn't depend on the open run. */
-  fetchScene(query: SceneQuery): Promise<Scene | null>;
-  /** Returns the timeline for a time range, or an empty timeline if the request fails. */
-  fetchTimeline(from: Micros, to: Micros, maxMessages: number, maxEvents?: number): Promise<TimelineData>;
-}
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly session: Pick<WorkerSession, 'request'>;
 }
 
-export function createQueries({ store, session }: Dependencies): QueryActions {
+export type QueryActions = ReturnType<typeof createQueries>;
+
+/** A query resolves with null if it fails, or if the run or the branch changes before the reply. */
+export function createQueries({ store, session }: Dependencies) {
   const { getState } = store;
 
   /**
@@ -102,27 +71,44 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
   }
 
   return {
-    fetchEvent: (event) => query({ type: 'getEventRow', event }),
-    fetchLatestEvent: async (filter) =>
+    /** Returns the row of one event, which may be in the future. */
+    fetchEvent: (event: EventId): Promise<EventRow | null> => query({ type: 'getEventRow', event }),
+    /** Returns the newest event, or the newest key event, up to the current moment. */
+    fetchLatestEvent: async (filter: 'all' | 'key'): Promise<EventRow | null> =>
       (await query({ type: 'getEvents', query: { filter, server: 0, before: Infinity, limit: 1 } }))?.rows[0] ?? null,
+    /** Returns a message's fields, what has become of it, and the other half of its RPC. */
     fetchMessage: cachePerMoment((message: MessageId) => query({ type: 'getMessageDetail', message })),
-    fetchExplanation: (question) => query({ type: 'explain', question }),
-    fetchEventDetail: (event) => query({ type: 'getEventDetail', event }),
-    fetchRuleCounts: () => query({ type: 'getRuleCounts' }),
-    fetchRuleFirings: (firings) => query({ type: 'getRuleFirings', query: firings }),
+    fetchExplanation: (question: ExplanationQuery): Promise<Explanation | null> => query({ type: 'explain', question }),
+    fetchEventDetail: (event: EventId): Promise<EventDetail | null> => query({ type: 'getEventDetail', event }),
+    fetchRuleCounts: (): Promise<readonly RuleCount[] | null> => query({ type: 'getRuleCounts' }),
+    fetchRuleFirings: (firings: FiringsQuery): Promise<readonly EventRow[] | null> =>
+      query({ type: 'getRuleFirings', query: firings }),
     fetchNextEventChoices: cachePerMoment(() => query({ type: 'getNextEventChoices' })),
-    fetchServerKnowledge: (server) => query({ type: 'getServerKnowledge', server }),
-    fetchOperationBars: (range, clients) => query({ type: 'getOperationBars', range, clients }),
-    fetchLinearization: () => query({ type: 'getLinearizationTail' }),
-    fetchLinearizabilityResult: (range) => query({ type: 'getLinearizabilityResult', range }),
-    fetchReadModeComparison: () => query({ type: 'compareReadModes' }),
-    fetchHistoryFile: () => query({ type: 'exportClientHistory' }),
-    async fetchScene(sceneQuery) {
+    fetchServerKnowledge: (server: ServerId): Promise<ServerKnowledge | null> =>
+      query({ type: 'getServerKnowledge', server }),
+    /** Returns these clients' operations in a time range. `bars` is null if there are too many to draw. */
+    fetchOperationBars: (
+      range: CheckedTimeRange,
+      clients: readonly number[],
+    ): Promise<{ readonly bars: readonly OperationBar[] | null } | null> =>
+      query({ type: 'getOperationBars', range, clients }),
+    fetchLinearization: (): Promise<LinearizationTail | null> => query({ type: 'getLinearizationTail' }),
+    fetchLinearizabilityResult: (range: CheckedTimeRange): Promise<LinearizabilityResult | null> =>
+      query({ type: 'getLinearizabilityResult', range }),
+    /** Replays the run with each read mode. `comparison` is null if the run is too long for that. */
+    fetchReadModeComparison: (): Promise<{ readonly comparison: ReadModeComparison | null } | null> =>
+      query({ type: 'compareReadModes' }),
+    /** Returns the client history in the format that `raftarium history` reads. */
+    fetchHistoryFile: (): Promise<string | null> => query({ type: 'exportClientHistory' }),
+    /** Returns the data for a picture. A query with its own `source` doesn't depend on the open run. */
+    async fetchScene(sceneQuery: SceneQuery): Promise<Scene | null> {
       const request = { type: 'getScene', query: sceneQuery } as const;
       return sceneQuery.source === undefined ? query(request) : ((await session.request(request))?.value ?? null);
     },
+    /** Returns the timeline for a time range, or an empty timeline if the request fails. */
     fetchTimeline: createTimelineCache({ store, session }),
-    fetchBranchComparison: (branch) => query({ type: 'compareBranches', otherBranch: branch }),
+    fetchBranchComparison: (branch: BranchId): Promise<BranchComparisonResult | null> =>
+      query({ type: 'compareBranches', otherBranch: branch }),
   };
 }
 
@@ -147,7 +133,7 @@ const EMPTY_TIMELINE: Omit<TimelineData, 'from' | 'to'> = {
 };
 
 /** Caches recent timeline requests. The key changes whenever the recorded events do. */
-function createTimelineCache({ store, session }: Dependencies): QueryActions['fetchTimeline'] {
+function createTimelineCache({ store, session }: Dependencies) {
   const cache = new Map<string, Promise<TimelineData>>();
 
   async function fetch(from: number, to: number, maxMessages: number, maxEvents: number): Promise<TimelineData> {
@@ -155,7 +141,7 @@ function createTimelineCache({ store, session }: Dependencies): QueryActions['fe
     return reply?.value ?? { ...EMPTY_TIMELINE, from, to };
   }
 
-  return (from, to, maxMessages, maxEvents = 0) => {
+  return (from: Micros, to: Micros, maxMessages: number, maxEvents = 0): Promise<TimelineData> => {
     const { historyVersion, recordedEnd } = store.getState();
     const key = [historyVersion, recordedEnd.events, from, to, maxMessages, maxEvents].join(' ');
     const cachedTimeline = cache.get(key);

@@ -14,29 +14,15 @@ import { restoreBookmarks, type StoredRun } from './stored-run.ts';
 /** `isClockFrame` is true if the frame answers the playback clock's request, and false if it answers a seek or command. */
 export type FrameListener = (frame: Frame, isClockFrame: boolean) => void;
 
-export interface WorkerSession {
-  /** Resolves with '', or with the reason why the run can't be opened. In that case, the old run stays open. */
-  open(storedRun: StoredRun): Promise<string>;
-  /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
-  readonly request: SimulationCall<null>;
-  /** The run most recently passed to `open`. */
-  getLastOpened(): StoredRun | null;
-  /** Starts the worker without opening a run, for requests that don't need one. */
-  connect(): void;
-  onFrame(listener: FrameListener): void;
-  /** A command, a seek or another request that depends on the worker's current time is about to be sent. */
-  onBeforeMove(listener: () => void): void;
-  /** The worker has crashed or stopped responding. The next `open` starts a new one. */
-  onCrash(listener: () => void): void;
-}
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly environment: StoreEnvironment;
   readonly notices: Notices;
 }
 
-export function createWorkerSession({ store, environment, notices }: Dependencies): WorkerSession {
+export type WorkerSession = ReturnType<typeof createWorkerSession>;
+
+export function createWorkerSession({ store, environment, notices }: Dependencies) {
   let connection: SimulationConnection | null = null;
   let lastOpenedRun: StoredRun | null = null;
   const frameArrival = createSliceEvent<Parameters<FrameListener>>();
@@ -49,6 +35,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     crash.emit();
   }
 
+  /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
   const request: SimulationCall<null> = async (message) => {
     // Only the requests that reply with a frame have a viewport.
     if ('view' in message && message.type !== 'advance') beforeMove.emit();
@@ -63,6 +50,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   function ensureConnected(): void {
     connection ??= connectSimulation(environment, handleCrash);
   }
+  /** Resolves with '', or with the reason why the run can't be opened. In that case, the old run stays open. */
   async function open(storedRun: StoredRun): Promise<string> {
     lastOpenedRun = storedRun;
     ensureConnected();
@@ -84,10 +72,14 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   return {
     open,
     request,
-    getLastOpened: () => lastOpenedRun,
-    connect: () => void (store.getState().phase !== 'stopped' && ensureConnected()),
+    /** The run most recently passed to `open`. */
+    getLastOpened: (): StoredRun | null => lastOpenedRun,
+    /** Starts the worker without opening a run, for requests that don't need one. */
+    connect: (): void => void (store.getState().phase !== 'stopped' && ensureConnected()),
     onFrame: frameArrival.subscribe,
+    /** A command, a seek or another request that depends on the worker's current time is about to be sent. */
     onBeforeMove: beforeMove.subscribe,
+    /** The worker has crashed or stopped responding. The next `open` starts a new one. */
     onCrash: crash.subscribe,
   };
 }

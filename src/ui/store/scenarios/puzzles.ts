@@ -6,20 +6,16 @@ import type { Notices } from '../notices/notices.ts';
 import type { WorkerSession } from '../run/session.ts';
 import { storeText } from '../text.ts';
 
-export interface PuzzleActions {
-  /** On failure, shows a notice and resolves with null. */
-  fetchRandomPuzzle(level: PuzzleLevel): Promise<GeneratedPuzzle | null>;
-}
-
 interface Dependencies {
   readonly environment: Pick<StoreEnvironment, 'randomSeed'>;
   readonly notices: Notices;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
 }
 
-export function createPuzzles({ environment, notices, session }: Dependencies): PuzzleActions {
+export function createPuzzles({ environment, notices, session }: Dependencies) {
   return {
-    async fetchRandomPuzzle(level) {
+    /** On failure, shows a notice and resolves with null. */
+    async fetchRandomPuzzle(level: PuzzleLevel): Promise<GeneratedPuzzle | null> {
       session.connect();
       const reply = await session.request({ type: 'generatePuzzle', level, seed: environment.randomSeed() });
       if (!reply?.ok) notices.show('problem', storeText.loadFailed);

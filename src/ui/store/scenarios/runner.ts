@@ -16,19 +16,7 @@ import { scenarioText } from './text.ts';
 export type ScenarioOutcome = PlayedScenario | InvalidScenario;
 type Problems = readonly TextProblem[];
 
-export interface ScenarioRunner {
-  check(text: string): Promise<Problems>;
-  play(text: string): Promise<ScenarioOutcome>;
-  /** Like `play`, but cached, for text that is known to be valid. Resolves with null on any failure. */
-  playCached(text: string): Promise<PlayedScenario | null>;
-  /** Returns the result of an earlier `playCached`, if there was one. */
-  getCached(text: string): ScenarioResult | undefined;
-  playRandom(seed: number): Promise<ScenarioResult | null>;
-  /** Resolves with null on any failure. */
-  preview(text: string, labels: readonly string[]): Promise<ScenarioPreview | null>;
-}
-
-export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>): ScenarioRunner {
+export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>) {
   /** Keyed by the scenario's text. */
   const resultsByText = new Map<string, PlayedScenario>();
 
@@ -43,12 +31,13 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
   }
 
   return {
-    async check(text) {
+    async check(text: string): Promise<Problems> {
       const reply = await request({ type: 'validateScenario', text });
       return reply?.value ?? failureAsProblems(reply);
     },
     play,
-    async playCached(text) {
+    /** Like `play`, but cached, for text that is known to be valid. Resolves with null on any failure. */
+    async playCached(text: string): Promise<PlayedScenario | null> {
       const cachedResult = resultsByText.get(text);
       if (cachedResult !== undefined) return cachedResult;
       const outcome = await play(text);
@@ -56,10 +45,13 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
       resultsByText.set(text, outcome);
       return outcome;
     },
-    getCached: (text) => resultsByText.get(text)?.result,
+    /** Returns the result of an earlier `playCached`, if there was one. */
+    getCached: (text: string): ScenarioResult | undefined => resultsByText.get(text)?.result,
     // A surprise run is a randomly generated scenario.
-    playRandom: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
-    async preview(text, labels) {
+    playRandom: async (seed: number): Promise<ScenarioResult | null> =>
+      (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
+    /** Resolves with null on any failure. */
+    async preview(text: string, labels: readonly string[]): Promise<ScenarioPreview | null> {
       const reply = await request({ type: 'previewScenario', text, labels });
       return !reply?.ok || 'problems' in reply.value ? null : reply.value;
     },

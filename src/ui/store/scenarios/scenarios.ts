@@ -18,45 +18,12 @@ import type { ViewState } from '../view/state.ts';
 import { trackCompletion } from './completion.ts';
 import { loadLibrary, loadScenarioText } from './library.ts';
 import { createScenarioRunner, toScenarioRun } from './runner.ts';
-import type { ScenarioLibrary, ScenarioState } from './state.ts';
+import type { ScenarioState } from './state.ts';
 import { toCompleteQuestion } from './story-editor.ts';
 import { scenarioText } from './text.ts';
 
-export interface ScenarioActions {
-  /** Loaded when the library is first opened. */
-  fetchLibrary(): Promise<ScenarioLibrary>;
-  /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */
-  fetchPreview(source: Source, labels: readonly string[]): Promise<ScenarioPreview | null>;
-  /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
-  fetchPlayedScenario(source: Source): Promise<LoadedScenario | null>;
-  /** Opens a library scenario at its start. Undo returns to the previous run. */
-  openScenario(name: string, options: { readonly playing: boolean }): Promise<void>;
-  openRandomScenario(): void;
-  /** Returns the problems in a scenario's text, without opening it. */
-  checkScenario(text: string): Promise<readonly TextProblem[]>;
-  /** Opens a scenario from its text. If the text has problems, returns them and leaves the run unchanged. */
-  openScenarioText(text: string): Promise<readonly TextProblem[]>;
-  /** Exports the current branch, up to its recorded end, as a scenario file with its notes and questions. */
-  fetchScenarioText(title: string): Promise<string>;
-  /** Simulates a scenario without opening it, and returns its errors and unmet expectations. */
-  testScenario(text: string): Promise<readonly TextProblem[]>;
-}
-
-export interface Scenarios {
-  readonly actions: ScenarioActions;
-  /**
-   * Returns a library scenario as a run at its start. These methods return null for an unknown name or a stopped
-   * worker.
-   */
-  loadRun(name: string): Promise<StoredRun | null>;
-  /** Returns the result of simulating a library scenario. */
-  loadResult(name: string): Promise<ScenarioResult | null>;
-  /** Simulates a scenario that is given by its library name or by its text. */
-  load(source: Source): Promise<LoadedScenario | null>;
-}
-
 type Source = { readonly scenario: string } | { readonly text: string };
-interface LoadedScenario extends PlayedScenario {
+export interface LoadedScenario extends PlayedScenario {
   readonly text: string;
 }
 
@@ -74,23 +41,22 @@ interface Dependencies {
 const textOf = async (source: Source): Promise<string | null> =>
   'text' in source ? source.text : loadScenarioText(source.scenario);
 
-export function createScenarios({
-  store,
-  environment,
-  notices,
-  storage,
-  session,
-  runs,
-  policy,
-}: Dependencies): Scenarios {
+export type Scenarios = ReturnType<typeof createScenarios>;
+
+export function createScenarios({ store, environment, notices, storage, session, runs, policy }: Dependencies) {
   const runner = createScenarioRunner(session);
   trackCompletion({ store, storage }, runner.getCached);
 
+  /** Simulates a scenario that is given by its library name or by its text. */
   async function load(source: Source): Promise<LoadedScenario | null> {
     const text = await textOf(source);
     const loadedScenario = text === null ? null : await runner.playCached(text);
     return text !== null && loadedScenario !== null ? { ...loadedScenario, text } : null;
   }
+  /**
+   * Returns a library scenario as a run at its start. Resolves with null for an unknown name or a stopped
+   * worker.
+   */
   async function loadRun(name: string): Promise<StoredRun | null> {
     const loadedScenario = await load({ scenario: name });
     return (
@@ -121,27 +87,34 @@ export function createScenarios({
     notices.show('info', scenarioText.randomSummary(options.servers, faultCount), 'surprise', retryButton);
   }
 
-  const actions: ScenarioActions = {
+  const actions = {
+    /** Loaded when the library is first opened. */
     fetchLibrary: loadLibrary,
+    /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
     fetchPlayedScenario: load,
-    async fetchPreview(source, labels) {
+    /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */
+    async fetchPreview(source: Source, labels: readonly string[]): Promise<ScenarioPreview | null> {
       const text = await textOf(source);
       return text === null ? null : runner.preview(text, labels);
     },
-    async openScenario(name, { playing }) {
+    /** Opens a library scenario at its start. Undo returns to the previous run. */
+    async openScenario(name: string, { playing }: { readonly playing: boolean }): Promise<void> {
       const storedRun = await loadRun(name);
       if (storedRun === null) notices.show('problem', scenarioText.notFound(name));
       else await switchToRun(storedRun, playing);
     },
     openRandomScenario,
+    /** Returns the problems in a scenario's text, without opening it. */
     checkScenario: runner.check,
-    async openScenarioText(text) {
+    /** Opens a scenario from its text. If the text has problems, returns them and leaves the run unchanged. */
+    async openScenarioText(text: string): Promise<readonly TextProblem[]> {
       const outcome = await runner.play(text);
       if ('problems' in outcome) return outcome.problems;
       await switchToRun(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), false);
       return [];
     },
-    async fetchScenarioText(title) {
+    /** Exports the current branch, up to its recorded end, as a scenario file with its notes and questions. */
+    async fetchScenarioText(title: string): Promise<string> {
       const state = store.getState();
       const { bookmarks, branch, scenario } = state;
       const bookmarksWithNotes = bookmarks.filter((bookmark) => bookmark.branch === branch && bookmark.note !== '');
@@ -166,7 +139,8 @@ export function createScenarios({
       const reply = await session.request({ type: 'exportScenario', title, notes });
       return reply?.value ?? '';
     },
-    async testScenario(text) {
+    /** Simulates a scenario without opening it, and returns its errors and unmet expectations. */
+    async testScenario(text: string): Promise<readonly TextProblem[]> {
       const outcome = await runner.play(text);
       return 'problems' in outcome ? outcome.problems : outcome.failedExpectations;
     },
@@ -175,7 +149,9 @@ export function createScenarios({
   return {
     actions,
     loadRun,
-    loadResult: async (name) => (await load({ scenario: name }))?.result ?? null,
+    /** Returns the result of simulating a library scenario. */
+    loadResult: async (name: string): Promise<ScenarioResult | null> =>
+      (await load({ scenario: name }))?.result ?? null,
     load,
   };
 }

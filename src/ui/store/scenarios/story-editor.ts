@@ -13,14 +13,6 @@ import { getBranchStory } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
 import { scenarioText } from './text.ts';
 
-export interface StoryEditorActions {
-  /** Adds a note or a question at the current moment. An existing step at that moment keeps its content. */
-  addStoryStep(kind: 'note' | 'question'): Promise<void>;
-  updateStoryStep(index: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void;
-  removeStoryStep(index: number): void;
-  setScenarioTitle(title: string): void;
-}
-
 /** `right` marks a correct answer, and `because` is the answer's explanation. */
 const EMPTY_ANSWER = { text: '', right: false, because: '' } as const;
 /** With an empty `until`, the question plays until the next step that has a note or a question. */
@@ -33,7 +25,7 @@ interface Dependencies {
   readonly playback: Pick<PlaybackActions, 'pause'>;
 }
 
-export function createStoryEditor({ store, notices, session, playback }: Dependencies): StoryEditorActions {
+export function createStoryEditor({ store, notices, session, playback }: Dependencies) {
   const { getState, setState } = store;
 
   /** Makes the story a custom one and applies the change. Only the steps on the current branch are kept. */
@@ -74,7 +66,8 @@ export function createStoryEditor({ store, notices, session, playback }: Depende
   }
 
   return {
-    async addStoryStep(kind) {
+    /** Adds a note or a question at the current moment. An existing step at that moment keeps its content. */
+    async addStoryStep(kind: 'note' | 'question'): Promise<void> {
       await pauseAndWait();
       const { eventCount, clock } = getState();
       const question = kind === 'question' ? EMPTY_QUESTION : null;
@@ -85,15 +78,15 @@ export function createStoryEditor({ store, notices, session, playback }: Depende
         return story.map((step) => (step === existingStep ? { ...step, question: step.question ?? question } : step));
       });
     },
-    updateStoryStep: (index, changes) =>
+    updateStoryStep: (index: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void =>
       editStory((story) => story.map((step, i) => (i === index ? { ...step, ...changes } : step))),
-    removeStoryStep(index) {
+    removeStoryStep(index: number): void {
       const { scenario } = getState();
       const kind = scenario?.story[index]?.question ? 'question' : 'note';
       editStory((story) => story.filter((_, i) => i !== index));
       offerRestore(scenarioText.removed[kind], scenario);
     },
-    setScenarioTitle: (title) => editStory((story) => story, title),
+    setScenarioTitle: (title: string): void => editStory((story) => story, title),
   };
 }
 

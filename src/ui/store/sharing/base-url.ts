@@ -3,13 +3,6 @@ import type { StoreEnvironment } from '../environment.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import { storeText } from '../text.ts';
 
-export interface BaseUrlActions {
-  /** Saves the base URL for shared links on this device; '' restores the default. Returns '' or a validation error. */
-  setShareBaseUrl(url: string): string;
-  /** Returns the user's base URL, or else the build's default, or else the URL of this page. */
-  getShareBaseUrl(): string;
-}
-
 const KEY = 'address';
 
 interface Dependencies {
@@ -17,9 +10,12 @@ interface Dependencies {
   readonly storage: DeviceStorage;
 }
 
-export function createBaseUrl({ environment, storage }: Dependencies): BaseUrlActions {
+export type BaseUrlActions = ReturnType<typeof createBaseUrl>;
+
+export function createBaseUrl({ environment, storage }: Dependencies) {
   let customBaseUrl: string | null = null;
 
+  /** Returns the user's base URL, or else the build's default, or else the URL of this page. */
   function getShareBaseUrl(): string {
     customBaseUrl ??=
       storage.load(KEY, (value) => (typeof value === 'string' && validateBaseUrl(value) === '' ? value : '')) ?? '';
@@ -28,7 +24,8 @@ export function createBaseUrl({ environment, storage }: Dependencies): BaseUrlAc
 
   return {
     getShareBaseUrl,
-    setShareBaseUrl(input) {
+    /** Saves the base URL for shared links on this device; '' restores the default. Returns '' or a validation error. */
+    setShareBaseUrl(input: string): string {
       const normalizedUrl = input.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
       const problem = validateBaseUrl(normalizedUrl);
       if (problem !== '') return problem;

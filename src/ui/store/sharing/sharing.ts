@@ -26,21 +26,6 @@ export interface ShareLink {
   readonly isLocal: boolean;
 }
 
-export interface SharingActions {
-  /** Null when there is no run yet. */
-  fetchLink(opensAt: LinkStart): Promise<ShareLink | null>;
-  /** Returns one chunk of the trace. Pass `next` to get the following chunk; it is null after the last one. */
-  fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null>;
-  /** Returns all recorded events as CSV. */
-  fetchEventTable(): Promise<string | null>;
-  /** Asks the worker about a time range of the run. Resolves with null if the request fails. */
-  fetchRangeData<Type extends keyof RangeExportApi>(
-    request: { readonly type: Type } & SimulationParams<Type>,
-  ): Promise<RpcValue<SimulationApi, Type> | null>;
-  /** Returns the hash of the current state. Equal states have equal hashes on every machine. */
-  fetchStateHash(): Promise<string | null>;
-}
-
 /** Some chat apps limit a message to this many characters. */
 export const MAX_LINK_LENGTH = 2000;
 /** The number of characters in one chunk of a trace. */
@@ -54,11 +39,14 @@ interface Dependencies {
   readonly writeRunHash: RunHashWriter;
 }
 
-export function createSharing({ store, baseUrl, session, capture, writeRunHash }: Dependencies): SharingActions {
+export type SharingActions = ReturnType<typeof createSharing>;
+
+export function createSharing({ store, baseUrl, session, capture, writeRunHash }: Dependencies) {
   const { getState } = store;
 
   return {
-    async fetchLink(opensAt) {
+    /** Null when there is no run yet. */
+    async fetchLink(opensAt: LinkStart): Promise<ShareLink | null> {
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
@@ -75,13 +63,20 @@ export function createSharing({ store, baseUrl, session, capture, writeRunHash }
         isLocal: isLocalUrl(url),
       };
     },
-    async fetchTrace(from) {
+    /** Returns one chunk of the trace. Pass `next` to get the following chunk; it is null after the last one. */
+    async fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null> {
       const reply = await session.request({ type: 'exportTrace', from, limit: TRACE_CHUNK_SIZE });
       return reply?.value ?? null;
     },
-    fetchEventTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
-    fetchRangeData: async (request) => (await session.request(request))?.value ?? null,
-    async fetchStateHash() {
+    /** Returns all recorded events as CSV. */
+    fetchEventTable: (): Promise<string | null> =>
+      import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
+    /** Asks the worker about a time range of the run. Resolves with null if the request fails. */
+    fetchRangeData: async <Type extends keyof RangeExportApi>(
+      request: { readonly type: Type } & SimulationParams<Type>,
+    ): Promise<RpcValue<SimulationApi, Type> | null> => (await session.request(request))?.value ?? null,
+    /** Returns the hash of the current state. Equal states have equal hashes on every machine. */
+    async fetchStateHash(): Promise<string | null> {
       const reply = await session.request({ type: 'getStateHash' });
       return reply?.ok ? (reply.value >>> 0).toString(16).padStart(8, '0') : null;
     },

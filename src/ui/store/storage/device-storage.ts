@@ -3,15 +3,6 @@ import type { StorageLike, StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
 import { storeText } from '../text.ts';
 
-export interface DeviceStorage {
-  has(key: string): boolean;
-  /** Returns the value, or null if there is none. If `read` returns null, the stored text is moved to a backup key. */
-  load<T>(key: string, read: (value: unknown) => T | null): T | null;
-  /** Returns false on failure. An array is merged with the stored one, so that items from other tabs are kept. */
-  save(key: string, value: unknown): boolean;
-  remove(key: string): void;
-}
-
 const PREFIX = 'raftarium.';
 export const UNREADABLE_SUFFIX = '.unreadable';
 
@@ -22,7 +13,9 @@ interface Dependencies {
   readonly onProblemChange?: (hasProblem: boolean) => void;
 }
 
-export function createDeviceStorage({ environment, notices, onProblemChange }: Dependencies): DeviceStorage {
+export type DeviceStorage = ReturnType<typeof createDeviceStorage>;
+
+export function createDeviceStorage({ environment, notices, onProblemChange }: Dependencies) {
   const showProblem = (text: string) => notices.show('problem', text);
   let hasReported = false;
   const failedKeys = new Set<string>();
@@ -48,8 +41,9 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
   }
 
   return {
-    has: (key) => tryStorage(key, (storage) => storage.getItem(PREFIX + key) !== null, false),
-    load: (key, read) =>
+    has: (key: string): boolean => tryStorage(key, (storage) => storage.getItem(PREFIX + key) !== null, false),
+    /** Returns the value, or null if there is none. If `read` returns null, the stored text is moved to a backup key. */
+    load: <T>(key: string, read: (value: unknown) => T | null): T | null =>
       tryStorage(
         key,
         (storage) => {
@@ -65,7 +59,8 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
         },
         null,
       ),
-    save: (key, value) =>
+    /** Returns false on failure. An array is merged with the stored one, so that items from other tabs are kept. */
+    save: (key: string, value: unknown): boolean =>
       tryStorage(
         key,
         (storage) => {
@@ -79,7 +74,7 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
         },
         false,
       ),
-    remove: (key) =>
+    remove: (key: string): void =>
       tryStorage(
         key,
         (storage) => {

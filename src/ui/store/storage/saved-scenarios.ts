@@ -9,26 +9,6 @@ export interface SavedScenario {
   readonly text: string;
 }
 
-/**
- * The methods that write resolve with '' on success and otherwise with an error message, so no work is lost silently.
- */
-export interface SavedScenarioActions {
-  /** Returns the scenarios sorted by name, or an empty list if they can't be read. */
-  fetchSavedScenarios(): Promise<readonly SavedScenario[]>;
-  /**
-   * Overwrites any scenario with this name. If another tab has saved a version that this tab hasn't seen, that version
-   * is kept under a numbered name.
-   */
-  saveScenario(name: string, text: string): Promise<string>;
-  /** Never overwrites: if the title is taken, a number is added to the name. */
-  addScenario(title: string, text: string): Promise<{ readonly name: string; readonly problem: string }>;
-  renameSavedScenario(name: string, newName: string): Promise<string>;
-  removeSavedScenario(name: string): Promise<string>;
-  /** Returns the editor's draft, or '' if there is none. */
-  fetchDraft(): Promise<string>;
-  saveDraft(text: string): Promise<string>;
-}
-
 const SCENARIOS_KEY = 'raftarium.scenarios';
 const DRAFT_KEY = 'raftarium.draft';
 const MAX_NAME_LENGTH = 80;
@@ -41,8 +21,11 @@ const errorText = {
   gone: (name: string) => `The saved scenario “${name}” no longer exists.`,
 };
 
-/** `storage` throws if storage is blocked. */
-export function createSavedScenarios(storage: () => StorageLike): SavedScenarioActions {
+/**
+ * The actions that write resolve with '' on success and otherwise with an error message, so no work is lost silently.
+ * `storage` throws if storage is blocked.
+ */
+export function createSavedScenarios(storage: () => StorageLike) {
   const loadScenarios = (): readonly SavedScenario[] =>
     tryOrFallback(() => {
       const text = storage().getItem(SCENARIOS_KEY);
@@ -64,8 +47,14 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
     lastSeenScenarios.some((entry) => entry.name === name && entry.text === text);
 
   return {
-    fetchSavedScenarios: () => Promise.resolve((lastSeenScenarios = loadScenarios())),
-    saveScenario: (untrimmedName, text) => {
+    /** Returns the scenarios sorted by name, or an empty list if they can't be read. */
+    fetchSavedScenarios: (): Promise<readonly SavedScenario[]> =>
+      Promise.resolve((lastSeenScenarios = loadScenarios())),
+    /**
+     * Overwrites any scenario with this name. If another tab has saved a version that this tab hasn't seen, that version
+     * is kept under a numbered name.
+     */
+    saveScenario: (untrimmedName: string, text: string): Promise<string> => {
       const name = untrimmedName.trim();
       const list = loadScenarios();
       const takenNames = new Set(list.map((entry) => entry.name));
@@ -76,12 +65,13 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
         nameProblem(name) || write([...scenariosExcept(name), { name, text }, ...versionsFromOtherTab]),
       );
     },
-    addScenario: (title, text) => {
+    /** Never overwrites: if the title is taken, a number is added to the name. */
+    addScenario: (title: string, text: string): Promise<{ readonly name: string; readonly problem: string }> => {
       const list = loadScenarios();
       const name = freeName(title, new Set(list.map((entry) => entry.name)), MAX_NAME_LENGTH);
       return Promise.resolve({ name, problem: write([...list, { name, text }]) });
     },
-    renameSavedScenario: (name, untrimmedName) => {
+    renameSavedScenario: (name: string, untrimmedName: string): Promise<string> => {
       const newName = untrimmedName.trim();
       const entry = loadScenarios().find((scenario) => scenario.name === name);
       if (entry === undefined) return Promise.resolve(errorText.gone(name));
@@ -91,9 +81,10 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
         nameProblem(newName) || write([...scenariosExcept(name), { name: newName, text: entry.text }]),
       );
     },
-    removeSavedScenario: (name) => Promise.resolve(write(scenariosExcept(name))),
-    fetchDraft: () => Promise.resolve(tryOrFallback(() => storage().getItem(DRAFT_KEY) ?? '', '')),
-    saveDraft: (text) =>
+    removeSavedScenario: (name: string): Promise<string> => Promise.resolve(write(scenariosExcept(name))),
+    /** Returns the editor's draft, or '' if there is none. */
+    fetchDraft: (): Promise<string> => Promise.resolve(tryOrFallback(() => storage().getItem(DRAFT_KEY) ?? '', '')),
+    saveDraft: (text: string): Promise<string> =>
       Promise.resolve(
         tryOrFallback(() => {
           if (text === '') storage().removeItem(DRAFT_KEY);

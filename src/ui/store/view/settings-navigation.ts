@@ -4,27 +4,20 @@ import type { SliceStore } from '../slice.ts';
 import type { ViewState } from './state.ts';
 import type { ViewActions } from './view.ts';
 
-export interface SettingsNavigationActions {
-  /** Opens Settings > Protocol options. */
-  openOptions(): void;
-  /** Opens Settings > Network at the client settings. */
-  openClientSettings(): void;
-  /** Opens Settings > Network, which then focuses the setting and calls `clearRequestedSetting`. */
-  openSetting(setting: SettingId): void;
-  clearRequestedSetting(): void;
-}
-
 export function createSettingsNavigation(
   { setState }: SliceStore<ViewState>,
   { openPanel }: Pick<ViewActions, 'openPanel'>,
-): SettingsNavigationActions {
+) {
   return {
-    openOptions: () => openPanel('options'),
-    openClientSettings: () => openPanel('clients'),
-    openSetting(requestedSetting) {
+    /** Opens Settings > Protocol options. */
+    openOptions: (): void => openPanel('options'),
+    /** Opens Settings > Network at the client settings. */
+    openClientSettings: (): void => openPanel('clients'),
+    /** Opens Settings > Network, which then focuses the setting and calls `clearRequestedSetting`. */
+    openSetting(requestedSetting: SettingId): void {
       setState({ requestedSetting });
       openPanel('network');
     },
-    clearRequestedSetting: () => setState({ requestedSetting: null }),
+    clearRequestedSetting: (): void => setState({ requestedSetting: null }),
   };
 }

@@ -11,17 +11,6 @@ import type { ViewState } from '../view/state.ts';
 import type { ViewSlice } from '../view/view.ts';
 import type { WelcomeState } from './state.ts';
 
-export interface WelcomeActions {
-  /** Closes the welcome, which then never appears again on this device. */
-  closeWelcome(): void;
-}
-
-export interface Welcome {
-  readonly actions: WelcomeActions;
-  /** Call once, at startup, after the stored data is loaded and before the first run opens. */
-  openOnFirstVisit(): void;
-}
-
 type State = ViewState & RunState & LifecycleState & WelcomeState;
 
 /** A change to any of these fields means that the user has opened something. */
@@ -46,9 +35,12 @@ interface Dependencies {
   readonly player: Pick<Player, 'onTick'>;
 }
 
-export function createWelcome({ store, environment, view, session, player }: Dependencies): Welcome {
+export type Welcome = ReturnType<typeof createWelcome>;
+
+export function createWelcome({ store, environment, view, session, player }: Dependencies) {
   const { getState, setState, subscribe } = store;
 
+  /** Closes the welcome, which then never appears again on this device. */
   function closeWelcome(): void {
     if (!getState().isWelcomeOpen) return;
     environment.rememberVisit();
@@ -74,7 +66,8 @@ export function createWelcome({ store, environment, view, session, player }: Dep
 
   return {
     actions: { closeWelcome },
-    openOnFirstVisit() {
+    /** Call once, at startup, after the stored data is loaded and before the first run opens. */
+    openOnFirstVisit(): void {
       const { embedded, presenting, previousRun } = getState();
       const isPlainVisit = !embedded && !presenting && previousRun === null && isEmptyHash(environment.getHash());
       if (isPlainVisit && environment.isFirstVisit())

@@ -1,5 +1,5 @@
 /** The log that the Your Raft page shows, and the client of the worker that reads it. Nothing here is stored. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import { LOG_SAMPLES, type LogSample } from '../../../content/your-raft/samples.ts';
 import type { ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
 import type { Diagnosis } from '../../../log-analysis/diagnosis/types.ts';
@@ -38,27 +38,6 @@ export interface YourRaftState {
   readonly viewedLine: LinePosition | null;
 }
 
-export interface YourRaftActions {
-  /** Replaces the open log, and cancels any reading. */
-  open(files: readonly File[]): void;
-  /** Opens the sample with this id. Any other id closes the open sample, but not the user's own log. */
-  showSample(id: string): void;
-  close(): void;
-  showPart(part: LogPart): void;
-  showFinding(finding: QuotedFinding | null): void;
-  showDiagnosis(diagnosis: Diagnosis): void;
-  showHistoryExcerpt(query: ExcerptQuery): void;
-  selectObservation(observation: number): void;
-  /** Opens the log file viewer at a line. Null closes it. */
-  viewLine(position: LinePosition | null): void;
-}
-
-export interface YourRaftStore {
-  readonly useYourRaft: UseBoundStore<StoreApi<YourRaftState>>;
-  readonly queryLog: RpcClient<LogViewerApi>['request'];
-  readonly yourRaftActions: YourRaftActions;
-}
-
 const NO_LOG_STATE: YourRaftState = {
   fileNames: [],
   sampleId: '',
@@ -74,7 +53,7 @@ const NO_LOG_STATE: YourRaftState = {
   viewedLine: null,
 };
 
-export function createYourRaftStore(startWorker: () => WorkerLike): YourRaftStore {
+export function createYourRaftStore(startWorker: () => WorkerLike) {
   const useYourRaft = create<YourRaftState>()(() => NO_LOG_STATE);
   const { getState, setState } = useYourRaft;
   const client = connectWorkerOnDemand<LogViewerApi>(startWorker, () => fail(logProblems.crashed('')));
@@ -88,7 +67,7 @@ export function createYourRaftStore(startWorker: () => WorkerLike): YourRaftStor
 
   const fail = (problem: LogProblem): void => reset({ problem, sampleId: getState().sampleId });
 
-  const queryLog: YourRaftStore['queryLog'] = async (request) => {
+  const queryLog: RpcClient<LogViewerApi>['request'] = async (request) => {
     // A view may still ask about a log that has just been closed.
     if (getState().fileNames.length === 0) return null;
     const reply = await client.request(request);
@@ -157,20 +136,23 @@ export function createYourRaftStore(startWorker: () => WorkerLike): YourRaftStor
     useYourRaft,
     queryLog,
     yourRaftActions: {
-      open: (files) => void read(files, ''),
-      showSample(id) {
+      /** Replaces the open log, and cancels any reading. */
+      open: (files: readonly File[]): void => void read(files, ''),
+      /** Opens the sample with this id. Any other id closes the open sample, but not the user's own log. */
+      showSample(id: string): void {
         const sample = LOG_SAMPLES.find((candidate) => candidate.id === id);
         if ((sample?.id ?? '') === getState().sampleId) return;
         if (sample) void openSample(sample);
         else reset();
       },
-      close: () => reset(),
-      showPart: (part) => void showPart(part),
-      showFinding: (finding) => showCard(finding, null),
-      showDiagnosis: (diagnosis) => showCard(null, diagnosis),
-      showHistoryExcerpt: (query) => void showHistoryExcerpt(query),
-      selectObservation: (selectedObservation) => setState({ selectedObservation }),
-      viewLine: (viewedLine) => setState({ viewedLine }),
+      close: (): void => reset(),
+      showPart: (part: LogPart): void => void showPart(part),
+      showFinding: (finding: QuotedFinding | null): void => showCard(finding, null),
+      showDiagnosis: (diagnosis: Diagnosis): void => showCard(null, diagnosis),
+      showHistoryExcerpt: (query: ExcerptQuery): void => void showHistoryExcerpt(query),
+      selectObservation: (selectedObservation: number): void => setState({ selectedObservation }),
+      /** Opens the log file viewer at a line. Null closes it. */
+      viewLine: (viewedLine: LinePosition | null): void => setState({ viewedLine }),
     },
   };
 }

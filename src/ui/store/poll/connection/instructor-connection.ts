@@ -34,18 +34,9 @@ export interface InstructorOptions {
   onAnswers(answers: readonly PollAnswer[]): void;
 }
 
-export interface InstructorConnection {
-  /** Sets what the phones show. This works at any time, because the latest broadcast is sent on each connection. */
-  broadcast(broadcast: PollBroadcast): void;
-  /** Call this after storing the answers. `isCounted` is false for answers that were too late or invalid. */
-  acknowledge(answers: readonly PollAnswer[], isCounted: boolean): void;
-  /** Ends the poll for all phones as soon as the relay is reachable. The status then becomes `ended`. */
-  end(): void;
-  /** Disconnects, and leaves the poll running. */
-  close(): void;
-}
+export type InstructorConnection = ReturnType<typeof connectInstructor>;
 
-export function connectInstructor(options: InstructorOptions): InstructorConnection {
+export function connectInstructor(options: InstructorOptions) {
   const { key, secret, transport } = options;
   const tab = createSecret();
   let { code } = options;
@@ -88,9 +79,12 @@ export function connectInstructor(options: InstructorOptions): InstructorConnect
   }
 
   return {
-    broadcast: ({ slide, question }) => sendLatest({ type: 'broadcast', slide, question }),
-    end: () => sendLatest({ type: 'end' }),
-    acknowledge(answers, isCounted) {
+    /** Sets what the phones show. This works at any time, because the latest broadcast is sent on each connection. */
+    broadcast: ({ slide, question }: PollBroadcast): void => sendLatest({ type: 'broadcast', slide, question }),
+    /** Ends the poll for all phones as soon as the relay is reachable. The status then becomes `ended`. */
+    end: (): void => sendLatest({ type: 'end' }),
+    /** Call this after storing the answers. `isCounted` is false for answers that were too late or invalid. */
+    acknowledge(answers: readonly PollAnswer[], isCounted: boolean): void {
       if (status !== 'connected') return;
       const all = answers.map(({ participant, round, version, age }) => ({
         participant,
@@ -101,6 +95,7 @@ export function connectInstructor(options: InstructorOptions): InstructorConnect
       }));
       for (const receipts of splitIntoBatches(all)) socket.send({ type: 'receipts', receipts });
     },
+    /** Disconnects, and leaves the poll running. */
     close: socket.close,
   };
 }

@@ -42,13 +42,9 @@ export interface StudentOptions {
   onReceipt(answer: StudentAnswer, isCounted: boolean): void;
 }
 
-export interface StudentConnection {
-  /** Sends an answer until it has a receipt. This works at any time, so pass the unconfirmed answers after a reload. */
-  answer(answer: StudentAnswer): void;
-  close(): void;
-}
+export type StudentConnection = ReturnType<typeof connectStudent>;
 
-export function connectStudent(options: StudentOptions): StudentConnection {
+export function connectStudent(options: StudentOptions) {
   const { code, secret, transport } = options;
   let { room } = options;
   let status: StudentStatus = 'connecting';
@@ -109,7 +105,8 @@ export function connectStudent(options: StudentOptions): StudentConnection {
   }
 
   return {
-    answer(answer) {
+    /** Sends an answer until it has a receipt. This works at any time, so pass the unconfirmed answers after a reload. */
+    answer(answer: StudentAnswer): void {
       if (answer.version < (unconfirmed.get(answer.round)?.version ?? 0)) return;
       unconfirmed.set(answer.round, answer);
       send(answer);

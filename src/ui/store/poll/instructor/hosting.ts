@@ -11,22 +11,10 @@ import type { AskedQuestion } from './record.ts';
 import { addAnswers, hasAnswer, toBroadcastQuestion } from './rounds.ts';
 import { type PollState, selectRoom } from './state.ts';
 
-interface PhoneSlide<Encoded> {
+export interface PhoneSlide<Encoded> {
   readonly encoded: Encoded;
   readonly asked: AskedQuestion | null;
   readonly isRevealed: boolean;
-}
-
-export interface HostingActions {
-  /** Starts a poll, or connects this tab to the one that is running. The key defaults to the last one that worked. */
-  connect(key?: string): void;
-  hasInstructorKey(): boolean;
-  /** Ends the poll, or gives up on starting one. */
-  endPoll(): void;
-  /** Chooses the URL that students open, from `siteUrls`. */
-  setSiteUrl(url: string): void;
-  /** Null tells the phones that no slide is presented. */
-  showOnPhones(slide: PhoneSlide<Promise<string>> | null): Promise<void>;
 }
 
 const INSTRUCTOR_KEY = 'instructorKey';
@@ -38,7 +26,7 @@ export function createHosting(
   storage: DeviceStorage,
   pollStorage: PollStorage,
   environment: PollEnvironment,
-): HostingActions {
+) {
   const { getState, setState } = store;
   let connection: InstructorConnection | null = null;
   let key = '';
@@ -91,6 +79,7 @@ export function createHosting(
     setState({ status: 'idle', participantCount: 0 });
   }
 
+  /** Starts a poll, or connects this tab to the one that is running. The key defaults to the last one that worked. */
   function connect(newKey?: string): void {
     disconnect();
     pollStorage.load();
@@ -127,8 +116,9 @@ export function createHosting(
 
   return {
     connect,
-    hasInstructorKey: () => getKey() !== '',
-    endPoll() {
+    hasInstructorKey: (): boolean => getKey() !== '',
+    /** Ends the poll, or gives up on starting one. */
+    endPoll(): void {
       if (selectRoom(getState()) === null) return disconnect();
       if (getState().status !== 'connected') connect();
       const endingConnection = connection!;
@@ -137,11 +127,13 @@ export function createHosting(
       setTimeout(endingConnection.close, ENDING_TIMEOUT_MS);
       pollStorage.archive();
     },
-    setSiteUrl(siteUrl) {
+    /** Chooses the URL that students open, from `siteUrls`. */
+    setSiteUrl(siteUrl: string): void {
       const { poll } = getState();
       if (poll?.room) pollStorage.save({ ...poll, room: { ...poll.room, siteUrl } });
     },
-    async showOnPhones(shownSlide) {
+    /** Null tells the phones that no slide is presented. */
+    async showOnPhones(shownSlide: PhoneSlide<Promise<string>> | null): Promise<void> {
       const slideNumber = ++lastSlideNumber;
       const encodedSlide = shownSlide && { ...shownSlide, encoded: await shownSlide.encoded };
       if (slideNumber !== lastSlideNumber) return;

@@ -8,21 +8,13 @@ import type { PollState } from './state.ts';
 const POLL_KEY = 'poll';
 const RESULTS_KEY = 'pollResults';
 
-export interface PollStorage {
-  /** Reads what another tab may have stored. */
-  load(): void;
-  /** Returns false if the poll could not be stored. */
-  save(poll: Poll): boolean;
-  /** Moves the current poll to the past results. */
-  archive(): void;
-  deleteResults(startedAt: number): void;
-}
+export type PollStorage = ReturnType<typeof createPollStorage>;
 
 export function createPollStorage(
   { getState, setState }: SliceStore<PollState>,
   storage: DeviceStorage,
   now: () => number,
-): PollStorage {
+) {
   /** Stored data must not replace newer data that could not be stored. */
   const unsavedKeys = new Set<string>();
   /** The start times of the polls that this tab has ended. */
@@ -53,16 +45,19 @@ export function createPollStorage(
   const resultsExcept = (startedAt: number) => readResults().filter((results) => results.startedAt !== startedAt);
 
   return {
-    load() {
+    /** Reads what another tab may have stored. */
+    load(): void {
       setState({ pastResults: readResults() });
       if (unsavedKeys.size === 0) setState({ poll: storage.load(POLL_KEY, readPoll) });
     },
-    save(changedPoll) {
+    /** Returns false if the poll could not be stored. */
+    save(changedPoll: Poll): boolean {
       const poll = { ...changedPoll, changedAt: now() };
       setState({ poll });
       return write(POLL_KEY, poll);
     },
-    archive() {
+    /** Moves the current poll to the past results. */
+    archive(): void {
       const { poll } = getState();
       if (poll === null) return;
       const results = toResults(poll);
@@ -72,6 +67,6 @@ export function createPollStorage(
       if (results.questions.length === 0) removeEndedPoll();
       else writeResults([...resultsExcept(poll.startedAt), results]);
     },
-    deleteResults: (startedAt) => writeResults(resultsExcept(startedAt)),
+    deleteResults: (startedAt: number): void => writeResults(resultsExcept(startedAt)),
   };
 }

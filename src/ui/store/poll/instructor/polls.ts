@@ -1,32 +1,18 @@
 /** The store for live polls and shows of hands. It loads with the presentation or the Teach page. */
-import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { create } from 'zustand';
 import type { DeviceStorage } from '../../storage/device-storage.ts';
 import { browserPollEnvironment, type PollEnvironment } from './environment.ts';
-import { createHosting, type HostingActions } from './hosting.ts';
+import { createHosting } from './hosting.ts';
 import { createPollStorage } from './poll-storage.ts';
-import { createQuestionActions, type QuestionActions } from './questions.ts';
+import { createQuestionActions } from './questions.ts';
 import { type PollState, selectRoom } from './state.ts';
-
-export interface PollActions extends HostingActions, QuestionActions {
-  /**
-   * Connects to the running poll, if there is one and this tab is not connected. A presentation takes the poll over from
-   * another tab, but the Teach page leaves it there.
-   */
-  resume(from: 'presentation' | 'teachPage'): void;
-  /** Moves a show of hands to the past results, so that the next class starts without counts. */
-  endShowOfHands(): void;
-  deleteResults(startedAt: number): void;
-}
-
-export interface Polls {
-  readonly store: UseBoundStore<StoreApi<PollState>>;
-  readonly actions: PollActions;
-}
 
 /** A poll that was left running ends after this long, so that next week's class doesn't continue it. */
 const MAX_IDLE_MS = 12 * 3_600_000;
 
-export function createPolls(storage: DeviceStorage, environment: PollEnvironment): Polls {
+export type Polls = ReturnType<typeof createPolls>;
+
+export function createPolls(storage: DeviceStorage, environment: PollEnvironment) {
   const store = create<PollState>()(() => ({
     poll: null,
     pastResults: [],
@@ -47,6 +33,7 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
     if (poll !== null && environment.now() - poll.changedAt > MAX_IDLE_MS) pollStorage.archive();
   }
 
+  /** Moves a show of hands to the past results, so that the next class starts without counts. */
   function endShowOfHands(): void {
     if (selectRoom(store.getState()) === null) pollStorage.archive();
   }
@@ -60,14 +47,18 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
     actions: {
       ...hosting,
       ...createQuestionActions(store, pollStorage, environment.now),
-      resume(from) {
+      /**
+       * Connects to the running poll, if there is one and this tab is not connected. A presentation takes the poll over from
+       * another tab, but the Teach page leaves it there.
+       */
+      resume(from: 'presentation' | 'teachPage'): void {
         endIfIdle();
         const state = store.getState();
         const isDisconnected = selectRoom(state) !== null && (state.status === 'idle' || state.status === 'replaced');
         if (isDisconnected && (from === 'presentation' || environment.isHostTab())) hosting.connect();
       },
       endShowOfHands,
-      deleteResults(startedAt) {
+      deleteResults(startedAt: number): void {
         if (store.getState().poll?.startedAt === startedAt) endShowOfHands();
         pollStorage.deleteResults(startedAt);
       },

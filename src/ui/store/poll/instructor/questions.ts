@@ -6,19 +6,6 @@ import type { AskedQuestion, PollQuestion } from './record.ts';
 import { changeQuestion, closeRound, countRounds, isOpen, lastRoundOf, openRound, setHands } from './rounds.ts';
 import { type PollState, selectQuestion, selectRoom } from './state.ts';
 
-export interface QuestionActions {
-  /** Call whenever the presentation moves. Leaving a question keeps its round open, and revealing it closes the round. */
-  followQuestion(asked: AskedQuestion | null, phase: LessonPhase | undefined): void;
-  closeRound(): void;
-  /** Opens another round, if the current one is closed. */
-  askAgain(): void;
-  countHand(option: number): void;
-  undoLastHand(): void;
-  /** Sets an option's hands. They can then be undone one by one, like counted ones. */
-  enterHandCount(option: number, count: number): void;
-  setTypingHandCounts(isTyping: boolean): void;
-}
-
 const MAX_HANDS = 999;
 const NOT_COUNTING = { countedHands: [], isTypingHandCounts: false } as const;
 
@@ -26,7 +13,7 @@ export function createQuestionActions(
   { getState, setState }: SliceStore<PollState>,
   pollStorage: PollStorage,
   now: () => number,
-): QuestionActions {
+) {
   function change(changeRounds: (question: PollQuestion) => PollQuestion): void {
     const { poll, asked } = getState();
     if (asked === null) return;
@@ -50,7 +37,8 @@ export function createQuestionActions(
   }
 
   return {
-    followQuestion(asked, phase) {
+    /** Call whenever the presentation moves. Leaving a question keeps its round open, and revealing it closes the round. */
+    followQuestion(asked: AskedQuestion | null, phase: LessonPhase | undefined): void {
       const isAsking = asked !== null && phase === 'asking';
       setState({ asked, isAsking, ...NOT_COUNTING });
       const question = selectQuestion(getState());
@@ -61,26 +49,29 @@ export function createQuestionActions(
       } else if (question)
         change((old) => (phase === 'explaining' ? { ...close(old), wasRevealed: true } : close(old)));
     },
-    closeRound() {
+    closeRound(): void {
       if (selectQuestion(getState())) change(close);
     },
-    askAgain() {
+    /** Opens another round, if the current one is closed. */
+    askAgain(): void {
       const question = selectQuestion(getState());
       if (!getState().isAsking || question === undefined || isOpen(question)) return;
       change(openRound);
       setState(NOT_COUNTING);
     },
-    countHand: (option) => changeHands(option, getHands(option) + 1, [...getState().countedHands, option]),
-    undoLastHand() {
+    countHand: (option: number): void =>
+      changeHands(option, getHands(option) + 1, [...getState().countedHands, option]),
+    undoLastHand(): void {
       const { countedHands } = getState();
       const option = countedHands.at(-1);
       if (option !== undefined && getHands(option) > 0)
         changeHands(option, getHands(option) - 1, countedHands.slice(0, -1));
     },
-    enterHandCount(option, count) {
+    /** Sets an option's hands. They can then be undone one by one, like counted ones. */
+    enterHandCount(option: number, count: number): void {
       const otherHands = getState().countedHands.filter((countedOption) => countedOption !== option);
       changeHands(option, count, [...otherHands, ...Array<number>(count).fill(option)]);
     },
-    setTypingHandCounts: (isTyping) => setState({ isTypingHandCounts: isTyping && getState().isAsking }),
+    setTypingHandCounts: (isTyping: boolean): void => setState({ isTypingHandCounts: isTyping && getState().isAsking }),
   };
 }

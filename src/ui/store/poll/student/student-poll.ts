@@ -1,5 +1,5 @@
 /** A student's part in one poll. It has its own store, because a phone doesn't start the rest of the app. */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import type { BroadcastQuestion, PollBroadcast, RoundId } from '../../../../formats/poll/types.ts';
 import { createDeviceStorage } from '../../storage/device-storage.ts';
 import { hasRelay } from '../connection/relay-detection.ts';
@@ -26,15 +26,7 @@ export interface StudentState {
   readonly hasStorageProblem: boolean;
 }
 
-interface StudentPoll {
-  readonly store: Pick<StoreApi<StudentState>, 'getState' | 'getInitialState' | 'subscribe'>;
-  /** Connects to the poll, and returns a function that leaves it. */
-  join(): () => void;
-  /** Answers in the open round, or changes the answer. */
-  choose(option: number): void;
-}
-
-export function createStudentPoll(code: string): StudentPoll {
+export function createStudentPoll(code: string) {
   const store = createStore<StudentState>(() => ({
     status: 'connecting',
     slide: null,
@@ -111,7 +103,8 @@ export function createStudentPoll(code: string): StudentPoll {
 
   return {
     store,
-    join() {
+    /** Connects to the poll, and returns a function that leaves it. */
+    join(): () => void {
       const controller = new AbortController();
       const { signal } = controller;
       load();
@@ -122,7 +115,8 @@ export function createStudentPoll(code: string): StudentPoll {
         connection?.close();
       };
     },
-    choose(option) {
+    /** Answers in the open round, or changes the answer. */
+    choose(option: number): void {
       load();
       const { question, answers } = store.getState();
       const round = question?.isOpen ? question.rounds.at(-1) : undefined;
