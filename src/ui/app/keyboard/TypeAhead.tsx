@@ -47,7 +47,7 @@ async function replay(keys: readonly TypedKey[]): Promise<void> {
   }
 }
 
-/** Does what the browser does for a real key press, but not for an event from a script. */
+/** The browser skips a key's default action if a script has sent the event, so this function requests the action. */
 function runDefaultAction({ key, shiftKey }: TypedKey, control: HTMLElement, dialog: Element): void {
   if (key === 'Tab') {
     const stops = [...dialog.querySelectorAll<HTMLElement>(TAB_STOPS)];
@@ -57,13 +57,7 @@ function runDefaultAction({ key, shiftKey }: TypedKey, control: HTMLElement, dia
   } else if (control instanceof HTMLButtonElement) {
     if (key === 'Enter' || key === ' ') control.click();
   } else if (key === 'Enter') control.closest('form')?.requestSubmit();
-  else if (control instanceof HTMLInputElement) editText(control, key);
-}
-
-function editText(field: HTMLInputElement, key: string): void {
-  const { selectionStart: start, selectionEnd: end } = field;
-  if (start === null || end === null) return;
-  if (key === 'Backspace') field.setRangeText('', start === end ? Math.max(0, start - 1) : start, end, 'end');
-  else field.setRangeText(key, start, end, 'end');
-  field.dispatchEvent(new Event('input', { bubbles: true }));
+  // These commands edit the focused field as real keys do, with its selection, its length limit and its undo history.
+  else if (key === 'Backspace') document.execCommand('delete');
+  else document.execCommand('insertText', false, key);
 }
