@@ -1,37 +1,33 @@
-/** The first screen's controls have no code, so the app receives the focus and the last click after it replaces them. */
+/**
+ * The first screen's controls have no code, so the app receives the focus and the last click after it replaces them.
+ * Each control has a `data-control-id`, which is the same in the first screen and in the app.
+ */
 
-const CONTROLS = 'a, button';
-
-let clickedName: string | undefined;
-let focusedName: string | undefined;
+let clickedId: string | undefined;
+let focusedId: string | undefined;
 
 export function recordPendingInput(firstScreen: HTMLElement): void {
-  // Read the names now, before the browser can translate them.
-  const names = new Map<unknown, string>(
-    [...firstScreen.querySelectorAll(CONTROLS)].map((control) => [control, nameOf(control)]),
-  );
   // Any later click replaces the pending one, also a click in the app.
-  window.addEventListener('click', () => (clickedName = undefined), { capture: true });
+  window.addEventListener('click', () => (clickedId = undefined), { capture: true });
   firstScreen.addEventListener('click', (event) => {
     // With a modifier key, the browser opens a link in a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    clickedName = names.get((event.target as Element).closest(CONTROLS));
+    clickedId = controlIdOf(event);
   });
-  firstScreen.addEventListener('focusin', ({ target }) => (focusedName = names.get(target)));
+  firstScreen.addEventListener('focusin', (event) => (focusedId = controlIdOf(event)));
 }
 
 export function restorePendingFocus(): void {
-  findControl(focusedName)?.focus();
+  findControl(focusedId)?.focus();
 }
 
 export function replayPendingClick(): void {
-  findControl(clickedName)?.click();
+  findControl(clickedId)?.click();
 }
 
-function findControl(name: string | undefined): HTMLElement | undefined {
-  if (name === undefined) return undefined;
-  return [...document.querySelectorAll<HTMLElement>(CONTROLS)].find((control) => nameOf(control) === name);
-}
+const controlIdOf = ({ target }: Event): string | undefined =>
+  (target as Element).closest<HTMLElement>('[data-control-id]')?.dataset['controlId'];
 
-const nameOf = (control: Element): string => control.getAttribute('aria-label') ?? control.textContent;
+const findControl = (id: string | undefined): HTMLElement | null =>
+  id === undefined ? null : document.querySelector(`[data-control-id="${id}"]`);

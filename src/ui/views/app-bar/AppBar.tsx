@@ -45,7 +45,13 @@ function DialogButton({ dialog, Icon }: { readonly dialog: 'search' | 'share'; r
   const { handlers, tooltipElement } = useTooltip(appBarText[`${dialog}Tooltip`]);
   return (
     <>
-      <button type="button" className={styles.item} {...handlers} onClick={() => actions.openDialog(dialog)}>
+      <button
+        type="button"
+        className={styles.item}
+        data-control-id={dialog}
+        {...handlers}
+        onClick={() => actions.openDialog(dialog)}
+      >
         <Icon />
         <span className={styles.label}>{appBarText[dialog]}</span>
       </button>
@@ -63,6 +69,7 @@ function Menu() {
         type="button"
         className={styles.item}
         aria-label={appBarText.menu}
+        data-control-id="menu"
         popoverTarget={id}
         onPointerEnter={MenuContent.preload}
         onFocus={MenuContent.preload}

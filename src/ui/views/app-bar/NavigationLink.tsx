@@ -41,6 +41,7 @@ export function NavigationLink(props: {
     <PageLink
       {...props}
       section={section}
+      data-control-id={page}
       aria-current={isCurrent ? 'page' : undefined}
       // An open lesson takes the Playground's place, so this link ends the lesson.
       onClick={page === 'run' ? actions.leaveLesson : undefined}

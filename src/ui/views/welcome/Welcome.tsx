@@ -18,17 +18,28 @@ export function Welcome() {
         </h2>
         <p className={styles.introduction}>{welcomeText.introduction}</p>
         <div className={styles.choices}>
-          <button type="button" className={cx(styles.choice, styles.primary)} onClick={startTour}>
+          <button
+            type="button"
+            className={cx(styles.choice, styles.primary)}
+            data-control-id="tour"
+            onClick={startTour}
+          >
             <ChoiceLabel icon={<icons.Play />} {...welcomeText.tour} />
           </button>
-          <PageLink page="learn" className={styles.choice}>
+          <PageLink page="learn" data-control-id="course" className={styles.choice}>
             <ChoiceLabel icon={<icons.Book />} {...welcomeText.course} />
           </PageLink>
-          <PageLink page="practice" className={styles.choice}>
+          <PageLink page="practice" data-control-id="exam" className={styles.choice}>
             <ChoiceLabel icon={<icons.CheckCircle />} {...welcomeText.practice} />
           </PageLink>
         </div>
-        <IconButton variant="quiet" className={styles.close} label={welcomeText.close} onClick={actions.closeWelcome}>
+        <IconButton
+          variant="quiet"
+          className={styles.close}
+          label={welcomeText.close}
+          data-control-id="close"
+          onClick={actions.closeWelcome}
+        >
           <icons.Cross />
         </IconButton>
       </div>
