@@ -3,7 +3,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
-import { compileHintFor, PAGE_CHUNKS } from './src/dev/build/chunks.ts';
+import { checkChunkFiles, compileHintFor, PAGE_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
@@ -29,7 +29,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [contentSecurityPolicy, firstScreen, manual(), serviceWorker(), sitePackage],
+  plugins: [checkChunkFiles, contentSecurityPolicy, firstScreen, manual(), serviceWorker(), sitePackage],
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,

@@ -1,61 +1,113 @@
 /** Decides which of the page's modules are downloaded together. */
-import type { Rolldown } from 'vite';
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import { repositoryRoot } from '../setup/install.mjs';
 
 /**
  * Without groups, every set of modules that two lazy views share becomes its own file, and one screen needs about a
- * hundred of them. A group takes the modules that its pattern matches, and their dependencies, unless an earlier group
+ * hundred of them. A group takes the listed files and their dependencies, unless an earlier group
  * has taken them. A screen that needs one module of a group downloads all of it, so widely used code comes first.
  */
-export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
-  { name: 'first', tags: ['$initial'] },
+const GROUPS: readonly { readonly name: string; readonly files: readonly string[] }[] = [
   // `early.ts` imports these three, and the browser runs each of them in its own task.
-  { name: 'react-dom', test: /\/node_modules\/react-dom\/client\.js$/ },
-  { name: 'store', test: matching('ui/store/instance') },
-  { name: 'app', test: matching('ui/app/main') },
+  { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
+  { name: 'store', files: ['src/ui/store/instance.ts'] },
+  { name: 'app', files: ['src/ui/app/main.tsx'] },
   // Slides share these with the logs and the timeline, which a student's poll page doesn't need.
   {
     name: 'drawing',
-    test: matching(
-      'ui/geometry/logs/(cells|table)',
-      'ui/kit/glyphs/EntryGlyph',
-      'ui/geometry/timeline/(partition-bands|role-bars)',
-      'ui/components/(incoming-snapshot|quorum/configuration-names|timeline/text)',
-    ),
+    files: [
+      'src/ui/geometry/logs/cells.ts',
+      'src/ui/geometry/logs/table.ts',
+      'src/ui/kit/glyphs/EntryGlyph.tsx',
+      'src/ui/geometry/timeline/partition-bands.ts',
+      'src/ui/geometry/timeline/role-bars.ts',
+      'src/ui/components/incoming-snapshot.ts',
+      'src/ui/components/quorum/configuration-names.ts',
+      'src/ui/components/timeline/text.ts',
+    ],
   },
 
   // The views that a large window shows at startup.
-  { name: 'narration', test: matching('ui/store/commentary/announcement-text') },
-  { name: 'overview', test: matching('ui/views/transport/RunOverview') },
-  { name: 'logs', test: matching('ui/views/logs/Logs') },
-  { name: 'timeline', test: matching('ui/views/timeline/Timeline') },
+  { name: 'narration', files: ['src/ui/store/commentary/announcement-text.ts'] },
+  { name: 'overview', files: ['src/ui/views/transport/RunOverview.tsx'] },
+  { name: 'logs', files: ['src/ui/views/logs/Logs.tsx'] },
+  { name: 'timeline', files: ['src/ui/views/timeline/Timeline.tsx'] },
 
   {
     name: 'common',
-    test: matching(
-      'ui/kit/(controls/(Dialog|NumberField|NumberForm|Slider|Tabs|ToggleGroup)|focus/initial-focus)',
-      'ui/components/page/(PageLoadStatus|catalog-content|use-async-result)',
-      'ui/components/question/(TickOrCross|answers|text)',
-      'ui/components/text/as-sentence',
-      'ui/geometry/picture/text',
-      'formats/(link/payload/(base64url|deflate)|prose|scenario/file/limits)',
-      'narration/(linearizability/operation-text|rules/disabled-rules)',
-    ),
+    files: [
+      'src/ui/kit/controls/Dialog.tsx',
+      'src/ui/kit/focus/initial-focus.ts',
+      'src/ui/kit/controls/NumberField.tsx',
+      'src/ui/kit/controls/NumberForm.tsx',
+      'src/ui/kit/controls/Slider.tsx',
+      'src/ui/kit/controls/Tabs.tsx',
+      'src/ui/kit/controls/ToggleGroup.tsx',
+      'src/ui/components/page/PageLoadStatus.tsx',
+      'src/ui/components/page/catalog-content.ts',
+      'src/ui/components/page/use-async-result.ts',
+      'src/ui/components/question/TickOrCross.tsx',
+      'src/ui/components/question/answers.ts',
+      'src/ui/components/question/text.ts',
+      'src/ui/components/text/as-sentence.ts',
+      'src/ui/geometry/picture/text.ts',
+      'src/formats/link/payload/base64url.ts',
+      'src/formats/prose.ts',
+      'src/formats/scenario/file/limits.ts',
+      'src/formats/link/payload/deflate.ts',
+      'src/narration/linearizability/operation-text.ts',
+      'src/narration/rules/disabled-rules.ts',
+    ],
   },
-  { name: 'rules', test: matching('raft/catalog/index') },
-  { name: 'deferred-slices', test: matching('ui/store/deferred-slices') },
-  { name: 'links', test: matching('ui/store/links/link-target', 'formats/link/writer') },
-  { name: 'picture', test: matching('ui/components/picture/Picture') },
+  { name: 'rules', files: ['src/raft/catalog/index.ts'] },
+  { name: 'deferred-slices', files: ['src/ui/store/deferred-slices.ts'] },
+  { name: 'links', files: ['src/ui/store/links/link-target.ts', 'src/formats/link/writer.ts'] },
+  { name: 'picture', files: ['src/ui/components/picture/Picture.tsx'] },
   // Dialogs and handouts use these parts of the side panel.
-  { name: 'panel-parts', test: matching('ui/views/side-panel/clients/OperationForm', 'ui/components/text/Prose') },
+  {
+    name: 'panel-parts',
+    files: ['src/ui/views/side-panel/clients/OperationForm.tsx', 'src/ui/components/text/Prose.tsx'],
+  },
   // Lessons show these parts of the side panel too.
   {
     name: 'details',
-    test: matching(
-      'ui/views/side-panel/(details/DetailsTab|network/NetworkSettings)',
-      'ui/components/(question/OptionCards|selection-actions/SelectionActions)',
-    ),
+    files: [
+      'src/ui/views/side-panel/details/DetailsTab.tsx',
+      'src/ui/views/side-panel/network/NetworkSettings.tsx',
+      'src/ui/components/question/OptionCards.tsx',
+      'src/ui/components/selection-actions/SelectionActions.tsx',
+    ],
   },
-  { name: 'sharing', test: matching('ui/components/(image-export/(composition|files)|sharing/qr-code)') },
+  {
+    name: 'sharing',
+    files: [
+      'src/ui/components/image-export/composition.ts',
+      'src/ui/components/sharing/qr-code.ts',
+      'src/ui/components/image-export/files.ts',
+    ],
+  },
+];
+
+const moduleIdOf = (file: string): string => normalizePath(resolve(repositoryRoot, file));
+
+/** Fails the build if a listed file has moved or is no longer used, which would otherwise change the downloads silently. */
+export const checkChunkFiles: Plugin = {
+  name: 'check-chunk-files',
+  apply: 'build',
+  buildEnd(error) {
+    const unusedFile = GROUPS.flatMap(({ files }) => files).find((file) => !this.getModuleInfo(moduleIdOf(file)));
+    if (!error && unusedFile) this.error(`src/dev/build/chunks.ts lists ${unusedFile}, which the page doesn't import.`);
+  },
+};
+
+export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  { name: 'first', tags: ['$initial'] },
+  ...GROUPS.map(({ name, files }) => {
+    const ids = new Set(files.map(moduleIdOf));
+    return { name, test: (id: string) => ids.has(normalizePath(id)) };
+  }),
 ];
 
 /**
@@ -64,8 +116,3 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
  */
 export const compileHintFor = ({ name }: Rolldown.RenderedChunk): string =>
   ['store', 'react-dom', 'app'].includes(name) ? '//# allFunctionsCalledOnLoad' : '';
-
-/** Matches the source files with these paths, which are patterns without `src` and without an extension. */
-function matching(...paths: readonly string[]): RegExp {
-  return new RegExp(`/src/(${paths.join('|')})\\.tsx?$`);
-}
