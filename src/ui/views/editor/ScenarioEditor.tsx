@@ -4,7 +4,7 @@ import { Page } from '../../components/page/Page.tsx';
 import { EditorSources, readScenarioFile } from './EditorSources.tsx';
 import { CodeEditor, type CodeEditorHandle, type JumpToPosition, Problems, useProblems } from './CodeEditor.tsx';
 import { EditorActions } from './EditorActions.tsx';
-import { subscribeToImportedFiles } from './file-import.tsx';
+import { subscribeToImportedFiles } from './file-import.ts';
 import { SavedScenarios } from './SavedScenarios.tsx';
 import { useDraft } from './use-draft.ts';
 import { useSavedScenarios } from './use-saved-scenarios.ts';

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, type SavedScenario } from '../../store/index.ts';
-import { FileButton, openFileInEditor } from '../editor/file-import.tsx';
+import { FileButton } from '../editor/FileButton.tsx';
+import { openFileInEditor } from '../editor/file-import.ts';
 import { SCENARIO_TEMPLATE } from '../editor/template.ts';
 import { useSavedScenarios } from '../editor/use-saved-scenarios.ts';
 import { learnText } from './text.ts';

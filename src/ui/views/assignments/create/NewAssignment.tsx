@@ -5,7 +5,7 @@ import { cx, ToggleGroup } from '../../../kit/controls/index.ts';
 import { useDroppedAndPasted } from '../../../hooks/use-dropped-and-pasted.ts';
 import { openTaskFile } from '../../../store/assignments/index.ts';
 import { actions } from '../../../store/index.ts';
-import { FileChooser } from '../shared/FileChooser.tsx';
+import { FileChooser } from '../../../components/file-chooser/FileChooser.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { PuzzleForm } from './PuzzleForm.tsx';
@@ -37,7 +37,7 @@ export function NewAssignment({ kind }: { readonly kind: Assignment['kind'] }): 
         <div className={cx(layout.stack, layout.wide)}>
           <div className={layout.row}>
             <ToggleGroup label="Kind of assignment" choices={KINDS} value={kind} onChange={actions.setDefaultSection} />
-            <FileChooser label="Open task.json" kind="json" onChoose={openFile} />
+            <FileChooser label="Open task.json" accept=".json,application/json" onChoose={openFile} />
           </div>
           {fileProblem !== '' && <Remark tone="problem">{fileProblem}</Remark>}
         </div>

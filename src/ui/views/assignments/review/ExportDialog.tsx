@@ -14,7 +14,7 @@ import type { GradeRow } from '../../../../grading/types.ts';
 import { saveFile, slugify } from '../../../components/image-export/files.ts';
 import { useDroppedAndPasted } from '../../../hooks/use-dropped-and-pasted.ts';
 import { Button, Dialog } from '../../../kit/controls/index.ts';
-import { FileChooser } from '../shared/FileChooser.tsx';
+import { FileChooser } from '../../../components/file-chooser/FileChooser.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import styles from './review.module.css';
@@ -64,7 +64,7 @@ export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): 
       <div className={layout.stack}>
         <p className={layout.hint}>{TEXT[lms].hint}</p>
         <div className={layout.row}>
-          <FileChooser label={TEXT[lms].choose} kind="csv" onChoose={(files) => void open(files)} />
+          <FileChooser label={TEXT[lms].choose} accept=".csv,text/csv" onChoose={(files) => void open(files)} />
           {file && <bdi translate="no">{file.name}</bdi>}
         </div>
         {gradebook?.lms === 'canvas' && (

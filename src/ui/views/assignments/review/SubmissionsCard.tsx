@@ -2,7 +2,7 @@ import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import { useDroppedAndPasted } from '../../../hooks/use-dropped-and-pasted.ts';
 import { Button, cx } from '../../../kit/controls/index.ts';
 import { cancelGrading, gradeBatch, type SavedAssignment, useGrading } from '../../../store/assignments/index.ts';
-import { FileChooser } from '../shared/FileChooser.tsx';
+import { FileChooser } from '../../../components/file-chooser/FileChooser.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { LastChange } from './LastChange.tsx';
@@ -43,8 +43,8 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
           <Button variant="primary" type="submit" unavailable={list.trim() === ''}>
             Grade the list
           </Button>
-          <FileChooser label="Choose files" kind="files" onChoose={grade} />
-          <FileChooser label="Choose a folder" kind="folder" onChoose={grade} />
+          <FileChooser label="Choose files" multiple onChoose={grade} />
+          <FileChooser label="Choose a folder" choosesFolder onChoose={grade} />
         </div>
       </form>
       {progress && (

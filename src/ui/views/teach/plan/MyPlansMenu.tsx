@@ -1,4 +1,5 @@
 import { useRef } from 'react';
+import { FileInput } from '../../../components/file-chooser/FileInput.tsx';
 import { Button, icons } from '../../../kit/controls/index.ts';
 import { planActions, usePlans } from '../../../store/plans/index.ts';
 import { planText } from './text.ts';
@@ -27,18 +28,11 @@ export function MyPlansMenu() {
         <icons.ChevronDown />
       </Button>
       {menu}
-      <input
+      <FileInput
         ref={fileInput}
-        type="file"
+        label={planText.importFile}
         accept=".json,application/json,.txt"
-        hidden
-        aria-label={planText.importFile}
-        onChange={({ currentTarget }) => {
-          const file = currentTarget.files?.[0];
-          if (file) void planActions.importFile(file);
-          // Reset the input so that choosing the same file again fires another change event.
-          currentTarget.value = '';
-        }}
+        onChoose={(files) => void planActions.importFile(files[0]!)}
       />
     </>
   );

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { FileInput } from '../../../components/file-chooser/FileInput.tsx';
 import { Button, icons } from '../../../kit/controls/index.ts';
 import { closeLog, openLogFiles, useYourRaft } from '../../../store/your-raft/index.ts';
 import { PrivacyNote } from '../PrivacyNote.tsx';
@@ -31,18 +32,7 @@ function OpenButtons(): ReactNode {
         </Button>
         <Button onClick={() => setIsPasting(true)}>Paste text</Button>
       </div>
-      <input
-        ref={input}
-        type="file"
-        multiple
-        hidden
-        aria-label="Log files"
-        onChange={({ currentTarget }) => {
-          if (currentTarget.files?.length) openLogFiles([...currentTarget.files]);
-          // Reset the input so that choosing the same file again fires another change event.
-          currentTarget.value = '';
-        }}
-      />
+      <FileInput ref={input} label="Log files" multiple onChoose={openLogFiles} />
       {isPasting && <PasteDialog onClose={() => setIsPasting(false)} />}
     </>
   );

@@ -2,8 +2,6 @@
  * Handles files that the user chooses or drops anywhere on the page. Without a drop handler, the browser would navigate
  * to the file. This module loads at startup, so it stays small and the code that reads the files loads on demand.
  */
-import { useRef } from 'react';
-import { Button } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 
 let pendingFile: File | null = null;
@@ -28,7 +26,7 @@ export function watchFileDrops(): () => void {
 }
 
 /** Any file that is not a plan, a history or a log goes to the editor, which also reports unreadable files. */
-async function openFiles(files: readonly File[]): Promise<void> {
+export async function openFiles(files: readonly File[]): Promise<void> {
   const isOpened = await import('./other-files.ts')
     .then(({ openOtherFile }) => openOtherFile(files))
     .catch(() => false);
@@ -52,27 +50,4 @@ export function subscribeToImportedFiles(onFile: (file: File) => void): () => vo
   return () => {
     subscriber = null;
   };
-}
-
-/** Opens the file chooser for one scenario or history file. */
-export function FileButton({ label }: { readonly label: string }) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button onClick={() => input.current?.click()}>{label}</Button>
-      <input
-        ref={input}
-        type="file"
-        accept=".json,application/json,.jsonl,.ndjson,.edn,.log,.txt,.gz"
-        hidden
-        aria-label={label}
-        onChange={({ currentTarget }) => {
-          const file = currentTarget.files?.[0];
-          if (file) void openFiles([file]);
-          // Reset the input so that choosing the same file again fires another change event.
-          currentTarget.value = '';
-        }}
-      />
-    </>
-  );
 }
