@@ -1,9 +1,9 @@
 /** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
 import { writeClusterLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
-import { writePageLink } from '../../../formats/link/page-paths.ts';
+import { type LinkedPage, writePageLink } from '../../../formats/link/page-paths.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';
 import type { StoredBranches, Moment } from '../../../history/index.ts';
-import { defaultRun, optionValuesOf, presetOf, type Run } from '../../../sim/index.ts';
+import { defaultRun, optionValuesOf, presetOf, type Run, type RunCommand } from '../../../sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { QueryActions } from '../run/queries.ts';
@@ -16,11 +16,16 @@ import { toViewParams } from './view-params.ts';
 
 type State = ViewState & RunState & LessonState;
 
-/**
- * Where a link opens. `question` is the scenario's current question, without its answer or any later events.
- * `moment` is the current position in the run. `page` is the open page instead of the run.
- */
-export type LinkStart = 'page' | 'lessonStep' | 'question' | 'moment' | 'start' | 'withoutCommands';
+/** Where a link opens. If there is no open page, lesson or question, the link opens at the current moment instead. */
+export type LinkStart =
+  | 'page'
+  | 'lessonStep'
+  /** The scenario's current question, without its answer or any later events. */
+  | 'question'
+  | 'moment'
+  | 'start'
+  /** The same cluster, without the run's commands and starting logs. */
+  | 'withoutCommands';
 
 interface LinkSource {
   /** `state.run` must not be null. */
@@ -30,19 +35,7 @@ interface LinkSource {
   readonly opensAt: LinkStart;
 }
 
-/** The moment when all servers have started and nothing else has happened. */
-const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
-
-/** Returns the hash of the open page and its contents, or null on the Playground. */
-async function pageHash({ page, pageSection, logPuzzle, shownModelCheck }: State): Promise<string | null> {
-  if (page === 'logEditor' && logPuzzle)
-    return (await import('../../../formats/link/pages/log-puzzle.ts')).writeLogPuzzleLink(logPuzzle);
-  if (page === 'modelChecker' && shownModelCheck?.start)
-    return (await import('./model-check-link.ts')).writePresetLink(shownModelCheck);
-  return page === 'run' ? null : writePageLink(page, pageSection);
-}
-
-/** Returns the hash of a link to the run, without the `#`. */
+/** Returns the hash of a link, without the `#`. */
 export type RunHashWriter = (source: LinkSource) => Promise<string>;
 
 interface Dependencies {
@@ -51,99 +44,117 @@ interface Dependencies {
 }
 
 export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
-  async function runHash({ state, branches, opensAt }: LinkSource): Promise<string> {
-    const { run, eventCount, clock, eventsAtNow: eventsAtCurrentTime, recordedEnd, scenario } = state;
-    const start = startOf(run!);
-    const isStart = opensAt === 'start' || (clock === 0 && eventCount <= start.events);
-    const viewParams = toViewParams(state);
-    // The current selection may not exist at the start of the run.
-    const viewState = opensAt === 'start' ? pickView(viewParams) : viewParams;
-    if (state.branches.length < 2) {
-      const shortHash = isStart && deepEqual(viewState, {}) ? shortClusterHash(run!) : null;
-      if (shortHash !== null) return shortHash;
-      // `taken` distinguishes positions that have the same time.
-      const position = isStart ? null : { at: clock, taken: eventsAtCurrentTime };
-      if (await isUnmodifiedScenario(state)) return writeScenarioLink(scenario!.name, position, viewState);
+  async function linkTo({ state, branches, opensAt }: LinkSource): Promise<string> {
+    switch (opensAt) {
+      case 'page':
+        return state.page === 'run' ? linkToCurrentMoment(state, branches) : linkToPage(state, state.page);
+      case 'lessonStep':
+        return stepHash(state.lesson) ?? linkToCurrentMoment(state, branches);
+      case 'question':
+        return (await linkToQuestion(state)) ?? linkToCurrentMoment(state, null);
+      case 'moment':
+        return linkToCurrentMoment(state, branches);
+      case 'start': {
+        // The link keeps only the view, because the selection may not exist at the start of the run.
+        const { view } = toViewParams(state);
+        return linkToStart(state, branches, view === undefined ? {} : { view });
+      }
+      case 'withoutCommands':
+        return linkToCluster(state.run!);
     }
-    const moment = isStart ? start : { events: eventCount, now: clock };
-    return writeRun({
-      run: run!,
-      branches,
-      moment,
-      end: recordedEnd,
-      viewState,
-      title: scenario?.title ?? '',
-      ...getSharedStory(state),
-    });
   }
 
-  /** Encodes the run only up to the current question. Without a question, links to the current moment. */
-  async function questionHash(state: State): Promise<string> {
+  async function linkToCurrentMoment(state: State, branches: StoredBranches | null): Promise<string> {
+    const { run, scenario, eventCount, clock, eventsAtNow } = state;
+    const viewState = toViewParams(state);
+    if (clock === 0 && eventCount <= startOf(run!).events) return linkToStart(state, branches, viewState);
+    if (await isUnmodifiedLibraryScenario(state))
+      return writeScenarioLink(scenario!.name, { at: clock, taken: eventsAtNow }, viewState);
+    return linkToWholeRun(state, { branches, viewState, moment: { events: eventCount, now: clock } });
+  }
+
+  async function linkToStart(state: State, branches: StoredBranches | null, viewState: LinkViewState): Promise<string> {
+    const hasDefaultView = deepEqual(viewState, {});
+    const shortLink = hasOneBranch(state) && hasDefaultView ? shortLinkToCluster(state.run!) : null;
+    if (shortLink !== null) return shortLink;
+    if (await isUnmodifiedLibraryScenario(state)) return writeScenarioLink(state.scenario!.name, null, viewState);
+    return linkToWholeRun(state, { branches, viewState, moment: startOf(state.run!) });
+  }
+
+  /** Encodes the run only up to the current question. Returns null if there is no question. */
+  async function linkToQuestion(state: State): Promise<string | null> {
     const story = getStoryUpToQuestion(state);
-    const lastStep = story?.at(-1);
-    if (!story || !lastStep) return runHash({ state, branches: null, opensAt: 'moment' });
-    const { moment } = lastStep;
-    const eventsAtSameTime = await countEventsAt(moment);
-    const commands = state.run!.commands.filter(
-      ({ at, after: eventsBeforeCommand }) =>
-        at < moment.now || (at === moment.now && eventsBeforeCommand < eventsAtSameTime),
-    );
-    const run = { ...state.run!, commands };
-    return writeRun({
-      run,
-      branches: null,
-      moment,
-      end: moment,
-      viewState: {},
-      title: state.scenario?.title ?? '',
-      story,
-    });
+    if (story === null) return null;
+    const { moment } = story.at(-1)!;
+    const eventsAtSameTime = await countEventsAtTimeOf(moment);
+    const precedesQuestion = (command: RunCommand): boolean =>
+      command.at < moment.now || (command.at === moment.now && command.after < eventsAtSameTime);
+    const run = { ...state.run!, commands: state.run!.commands.filter(precedesQuestion) };
+    return encodeRun({ ...runEndingAt(run, moment), title: state.scenario?.title ?? '', story });
   }
 
   /** Counts the events up to this moment that happened at exactly its time. */
-  async function countEventsAt({ events, now }: Moment): Promise<number> {
-    let eventsAtSameTime = 0;
-    while (eventsAtSameTime < events && (await queries.fetchEvent(events - 1 - eventsAtSameTime))?.at === now)
-      eventsAtSameTime++;
-    return eventsAtSameTime;
+  async function countEventsAtTimeOf(moment: Moment): Promise<number> {
+    let count = 0;
+    for (let eventId = moment.events - 1; eventId >= 0; eventId--) {
+      const event = await queries.fetchEvent(eventId);
+      if (event?.at !== moment.now) break;
+      count++;
+    }
+    return count;
   }
 
-  /** Whether the run is an unmodified library scenario. */
-  async function isUnmodifiedScenario({ scenario, run }: State): Promise<boolean> {
-    if (scenario === null || scenario.name === '') return false;
+  /** Such a run needs no encoding, because the link can name the scenario. */
+  async function isUnmodifiedLibraryScenario(state: State): Promise<boolean> {
+    const { scenario, run } = state;
+    if (!hasOneBranch(state) || !scenario?.name) return false;
     const result = await scenarios.loadResult(scenario.name);
     return result !== null && deepEqual(result.run, run);
   }
 
-  return async (source) => {
-    const { opensAt, state } = source;
-    if (opensAt === 'question') return (await questionHash(source.state)).slice(1);
-    const step = opensAt === 'lessonStep' ? stepHash(state.lesson) : null;
-    const page = opensAt === 'page' ? await pageHash(state) : null;
-    const hash = step ?? page ?? (opensAt === 'withoutCommands' ? hashWithoutCommands(state.run!) : runHash(source));
-    return (await hash).slice(1);
-  };
+  return async (source) => (await linkTo(source)).slice('#'.length);
 }
 
-/** Encodes a whole run. The encoder is loaded on first use. */
-const writeRun = async (sharedRun: SharedRun): Promise<string> => (await loadRunEncoder()).writeRunLink(sharedRun);
+const hasOneBranch = ({ branches }: State): boolean => branches.length < 2;
 
-/** Returns the hash of the same cluster without commands or starting logs. */
-function hashWithoutCommands({ initial: _, ...rest }: Run): Promise<string> {
-  const run = { ...rest, commands: [] };
-  const shortHash = shortClusterHash(run);
-  if (shortHash !== null) return Promise.resolve(shortHash);
-  return writeRun({ run, branches: null, moment: startOf(run), end: startOf(run), viewState: {}, title: '' });
+/** The moment when all servers have started, which takes one event each, and nothing else has happened. */
+const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
+
+/** Two pages also have their contents in the link. */
+async function linkToPage(state: State, page: LinkedPage): Promise<string> {
+  const { pageSection, logPuzzle, shownModelCheck } = state;
+  if (page === 'logEditor' && logPuzzle) {
+    const { writeLogPuzzleLink } = await import('../../../formats/link/pages/log-puzzle.ts');
+    return writeLogPuzzleLink(logPuzzle);
+  }
+  if (page === 'modelChecker' && shownModelCheck?.start) {
+    const { writePresetLink } = await import('./model-check-link.ts');
+    return writePresetLink(shownModelCheck);
+  }
+  return writePageLink(page, pageSection);
 }
 
-/**
- * Returns the short cluster link if the run differs from the default only by seed, size and preset, and otherwise null.
- */
-function shortClusterHash(run: Run): string | null {
+function linkToWholeRun(state: State, place: Pick<SharedRun, 'branches' | 'moment' | 'viewState'>): Promise<string> {
+  const { run, recordedEnd, scenario } = state;
+  return encodeRun({ run: run!, ...place, end: recordedEnd, title: scenario?.title ?? '', ...getSharedStory(state) });
+}
+
+async function linkToCluster({ initial: _startingLogs, ...originalRun }: Run): Promise<string> {
+  const run = { ...originalRun, commands: [] };
+  return shortLinkToCluster(run) ?? encodeRun(runEndingAt(run, startOf(run)));
+}
+
+/** Returns null if the run differs from the default run by more than its seed, size and preset. */
+function shortLinkToCluster(run: Run): string | null {
   const { seed, options } = run;
   const preset = presetOf(optionValuesOf(run))?.id;
-  return deepEqual(run, defaultRun(seed, options.servers, preset))
-    ? writeClusterLink(seed, options.servers, preset)
-    : null;
+  const isDefaultRun = deepEqual(run, defaultRun(seed, options.servers, preset));
+  return isDefaultRun ? writeClusterLink(seed, options.servers, preset) : null;
 }
-const pickView = ({ view }: LinkViewState): LinkViewState => (view === undefined ? {} : { view });
+
+/** An untitled run with one branch, which opens at the moment and has no later events. */
+function runEndingAt(run: Run, moment: Moment): SharedRun {
+  return { run, branches: null, moment, end: moment, viewState: {}, title: '' };
+}
+
+const encodeRun = async (sharedRun: SharedRun): Promise<string> => (await loadRunEncoder()).writeRunLink(sharedRun);
