@@ -3,14 +3,14 @@
  * the relevant event in that run. `claims` lists the model checker claims that back the item.
  */
 import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
-import fourVotes from '../lessons/syllabus/elections/four-votes.json?raw';
+import countingVotesScenario from '../lessons/syllabus/elections/counting-votes.json?raw';
 import type { QuizItem } from './types.ts';
-import farApart from './runs/far-apart.json?raw';
+import slowNetworkTimeoutsScenario from './runs/slow-network-timeouts.json?raw';
 
 export const elections: readonly QuizItem[] = [
   {
     id: 'q01',
-    proof: { run: { text: fourVotes }, at: 'third-vote' },
+    proof: { run: { text: countingVotesScenario }, at: 'third-vote' },
     claims: ['majority-stays-available'],
     variants: [
       {
@@ -186,7 +186,7 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q25',
-    proof: { run: { text: farApart }, at: 'stays' },
+    proof: { run: { text: slowNetworkTimeoutsScenario }, at: 'stays' },
     claims: [
       'one-leader-per-term',
       'one-vote-per-term',

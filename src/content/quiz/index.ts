@@ -5,7 +5,7 @@ import { availability } from './availability.ts';
 import { elections } from './elections.ts';
 import { leases } from './leases.ts';
 import { logMatching } from './log-matching.ts';
-import { loss } from './loss.ts';
+import { persistence } from './persistence.ts';
 import { membership } from './membership.ts';
 import { partitions } from './partitions.ts';
 import { reads } from './reads.ts';
@@ -29,7 +29,7 @@ export const QUIZ: readonly QuizItem[] = [
   ...safety,
   ...safetyProperties,
   ...partitions,
-  ...loss,
+  ...persistence,
   ...membership,
   ...snapshots,
   ...reads,

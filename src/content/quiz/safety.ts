@@ -4,14 +4,14 @@
  * `proof` is a run that demonstrates the answer, and `at` is the label of the scenario step to show. `claims` names the
  * model checker claims that back the item.
  */
-import fourCopies from '../lessons/syllabus/safety/four-copies.json?raw';
+import uncommittedOnFourServersScenario from '../lessons/syllabus/safety/uncommitted-on-four-servers.json?raw';
 import type { QuizItem } from './types.ts';
 
 export const safety: readonly QuizItem[] = [
   {
     id: 'q05',
     isHard: true,
-    proof: { run: { text: fourCopies }, at: 'overwritten' },
+    proof: { run: { text: uncommittedOnFourServersScenario }, at: 'overwritten' },
     claims: [
       'entry-on-four-of-five-can-be-lost',
       'current-term-entry-protects-earlier-ones',

@@ -1,5 +1,5 @@
 /** Quiz items about what Raft assumes of servers, state machines and timing (§2, §5.6). */
-import farApart from './runs/far-apart.json?raw';
+import slowNetworkTimeoutsScenario from './runs/slow-network-timeouts.json?raw';
 import sameCommands from './runs/same-commands.json?raw';
 import threeOfSevenDown from './runs/three-of-seven-down.json?raw';
 import type { QuizItem } from './types.ts';
@@ -175,7 +175,7 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q44',
-    proof: { run: { text: farApart }, at: 'no-leader' },
+    proof: { run: { text: slowNetworkTimeoutsScenario }, at: 'no-leader' },
     claims: ['one-leader-per-term', 'committed-entries-never-conflict', 'leaders-only-append'],
     variants: [
       {

@@ -1,23 +1,23 @@
 /** The scenario library, ordered by group and then in teaching order. */
 import type { LibraryScenario } from './types.ts';
-import backWithPrevote from './availability/back-with-prevote.json?raw';
-import backWithTerm17 from './availability/back-with-term-17.json?raw';
-import deafLeaderCheckQuorum from './availability/deaf-leader-check-quorum.json?raw';
-import deafLeaderLoyalVoters from './availability/deaf-leader-loyal-voters.json?raw';
-import deafLeaderPrevote from './availability/deaf-leader-prevote.json?raw';
-import deafLeader from './availability/deaf-leader.json?raw';
-import fewLinksPrevote from './availability/few-links-prevote.json?raw';
-import fewLinks from './availability/few-links.json?raw';
+import rejoinWithPrevote from './availability/rejoin-with-prevote.json?raw';
+import rejoinAfterPartition from './availability/rejoin-after-partition.json?raw';
+import oneWayPartitionCheckQuorum from './availability/one-way-partition-check-quorum.json?raw';
+import oneWayPartitionStickiness from './availability/one-way-partition-stickiness.json?raw';
+import oneWayPartitionPrevote from './availability/one-way-partition-prevote.json?raw';
+import oneWayPartition from './availability/one-way-partition.json?raw';
+import partialConnectivityPrevote from './availability/partial-connectivity-prevote.json?raw';
+import partialConnectivity from './availability/partial-connectivity.json?raw';
 import isolatedLeaderStepsDown from './availability/isolated-leader-steps-down.json?raw';
 import leadershipTransfer from './availability/leadership-transfer.json?raw';
-import prevoteAlone from './availability/prevote-alone.json?raw';
+import prevoteWithoutCheckQuorum from './availability/prevote-without-check-quorum.json?raw';
 import prevoteCheckQuorum from './availability/prevote-check-quorum.json?raw';
-import transferIgnored from './availability/transfer-ignored.json?raw';
+import transferWithStickiness from './availability/transfer-with-stickiness.json?raw';
 import transferTargetCrashes from './availability/transfer-target-crashes.json?raw';
 import logReplication from './basics/log-replication.json?raw';
 import normalElection from './basics/normal-election.json?raw';
 import slowFollower from './basics/slow-follower.json?raw';
-import commitIndexFalls from './commit/commit-index-falls.json?raw';
+import commitIndexDecreases from './commit/commit-index-decreases.json?raw';
 import commitIndexNeverDecreases from './commit/commit-index-never-decreases.json?raw';
 import deposedLeaderCommits from './commit/deposed-leader-commits.json?raw';
 import figure8OwnTerm from './commit/figure-8-own-term.json?raw';
@@ -39,21 +39,21 @@ import leaseRead from './leases/lease-read.json?raw';
 import leaseRestartedVoter from './leases/lease-restarted-voter.json?raw';
 import leaseSlowClock from './leases/lease-slow-clock.json?raw';
 import leaseStalled from './leases/lease-stalled.json?raw';
-import leaseWithoutLoyalty from './leases/lease-without-loyalty.json?raw';
-import figure7Skipping from './logs/figure-7-skipping.json?raw';
+import leaseWithoutStickiness from './leases/lease-without-stickiness.json?raw';
+import figure7FastBacktracking from './logs/figure-7-fast-backtracking.json?raw';
 import figure7 from './logs/figure-7.json?raw';
 import leaderCrashBeforeAppend from './logs/leader-crash-before-append.json?raw';
 import leaderCrashEntryLost from './logs/leader-crash-entry-lost.json?raw';
 import leaderCrashEntrySurvives from './logs/leader-crash-entry-survives.json?raw';
 import leaderIsolated from './logs/leader-isolated.json?raw';
 import addBeforeRemove from './membership/add-before-remove.json?raw';
-import addedBehind from './membership/added-behind.json?raw';
-import bugOf2015Cured from './membership/bug-of-2015-cured.json?raw';
+import addWithoutCatchUp from './membership/add-without-catch-up.json?raw';
+import bugOf2015Fixed from './membership/bug-of-2015-fixed.json?raw';
 import bugOf2015FiveServers from './membership/bug-of-2015-five-servers.json?raw';
 import bugOf2015 from './membership/bug-of-2015.json?raw';
 import catchUpFirst from './membership/catch-up-first.json?raw';
 import catchUpRounds from './membership/catch-up-rounds.json?raw';
-import deadAddress from './membership/dead-address.json?raw';
+import unresponsiveNewServer from './membership/unresponsive-new-server.json?raw';
 import figure10 from './membership/figure-10.json?raw';
 import figure11CrashAfter from './membership/figure-11-crash-after.json?raw';
 import figure11CrashBefore from './membership/figure-11-crash-before.json?raw';
@@ -61,51 +61,45 @@ import figure11CrashLate from './membership/figure-11-crash-late.json?raw';
 import figure11 from './membership/figure-11.json?raw';
 import learnerVotes from './membership/learner-votes.json?raw';
 import learner from './membership/learner.json?raw';
-import oldNameEmptyDisk from './membership/old-name-empty-disk.json?raw';
-import oneByOne from './membership/one-by-one.json?raw';
-import otherMembers from './membership/other-members.json?raw';
+import reusedIdAfterDiskLoss from './membership/reused-id-after-disk-loss.json?raw';
+import singleServerChanges from './membership/single-server-changes.json?raw';
+import replaceTwoServers from './membership/replace-two-servers.json?raw';
 import removeBeforeAdd from './membership/remove-before-add.json?raw';
 import removeLeaderOfTwo from './membership/remove-leader-of-two.json?raw';
 import removeLeaderTooEarly from './membership/remove-leader-too-early.json?raw';
 import removeLeader from './membership/remove-leader.json?raw';
 import removedLeaderCounts from './membership/removed-leader-counts.json?raw';
-import removedServerIgnored from './membership/removed-server-ignored.json?raw';
+import removedServerStickiness from './membership/removed-server-stickiness.json?raw';
 import removedServerPrevote from './membership/removed-server-prevote.json?raw';
 import removedServer from './membership/removed-server.json?raw';
 import replaceServer from './membership/replace-server.json?raw';
 import secondChangeTooEarly from './membership/second-change-too-early.json?raw';
-import threeInARow from './membership/three-in-a-row.json?raw';
+import addThreeUnresponsiveServers from './membership/add-three-unresponsive-servers.json?raw';
 import followerRead from './reads/follower-read.json?raw';
 import monotonicReads from './reads/monotonic-reads.json?raw';
 import newLeaderReadsEarly from './reads/new-leader-reads-early.json?raw';
 import newLeaderWaits from './reads/new-leader-waits.json?raw';
 import readIndex from './reads/read-index.json?raw';
 import readThroughLog from './reads/read-through-log.json?raw';
-import readUnconfirmed from './reads/read-unconfirmed.json?raw';
-import readsGoBack from './reads/reads-go-back.json?raw';
+import readIndexWithoutHeartbeats from './reads/read-index-without-heartbeats.json?raw';
+import readOnLaggingFollower from './reads/read-on-lagging-follower.json?raw';
 import staleRead from './reads/stale-read.json?raw';
 import retryAfterSnapshot from './retries/retry-after-snapshot.json?raw';
-import retryTwice from './retries/retry-twice.json?raw';
+import retryWithoutSession from './retries/retry-without-session.json?raw';
 import retryWithSession from './retries/retry-with-session.json?raw';
 import sessionExpired from './retries/session-expired.json?raw';
 import sessionsIgnored from './retries/sessions-ignored.json?raw';
-import twoCopies from './retries/two-copies.json?raw';
+import duplicateCommands from './retries/duplicate-commands.json?raw';
 import installSnapshot from './snapshots/install-snapshot.json?raw';
 import lateSnapshot from './snapshots/late-snapshot.json?raw';
-import ownSnapshots from './snapshots/own-snapshots.json?raw';
+import takingASnapshot from './snapshots/taking-a-snapshot.json?raw';
 import snapshotKeepsSuffix from './snapshots/snapshot-keeps-suffix.json?raw';
 import snapshotReplacesLog from './snapshots/snapshot-replaces-log.json?raw';
 
 export { SCENARIO_FAMILIES } from './families.ts';
 export type { LibraryScenario } from './types.ts';
 
-/**
- * `claims` lists the model checker claims that back a scenario's general statements.
- *
- * The names are released ids: `deaf` means that a server can send but not receive,
- * `loyal` and `loyalty` mean leader stickiness, `few-links` is partial connectivity, `added-behind` adds a server
- * without catch-up, `dead-address` adds one that does not respond, and `other-members` replaces two servers.
- */
+/** Each `name` is released, because links use it. It therefore doesn't always match the name of the file. */
 export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   {
     name: 'normal-election',
@@ -189,7 +183,7 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
       'latest-leader-has-committed-entries',
     ],
   },
-  { name: 'figure-7-skipping', number: 7, group: 'logs', text: figure7Skipping },
+  { name: 'figure-7-skipping', number: 7, group: 'logs', text: figure7FastBacktracking },
   {
     name: 'leader-isolated',
     number: 30,
@@ -258,7 +252,7 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
     name: 'commit-index-falls',
     number: 28,
     group: 'commit',
-    text: commitIndexFalls,
+    text: commitIndexDecreases,
     claims: ['applies-only-committed-entries'],
   },
   {
@@ -296,39 +290,39 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
     name: 'back-with-term-17',
     number: 15,
     group: 'availability',
-    text: backWithTerm17,
+    text: rejoinAfterPartition,
     claims: ['no-vote-for-outdated-log', 'terms-only-grow'],
   },
-  { name: 'back-with-prevote', number: 15, group: 'availability', text: backWithPrevote },
+  { name: 'back-with-prevote', number: 15, group: 'availability', text: rejoinWithPrevote },
   { name: 'isolated-leader-steps-down', number: 30, group: 'availability', text: isolatedLeaderStepsDown },
   {
     name: 'deaf-leader',
     number: 17,
     group: 'availability',
-    text: deafLeader,
+    text: oneWayPartition,
     claims: ['leader-stays-until-higher-term'],
   },
-  { name: 'deaf-leader-check-quorum', number: 17, group: 'availability', text: deafLeaderCheckQuorum },
-  { name: 'deaf-leader-loyal-voters', number: 17, group: 'availability', text: deafLeaderLoyalVoters },
-  { name: 'deaf-leader-prevote', number: 17, group: 'availability', text: deafLeaderPrevote },
-  { name: 'few-links', number: 18, group: 'availability', text: fewLinks, claims: [] },
-  { name: 'few-links-prevote', number: 18, group: 'availability', text: fewLinksPrevote, claims: [] },
-  { name: 'prevote-alone', number: 18, group: 'availability', text: prevoteAlone, claims: [] },
+  { name: 'deaf-leader-check-quorum', number: 17, group: 'availability', text: oneWayPartitionCheckQuorum },
+  { name: 'deaf-leader-loyal-voters', number: 17, group: 'availability', text: oneWayPartitionStickiness },
+  { name: 'deaf-leader-prevote', number: 17, group: 'availability', text: oneWayPartitionPrevote },
+  { name: 'few-links', number: 18, group: 'availability', text: partialConnectivity, claims: [] },
+  { name: 'few-links-prevote', number: 18, group: 'availability', text: partialConnectivityPrevote, claims: [] },
+  { name: 'prevote-alone', number: 18, group: 'availability', text: prevoteWithoutCheckQuorum, claims: [] },
   { name: 'prevote-check-quorum', number: 18, group: 'availability', text: prevoteCheckQuorum, claims: [] },
   { name: 'leadership-transfer', number: 19, group: 'availability', text: leadershipTransfer },
   { name: 'transfer-target-crashes', number: 19, group: 'availability', text: transferTargetCrashes },
-  { name: 'transfer-ignored', number: 19, group: 'availability', text: transferIgnored },
-  { name: 'own-snapshots', number: 25, group: 'snapshots', text: ownSnapshots },
+  { name: 'transfer-ignored', number: 19, group: 'availability', text: transferWithStickiness },
+  { name: 'own-snapshots', number: 25, group: 'snapshots', text: takingASnapshot },
   { name: 'install-snapshot', number: 25, group: 'snapshots', text: installSnapshot },
   { name: 'snapshot-replaces-log', number: 25, group: 'snapshots', text: snapshotReplacesLog },
   { name: 'snapshot-keeps-suffix', number: 25, group: 'snapshots', text: snapshotKeepsSuffix },
   { name: 'late-snapshot', number: 25, group: 'snapshots', text: lateSnapshot },
-  { name: 'one-by-one', number: 24, group: 'membership', text: oneByOne },
+  { name: 'one-by-one', number: 24, group: 'membership', text: singleServerChanges },
   { name: 'catch-up-first', number: 24, group: 'membership', text: catchUpFirst },
-  { name: 'added-behind', number: 24, group: 'membership', text: addedBehind },
-  { name: 'three-in-a-row', number: 24, group: 'membership', text: threeInARow, claims: [] },
+  { name: 'added-behind', number: 24, group: 'membership', text: addWithoutCatchUp },
+  { name: 'three-in-a-row', number: 24, group: 'membership', text: addThreeUnresponsiveServers, claims: [] },
   { name: 'catch-up-rounds', number: 24, group: 'membership', text: catchUpRounds },
-  { name: 'dead-address', number: 24, group: 'membership', text: deadAddress },
+  { name: 'dead-address', number: 24, group: 'membership', text: unresponsiveNewServer },
   { name: 'learner', number: 24, group: 'membership', text: learner, claims: [] },
   { name: 'learner-votes', number: 24, group: 'membership', text: learnerVotes },
   { name: 'figure-10', number: 22, group: 'membership', text: figure10 },
@@ -337,25 +331,25 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   { name: 'figure-11-crash-before', number: 23, group: 'membership', text: figure11CrashBefore },
   { name: 'figure-11-crash-after', number: 23, group: 'membership', text: figure11CrashAfter, claims: [] },
   { name: 'figure-11-crash-late', number: 23, group: 'membership', text: figure11CrashLate },
-  { name: 'other-members', number: 23, group: 'membership', text: otherMembers, claims: [] },
+  { name: 'other-members', number: 23, group: 'membership', text: replaceTwoServers, claims: [] },
   { name: 'bug-of-2015', number: 20, group: 'membership', text: bugOf2015 },
   { name: 'bug-of-2015-five-servers', number: 20, group: 'membership', text: bugOf2015FiveServers, claims: [] },
-  { name: 'bug-of-2015-cured', number: 21, group: 'membership', text: bugOf2015Cured, claims: [] },
+  { name: 'bug-of-2015-cured', number: 21, group: 'membership', text: bugOf2015Fixed, claims: [] },
   { name: 'replace-server', number: 24, group: 'membership', text: replaceServer, claims: [] },
   { name: 'remove-before-add', number: 24, group: 'membership', text: removeBeforeAdd, claims: [] },
   { name: 'add-before-remove', number: 24, group: 'membership', text: addBeforeRemove },
-  { name: 'old-name-empty-disk', number: 27, group: 'membership', text: oldNameEmptyDisk },
+  { name: 'old-name-empty-disk', number: 27, group: 'membership', text: reusedIdAfterDiskLoss },
   { name: 'remove-leader', number: 31, group: 'membership', text: removeLeader, claims: [] },
   { name: 'remove-leader-too-early', number: 31, group: 'membership', text: removeLeaderTooEarly, claims: [] },
   { name: 'remove-leader-of-two', number: 31, group: 'membership', text: removeLeaderOfTwo },
   { name: 'removed-leader-counts', number: 31, group: 'membership', text: removedLeaderCounts, claims: [] },
   { name: 'removed-server', number: 16, group: 'membership', text: removedServer },
-  { name: 'removed-server-ignored', number: 16, group: 'membership', text: removedServerIgnored },
+  { name: 'removed-server-ignored', number: 16, group: 'membership', text: removedServerStickiness },
   { name: 'removed-server-prevote', number: 16, group: 'membership', text: removedServerPrevote },
   { name: 'stale-read', number: 12, group: 'reads', text: staleRead, claims: ['two-leaders-in-different-terms'] },
   { name: 'read-through-log', number: 13, group: 'reads', text: readThroughLog },
   { name: 'read-index', number: 13, group: 'reads', text: readIndex },
-  { name: 'read-unconfirmed', number: 13, group: 'reads', text: readUnconfirmed },
+  { name: 'read-unconfirmed', number: 13, group: 'reads', text: readIndexWithoutHeartbeats },
   { name: 'follower-read', number: 13, group: 'reads', text: followerRead },
   {
     name: 'new-leader-waits',
@@ -365,12 +359,12 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
     claims: ['latest-leader-has-committed-entries'],
   },
   { name: 'new-leader-reads-early', number: 13, group: 'reads', text: newLeaderReadsEarly },
-  { name: 'reads-go-back', number: 12, group: 'reads', text: readsGoBack },
+  { name: 'reads-go-back', number: 12, group: 'reads', text: readOnLaggingFollower },
   { name: 'monotonic-reads', number: 12, group: 'reads', text: monotonicReads },
-  { name: 'retry-twice', number: 26, group: 'retries', text: retryTwice },
+  { name: 'retry-twice', number: 26, group: 'retries', text: retryWithoutSession },
   { name: 'retry-with-session', number: 26, group: 'retries', text: retryWithSession },
   { name: 'sessions-ignored', number: 26, group: 'retries', text: sessionsIgnored },
-  { name: 'two-copies', number: 26, group: 'retries', text: twoCopies, claims: ['leaders-only-append'] },
+  { name: 'two-copies', number: 26, group: 'retries', text: duplicateCommands, claims: ['leaders-only-append'] },
   { name: 'retry-after-snapshot', number: 26, group: 'retries', text: retryAfterSnapshot },
   { name: 'session-expired', number: 26, group: 'retries', text: sessionExpired },
   { name: 'lease-read', number: 14, group: 'leases', text: leaseRead },
@@ -378,7 +372,7 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   { name: 'lease-fast-voters', number: 14, group: 'leases', text: leaseFastVoters },
   { name: 'lease-paused', number: 14, group: 'leases', text: leasePaused },
   { name: 'lease-stalled', number: 14, group: 'leases', text: leaseStalled },
-  { name: 'lease-without-loyalty', number: 14, group: 'leases', text: leaseWithoutLoyalty },
+  { name: 'lease-without-loyalty', number: 14, group: 'leases', text: leaseWithoutStickiness },
   { name: 'lease-restarted-voter', number: 14, group: 'leases', text: leaseRestartedVoter },
 ];
 

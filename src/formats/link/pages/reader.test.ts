@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { readLink } from '../reader.ts';
 import { writeLogPuzzleLink } from './log-puzzle.ts';
 import { packValue } from './packed-value.ts';
@@ -22,9 +23,7 @@ describe('a link to a page', () => {
   });
 
   test('never hides a built-in scenario', () => {
-    const names = Object.keys(import.meta.glob('../../../content/scenarios/*/*.json')).map(
-      (path) => /([^/]+)\.json$/.exec(path)![1],
-    );
+    const names = SCENARIO_LIBRARY.map(({ name }) => name);
     expect(names).toContain('figure-8');
     for (const path of Object.values(PAGE_PATHS)) expect(names).not.toContain(path);
   });

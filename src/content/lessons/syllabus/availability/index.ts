@@ -1,10 +1,10 @@
 /** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
-import { preVoteRejoin } from './back-with-term-17.ts';
-import { checkQuorumLesson } from './counting-leader.ts';
-import { oneWayPartitions } from './deaf-leader.ts';
-import { partialConnectivity } from './half-of-the-links.ts';
-import { leadershipTransfer } from './handing-over.ts';
+import { preVoteRejoin } from './prevote-rejoin.ts';
+import { checkQuorumLesson } from './check-quorum.ts';
+import { oneWayPartitions } from './one-way-partitions.ts';
+import { partialConnectivity } from './partial-connectivity.ts';
+import { leadershipTransfer } from './leadership-transfer.ts';
 
 export const availability: readonly Lesson[] = [
   preVoteRejoin,

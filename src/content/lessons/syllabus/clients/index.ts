@@ -1,10 +1,10 @@
 /** The lessons of this topic, in teaching order. Each file is named after the released id of its lesson. */
 import type { Lesson } from '../../types.ts';
-import { readIndexLesson } from './ask-a-majority.ts';
+import { readIndexLesson } from './read-index.ts';
 import { leases } from './leases.ts';
-import { readIndexOnNewLeader } from './new-leader-waits.ts';
-import { followerReads } from './reading-at-followers.ts';
-import { retriesAndSessions } from './send-it-again.ts';
+import { readIndexOnNewLeader } from './read-index-on-new-leader.ts';
+import { followerReads } from './follower-reads.ts';
+import { retriesAndSessions } from './retries-and-sessions.ts';
 import { staleRead } from './stale-read.ts';
 
 export const clients: readonly Lesson[] = [

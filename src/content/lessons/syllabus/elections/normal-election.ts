@@ -4,7 +4,7 @@
  * `proof` is the marker of the event that backs an explanation.
  */
 import type { Lesson } from '../../types.ts';
-import fourVotes from './four-votes.json?raw';
+import countingVotesScenario from './counting-votes.json?raw';
 
 export const normalElection: Lesson = {
   id: 'normal-election',
@@ -19,7 +19,7 @@ export const normalElection: Lesson = {
     'Have the class pick a server before the first election timer expires. Count the votes aloud, starting with ' +
     'the candidate’s own vote. Watch for students who expect the candidate to wait for all five votes. Allow five ' +
     'minutes. Next: Two candidates in one term.',
-  runs: { election: { text: fourVotes } },
+  runs: { election: { text: countingVotesScenario } },
   steps: [
     {
       id: 'followers',

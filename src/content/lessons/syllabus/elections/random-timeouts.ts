@@ -4,7 +4,7 @@
  */
 import type { Lesson } from '../../types.ts';
 import equalTimeouts from './equal-timeouts.json?raw';
-import randomAgain from './random-again.json?raw';
+import randomTimeoutsBreakATieScenario from './random-timeouts-break-a-tie.json?raw';
 
 export const randomTimeouts: Lesson = {
   id: 'random-timeouts',
@@ -20,7 +20,7 @@ export const randomTimeouts: Lesson = {
     'seconds, and they probably ended only because timing on real machines varies slightly. The experiment at the end compares six ' +
     'timeout ranges, so ask students first which range will have the lowest median election time. Allow six ' +
     'minutes. Next: An isolated leader rejoins.',
-  runs: { equal: { text: equalTimeouts }, random: { text: randomAgain } },
+  runs: { equal: { text: equalTimeouts }, random: { text: randomTimeoutsBreakATieScenario } },
   steps: [
     {
       id: 'leader',

@@ -1,13 +1,13 @@
 /** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
-import { majorities } from './a-majority.ts';
-import { catchingUpLesson } from './catching-up.ts';
-import { failureRecovery } from './heals-itself.ts';
-import { unreachableLeader } from './losing-a-leader.ts';
+import { majorities } from './majorities.ts';
+import { followerCatchUp } from './follower-catch-up.ts';
+import { failureRecovery } from './failure-recovery.ts';
+import { unreachableLeader } from './unreachable-leader.ts';
 import { oneLeaderPerTerm } from './one-leader-per-term.ts';
-import { replicatedLog } from './an-ordered-log.ts';
-import { whyReplicate } from './several-copies.ts';
-import { electionRestriction } from './the-whole-log.ts';
+import { replicatedLog } from './replicated-log.ts';
+import { whyReplicate } from './why-replicate.ts';
+import { electionRestriction } from './election-restriction.ts';
 
 export { tour } from './tour.ts';
 
@@ -16,7 +16,7 @@ export const firstSteps: readonly Lesson[] = [
   majorities,
   replicatedLog,
   oneLeaderPerTerm,
-  catchingUpLesson,
+  followerCatchUp,
   unreachableLeader,
   electionRestriction,
   failureRecovery,

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../types.ts';
-import oneVoteEach from './one-vote-each.json?raw';
+import twoCandidatesScenario from './two-candidates.json?raw';
 
 /**
  * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
@@ -16,7 +16,7 @@ export const oneLeaderPerTerm: Lesson = {
   instructorNotes:
     'Give each student in the front row one voting card per term, and have two other students compete for the ' +
     'cards. Watch for students who try to take a vote back. Allow six minutes. Next: How a follower catches up.',
-  runs: { main: { text: oneVoteEach } },
+  runs: { main: { text: twoCandidatesScenario } },
   steps: [
     {
       id: 'followers',

@@ -2,8 +2,8 @@
 import type { Lesson } from '../../types.ts';
 import { figure7 } from './figure-7.ts';
 import { leaderCrashes } from './leader-crashes.ts';
-import { logRepair } from './log-repair.ts';
+import { fastLogBacktracking } from './fast-log-backtracking.ts';
 import { logReplication } from './log-replication.ts';
 import { slowFollower } from './slow-follower.ts';
 
-export const replication: readonly Lesson[] = [logReplication, slowFollower, leaderCrashes, figure7, logRepair];
+export const replication: readonly Lesson[] = [logReplication, slowFollower, leaderCrashes, figure7, fastLogBacktracking];

@@ -3,7 +3,7 @@
  * or wrong. `claims` lists the model checker's claims that support a step's text.
  */
 import type { Lesson } from '../../types.ts';
-import majority from './majority.json?raw';
+import crashesInFiveServersScenario from './crashes-in-five-servers.json?raw';
 import overlappingMajorities from './overlapping-majorities.json?raw';
 
 export const majorities: Lesson = {
@@ -18,7 +18,7 @@ export const majorities: Lesson = {
     'Write three numbers on the board: 5 servers, a majority of 3, and 2 crashes tolerated. Watch for students who ' +
     'compute the majority from the servers that are up instead of from the whole cluster. Allow five minutes. ' +
     'Next: The replicated log.',
-  runs: { main: { text: majority }, overlap: { text: overlappingMajorities } },
+  runs: { main: { text: crashesInFiveServersScenario }, overlap: { text: overlappingMajorities } },
   steps: [
     {
       id: 'all-five',

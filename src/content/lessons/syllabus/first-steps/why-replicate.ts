@@ -1,6 +1,6 @@
 import type { Lesson } from '../../types.ts';
 import oneServer from './one-server.json?raw';
-import threeCopies from './three-copies.json?raw';
+import threeReplicasScenario from './three-replicas.json?raw';
 
 /**
  * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
@@ -18,7 +18,7 @@ export const whyReplicate: Lesson = {
     'Start by asking what is lost in a crash: the data, or the availability of the service? Listen for the word ' +
     '“backup”. In Raft, every server keeps a replica during normal operation, not just after a crash. Allow five ' +
     'minutes. Next: Majorities and quorums.',
-  runs: { one: { text: oneServer }, three: { text: threeCopies } },
+  runs: { one: { text: oneServer }, three: { text: threeReplicasScenario } },
   steps: [
     {
       id: 'one-server',

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../types.ts';
 import waitingForAChange from './waiting-for-a-change.json?raw';
 
-export const oneChangeAtATime: Lesson = {
+export const consecutiveChanges: Lesson = {
   id: 'one-change-at-a-time',
   topic: 'membership',
   title: 'Consecutive single-server changes',

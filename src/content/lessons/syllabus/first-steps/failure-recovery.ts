@@ -3,7 +3,7 @@
  * or wrong. `claims` lists the model checker's claims that support a step's text.
  */
 import type { Lesson } from '../../types.ts';
-import healsItself from './heals-itself.json?raw';
+import failureRecoveryScenario from './failure-recovery.json?raw';
 
 export const failureRecovery: Lesson = {
   id: 'heals-itself',
@@ -16,7 +16,7 @@ export const failureRecovery: Lesson = {
   instructorNotes:
     'After each failure, ask whether an operator had to do anything. At the end, have a student crash the leader. ' +
     'Allow eight minutes. Next: the topic “Leader election”.',
-  runs: { main: { text: healsItself } },
+  runs: { main: { text: failureRecoveryScenario } },
   steps: [
     {
       id: 'all-well',

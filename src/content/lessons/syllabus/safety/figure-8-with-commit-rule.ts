@@ -4,7 +4,7 @@ import type { Lesson } from '../../types.ts';
  * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. The
  * step `e` is stage (e) of the figure. `claims` lists the model checker claims that back a step's general statements.
  */
-export const figure8Rule: Lesson = {
+export const figure8WithCommitRule: Lesson = {
   id: 'figure-8-rule',
   topic: 'safety',
   title: 'Figure 8 and the commit rule',

@@ -4,7 +4,7 @@
  */
 import type { QuizItem } from './types.ts';
 
-export const loss: readonly QuizItem[] = [
+export const persistence: readonly QuizItem[] = [
   {
     id: 'q09',
     isHard: true,

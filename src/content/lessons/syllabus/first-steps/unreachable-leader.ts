@@ -1,5 +1,5 @@
 import type { Lesson } from '../../types.ts';
-import losingALeader from './losing-a-leader.json?raw';
+import unreachableLeaderScenario from './unreachable-leader.json?raw';
 
 /**
  * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
@@ -16,7 +16,7 @@ export const unreachableLeader: Lesson = {
   instructorNotes:
     'Ask for a show of hands at the fifth step. If students call the two leaders “split brain”, ask which leader ' +
     'can get a new write committed. Allow eight minutes. Next: The election restriction.',
-  runs: { main: { text: losingALeader } },
+  runs: { main: { text: unreachableLeaderScenario } },
   steps: [
     {
       id: 'heartbeats',

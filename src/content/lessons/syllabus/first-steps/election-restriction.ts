@@ -3,8 +3,8 @@
  * text.
  */
 import type { Lesson } from '../../types.ts';
-import longerLog from './longer-log.json?raw';
-import wholeLog from './whole-log.json?raw';
+import longerLogLosesScenario from './longer-log-loses.json?raw';
+import electionRestrictionScenario from './election-restriction.json?raw';
 
 export const electionRestriction: Lesson = {
   id: 'the-whole-log',
@@ -18,7 +18,7 @@ export const electionRestriction: Lesson = {
     'Draw five servers on the board and circle two majorities: the servers that stored x=1 and the servers that ' +
     'vote for a candidate. Ask students to find a server that is in both groups. Allow eight minutes. Next: ' +
     'Recovering from failures.',
-  runs: { main: { text: wholeLog }, longerLog: { text: longerLog }, oldLeader: { scenario: 'deposed-leader-commits' } },
+  runs: { main: { text: electionRestrictionScenario }, longerLog: { text: longerLogLosesScenario }, oldLeader: { scenario: 'deposed-leader-commits' } },
   steps: [
     {
       id: 'committed',

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../types.ts';
-import orderedLog from './ordered-log.json?raw';
+import orderingTwoWritesScenario from './ordering-two-writes.json?raw';
 
 /**
  * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
@@ -17,7 +17,7 @@ export const replicatedLog: Lesson = {
     'Have two students each call out a value, and write the values down in the order you hear them, just as a ' +
     'leader does. Watch for students who want to order writes by timestamp: Raft messages do not carry the time of ' +
     'day. Allow six minutes. Next: Terms and votes.',
-  runs: { main: { text: orderedLog } },
+  runs: { main: { text: orderingTwoWritesScenario } },
   steps: [
     {
       id: 'logs',

@@ -4,7 +4,7 @@
  */
 import type { Lesson } from '../../types.ts';
 
-export const bugOf2015: Lesson = {
+export const singleServerChangeBug: Lesson = {
   id: 'bug-of-2015',
   topic: 'membership',
   title: 'The single-server change bug of 2015',

@@ -19,7 +19,7 @@ const repairOf = (follower: number, conflict = ['conflictTerm', 'conflictIndex']
   ],
 });
 
-export const logRepair: Lesson = {
+export const fastLogBacktracking: Lesson = {
   id: 'log-repair',
   topic: 'replication',
   title: 'Fast log backtracking',

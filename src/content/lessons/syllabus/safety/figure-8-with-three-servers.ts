@@ -1,5 +1,5 @@
 import type { Lesson } from '../../types.ts';
-import fourCopies from './four-copies.json?raw';
+import uncommittedOnFourServersScenario from './uncommitted-on-four-servers.json?raw';
 
 export const figure8WithThreeServers: Lesson = {
   id: 'three-servers-suffice',
@@ -15,7 +15,7 @@ export const figure8WithThreeServers: Lesson = {
     'takes four successful elections, counting the election of the leader that creates the lost entry. Afterward, you can let volunteers try to reproduce the problem with fewer elections. The second ' +
     'run asks whether four replicas out of five are safe, with every rule turned on. Allow 7 minutes. Next: ' +
     'The safety argument.',
-  runs: { three: { scenario: 'figure-8-three-servers' }, four: { text: fourCopies } },
+  runs: { three: { scenario: 'figure-8-three-servers' }, four: { text: uncommittedOnFourServersScenario } },
   steps: [
     {
       id: 'start',

@@ -1,12 +1,12 @@
 import type { Lesson } from '../../types.ts';
-import catchingUp from './catching-up.json?raw';
+import followerCatchUpScenario from './follower-catch-up.json?raw';
 
 /**
  * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
  * step relies on. `proof` is the marker of the event that proves an answer right or wrong. In ids and markers, `level`
  * means up to date, and `refused` means that S5 rejected AppendEntries.
  */
-export const catchingUpLesson: Lesson = {
+export const followerCatchUp: Lesson = {
   id: 'catching-up',
   topic: 'first-steps',
   title: 'How a follower catches up',
@@ -18,7 +18,7 @@ export const catchingUpLesson: Lesson = {
     'Keep the logs in view. At the second question, read the AppendEntries message aloud: “Entry 5 comes after ' +
     'entry 4.” Watch for students who predict a log with a gap in it. Allow six minutes. Next: Replacing an ' +
     'unreachable leader.',
-  runs: { main: { text: catchingUp } },
+  runs: { main: { text: followerCatchUpScenario } },
   steps: [
     {
       id: 'level',
