@@ -7,6 +7,7 @@ import { findLibraryScenario } from '../content/scenarios/index.ts';
 import { formatProblem, type InputProblems, parseReplayInput, type ReplayInput } from '../grading/replay/input.ts';
 import { readLinkInput } from '../grading/replay/link-input.ts';
 import { isBefore } from '../history/index.ts';
+import { messageOfError } from '../sim/util/error-message.ts';
 import { timeText } from '../sim/util/time.ts';
 import { UsageError } from './options.ts';
 import type { Terminal } from './terminal.ts';
@@ -84,7 +85,7 @@ function bytesOf(name: string, size: number, read: () => Uint8Array): Uint8Array
   try {
     return read();
   } catch (error) {
-    throw new UsageError(`Cannot read ${name}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new UsageError(`Cannot read ${name}: ${messageOfError(error)}`);
   }
 }
 

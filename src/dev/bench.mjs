@@ -31,7 +31,7 @@ async function runParts() {
     try {
       printTable(await measure(options).finally(clearProgress));
     } catch (error) {
-      console.error(`  The ${name} benchmark failed: ${error instanceof Error ? error.message : error}`);
+      console.error(`  The ${name} benchmark failed: ${errorLine(error)}`);
       process.exitCode = 1;
     }
     console.log('');

@@ -1,8 +1,17 @@
-/** Helpers for writing CSV (RFC 4180). */
-export const CSV_LINE_END = '\r\n';
+/** Writes CSV (RFC 4180). */
+
+type CsvRow = readonly (string | number)[];
+
+const BYTE_ORDER_MARK = '\uFEFF';
+
+export const formatCsv = (rows: readonly CsvRow[]): string =>
+  rows.map((cells) => `${cells.map(formatCsvCell).join(',')}\r\n`).join('');
+
+/** Excel reads a file as UTF-8 only if it starts with a byte order mark. */
+export const formatCsvForExcel = (rows: readonly CsvRow[]): string => BYTE_ORDER_MARK + formatCsv(rows);
 
 /** Quotes a cell if needed. A leading apostrophe stops spreadsheets from evaluating text that looks like a formula. */
-export function formatCsvCell(value: string | number): string {
+function formatCsvCell(value: string | number): string {
   const text = String(value);
   // In many locales, a spreadsheet also starts a new cell after a semicolon.
   const escapedText = text.replaceAll(/^(?=[\t\r])|(^|;)(?=[ "]*[=+\-@])/g, "$1'");

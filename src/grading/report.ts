@@ -1,5 +1,5 @@
 /** Turns graded submissions into a report by name, with a total and a CSV file. It doesn't load the simulator. */
-import { CSV_LINE_END, formatCsvCell } from '../formats/csv.ts';
+import { formatCsvForExcel } from '../formats/csv.ts';
 import { addToGroup } from '../linearizability/collections.ts';
 import { formatList, pluralize } from '../sim/util/english.ts';
 import { formatStudentId, isGraded, isSameStudent, listStudents, studentKey, studentLabel } from './students.ts';
@@ -91,7 +91,7 @@ export const STATUS_LABELS: Readonly<Record<GradeRow['status'], string>> = {
 /** There is no total row, so that a spreadsheet can sort the rows. */
 export function writeGradesCsv({ rows }: Pick<GradeReport, 'rows'>): string {
   const hasIds = rows.some(({ student }) => student !== undefined);
-  return formatTable([
+  return formatCsvForExcel([
     ['Name', 'Score', 'Out of', 'Result', 'Reason', 'Notes', 'Source', ...(hasIds ? ['LMS ID'] : [])],
     ...rows.map(({ name, student, score, maxScore, status, reason, notes, source }) => [
       name,
@@ -106,7 +106,3 @@ export function writeGradesCsv({ rows }: Pick<GradeReport, 'rows'>): string {
     ]),
   ]);
 }
-
-/** The byte order mark makes Excel read the names as UTF-8. */
-export const formatTable = (table: readonly (readonly (string | number)[])[]): string =>
-  `\ufeff${table.map((cells) => cells.map(formatCsvCell).join(',') + CSV_LINE_END).join('')}`;

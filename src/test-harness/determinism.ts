@@ -1,6 +1,6 @@
 /** Detects a server whose output depends on more than its inputs, by comparing two trials of the same plan. */
 import type { RecordedEvent } from '../formats/lockstep/recording.ts';
-import { deepEqual } from '../sim/util/append-only-list.ts';
+import { deepEqual } from '../sim/util/deep-equal.ts';
 import { failedCheck } from './simulation/failures.ts';
 import { endWithFailure, type Trial } from './trial.ts';
 

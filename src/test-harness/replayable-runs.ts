@@ -1,6 +1,6 @@
 /** An implementation can take part in only some of the simulator's commands and options, so a replay rejects the others. */
 import { type CommandName, defaultRun, type Run } from '../sim/index.ts';
-import { deepEqual } from '../sim/util/append-only-list.ts';
+import { deepEqual } from '../sim/util/deep-equal.ts';
 
 /** The commands that the suites use, with the values that some of their arguments must have. */
 const SUPPORTED_COMMANDS: Readonly<Partial<Record<CommandName, Readonly<Record<string, readonly unknown[]>>>>> = {

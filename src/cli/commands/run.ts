@@ -6,6 +6,7 @@ import { clientHistory } from '../../sim/clients/client-history.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import type { History, Moment } from '../../history/index.ts';
 import { traceLines } from '../../formats/trace/index.ts';
+import { messageOfError } from '../../sim/util/error-message.ts';
 import { clientLines } from '../client-report.ts';
 import { optionsFlagHelp } from '../option-help.ts';
 import { UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
@@ -82,7 +83,7 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
 }
 
 const writeError = (name: string, error: unknown): UsageError =>
-  new UsageError(`Cannot write ${name}: ${error instanceof Error ? error.message : String(error)}`);
+  new UsageError(`Cannot write ${name}: ${messageOfError(error)}`);
 
 function saveHistory({ end }: History, name: string, terminal: Terminal): void {
   const { checkerOperations: operations } = clientHistory(end);

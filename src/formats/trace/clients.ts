@@ -8,7 +8,7 @@ import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';
 import type { Command, Server } from '../../raft/core/types.ts';
 import { clientCommandText, type SimEvent, type SimOperation } from '../../sim/index.ts';
-import { deepEqual } from '../../sim/util/append-only-list.ts';
+import { deepEqual } from '../../sim/util/deep-equal.ts';
 import type { TraceCommand, TraceLine, TraceOperation, TraceReadState } from './types.ts';
 
 export function toTraceCommand(command: Command): TraceCommand {

@@ -1,5 +1,5 @@
 /** The CSV file of Canvas's gradebook. It has a column for each assignment, and no place for feedback. */
-import { formatTable } from '../report.ts';
+import { formatCsvForExcel } from '../../formats/csv.ts';
 import type { Sheet } from './sheet.ts';
 import type { ExportProblem, Gradebook, IdentifiedRow } from './types.ts';
 
@@ -17,7 +17,7 @@ export function writeCanvasTable(rows: readonly IdentifiedRow[], title: string):
     .replaceAll(new RegExp(TOTAL_HEADING, 'g'), (phrase) => phrase.toLowerCase())
     // Canvas would take the number for the id of another assignment.
     .replace(ASSIGNMENT_HEADING, '$1 [$2]');
-  return formatTable([
+  return formatCsvForExcel([
     ['Student', 'ID', 'Section', heading],
     [POINTS_POSSIBLE, '', '', rows[0]!.maxScore],
     ...rows.map(({ name, student, score }) => [name, student.id, '', score]),

@@ -1,6 +1,6 @@
 /** Moodle's offline grading worksheet, whose headings are in the instructor's language. */
+import { formatCsvForExcel } from '../../formats/csv.ts';
 import { escapeHtml } from '../../formats/html.ts';
-import { formatTable } from '../report.ts';
 import { readParticipantId } from '../submissions/lms-names.ts';
 import { parsePoints, type Sheet } from './sheet.ts';
 import type { ExportProblem, Gradebook, IdentifiedRow } from './types.ts';
@@ -32,7 +32,7 @@ export const formatFeedback = (reason: string): string =>
   `<p>${escapeHtml(reason).replaceAll(/[^ -~]|(?<=(?:;|[^ -~])[ =+@-]*)[=+@-]/gu, (character) => `&#${character.codePointAt(0)};`)}</p>`;
 
 export const writeMoodleTable = (rows: readonly IdentifiedRow[]): string =>
-  formatTable([
+  formatCsvForExcel([
     ['Identifier', 'Full name', 'Grade', 'Maximum grade', 'Last modified (grade)', 'Feedback comments'],
     ...rows.map(({ name, student, score, maxScore, reason }) => [
       `Participant ${student.id}`,

@@ -92,7 +92,7 @@ function compareClocks({ clocks, clockOf, times }: LocalTimes, { causeOf, isDeli
   return [...pairs.values()];
 }
 
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
+const upperMedian = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 
 /** Rounds to a difference between time zones, if there is one at most `below` lower or `above` higher. */
 function roundToTimeZone(offset: number, below: number, above: number): number {
@@ -105,7 +105,7 @@ function estimateOffsets(clocks: readonly Clock[], pairs: readonly ClockPair[]):
   const neighbors = clocks.map((): [clock: number, difference: number][] => []);
   for (const { from, to, estimates } of pairs.toSorted((a, b) => b.estimates.length - a.estimates.length)) {
     if (estimates.length === 0) break;
-    const difference = roundToTimeZone(median(estimates), MAX_DELIVERY_TIME, MAX_DELIVERY_TIME);
+    const difference = roundToTimeZone(upperMedian(estimates), MAX_DELIVERY_TIME, MAX_DELIVERY_TIME);
     neighbors[from]!.push([to, difference]);
     neighbors[to]!.push([from, -difference]);
   }
@@ -167,7 +167,7 @@ export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
     ),
   );
   const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous < 0 && compared.has(clocks[id]!.server));
-  const reference = firstOffsets.length > 0 ? median(firstOffsets) : 0;
+  const reference = firstOffsets.length > 0 ? upperMedian(firstOffsets) : 0;
   const shifts = new Map<ServerKey, number>();
   clocks.forEach(({ server, previous, first }, id) => {
     if (compared.has(server)) offsets[id]! -= reference;

@@ -1,5 +1,6 @@
 /** Formats numbers without using the locale, so that the text is the same on every machine. */
 import type { Micros } from '../../sim/state/types.ts';
+import { plural } from '../../sim/util/english.ts';
 
 /**
  * Formats a time as seconds with three decimals: '1.288'. It rounds down, so that the clock never shows a future time.
@@ -21,6 +22,10 @@ export const formatDue = (timeLeft: Micros): string => (timeLeft < 50 ? 'now' : 
 
 /** Adds thousands separators: '1,204'. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+
+/** A count with a noun that has a regular plural: '1 line', '1,204 lines'. */
+export const countLabel = (count: number, noun: string): string =>
+  `${formatCount(count)} ${plural(count, noun, `${noun}s`)}`;
 
 /** Formats the range of entries from 1 to `last`: '1–49,000'. */
 export const formatEntryRange = (last: number): string => (last === 1 ? '1' : `1–${formatCount(last)}`);

@@ -7,8 +7,8 @@ import type { Fired } from '../../raft/core/reports.ts';
 import { type Entry, entryAt, type Log, type Snapshot, snapshotOf } from '../../raft/core/log.ts';
 import { executeOnce, registerClient, serialOf, type Sessions, type SessionStep } from '../../raft/clients/sessions.ts';
 import type { Command, Index } from '../../raft/core/types.ts';
+import { deepEqual } from '../util/deep-equal.ts';
 import { mixBits, textHash } from '../util/random.ts';
-import { deepEqual } from '../util/append-only-list.ts';
 
 export interface StateMachine {
   /** The index of the last applied entry. */

@@ -1,3 +1,5 @@
+import { deepEqual } from './deep-equal.ts';
+
 /**
  * An immutable list that only grows, stored as a shared array and a length. An append writes in place only at the end
  * of the array, so forks are free and never affect each other. If the array already continues with an equal item, as it
@@ -28,12 +30,4 @@ export function itemAt<T>(list: AppendOnlyList<T>, position: number): T | undefi
 
 export function toArray<T>(list: AppendOnlyList<T>): T[] {
   return list.items.slice(0, list.length);
-}
-
-/** Whether two values of plain data are equal, including the contents of typed arrays. */
-export function deepEqual(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const keys = Object.keys(a) as (keyof typeof a)[];
-  return keys.length === Object.keys(b).length && keys.every((key) => deepEqual(a[key], b[key]));
 }

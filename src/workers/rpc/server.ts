@@ -1,4 +1,5 @@
 /** The worker's side of the RPC layer: dispatches each request to its method and posts the reply. */
+import { messageOfError } from '../../sim/util/error-message.ts';
 import type { MessagePortLike } from './port.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequestMessage, RpcValue } from './types.ts';
 
@@ -16,8 +17,6 @@ export class RpcError<Kind extends string = string> extends Error {
     this.kind = kind;
   }
 }
-
-const messageOfError = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 function failureReply<Kind extends string>(error: unknown): RpcReply<never, Kind> {
   const kind = error instanceof RpcError ? (error.kind as Kind) : 'crashed';

@@ -5,17 +5,14 @@ import type { CheckResults, CheckVerdict, Evidence, Finding } from '../../../log
 import type { ClusterDiagnosis, Diagnosis } from '../../../log-analysis/diagnosis/types.ts';
 import { createServerLabeler } from '../../../log-analysis/server-label.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
-import { formatCount, formatDuration } from '../../../narration/core/numbers.ts';
-import { formatList, plural } from '../../../sim/util/english.ts';
+import { countLabel, formatCount, formatDuration } from '../../../narration/core/numbers.ts';
+import { formatList } from '../../../sim/util/english.ts';
 import { cite, type ReportContext } from './report-context.ts';
 
 const MAX_SERVERS = 12;
 const MAX_LEADER_CHANGES = 20;
 const MAX_FINDINGS = 3;
 const MAX_QUOTED_LENGTH = 400;
-
-export const countOf = (count: number, noun: string): string =>
-  `${formatCount(count)} ${plural(count, noun, `${noun}s`)}`;
 
 export function kindOf({ isProven, isStall }: Finding): string {
   if (isProven) return 'VIOLATION';
@@ -36,7 +33,7 @@ export async function printRun(context: ReportContext, analyzed: AnalyzedRun): P
   printLeaderChanges(context, analyzed);
   if (leaders.timeWithoutLeader !== null && leaders.leaderlessPeriods.length > 0)
     print(
-      `Time without a leader: at least ${formatDuration(leaders.timeWithoutLeader * 1000)}, in ${countOf(leaders.leaderlessPeriods.length, 'period')}`,
+      `Time without a leader: at least ${formatDuration(leaders.timeWithoutLeader * 1000)}, in ${countLabel(leaders.leaderlessPeriods.length, 'period')}`,
     );
   printVerdicts(context, checks.verdicts);
 }
@@ -61,7 +58,7 @@ async function printDiagnosis(
   const hiddenCount = losses.length - shownLosses.length + omittedLosses;
   if (hiddenCount === 0) return;
   print('');
-  printHiddenCount(context, countOf(hiddenCount, 'more cause'), shownLosses.length < losses.length);
+  printHiddenCount(context, countLabel(hiddenCount, 'more cause'), shownLosses.length < losses.length);
 }
 
 function printHiddenCount({ print }: ReportContext, count: string, canShowMore: boolean): void {
@@ -75,7 +72,7 @@ async function printFindings(context: ReportContext, checks: CheckResults): Prom
   const hiddenCount = checks.findings.length - findings.length + checks.omittedFindings;
   if (findings.length > 0) print('');
   if (hiddenCount === 0) return;
-  printHiddenCount(context, countOf(hiddenCount, 'more finding'), findings.length < checks.findings.length);
+  printHiddenCount(context, countLabel(hiddenCount, 'more finding'), findings.length < checks.findings.length);
   print('');
 }
 

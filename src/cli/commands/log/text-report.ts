@@ -1,10 +1,11 @@
 /** The text that `log` prints. It stays short for any input, unless the user asks for everything. */
 import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { LogFormat, TestResult } from '../../../log-analysis/observation.ts';
+import { countLabel } from '../../../narration/core/numbers.ts';
 import { formatList } from '../../../sim/util/english.ts';
 import { describeVerdict } from '../history.ts';
 import { cite, type ReportContext } from './report-context.ts';
-import { countOf, kindOf, printRun } from './run-report.ts';
+import { kindOf, printRun } from './run-report.ts';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: 'state lines',
@@ -93,7 +94,7 @@ function printStateProblems({ analysis, print, showsAll }: ReportContext): void 
   const lines = [...problems.values()].slice(0, showsAll ? Infinity : MAX_STATE_PROBLEMS);
   print('STATE PROBLEM: Part of the servers’ state was not printed correctly, so it was not checked');
   for (const line of lines) print(line);
-  if (lines.length < problems.size) print(`  Use --all for ${countOf(problems.size - lines.length, 'more problem')}.`);
+  if (lines.length < problems.size) print(`  Use --all for ${countLabel(problems.size - lines.length, 'more problem')}.`);
   print('');
 }
 
@@ -118,7 +119,7 @@ function printSummaries({ analysis, print }: ReportContext, detailedRuns: readon
       ? otherRuns
       : otherRuns.filter(([, run]) => isViolated(run)).slice(0, MAX_SUMMARIZED_RUNS);
   for (const [index, run] of listedRuns) print(`${headingOf(analysis, index)}: ${summarize(run)}`);
-  print(`Use --all for the details of ${countOf(otherRuns.length, excluded.size > 0 ? 'other run' : 'run')}.`);
+  print(`Use --all for the details of ${countLabel(otherRuns.length, excluded.size > 0 ? 'other run' : 'run')}.`);
   print('');
 }
 
@@ -143,7 +144,7 @@ function summarize({ run, checks, leaders, diagnosis }: AnalyzedRun): string {
   const [finding] = checks.findings;
   const verdict = run.test === undefined ? '' : `${run.test.verdict}, `;
   if (finding === undefined && diagnosis?.isHealthy === false) return `${verdict}${diagnosis.ending.headline}`;
-  if (finding === undefined) return `${verdict}${countOf(leaders.changes.length, 'leader')}, no violation found`;
+  if (finding === undefined) return `${verdict}${countLabel(leaders.changes.length, 'leader')}, no violation found`;
   return `${verdict}${kindOf(finding)}: ${finding.headline}`;
 }
 
@@ -169,7 +170,7 @@ function concludeDiagnoses({ runs }: LogAnalysis): string[] {
   const unhealthy = runs.flatMap(({ diagnosis }) => (diagnosis?.isHealthy === false ? [diagnosis] : []));
   if (unhealthy.length === 0) return [];
   if (runs.length > 1)
-    return [`The log doesn’t show a healthy cluster in ${unhealthy.length} of ${countOf(runs.length, 'run')}.`];
+    return [`The log doesn’t show a healthy cluster in ${unhealthy.length} of ${countLabel(runs.length, 'run')}.`];
   return [`${unhealthy[0]!.ending.headline}.`];
 }
 
@@ -178,11 +179,11 @@ function concludeTests(tests: readonly TestResult[], outcome: string): string[] 
   const isListed = names.length <= MAX_DETAILED_RUNS && new Set(names).size === names.length;
   return names.length === 0
     ? []
-    : [`${isListed ? formatList(names, 'and') : countOf(names.length, 'test')} ${outcome}.`];
+    : [`${isListed ? formatList(names, 'and') : countLabel(names.length, 'test')} ${outcome}.`];
 }
 
 function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boolean): string {
-  const share = (count: number): string => (total === 1 ? '' : ` in ${count} of ${countOf(total, 'run')}`);
+  const share = (count: number): string => (total === 1 ? '' : ` in ${count} of ${countLabel(total, 'run')}`);
   const violatedCount = countViolatedRuns(analysis);
   if (violatedCount > 0) return `Found a violation${share(violatedCount)}.`;
   const stalledCount = analysis.runs.filter(({ checks }) => checks.findings.some(({ isStall }) => isStall)).length;
@@ -191,16 +192,16 @@ function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boole
     return 'No violation found, but an undecided history cannot be checked. “raftarium history --budget” searches longer.';
   const warningCount = analysis.runs.reduce((sum, { checks }) => sum + checks.findings.length, 0);
   if (hasFailures && warningCount === 0) return 'The checks found no cause in this log.';
-  if (hasFailures) return `Found no proven cause, but ${countOf(warningCount, 'warning')}.`;
-  const warnings = warningCount > 0 ? `, but ${countOf(warningCount, 'warning')}` : '';
-  return `No violation found${total === 1 ? '' : ` in ${countOf(total, 'run')}`}${warnings}.`;
+  if (hasFailures) return `Found no proven cause, but ${countLabel(warningCount, 'warning')}.`;
+  const warnings = warningCount > 0 ? `, but ${countLabel(warningCount, 'warning')}` : '';
+  return `No violation found${total === 1 ? '' : ` in ${countLabel(total, 'run')}`}${warnings}.`;
 }
 
 export function describeNotes(analysis: LogAnalysis, showsAll: boolean): string[] {
   const lines = analysis.notes.slice(0, showsAll ? Infinity : MAX_NOTES).map((note) => {
-    const repeats = note.count > 1 ? ` (and ${countOf(note.count - 1, 'more line')})` : '';
+    const repeats = note.count > 1 ? ` (and ${countLabel(note.count - 1, 'more line')})` : '';
     return `${cite(analysis, note)}${repeats}: ${note.text}`;
   });
   const hiddenCount = analysis.notes.length - lines.length;
-  return hiddenCount === 0 ? lines : [...lines, `Use --all for ${countOf(hiddenCount, 'more note')}.`];
+  return hiddenCount === 0 ? lines : [...lines, `Use --all for ${countLabel(hiddenCount, 'more note')}.`];
 }

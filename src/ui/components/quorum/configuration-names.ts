@@ -4,22 +4,36 @@ import { configurationText, serverSet } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { State } from '../../store/index.ts';
 
-const configurationLabels = { old: 'C_old', joint: 'C_old,new', new: 'C_new', none: 'none yet' } as const;
-
 type Members = State['membership'];
+
+/** The two sides of a membership change. */
+interface VoterChange {
+  readonly oldVoters: readonly number[];
+  readonly newVoters: readonly number[];
+}
+
+export const changeOf = (joint: Configuration): VoterChange => ({ oldVoters: joint.outgoing, newVoters: joint.voters });
+
+/** The paper's name for a configuration that is joint or is one side of `change`. Any other configuration has none. */
+export function paperNameOf(
+  { voters, outgoing }: Pick<Configuration, 'voters' | 'outgoing'>,
+  change: VoterChange | null | undefined,
+): string | undefined {
+  if (outgoing.length > 0) return 'C_old,new';
+  if (String(voters) === String(change?.oldVoters)) return 'C_old';
+  return String(voters) === String(change?.newVoters) ? 'C_new' : undefined;
+}
+
+/** A new server has no configuration until it receives one from the leader. */
+export const NO_CONFIGURATION_TEXT = 'none yet';
 
 /** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the set of voters. */
 export function configurationName(members: Members, id: number): string {
   const ownConfiguration = members.configurationsInUse[members.configurationByServer[id] ?? -1]?.configuration;
   if (ownConfiguration === undefined) return '';
-  // `outgoing` holds the voters of C_old during joint consensus, and is otherwise empty.
-  const { voters, outgoing } = ownConfiguration;
-  if (outgoing.length > 0) return configurationLabels.joint;
-  if (voters.length === 0) return configurationLabels.none;
+  if (ownConfiguration.voters.length === 0) return NO_CONFIGURATION_TEXT;
   const joint = findJointConfiguration(members);
-  const isSame = (ids: readonly number[]) => String(ids) === String(voters);
-  if (joint && isSame(joint.outgoing)) return configurationLabels.old;
-  return joint && isSame(joint.voters) ? configurationLabels.new : serverSet(voters);
+  return paperNameOf(ownConfiguration, joint && changeOf(joint)) ?? serverSet(ownConfiguration.voters);
 }
 
 /**

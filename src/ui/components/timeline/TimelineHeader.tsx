@@ -14,6 +14,7 @@ import { actionName, configurationText, serversText } from '../../../narration/i
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
+import { changeOf, paperNameOf } from '../quorum/configuration-names.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import {
   isSnapshot,
@@ -198,16 +199,9 @@ const isPlainCommand = ({ kind, name, args }: TimelineMark): boolean =>
 
 /** Returns the paper's name for a configuration during a joint consensus change, and otherwise lists its members. */
 export function configurationLabel(configuration: Configuration, previous: Configuration | undefined): string {
-  const { configurationNames: names } = timelineText;
-  // Only a joint configuration has `outgoing` voters, which are C_old.
-  if (configuration.outgoing.length > 0) return names.joint;
-  const hasVoters = (ids: readonly number[]) => String(ids) === String(configuration.voters);
-  if (previous && previous.outgoing.length > 0) {
-    if (hasVoters(previous.voters)) return names.new;
-    // The joint entry was overwritten, so the change is undone.
-    if (hasVoters(previous.outgoing)) return names.old;
-  }
-  return timelineText.configuration(configurationText(configuration));
+  // C_old follows C_old,new if the joint entry was overwritten.
+  const change = previous && previous.outgoing.length > 0 ? changeOf(previous) : undefined;
+  return paperNameOf(configuration, change) ?? timelineText.configuration(configurationText(configuration));
 }
 
 /** Builds a header item for each configuration change. */

@@ -17,7 +17,6 @@ export const timelineText = {
     `S${id} elected after ${Math.round(leaderlessTime / 1000)} ms without a leader`,
   timesOut: (id: number) => `S${id} times out`,
   violation: 'Violation',
-  configurationNames: { old: 'C_old', joint: 'C_old,new', new: 'C_new' },
   configuration: (members: string) => `Configuration ${members}`,
   serversAdded: (servers: string) => `${servers} added`,
   commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,

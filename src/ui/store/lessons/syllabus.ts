@@ -1,7 +1,7 @@
 /** The list of lessons, which is loaded on first use, and the user's results in them. */
 import type { SyllabusTopic, LessonPlan, Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import { formatCsvCell, CSV_LINE_END } from '../../../formats/csv.ts';
+import { formatCsv } from '../../../formats/csv.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ProgressTracker } from './progress.ts';
@@ -52,8 +52,8 @@ export function createSyllabus({ store, notices, progress }: Dependencies) {
 const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
 
 function formatResultsCsv(answers: readonly GivenAnswer[]): string {
-  const lines = answers.map(({ when, question, given, right, misconception }) =>
-    [when, question, given, right ? 'yes' : 'no', misconception].map(formatCsvCell).join(','),
+  const rows = answers.map(({ when, question, given, right, misconception }) =>
+    [when, question, given, right ? 'yes' : 'no', misconception],
   );
-  return [COLUMNS.join(','), ...lines, ''].join(CSV_LINE_END);
+  return formatCsv([COLUMNS, ...rows]);
 }

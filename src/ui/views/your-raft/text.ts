@@ -1,7 +1,5 @@
 /** Text that several parts of the Your Raft page share. */
 import type { LinePosition } from '../../../log-analysis/observation.ts';
-import { formatCount } from '../../../narration/core/numbers.ts';
-import { plural } from '../../../narration/index.ts';
 
 /** "line 217", or "infra1.log:217" if there are several files. */
 export const lineLabel = ({ file, line }: LinePosition, fileNames: readonly string[]): string =>
@@ -9,10 +7,6 @@ export const lineLabel = ({ file, line }: LinePosition, fileNames: readonly stri
 
 export const filesLabel = (fileNames: readonly string[]): string =>
   fileNames.length === 1 ? fileNames[0]! : `${fileNames.length} files`;
-
-/** "1 line", "1,204 lines" */
-export const countLabel = (count: number, noun: string): string =>
-  `${formatCount(count)} ${plural(count, noun, `${noun}s`)}`;
 
 /**
  * Formats milliseconds since the start of a run, which can be months long: "3.460 s", "12 min 3 s" or "2 d 5 h". It

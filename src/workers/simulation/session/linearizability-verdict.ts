@@ -4,8 +4,8 @@
  */
 import { countClientsToCheck } from '../../../history/linearizability-check/client-count.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
-import { deepEqual } from '../../../sim/util/append-only-list.ts';
 import { shownHistory } from '../../../history/index.ts';
+import { deepEqual } from '../../../sim/util/deep-equal.ts';
 import type { Frame } from '../frame/types.ts';
 import type { SimulationSession } from './session.ts';
 

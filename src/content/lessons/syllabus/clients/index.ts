@@ -1,4 +1,4 @@
-/** The lessons of this topic, in teaching order. Each file is named after the released id of its lesson. */
+/** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
 import { readIndexLesson } from './read-index.ts';
 import { leases } from './leases.ts';

@@ -3,6 +3,7 @@ import { type QuorumRow, quorumRows, shortServerSet } from '../../../../narratio
 import type { Configuration, ServerId } from '../../../../raft/core/types.ts';
 import type { Tally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { NO_CONFIGURATION_TEXT, paperNameOf } from '../../quorum/configuration-names.ts';
 
 export interface TallyRow extends QuorumRow {
   readonly decision: TallyDecision;
@@ -48,15 +49,13 @@ export function collectorOf(decision: TallyDecision): ServerId {
   return decision.kind === 'replicas' ? (decision.leader?.server ?? 0) : decision.leader;
 }
 
-export function votersName(voters: readonly ServerId[], change: Tally['change']): string {
-  if (String(voters) === String(change?.oldVoters)) return 'C_old';
-  return String(voters) === String(change?.newVoters) ? 'C_new' : shortServerSet(voters);
-}
+export const votersName = (voters: readonly ServerId[], change: Tally['change']): string =>
+  paperNameOf({ voters, outgoing: [] }, change) ?? shortServerSet(voters);
 
 /** Names a whole configuration in the same way as the rows name their voters. */
-export function configurationLabel({ voters, outgoing }: Configuration, change: Tally['change']): string {
-  if (outgoing.length > 0) return 'C_old,new';
-  return voters.length === 0 ? 'none yet' : votersName(voters, change);
+export function configurationLabel(configuration: Configuration, change: Tally['change']): string {
+  if (configuration.voters.length === 0) return NO_CONFIGURATION_TEXT;
+  return paperNameOf(configuration, change) ?? shortServerSet(configuration.voters);
 }
 
 function titleOf(decision: TallyDecision): string {

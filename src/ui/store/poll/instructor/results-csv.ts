@@ -1,10 +1,8 @@
 /** Writes a poll's results as CSV, with one row for each option in each round. */
-import { CSV_LINE_END, formatCsvCell } from '../../../../formats/csv.ts';
+import { formatCsvForExcel } from '../../../../formats/csv.ts';
 import type { PollResults } from './record.ts';
 
 const COLUMNS = ['number', 'lesson', 'question', 'round', 'option', 'text', 'correct', 'answers', 'total', 'percent'];
-/** Excel reads a file as UTF-8 only if it starts with a byte order mark. */
-const BYTE_ORDER_MARK = '\uFEFF';
 
 export function formatPollCsv({ questions }: PollResults): string {
   const rows = questions.flatMap(({ title, text, options, rounds }, questionIndex) =>
@@ -25,5 +23,5 @@ export function formatPollCsv({ questions }: PollResults): string {
       ]);
     }),
   );
-  return BYTE_ORDER_MARK + [COLUMNS, ...rows].map((row) => row.map(formatCsvCell).join(',') + CSV_LINE_END).join('');
+  return formatCsvForExcel([COLUMNS, ...rows]);
 }

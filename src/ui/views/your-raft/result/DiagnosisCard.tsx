@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { writeScenarioLink } from '../../../../formats/link/readable/writer.ts';
 import type { ClusterDiagnosis, Diagnosis } from '../../../../log-analysis/diagnosis/types.ts';
+import { countLabel } from '../../../../narration/core/numbers.ts';
 import { buttonClassName } from '../../../kit/controls/index.ts';
 import { yourRaftActions } from '../../../store/your-raft/index.ts';
-import { countLabel } from '../text.ts';
 import { LineLink } from './LineLink.tsx';
 import { Pager } from './Pager.tsx';
 import styles from './DiagnosisCard.module.css';

@@ -1,10 +1,10 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { writeLessonLink } from '../../../../formats/link/readable/writer.ts';
+import { countLabel } from '../../../../narration/core/numbers.ts';
 import type { QuotedEvidence, QuotedFinding, RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import { buttonClassName } from '../../../kit/controls/index.ts';
 import { actions } from '../../../store/index.ts';
 import { yourRaftActions } from '../../../store/your-raft/index.ts';
-import { countLabel } from '../text.ts';
 import { kindOfFinding } from './finding-kinds.ts';
 import { LineLink, LineLinks } from './LineLink.tsx';
 import { Pager } from './Pager.tsx';

@@ -1,11 +1,11 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { LEADERLESS_TIME_EXPLANATION } from '../../../../log-analysis/timeline/leaders.ts';
-import { formatCount } from '../../../../narration/core/numbers.ts';
+import { countLabel, formatCount } from '../../../../narration/core/numbers.ts';
 import type { LeaderChangeRow, RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { queryLog, useYourRaft } from '../../../store/your-raft/index.ts';
 import { useLatestReply } from '../run/use-latest-reply.ts';
-import { countLabel, formatLogTime } from '../text.ts';
+import { formatLogTime } from '../text.ts';
 import { LineLink, LineLinks } from './LineLink.tsx';
 import { Pager } from './Pager.tsx';
 import styles from './LeaderChangesCard.module.css';

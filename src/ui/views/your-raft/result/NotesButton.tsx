@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
+import { countLabel } from '../../../../narration/core/numbers.ts';
 import type { LogOverview } from '../../../../workers/log-viewer/protocol.ts';
 import { Button, Dialog, icons } from '../../../kit/controls/index.ts';
 import { useYourRaft } from '../../../store/your-raft/index.ts';
-import { countLabel } from '../text.ts';
 import { FileLink } from './LineLink.tsx';
 import styles from './NotesButton.module.css';
 

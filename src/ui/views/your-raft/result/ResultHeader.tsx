@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { LogFormat } from '../../../../log-analysis/observation.ts';
-import { formatCount } from '../../../../narration/core/numbers.ts';
+import { countLabel, formatCount } from '../../../../narration/core/numbers.ts';
 import type { LogOverview, LogPart, RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import { Button, icons, ToggleGroup } from '../../../kit/controls/index.ts';
 import { closeLog, useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 import { TEST_VERDICTS, testOutcome } from '../../../store/your-raft/test-outcome.ts';
 import { PrivacyNote } from '../PrivacyNote.tsx';
-import { countLabel, filesLabel } from '../text.ts';
+import { filesLabel } from '../text.ts';
 import { FINDING_KINDS, kindOfFinding } from './finding-kinds.ts';
 import { NotesButton } from './NotesButton.tsx';
 import styles from './ResultHeader.module.css';
