@@ -3,6 +3,7 @@ import { formatList } from '../sim/util/english.ts';
 import { checkCommand, checkHelp } from './commands/check/check.ts';
 import { historyCommand, historyHelp } from './commands/history.ts';
 import { logCommand, logHelp } from './commands/log/log.ts';
+import { EXIT_CODES } from './exit-codes.ts';
 import { UsageError } from './options.ts';
 import { ownCommandNote } from './own-command.ts';
 import { recordCommand, recordHelp } from './commands/record/record.ts';
@@ -81,14 +82,14 @@ export async function runCli(args: readonly string[], output: Terminal, startThr
   if (wantsHelp || name === undefined) {
     for (const line of (command?.help ?? HELP).split('\n')) terminal.out(line);
     for (const line of ownCommandNote()) terminal.out(line);
-    return wantsHelp ? 0 : 2;
+    return wantsHelp ? EXIT_CODES.success : EXIT_CODES.invalidInput;
   }
   if (command === undefined) {
     terminal.err(
       `Unknown command “${name}”. The commands are ${formatList(Object.keys(COMMANDS), 'and')}. Run “raftarium --help” for details.`,
     );
     for (const line of ownCommandNote()) terminal.err(line);
-    return 2;
+    return EXIT_CODES.invalidInput;
   }
   try {
     return await command.run(rest, terminal, startThread);
@@ -98,7 +99,7 @@ export async function runCli(args: readonly string[], output: Terminal, startThr
     for (const line of error.lines) terminal.err(line);
     if (error.lines.some((line) => line.includes('“raftarium ')))
       for (const line of ownCommandNote()) terminal.err(line);
-    return 2;
+    return EXIT_CODES.invalidInput;
   }
 }
 

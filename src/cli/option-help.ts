@@ -3,10 +3,11 @@ import { standardName } from '../formats/former-names.ts';
 import { OPTION_IDS, PRESETS } from '../sim/settings/options.ts';
 import { formatList } from '../sim/util/english.ts';
 
+const HELP_WIDTH = 90;
 const FLAG = '  --options <list>     ';
 
-/** Returns `description` followed by the valid options and presets, wrapped to `width` characters. */
-export function optionsFlagHelp(width: number, description: string): string {
+/** Returns `description` followed by the valid options and presets, wrapped to `HELP_WIDTH` characters. */
+export function optionsFlagHelp(description: string): string {
   const presetList = formatList(
     PRESETS.map(({ id }) => id),
     'or',
@@ -16,7 +17,7 @@ export function optionsFlagHelp(width: number, description: string): string {
   for (const word of `${description} Valid values: ${OPTION_IDS.map(standardName).join(', ')}, or a preset (${presetList}).`.split(
     ' ',
   )) {
-    if (line.length + 1 + word.length > width) {
+    if (line.length + 1 + word.length > HELP_WIDTH) {
       lines.push(line);
       line = ' '.repeat(FLAG.length);
     }

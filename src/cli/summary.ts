@@ -29,18 +29,18 @@ export function summaryLines(history: History): string[] {
   const { servers, unsafe = [] } = run.options;
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
-    ...optionsOf(run),
+    ...optionLines(run),
     ...(unsafe.length === 0 ? [] : [`Rules disabled at the start: ${unsafe.map(standardName).join(', ')}`]),
-    `Leaders: ${leadersOf(history)}`,
-    `Committed entries: ${commitsOf(history)}`,
+    `Leaders: ${leadersText(history)}`,
+    `Committed entries: ${commitsText(history)}`,
     ...configurationLines(history),
-    ...snapshotsOf(history),
-    ...violationsOf(history),
+    ...snapshotLines(history),
+    ...violationLines(history),
   ];
 }
 
 /** Returns no lines if the run uses the paper's defaults. */
-function optionsOf(run: Run): string[] {
+function optionLines(run: Run): string[] {
   const optionValues = optionValuesOf(run);
   const preset = presetOf(optionValues);
   // Presets don't cover the client options, so list those separately.
@@ -63,7 +63,7 @@ function configurationLines({ end }: History): string[] {
   return allAreVoters && !hasGrown ? [] : [`Configuration: ${configurationText(currentConfiguration(end))}`];
 }
 
-function snapshotsOf({ end }: History): string[] {
+function snapshotLines({ end }: History): string[] {
   // `log.base` is the last entry that the snapshot covers. Its index is 0 if there is no snapshot.
   const compactedNodes = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
   const serverTexts = compactedNodes.map(
@@ -81,7 +81,7 @@ export function violationText(history: History, { event, check, ...rest }: Viola
   return `${checkOf(check).label} violation at event ${event + 1}${timeSuffix}: ${violationSentence({ event, check, ...rest })}`;
 }
 
-function leadersOf(history: History): string {
+function leadersText(history: History): string {
   const leaders: string[] = [];
   for (const { marks, before, after, at } of eventsFrom(history, 0)) {
     if ((marks & EventMark.roleChange) === 0 || after?.volatile.role.name !== 'leader') continue;
@@ -93,7 +93,7 @@ function leadersOf(history: History): string {
   return [...leaders.slice(0, MAX_LEADERS), ...(omittedCount > 0 ? [`and ${omittedCount} more`] : [])].join(', ');
 }
 
-function commitsOf({ end }: History): string {
+function commitsText({ end }: History): string {
   const lastCommittedIndex = highestCommittedIndex(end.ghostState!);
   // Entries in the starting logs may have been committed before the run began.
   const noCommitsText = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
@@ -103,11 +103,9 @@ function commitsOf({ end }: History): string {
   return `${committedText} (commitIndex: ${serverTexts.join(', ')})`;
 }
 
-function violationsOf(history: History): string[] {
+function violationLines(history: History): string[] {
   const violations = toArray(history.end.violations);
   if (violations.length === 0) return ['Violations: none'];
-  const violationLines = violations
-    .slice(0, MAX_VIOLATIONS)
-    .map((violation) => `  ${violationText(history, violation)}`);
-  return [`Violations: ${violations.length}`, ...violationLines];
+  const detailLines = violations.slice(0, MAX_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
+  return [`Violations: ${violations.length}`, ...detailLines];
 }

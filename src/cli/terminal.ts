@@ -1,4 +1,5 @@
 import { escapeControls } from './escape-controls.mjs';
+import { EXIT_CODES } from './exit-codes.ts';
 
 /** Where the command line writes, one line per call: a newline inside a line is printed as `\n`. */
 export interface Terminal {
@@ -38,7 +39,7 @@ function openOutput(stream: NodeJS.WriteStream): Output {
     if (isClosedByReader(error)) isClosed = true;
     else {
       if (stream === process.stdout) process.stderr.write(`Cannot write the output: ${error.message}\n`);
-      process.exit(2);
+      process.exit(EXIT_CODES.invalidInput);
     }
   });
   return {
@@ -53,6 +54,7 @@ function openOutput(stream: NodeJS.WriteStream): Output {
 
 /** The minimum time between progress lines when standard error is not a TTY. */
 const PROGRESS_INTERVAL_MS = 10_000;
+const ERASE_LINE = '\r\u001b[K';
 
 /** A closed pipe only ends the output. The command still writes its files, and exits with its verdict. */
 export function processTerminal(): Terminal {
@@ -61,7 +63,7 @@ export function processTerminal(): Terminal {
   let isProgressShown = false;
   let lastProgressAt = performance.now();
   const clear = () => {
-    if (isProgressShown) stderr.write('\r\u001b[K');
+    if (isProgressShown) stderr.write(ERASE_LINE);
     isProgressShown = false;
   };
   const lineWriter = (output: Output) => (text: string) => {

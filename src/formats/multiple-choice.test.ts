@@ -5,22 +5,22 @@ const wrongOption = {
   text: 'Yes',
   misconception: 'Any copy is enough.',
   because: 'It takes a majority.',
-  proof: 'lost',
+  proofMarker: 'lost',
 };
 const rightOption = { text: 'No', detail: 'One copy is a minority.', right: true, because: 'One of three is too few.' };
 
 test('a right option gets no feedback, even though it has an explanation', () => {
-  expect(gradeOption(rightOption)).toEqual({ right: true, wrongAnswerFeedback: null });
+  expect(gradeOption(rightOption)).toEqual({ isCorrect: true, wrongAnswerFeedback: null });
 });
 
 test('a wrong option gets its misconception, explanation and proof as feedback', () => {
   const { text: _, ...feedback } = wrongOption;
-  expect(gradeOption(wrongOption)).toEqual({ right: false, wrongAnswerFeedback: feedback });
+  expect(gradeOption(wrongOption)).toEqual({ isCorrect: false, wrongAnswerFeedback: feedback });
 });
 
 test('an option is wrong by default, with empty feedback', () => {
   expect(gradeOption({ text: 'Maybe' })).toStrictEqual({
-    right: false,
+    isCorrect: false,
     wrongAnswerFeedback: { misconception: '', because: '' },
   });
 });

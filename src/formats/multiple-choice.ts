@@ -10,14 +10,14 @@ export interface AnswerOption {
   readonly text: string;
   /** A second, smaller line with the reasoning behind the option. */
   readonly detail?: string;
-  /** False if omitted. */
+  /** Whether the option is correct. Scenario, plan and assignment files store the option with this released name. */
   readonly right?: boolean;
   /** Why this option is right or wrong. */
   readonly because?: string;
   /** For a wrong option: what a reader who chooses it believes. */
   readonly misconception?: string;
   /** For a wrong option: the label of the scenario step that disproves it. */
-  readonly proof?: string;
+  readonly proofMarker?: string;
 }
 
 export interface WrongAnswerFeedback {
@@ -26,21 +26,26 @@ export interface WrongAnswerFeedback {
   /** Why the belief is false. */
   readonly because: string;
   /** The label of the scenario step that disproves it. Defaults to the step that decides the question. */
-  readonly proof?: string;
+  readonly proofMarker?: string;
 }
 
 export interface AnswerGrade {
-  readonly right: boolean;
+  readonly isCorrect: boolean;
   /** Null if the answer is right. */
   readonly wrongAnswerFeedback: WrongAnswerFeedback | null;
 }
 
 type WithAnswers = Pick<MultipleChoiceQuestion, 'answers'>;
 
-export function gradeOption({ right = false, misconception = '', because = '', proof }: AnswerOption): AnswerGrade {
+export function gradeOption({
+  right = false,
+  misconception = '',
+  because = '',
+  proofMarker,
+}: AnswerOption): AnswerGrade {
   return {
-    right,
-    wrongAnswerFeedback: right ? null : { misconception, because, ...(proof !== undefined && { proof }) },
+    isCorrect: right,
+    wrongAnswerFeedback: right ? null : { misconception, because, ...(proofMarker !== undefined && { proofMarker }) },
   };
 }
 

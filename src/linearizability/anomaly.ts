@@ -1,11 +1,10 @@
 /**
  * Classifies a conflict, for example as a stale read. When the cause is not obvious, it tests a hypothesis by modifying
- * the history and checking it again. An interval's `requestWithResult` is its action with the recorded result, and
- * `requestOnly` is the action without it. They are the same object if the result is unknown.
+ * the history and checking it again.
  */
-import { type OperationInterval, byReturn, precedes } from './intervals.ts';
+import { hasResult, type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
-import { ANY_VALUE, holdsForValue } from './conditions.ts';
+import { hasOnlyListedValues, ANY_VALUE, holdsForValue } from './conditions.ts';
 import { decideRegister } from './decision.ts';
 import { isReadOnly, knownValueAfter, valueWritten } from './model.ts';
 import { createRegister, type Register } from './register.ts';
@@ -88,8 +87,7 @@ function duplicateCandidates(
 function wroteObservedValue({ precondition }: Register, write: OperationInterval, read: OperationInterval): boolean {
   const observedValue = precondition(read.requestWithResult, ANY_VALUE);
   const { requestWithResult } = write;
-  // `observedValue` is a set of values. If its `rule` is null, the set is exactly its `listedValues`.
-  if (observedValue.rule !== null || precedes(read, write)) return false;
+  if (!hasOnlyListedValues(observedValue) || precedes(read, write)) return false;
   if (requestWithResult.op === 'append')
     return observedValue.listedValues.some((value) => value?.endsWith(requestWithResult.value));
   const value = valueWritten(requestWithResult);
@@ -105,7 +103,7 @@ export function findObservedWrites(
   const { all: allWrites } = register.writes.all;
   const observedWrites = new Set<number>();
   for (const read of conflict) {
-    if (read.requestWithResult === read.requestOnly || budget.stepsLeft <= 0) continue;
+    if (!hasResult(read) || budget.stepsLeft <= 0) continue;
     budget.spend(allWrites.length);
     const source = allWrites.find((write) => wroteObservedValue(register, write, read));
     if (source !== undefined && !conflict.includes(source)) observedWrites.add(source.index);

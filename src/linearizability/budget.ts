@@ -22,4 +22,8 @@ export class StepBudget {
 /** The search stores every visited state, so a longer search could run out of memory. */
 export const MAX_STEPS = 200_000_000;
 
-export const defaultBudget = (operations: number): number => Math.min(50_000_000 + 500 * operations, MAX_STEPS);
+const BASE_STEPS = 50_000_000;
+const STEPS_PER_OPERATION = 500;
+
+export const defaultBudget = (operations: number): number =>
+  Math.min(BASE_STEPS + STEPS_PER_OPERATION * operations, MAX_STEPS);

@@ -2,7 +2,6 @@
  * A history is linearizable if and only if the history of each key is (Herlihy and Wing call this locality).
  *
  * A register is the history of one key, and an interval is one operation with the range in which it can take effect.
- * `points` holds the linearization point of each operation, or null if it has none.
  */
 import { anomalyOf, findObservedWrites } from './anomaly.ts';
 import { type OperationInterval, IntervalIndex } from './intervals.ts';
@@ -20,6 +19,9 @@ import type {
   LinearizabilityVerdict,
 } from './types.ts';
 
+/** Explaining a failure gets a second budget of the same size, which is divided among its three parts. */
+const EXPLANATION_BUDGET_DIVISORS = { firstFailure: 3, conflict: 2, bestEffortOrder: 6 } as const;
+
 export function checkHistory(
   history: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
@@ -36,21 +38,23 @@ export function checkHistory(
   if (failedRegisters.length > 0) {
     const budgetShare = budget / failedRegisters.length;
     const failures = failedRegisters.map(([register, suspects]) =>
-      firstFailure(register, suspects, new StepBudget(budgetShare / 3)),
+      firstFailure(register, suspects, new StepBudget(budgetShare / EXPLANATION_BUDGET_DIVISORS.firstFailure)),
     );
     const earliestFailure = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
-    const conflict = conflictOf(earliestFailure, new StepBudget(budget / 2));
-    for (const failure of failures) orders.push(findBestEffortOrder(failure, new StepBudget(budgetShare / 6)));
-    const points = pointsOf(history, orders);
+    const conflict = conflictOf(earliestFailure, new StepBudget(budget / EXPLANATION_BUDGET_DIVISORS.conflict));
+    for (const failure of failures)
+      orders.push(
+        findBestEffortOrder(failure, new StepBudget(budgetShare / EXPLANATION_BUDGET_DIVISORS.bestEffortOrder)),
+      );
+    const points = linearizationPointsIn(history, orders);
     for (const index of conflict.operations) points[index] = null;
     return { kind: 'notLinearizable', conflict, points };
   }
 
-  const points = pointsOf(history, orders);
+  const points = linearizationPointsIn(history, orders);
   for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
-    // The search runs backward in time, so an operation's interval closes at its call.
-    const { operation, index, closePosition: callPosition } = decision.stuckInterval;
+    const { operation, index, callPosition } = decision.stuckInterval;
     const openOperationCount = new IntervalIndex(intervals).openBetween(callPosition, callPosition, () => true).length;
     return {
       kind: 'undecided',
@@ -111,7 +115,7 @@ function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConfli
   };
 }
 
-function pointsOf(
+function linearizationPointsIn(
   history: readonly HistoryOperation[],
   orders: readonly (readonly OperationInterval[])[],
 ): (number | null)[] {

@@ -28,6 +28,8 @@ export const ANY_VALUE: ValueCondition = { id: 1, rule: [], listedValues: [] };
 const admits = (rule: Rule | null, value: RegisterValue): boolean =>
   rule !== null && rule.every((actions) => incremented(actions.reduce((v, a) => valueAfter(a, v), value)) === null);
 
+export const hasOnlyListedValues = ({ rule }: ValueCondition): boolean => rule === null;
+
 export const holdsForValue = ({ rule, listedValues }: ValueCondition, value: RegisterValue): boolean =>
   admits(rule, value) !== listedValues.includes(value);
 
@@ -46,7 +48,7 @@ export function preconditionCost({ rule, listedValues }: ValueCondition): number
 /** Returns the weakest precondition: all values for which `action` returns its result and `after` then holds. */
 export type Precondition = (action: RegisterAction, after: ValueCondition) => ValueCondition;
 
-/** A padded number is one in a nonstandard form, such as 007 or -0. */
+/** A padded number has a nonstandard form, such as 007 or -0, which gives an increment more possible inputs. */
 export function createPrecondition(mayHavePaddedNumbers: boolean): Precondition {
   const singleValueConditions = new Map<RegisterValue, ValueCondition>();
   const otherConditions = new Map<RegisterValue, ValueCondition>();

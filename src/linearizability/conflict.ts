@@ -1,5 +1,5 @@
 /** Reduces a non-linearizable history of one key to its first wrong result and the few results that contradict it. */
-import { type OperationInterval, byReturn, precedes } from './intervals.ts';
+import { hasResult, type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
 import { decideRegister } from './decision.ts';
@@ -129,14 +129,12 @@ export function findBestEffortOrder(
 ): readonly OperationInterval[] {
   const firstWrongResult = conflictingIntervals.at(-1)!;
   const wrongResults = new Set([firstWrongResult]);
-  const isRight = (interval: OperationInterval): boolean => !wrongResults.has(interval);
+  const isCorrect = (interval: OperationInterval): boolean => !wrongResults.has(interval);
   while (wrongResults.size <= MAX_IGNORED_RESULTS && budget.stepsLeft > 0) {
-    const decision = decideRegister(register, register.answeredIntervals.filter(isRight), budget);
-    if (decision.outcome === 'possible') return decision.order.filter(isRight);
+    const decision = decideRegister(register, register.answeredIntervals.filter(isCorrect), budget);
+    if (decision.outcome === 'possible') return decision.order.filter(isCorrect);
     if (decision.outcome === 'impossible')
       wrongResults.add(shortestFailingPrefix(register, decision.conflictingIntervals, budget).at(-1)!);
   }
-  return order.filter(
-    (interval) => interval.requestWithResult === interval.requestOnly || byReturn(interval, firstWrongResult) < 0,
-  );
+  return order.filter((interval) => !hasResult(interval) || byReturn(interval, firstWrongResult) < 0);
 }

@@ -16,9 +16,11 @@ export type RegisterDecision =
   | { readonly outcome: 'impossible'; readonly conflictingIntervals: readonly OperationInterval[] }
   | { readonly outcome: 'unknown'; readonly stuckInterval: OperationInterval };
 
+/** The search pauses to look for a local conflict after this many steps without progress. The limit then doubles. */
 const INITIAL_STALL_LIMIT = 20_000;
 /** The cost per operation of a search that never backtracks. */
 const STEPS_PER_INTERVAL = 100;
+/** How many times more strongly the second search avoids assuming that an unanswered write took effect. */
 const CAUTIOUS_PENALTY_WEIGHT = 8;
 const MIN_PREFIX_LENGTH = 16;
 
@@ -93,9 +95,9 @@ function findConflictNear(
   for (let reach = 1; reach < enforced.all.length && budget.stepsLeft > 0; reach *= 2) {
     const suspects = intervalsNear(enforced, stuckState, reach);
     // The search can stop at this position, because all the suspects have closed by then.
-    const horizon = suspects.reduce((last, { closePosition }) => Math.max(last, closePosition), 0);
+    const lastPosition = suspects.reduce((last, { callPosition }) => Math.max(last, callPosition), 0);
     const search = new OrderSearch(register, suspects, budget.subBudget(budget.stepsLeft / 2));
-    if (search.run(Infinity, horizon) === 'impossible') return suspects;
+    if (search.run(Infinity, lastPosition) === 'impossible') return suspects;
   }
   return null;
 }
@@ -114,7 +116,7 @@ function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, re
     state = state.parent
   ) {
     const { placedInterval } = state;
-    if (placedInterval !== null && all[enforced.countClosedBefore(placedInterval.closePosition)] === placedInterval)
+    if (placedInterval !== null && all[enforced.countClosedBefore(placedInterval.callPosition)] === placedInterval)
       nearbyIntervals.add(placedInterval);
   }
   for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) nearbyIntervals.add(interval);

@@ -1,5 +1,4 @@
 export { checkHistory } from './check.ts';
-// A register is one key of the store. An `Anomaly` is the reason why a history is not linearizable.
 export type {
   RegisterAction,
   Anomaly,

@@ -10,9 +10,9 @@ export interface OperationInterval {
   /** The index of the operation in the history. */
   readonly index: number;
   /** The first position at which the operation can take effect: the latest call that is not after its return. */
-  readonly openPosition: number;
+  readonly returnPosition: number;
   /** The last position at which the operation can take effect: its own call. */
-  readonly closePosition: number;
+  readonly callPosition: number;
   /** The action without its result. Equal requests are the same object. */
   readonly requestOnly: RegisterAction;
   /** The action with its result, or `requestOnly` itself if the result is unknown. Equal values are the same object. */
@@ -20,15 +20,16 @@ export interface OperationInterval {
 }
 
 export const isAnswered = (interval: OperationInterval): boolean => interval.operation.return !== undefined;
-export const byClosePosition = (a: OperationInterval, b: OperationInterval): number =>
-  a.closePosition - b.closePosition;
+export const hasResult = (interval: OperationInterval): boolean => interval.requestWithResult !== interval.requestOnly;
+
+export const byCallPosition = (a: OperationInterval, b: OperationInterval): number => a.callPosition - b.callPosition;
 /** Compares by return time. Both operations must have returned. */
 export const byReturn = (a: OperationInterval, b: OperationInterval): number =>
-  a.operation.return! - b.operation.return! || b.closePosition - a.closePosition;
+  a.operation.return! - b.operation.return! || b.callPosition - a.callPosition;
 /** Whether `a` returned before `b` was called. */
-export const precedes = (a: OperationInterval, b: OperationInterval): boolean => a.openPosition > b.closePosition;
+export const precedes = (a: OperationInterval, b: OperationInterval): boolean => a.returnPosition > b.callPosition;
 
-/** Intervals sorted by `closePosition`, with an index to find those that are open at a position without a full scan. */
+/** Intervals sorted by `callPosition`, with an index to find those that are open at a position without a full scan. */
 export class IntervalIndex {
   readonly all: readonly OperationInterval[];
   /** For each interval, the index of the next interval that opens sooner. */
@@ -39,7 +40,7 @@ export class IntervalIndex {
     this.#nextOpeningSooner = all.map(() => 0);
     for (let i = all.length - 1; i >= 0; i--) {
       let next = i + 1;
-      while (next < all.length && all[next]!.openPosition >= all[i]!.openPosition)
+      while (next < all.length && all[next]!.returnPosition >= all[i]!.returnPosition)
         next = this.#nextOpeningSooner[next]!;
       this.#nextOpeningSooner[i] = next;
     }
@@ -47,7 +48,7 @@ export class IntervalIndex {
 
   /** Returns the number of intervals that close before `position`. */
   countClosedBefore(position: number): number {
-    return firstWhere(this.all.length, (i) => this.all[i]!.closePosition >= position);
+    return firstWhere(this.all.length, (i) => this.all[i]!.callPosition >= position);
   }
 
   /** Returns the first `limit` intervals that are open anywhere from `from` to `to` and pass `test`. */
@@ -60,7 +61,7 @@ export class IntervalIndex {
     const matches: OperationInterval[] = [];
     for (let i = this.countClosedBefore(from); i < this.all.length && matches.length < limit;) {
       const interval = this.all[i]!;
-      const isOpen = interval.openPosition <= to;
+      const isOpen = interval.returnPosition <= to;
       if (isOpen && test(interval)) matches.push(interval);
       i = isOpen ? i + 1 : this.#nextOpeningSooner[i]!;
     }

@@ -2,14 +2,12 @@
  * Tracks which writes each result can have come from, so that the search can immediately discard a move that leaves a
  * result without a source.
  *
- * An operation is an interval of search positions, which count backward in time: `openPosition` corresponds to its
- * return, and `closePosition` to its call. Its `requestWithResult` is the same object as `requestOnly` if the result is
- * unknown. A `ValueCondition` is a set of values, which is exactly `listedValues` if its `rule` is null.
+ * An operation is an interval of search positions, which count backward in time.
  */
-import { type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
+import { hasResult, type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup, firstWhere } from './collections.ts';
-import { ANY_VALUE, type ValueCondition, holdsForValue, preconditionCost } from './conditions.ts';
+import { hasOnlyListedValues, ANY_VALUE, type ValueCondition, holdsForValue, preconditionCost } from './conditions.ts';
 import { knownValueAfter } from './model.ts';
 import type { Register } from './register.ts';
 import type { RegisterValue } from './types.ts';
@@ -54,7 +52,7 @@ export class ReaderIndex {
 
   /**
    * `enforcedIntervals` are the operations that must take effect and return their recorded results. They must be sorted
-   * by `closePosition`.
+   * by `callPosition`.
    */
   constructor(register: Register, enforcedIntervals: ReadonlySet<OperationInterval>, budget: StepBudget) {
     this.#register = register;
@@ -74,10 +72,9 @@ export class ReaderIndex {
       this.#incrementsByResult.set(value, new IntervalIndex(intervals));
     const increments = register.writes.increments.all;
     this.#firstUnknownIncrement = increments.findLast(
-      (interval) => !enforcedIntervals.has(interval) || interval.requestWithResult === interval.requestOnly,
+      (interval) => !enforcedIntervals.has(interval) || !hasResult(interval),
     );
-    for (const interval of enforcedIntervals)
-      if (interval.requestWithResult !== interval.requestOnly) this.#trace(interval);
+    for (const interval of enforcedIntervals) if (hasResult(interval)) this.#trace(interval);
   }
 
   /** Traces the value that `observer` saw back to the writes that can have produced it. */
@@ -87,11 +84,11 @@ export class ReaderIndex {
     let observedValues = precondition(interval.requestWithResult, ANY_VALUE);
     for (
       let listsAllSources = true, assumedIncrementCount = 0;
-      observedValues.rule === null && this.#budget.stepsLeft > 0;
+      hasOnlyListedValues(observedValues) && this.#budget.stepsLeft > 0;
     ) {
       this.#budget.spend(preconditionCost(observedValues));
       const lastOverwrite = this.#lastOtherValue(interval, observedValues);
-      const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.closePosition ?? Infinity);
+      const sources = this.#sourcesFor(interval, observedValues, lastOverwrite?.callPosition ?? Infinity);
       if (sources === null) return;
       const unknownIncrement = this.#firstUnknownIncrement;
       const mayComeFromIncrement =
@@ -143,7 +140,7 @@ export class ReaderIndex {
         : [group]) {
         sources.push(
           ...(equalWrites?.openBetween(
-            interval.openPosition,
+            interval.returnPosition,
             overwritePosition,
             (other) => other !== interval,
             MAX_SOURCES + 1,
@@ -162,7 +159,7 @@ export class ReaderIndex {
   #lastOtherValue(interval: OperationInterval, observedValues: ValueCondition): OperationInterval | null {
     const known = this.#knownValues;
     for (
-      let i = firstWhere(known.length, (k) => known[k]!.interval.closePosition > interval.closePosition);
+      let i = firstWhere(known.length, (k) => known[k]!.interval.callPosition > interval.callPosition);
       i < known.length;
     ) {
       const other = known[i]!;

@@ -31,7 +31,7 @@ export function createRegister(
   const calls = sortedIndexes.map((index) => history[index]!.call);
   const requests = new Map<string, RegisterAction>();
   const answers = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
-  const intervals = sortedIndexes.map((index, closePosition): OperationInterval => {
+  const intervals = sortedIndexes.map((index, callPosition): OperationInterval => {
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
     const parsedRequest = requestOf(operation);
@@ -49,8 +49,8 @@ export function createRegister(
     return {
       operation,
       index,
-      openPosition: firstWhere(closePosition, (i) => calls[i]! <= end),
-      closePosition,
+      returnPosition: firstWhere(callPosition, (i) => calls[i]! <= end),
+      callPosition,
       requestOnly,
       requestWithResult,
     };

@@ -61,13 +61,13 @@ export class OrderSearch {
 
   /**
    * Returns 'unknown' if the budget runs out, if `stallLimit` steps bring no progress, or if the search passes the
-   * position `horizon`.
+   * position `lastPosition`.
    */
-  run(stallLimit = Infinity, horizon = Infinity): OrderSearchOutcome {
+  run(stallLimit = Infinity, lastPosition = Infinity): OrderSearchOutcome {
     let stepsLeftAtProgress = this.#budget.stepsLeft;
     while (this.#taskCount > 0) {
       const { stepsLeft } = this.#budget;
-      if (stepsLeft <= 0 || stepsLeftAtProgress - stepsLeft > stallLimit || this.furthestState.position > horizon)
+      if (stepsLeft <= 0 || stepsLeftAtProgress - stepsLeft > stallLimit || this.furthestState.position > lastPosition)
         return 'unknown';
       const task = this.#pop();
       const isGoal = this.space.isGoal(task.state);
@@ -91,7 +91,7 @@ export class OrderSearch {
     const order: OperationInterval[] = [];
     // Insert each unobserved write at the first point after its call where the value does not matter.
     for (const { position, condition, placedInterval } of path) {
-      while (condition === ANY_VALUE && (unobservedWrites.at(-1)?.closePosition ?? -1) >= position)
+      while (condition === ANY_VALUE && (unobservedWrites.at(-1)?.callPosition ?? -1) >= position)
         order.push(unobservedWrites.pop()!);
       if (placedInterval !== null) order.push(placedInterval);
     }
@@ -112,9 +112,9 @@ export class OrderSearch {
   #visit(state: OrderSearchState): boolean {
     let hash = mixHash(mixHash(1, state.position), state.condition.id);
     for (const interval of state.placedOpenIntervals)
-      if (this.space.hasEnforcedResult(interval)) hash = mixHash(hash, interval.closePosition);
+      if (this.space.hasEnforcedResult(interval)) hash = mixHash(hash, interval.callPosition);
     let exactHash = mixHash(hash, state.lastUnconstrainedPosition);
-    for (const interval of state.placedOpenIntervals) exactHash = mixHash(exactHash, interval.closePosition);
+    for (const interval of state.placedOpenIntervals) exactHash = mixHash(exactHash, interval.callPosition);
     for (const key of [hash, exactHash]) {
       const similarStates = this.#visited.get(key) ?? [];
       this.#budget.spend(similarStates.length);

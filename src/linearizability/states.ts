@@ -6,10 +6,18 @@
  * which it can take effect: it opens at the operation's return and closes at its call. A reader is an operation whose
  * result reveals a value, and its sources are the writes that could have produced that value.
  */
-import { type OperationInterval, IntervalIndex, byClosePosition } from './intervals.ts';
+import { hasResult, type OperationInterval, IntervalIndex, byCallPosition } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
-import { ANY_VALUE, type ValueCondition, holdsForValue, implies, preconditionCost, IMPOSSIBLE } from './conditions.ts';
+import {
+  hasOnlyListedValues,
+  ANY_VALUE,
+  type ValueCondition,
+  holdsForValue,
+  implies,
+  preconditionCost,
+  IMPOSSIBLE,
+} from './conditions.ts';
 import { isReadOnly, matchesRecordedResult } from './model.ts';
 import { ReaderIndex } from './readers.ts';
 import type { Register } from './register.ts';
@@ -18,7 +26,7 @@ import type { RegisterAction } from './types.ts';
 export interface OrderSearchState {
   /** Every interval that closes before this position has been placed or skipped. */
   readonly position: number;
-  /** The intervals that are still open but already placed in the order, sorted by `closePosition`. */
+  /** The intervals that are still open but already placed in the order, sorted by `callPosition`. */
   readonly placedOpenIntervals: readonly OperationInterval[];
   /** The values that the key can have at this point for the order so far to produce its results. */
   readonly condition: ValueCondition;
@@ -47,8 +55,8 @@ const ASSUMPTION_PENALTIES = {
 /** Whether the interval is still open in this state but already placed in the order. */
 export const isAlreadyPlaced = ({ placedOpenIntervals }: OrderSearchState, interval: OperationInterval): boolean =>
   placedOpenIntervals[insertionIndex(placedOpenIntervals, interval)] === interval;
-const insertionIndex = (intervals: readonly OperationInterval[], { closePosition }: OperationInterval): number =>
-  firstWhere(intervals.length, (i) => intervals[i]!.closePosition >= closePosition);
+const insertionIndex = (intervals: readonly OperationInterval[], { callPosition }: OperationInterval): number =>
+  firstWhere(intervals.length, (i) => intervals[i]!.callPosition >= callPosition);
 
 /**
  * The search space for one key. Enforced operations must take effect and return their recorded results. All other
@@ -65,7 +73,7 @@ export class OrderSearchSpace {
   readonly #budget: StepBudget;
 
   constructor(register: Register, enforcedIntervals: readonly OperationInterval[], budget: StepBudget) {
-    this.enforcedIntervals = new IntervalIndex(enforcedIntervals.toSorted(byClosePosition));
+    this.enforcedIntervals = new IntervalIndex(enforcedIntervals.toSorted(byCallPosition));
     this.#enforcedSet = new Set(this.enforcedIntervals.all);
     this.#reads = new IntervalIndex(
       this.enforcedIntervals.all.filter(({ requestWithResult }) => isReadOnly(requestWithResult)),
@@ -75,7 +83,7 @@ export class OrderSearchSpace {
     this.#budget = budget;
     budget.spend(STEPS_PER_STATE * (1 + enforcedIntervals.length));
     const position = enforcedIntervals.reduce(
-      (first, { openPosition }) => Math.min(first, openPosition),
+      (first, { returnPosition }) => Math.min(first, returnPosition),
       register.intervals.length,
     );
     this.start = {
@@ -91,21 +99,20 @@ export class OrderSearchSpace {
 
   isGoal({ position, condition }: OrderSearchState): boolean {
     return (
-      position > (this.enforcedIntervals.all.at(-1)?.closePosition ?? -1) &&
+      position > (this.enforcedIntervals.all.at(-1)?.callPosition ?? -1) &&
       holdsForValue(condition, this.#register.initial)
     );
   }
 
   /** Whether the interval is enforced and has a result. */
   hasEnforcedResult(interval: OperationInterval): boolean {
-    return interval.requestWithResult !== interval.requestOnly && this.#enforcedSet.has(interval);
+    return hasResult(interval) && this.#enforcedSet.has(interval);
   }
 
   /** Whether the interval must be placed before it closes. */
   isRequired(state: OrderSearchState, interval: OperationInterval): boolean {
     return (
-      (interval.requestWithResult !== interval.requestOnly ||
-        interval.openPosition > state.lastUnconstrainedPosition) &&
+      (hasResult(interval) || interval.returnPosition > state.lastUnconstrainedPosition) &&
       this.#enforcedSet.has(interval)
     );
   }
@@ -116,9 +123,8 @@ export class OrderSearchSpace {
   placeImpliedRead(state: OrderSearchState): OrderSearchState | null {
     const { condition } = state;
     if (condition === ANY_VALUE) return null;
-    // A condition whose `rule` is null allows exactly its `listedValues`. With a rule, those are the exceptions.
     const isImplied = ({ requestWithResult }: OperationInterval): boolean =>
-      condition.rule === null
+      hasOnlyListedValues(condition)
         ? condition.listedValues.every((value) => matchesRecordedResult(requestWithResult, value))
         : requestWithResult.op !== 'get' && this.#register.precondition(requestWithResult, condition) === condition;
     const [read] = this.#unplacedOpenIntervals(state, this.#reads, isImplied, 1);
@@ -149,14 +155,14 @@ export class OrderSearchSpace {
     const triedActions = new Set<RegisterAction>();
     const coveredActions = new Set<RegisterAction>();
     const moves: (OrderSearchState | null)[] = [];
-    for (const interval of [...requiredIntervals, ...this.#optionalWrites(state)].sort(byClosePosition)) {
+    for (const interval of [...requiredIntervals, ...this.#optionalWrites(state)].sort(byCallPosition)) {
       const action = this.#actionOf(interval);
       const isRequired = this.isRequired(state, interval);
       if ((isRequired ? coveredActions : triedActions).has(action)) continue;
       triedActions.add(action);
       // An optional write cannot replace an equivalent required one, unless it is a put, which overwrites the required one.
       if (isRequired || action.op === 'put') coveredActions.add(action);
-      if (interval.closePosition > state.position) moves.push(this.#place(state, interval));
+      if (interval.callPosition > state.position) moves.push(this.#place(state, interval));
     }
     return moves;
   }
@@ -166,7 +172,7 @@ export class OrderSearchSpace {
     const { writes } = this.#register;
     const isOptional = (interval: OperationInterval): boolean => !this.isRequired(state, interval);
     if (state.condition === ANY_VALUE) return [];
-    if (state.condition.rule !== null) return this.#unplacedOpenIntervals(state, writes.all, isOptional);
+    if (!hasOnlyListedValues(state.condition)) return this.#unplacedOpenIntervals(state, writes.all, isOptional);
     return writes
       .sourcesOf(state.condition)
       .flatMap((equalWrites) => this.#unplacedOpenIntervals(state, equalWrites, isOptional, 1));
@@ -212,7 +218,7 @@ export class OrderSearchSpace {
    * Whether the move uses a write that is still open when the history ends, with no result to show that it took effect.
    */
   #isGuess({ position, condition }: OrderSearchState, write: OperationInterval): boolean {
-    if (write.openPosition > 0 || write.closePosition === position) return false;
+    if (write.returnPosition > 0 || write.callPosition === position) return false;
     if (write.requestOnly.op === 'increment') return !this.readers.incrementOnlyValues.has(condition);
     return !this.readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
@@ -223,7 +229,7 @@ export class OrderSearchSpace {
    */
   #penaltyForRemoving(state: OrderSearchState, write: OperationInterval): number {
     const isUnplaced = (interval: OperationInterval): boolean =>
-      interval !== write && interval.closePosition >= state.position && !isAlreadyPlaced(state, interval);
+      interval !== write && interval.callPosition >= state.position && !isAlreadyPlaced(state, interval);
     let penalty = 0;
     for (const { interval, sources, listsAllSources } of this.readers.byWrite.get(write) ?? []) {
       this.#budget.spend(1);
@@ -247,7 +253,7 @@ export class OrderSearchSpace {
     const observedNumber = Number(next.requestWithResult.result);
     return (
       listedValues.every((value) => Number(value) < observedNumber) &&
-      this.#register.writes.hasOnlyIncrementsBetween(state.position, next.closePosition)
+      this.#register.writes.hasOnlyIncrementsBetween(state.position, next.callPosition)
     );
   }
 
@@ -264,9 +270,9 @@ export class OrderSearchSpace {
     if (penalty === Infinity) return null;
     this.#budget.spend(STEPS_PER_STATE + parent.placedOpenIntervals.length);
     let { position, placedOpenIntervals } = parent;
-    if (placedInterval === null || placedInterval.closePosition === position) {
+    if (placedInterval === null || placedInterval.callPosition === position) {
       let closedCount = 0;
-      for (position++; placedOpenIntervals[closedCount]?.closePosition === position; position++) closedCount++;
+      for (position++; placedOpenIntervals[closedCount]?.callPosition === position; position++) closedCount++;
       if (closedCount > 0) placedOpenIntervals = placedOpenIntervals.slice(closedCount);
     } else
       placedOpenIntervals = placedOpenIntervals.toSpliced(

@@ -14,7 +14,7 @@ export function seededRandomInt(seed: number): RandomInt {
 }
 
 /** Picks the request for the `n`th operation. */
-type Mix = (randomInt: RandomInt, n: number) => RegisterAction;
+type OperationMix = (randomInt: RandomInt, n: number) => RegisterAction;
 const GET: RegisterAction = { op: 'get' };
 
 export const OPERATION_MIXES = {
@@ -35,10 +35,10 @@ export const OPERATION_MIXES = {
     if (randomInt(5) < 2) return GET;
     return randomInt(2) === 0 ? { op: 'put', value: `${n}` } : { op: randomInt(8) === 0 ? 'delete' : 'increment' };
   },
-} satisfies Record<string, Mix>;
+} satisfies Record<string, OperationMix>;
 
 export interface HistoryWorkload {
-  readonly mix: Mix;
+  readonly mix: OperationMix;
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;

@@ -2,12 +2,11 @@
  * The writes to one key, indexed by the values that they can produce.
  *
  * An operation is an interval of search positions, which count backward in time, so it opens at its return and closes
- * at its call. Its `requestOnly` is its action without the result. A `ValueCondition` is a set of values, which is
- * exactly `listedValues` if its `rule` is null.
+ * at its call.
  */
 import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
 import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
-import { type ValueCondition, holdsForValue } from './conditions.ts';
+import { hasOnlyListedValues, type ValueCondition, holdsForValue } from './conditions.ts';
 import { valueWritten } from './model.ts';
 import type { RegisterAction, RegisterValue } from './types.ts';
 
@@ -45,7 +44,7 @@ export class WriteIndex {
       .sort((a, b) => a - b);
   }
 
-  /** Returns the writes that can satisfy a condition whose `rule` is null, grouped by equal requests. */
+  /** Returns the writes that can satisfy a condition that has only listed values, grouped by equal requests. */
   sourcesOf(condition: ValueCondition): readonly IntervalIndex[] {
     return getOrCreate(this.#sources, condition, () => {
       const groups = new Set<IntervalIndex>();
@@ -66,7 +65,7 @@ export class WriteIndex {
    * Returns false only if the writes from `position` onward, excluding those already placed, cannot satisfy the condition.
    */
   canReach(condition: ValueCondition, position: number, placedIntervals: readonly OperationInterval[]): boolean {
-    if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
+    if (!hasOnlyListedValues(condition) || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
       let remainingWrites = group.all.length - group.countClosedBefore(position);
       for (const { requestOnly } of placedIntervals) if (requestOnly === group.all[0]!.requestOnly) remainingWrites--;

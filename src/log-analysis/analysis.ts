@@ -21,6 +21,7 @@ import { findLayout } from './input/unwrap/layout.ts';
 import { restoreLineNumbers } from './input/unwrap/line-numbers.ts';
 import { shareYear, UnwrappedFile } from './input/unwrap/unwrapped-file.ts';
 import type { FormatReader, InputNote, ObservedRun, TestResult } from './observation.ts';
+import { WHOLE_FILE } from './observation.ts';
 import { READER_FACTORIES } from './readers/index.ts';
 import { createTestOutputReader, type TestOutput } from './test-output/reader.ts';
 import { attachTest } from './test-output/test-of-run.ts';
@@ -52,7 +53,7 @@ export interface LogAnalysis {
   readonly histories: readonly AnalyzedHistory[];
   /** Every test whose outcome the input shows, with or without a run. A run's `test` is one of these objects. */
   readonly tests: readonly TestResult[];
-  /** Sorted by position. A note about a whole file has line 0. */
+  /** Sorted by position. A note about a whole file has the line `WHOLE_FILE`. */
   readonly notes: readonly InputNote[];
   /** Whether a client history could not be checked because of an error, which one of the notes describes. */
   readonly hasInvalidHistory: boolean;
@@ -70,11 +71,13 @@ export interface AnalysisProgress {
 
 /** Reading takes about this part of the time. */
 const READING_SHARE = 0.8;
-/** A system without a reader shows itself within this many lines. */
+/** The number of lines that are searched for signs of a system that has no reader. */
 const UNSUPPORTED_SYSTEM_LINES = 2000;
 
+/** A run is ordered, checked and summarized, and each stage takes about as long. */
+const STAGES_PER_RUN = 3;
 const LEADER_MENTION = /\bleader/i;
-const ONLY_SYMPTOMS =
+const LEADER_MENTION_NOTE =
   'The file has no line in a known format, although this line mentions a leader. For a real cluster, give the whole logs of the servers (not of their clients) at the info level, from before this line.';
 
 interface InputFile {
@@ -106,8 +109,8 @@ export async function* analyzeLogs(
   const files: InputFile[] = [];
   for await (const { input, file, skipReason, isDamaged } of openFiles(inputs)) {
     const index = files.length;
-    if (isDamaged) notes.push(noteAt(index, 0, DAMAGED_GZIP));
-    if (skipReason !== null) notes.push(noteAt(index, 0, skipReason));
+    if (isDamaged) notes.push(noteAt(index, WHOLE_FILE, DAMAGED_GZIP));
+    if (skipReason !== null) notes.push(noteAt(index, WHOLE_FILE, skipReason));
     const head = skipReason === null ? (await file.readSlice(0, true)).text : '';
     const content = skipReason === null ? await UnwrappedFile.open(file, index, findLayout(head)) : null;
     files.push({ input, content, hasHistoryRecords: startsWithHistoryRecords(head) });
@@ -173,9 +176,9 @@ async function* readFile(
 ): AsyncGenerator<AnalysisProgress, FileContents, void> {
   let hasRaftLines = false;
   let hasJepsenEvents = false;
-  let otherSystem = null as UnsupportedSystem | null;
-  let otherLines = 0;
-  let symptomLine: number | null = null;
+  let detectedSystem = null as UnsupportedSystem | null;
+  let nonRaftLineCount = 0;
+  let leaderMentionLine: number | null = null;
   const testReader = createTestOutputReader(file);
   const steps = content.scan((logLine) => {
     const { text, line } = logLine;
@@ -185,9 +188,9 @@ async function* readFile(
     hasRaftLines ||= isRaftLine;
     if (isRaftLine) return;
     hasJepsenEvents ||= isJepsenInvocation(text);
-    if (otherLines++ >= UNSUPPORTED_SYSTEM_LINES) return;
-    otherSystem ??= findUnsupportedSystem(text);
-    if (symptomLine === null && LEADER_MENTION.test(text)) symptomLine = line;
+    if (nonRaftLineCount++ >= UNSUPPORTED_SYSTEM_LINES) return;
+    detectedSystem ??= findUnsupportedSystem(text);
+    if (leaderMentionLine === null && LEADER_MENTION.test(text)) leaderMentionLine = line;
   });
   for await (const fraction of steps) yield toProgress(fraction);
 
@@ -195,13 +198,13 @@ async function* readFile(
   const isOperationList = hasHistoryRecords && !hasRaftLines;
   const isHistory = hasJepsenEvents || isOperationList;
   const isUnknown = !isHistory && !hasRaftLines;
-  // A note about the whole file says how to understand its positions.
-  if (!isOperationList) notes.push(...content.notes.filter(({ line }) => line > 0 || !isUnknown));
-  const unsupportedSystem = isUnknown ? otherSystem : null;
+  // A file that is not recognized has no positions to explain, so it needs no note about its layout.
+  if (!isOperationList) notes.push(...content.notes.filter(({ line }) => line !== WHOLE_FILE || !isUnknown));
+  const unsupportedSystem = isUnknown ? detectedSystem : null;
   if (unsupportedSystem !== null)
-    notes.push(noteAt(file, 0, `This is a log of ${unsupportedSystem}, so it is skipped.`));
-  else if (isUnknown && symptomLine !== null) notes.push(noteAt(file, symptomLine, ONLY_SYMPTOMS));
-  else if (isUnknown) notes.push(noteAt(file, 0, 'The file has no line in a known format.'));
+    notes.push(noteAt(file, WHOLE_FILE, `This is a log of ${unsupportedSystem}, so it is skipped.`));
+  else if (isUnknown && leaderMentionLine !== null) notes.push(noteAt(file, leaderMentionLine, LEADER_MENTION_NOTE));
+  else if (isUnknown) notes.push(noteAt(file, WHOLE_FILE, 'The file has no line in a known format.'));
   return { isHistory, testOutput: testReader.finish(), unsupportedSystem };
 }
 
@@ -212,20 +215,20 @@ function* analyzeRuns(
   const total = observedRuns.reduce((sum, { observations }) => sum + observations.length, 1);
   const runs: AnalyzedRun[] = [];
   let done = 0;
-  function finishThirdOf({ observations }: ObservedRun): AnalysisProgress {
-    done += observations.length / 3;
+  function finishStageOf({ observations }: ObservedRun): AnalysisProgress {
+    done += observations.length / STAGES_PER_RUN;
     return { stage: 'checking', fraction: READING_SHARE + ((1 - READING_SHARE) * done) / total };
   }
   for (const observedRun of observedRuns) {
     const run = orderRun(observedRun);
     if (hasReversedFile) restoreLineNumbers(run);
-    yield finishThirdOf(run);
+    yield finishStageOf(run);
     const checks = checkRun(run);
-    yield finishThirdOf(run);
+    yield finishStageOf(run);
     const lastState = run.test === undefined || run.test.verdict === 'passed' ? null : describeLastState(run);
     const leaders = summarizeLeaders(run);
     runs.push({ run, checks, leaders, diagnosis: diagnoseCluster(run, leaders, checks), lastState });
-    yield finishThirdOf(run);
+    yield finishStageOf(run);
   }
   return runs;
 }
@@ -252,7 +255,7 @@ async function analyzeHistories(
     const otherPart = findOtherPart(analyzed, histories);
     if (otherPart === undefined) return true;
     const text = `This client history and ${files[otherPart.file]!.input.name} have different clients, so they may be parts of one history. Join them into one file, or check each file by itself.`;
-    notes.push(noteAt(file, 0, text));
+    notes.push(noteAt(file, WHOLE_FILE, text));
     return false;
   });
 }

@@ -236,6 +236,9 @@ export interface ObservedRun {
 /** Whether the run is from the ordinary log of a real cluster, which says why things happened but shows little state. */
 export const isClusterLog = ({ format }: ObservedRun): boolean => format === 'etcd' || format === 'hashicorp';
 
+/** The line number of a note that is about a file as a whole. */
+export const WHOLE_FILE = 0;
+
 /** A remark about the input, such as a state line that is truncated. */
 export interface InputNote extends LinePosition {
   readonly text: string;

@@ -16,8 +16,7 @@ export const newServersWithin = ({ changes }: ModelCheckBounds): number => (chan
 export function modelFromWorld(
   world: World,
   bounds: ModelCheckBounds,
-  // `requirements` is what the model must track in order to recognize the goal.
-  { goal: _goal, assumptions: _assumptions, extraBounds, ...requirements }: SearchTarget,
+  { goal: _goal, assumptions: _assumptions, extraBounds, ...trackedByModel }: SearchTarget,
 ): RaftModel<unknown> {
   const newServerCount = newServersWithin(bounds);
   const nodes = world.nodes.map(({ server, status, durable: diskState }): ModelNode => {
@@ -34,14 +33,14 @@ export function modelFromWorld(
   for (let i = 0; i < newServerCount; i++)
     nodes.push({ server: bootNewServer(nodes.length + 1), isDown: false, outbox: [] });
   return {
-    ...requirements,
+    ...trackedByModel,
     options: world.options,
     // Reads don't change replicated state, so only a query about reads includes them.
-    bounds: { ...bounds, reads: requirements.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
+    bounds: { ...bounds, reads: trackedByModel.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
     newServerCount,
     // Under the manual clock, `heldMessages` contains all messages in flight.
-    preexistingMessages: world.heldMessages.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
+    preexistingMessages: world.heldMessages.flatMap((envelope) => toPreexistingMessage(envelope) ?? []),
     // After a rule was disabled or a disk lost data, a term may have two leaders.
     recordsEntryCreators: world.hasLostSafetyGuarantees,
     snapshotDataAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
@@ -53,7 +52,7 @@ export const toModelMessage = ({ from, to, body }: Envelope): ModelMessage | nul
   body.type === 'ClientRequest' || body.type === 'ClientAnswer' ? null : { from, to, message: body };
 
 /** Converts a message that was sent before the search. Returns null if it only serves a client request. */
-export function toEarlierMessage(envelope: Envelope): ModelMessage | null {
+export function toPreexistingMessage(envelope: Envelope): ModelMessage | null {
   const modelMessage = toModelMessage(envelope);
   return modelMessage === null || 'request' in modelMessage.message ? null : withoutRound(modelMessage);
 }

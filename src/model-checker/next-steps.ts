@@ -22,7 +22,7 @@ const stateSpaceOf = (preparedWorld: World): StateSpace<unknown> =>
       preparedWorld,
       // Start from the bounds that allow only elections, and lift the limits on terms, writes and crashes.
       { ...ELECTIONS_ONLY, term: Infinity, writes: Infinity, crashes: Infinity },
-      { observer: NO_GHOST_STATE, goal: {} },
+      { ghostObserver: NO_GHOST_STATE, goal: {} },
     ),
   );
 

@@ -46,7 +46,7 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   const preparedWorld = prepareWorld(worldAfterLastCommand(initialRun));
   const space = new StateSpace(
     modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, {
-      observer: NO_GHOST_STATE,
+      ghostObserver: NO_GHOST_STATE,
       goal: {},
       observesDeliveries: true,
     }),

@@ -74,7 +74,7 @@ const STALE_LEASE_READ =
 
 /**
  * Keyed by the id of the disabled rule, which describes the faulty behavior. The bounds are upper limits, and `changes`
- * counts membership changes. `campaign(server, ...voters)` runs an election.
+ * counts membership changes.
  */
 const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
@@ -90,11 +90,11 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
         'a five-server cluster in which S2 has replaced S1 as leader, with an AppendEntries reply to S1 still in flight',
       servers: 5,
       setupSteps: [
-        ...campaign(1, 2, 3),
+        ...campaign(1, { voters: [2, 3] }),
         ...clientWrite(1),
         ...clientWrite(1),
         { do: 'request', rpc: { from: 1, to: 3 }, replyFate: 'delayed' },
-        ...campaign(2, 4, 5),
+        ...campaign(2, { voters: [4, 5] }),
         ...clientWrite(2),
       ],
     },
@@ -143,7 +143,7 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
     {
       description: 'a four-server cluster in which S1 is the leader of term 1 and S2 is the leader of term 2',
       servers: 4,
-      setupSteps: [...campaign(1, 2, 3), ...campaign(2, 3, 4)],
+      setupSteps: [...campaign(1, { voters: [2, 3] }), ...campaign(2, { voters: [3, 4] })],
     },
   ),
   countsRemovedLeader: violates('commitRule', 6, { term: 2, writes: 1, changes: 1 }),

@@ -5,12 +5,12 @@ import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
 /**
- * `observer` maintains the ghost state, and `namedServers` are the servers that the query refers to by id. Each
+ * `ghostObserver` maintains the ghost state, and `distinguishedServers` are the servers that the query refers to by id. Each
  * `observes...` flag says that the goal can depend on that kind of event. `excludesStep` prunes steps from the search.
  */
 type ModelFields =
-  | 'observer'
-  | 'namedServers'
+  | 'ghostObserver'
+  | 'distinguishedServers'
   | 'observesCrashes'
   | 'observesDeliveries'
   | 'observesClientResponses'
@@ -26,7 +26,7 @@ export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, Mo
 }
 
 /** The target for a query that is already true in the starting state. */
-export const ALREADY_TRUE: SearchTarget<null> = { observer: NO_GHOST_STATE, goal: { matchesState: () => true } };
+export const ALREADY_TRUE: SearchTarget<null> = { ghostObserver: NO_GHOST_STATE, goal: { matchesState: () => true } };
 
 /** The query can't be checked in this world. The message is shown to the user. */
 export class UnsupportedQueryError extends Error {}

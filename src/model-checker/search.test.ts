@@ -35,7 +35,7 @@ import {
   startModelCheck,
   playSteps,
   type ModelCheckQuery,
-  walkSteps,
+  followChosenSteps,
   listNextOutcomes,
   worldAfterLastCommand,
 } from './index.ts';
@@ -86,7 +86,7 @@ describe('entries and elections', () => {
 
   test('a committed entry is lost only with a disabled rule', () => {
     const world = worldAfterLastCommand(
-      buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]),
+      buildRun({ servers: 3 }, [...campaign(1, { voters: [2] }), ...clientWrite(1), ...replicate(1, { to: [2] })]),
     );
     expect(resultKindOf(world, { kind: 'committedEntryLost' }, { term: 2 })).toBe('none');
     executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
@@ -248,9 +248,9 @@ test('taking the first step of the found run each time reaches the goal in the m
   const bounds = { ...defaultBoundsFor(world, query), messagesInFlight: 1 };
   const chosenSteps: ModelChoice[] = [{ do: 'timeout', server: 3 }];
   for (;;) {
-    // `walkSteps` replays the chosen steps, and lists the possible next ones.
+    // `followChosenSteps` replays the chosen steps, and lists the possible next ones.
     const [walkResult, startResult] = [
-      walkSteps(world, query, bounds, chosenSteps),
+      followChosenSteps(world, query, bounds, chosenSteps),
       startModelCheck(world, query, bounds, { takenSteps: chosenSteps }),
     ];
     if (!walkResult.ok || !startResult.ok) throw new Error('A hint cannot be followed.');
@@ -277,7 +277,7 @@ test('next outcomes are grouped by their effect, and can be replayed', () => {
 });
 
 test('the next outcomes of a crashed leader include restarting, but not stepping down', () => {
-  const world = worldAfterLastCommand(buildRun({ servers: 3 }, campaign(1, 2)));
+  const world = worldAfterLastCommand(buildRun({ servers: 3 }, campaign(1, { voters: [2] })));
   executeCommand(world, 'crash', { server: 1 });
   const outcomeList = listNextOutcomes(world);
   const changesAtS1 = outcomeList.ok

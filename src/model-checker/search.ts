@@ -36,7 +36,9 @@ export interface ModelCheckOptions {
  */
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
-/** A search that builds more than this spends most of its time on its caches. */
+/**
+ * With more bytes of cache for each state, a search spends most of its time on its caches, and more threads don't help.
+ */
 const MAX_CACHE_BYTES_PER_SHARED_STATE = 55;
 
 export function startModelCheck(
@@ -96,7 +98,7 @@ export function startModelCheck(
 }
 
 /** Replays the chosen steps and lists the possible next ones. The caller must enforce `bounds.steps`. */
-export function walkSteps(
+export function followChosenSteps(
   world: World,
   query: ModelCheckQuery,
   bounds: ModelCheckBounds,
@@ -108,7 +110,6 @@ export function walkSteps(
   const nextSteps = successors(space, state)
     .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
     .map(({ step }) => describeStep(step, world.options));
-  // The witness is the run as replayed in the simulator.
   const witness = replaySteps(preparedWorld, run, { keptMessages: space.toCluster(state).messagesInFlight });
   return {
     ok: true,

@@ -48,7 +48,12 @@ export function runSuites(
       let steps = 0;
       for (let seed = from; seed <= to; seed++) {
         onRun?.({ ...name, seed });
-        const trial = runScript(cluster, suite, defaultRun(seed, test.sizes.at((seed - 1) % test.sizes.length)), test);
+        const trial = runScript(
+          cluster,
+          suite,
+          defaultRun(seed, test.clusterSizes.at((seed - 1) % test.clusterSizes.length)),
+          test,
+        );
         steps += trial.stepCount;
         if (trial.failure === null && seed > from) continue;
         const failedTrial = confirmAndShrink(cluster, suite, trial, () => onShrink?.(name));

@@ -36,7 +36,7 @@ export interface Trial extends TrialPlan {
 const TIME_AFTER_FAILURE = 500 * MS;
 
 export function runScript(cluster: LockstepCluster, suite: Suite, run: Run, { script }: TestCase): Trial {
-  return runTrial(cluster, suite, run, true, (simulation) => {
+  return runTrial(cluster, suite, run, { checksProgress: true }, (simulation) => {
     const driver = new TestDriver(simulation);
     if (suite.restartsServers) driver.restartAfterUnsavedChange();
     driver.wait(0);
@@ -52,7 +52,7 @@ export function replayPlan(
   { run, faultsEndAt }: TrialPlan,
   checksProgress = true,
 ): Trial {
-  const trial = runTrial(cluster, suite, run, checksProgress, (simulation) => simulation.runUntil(faultsEndAt));
+  const trial = runTrial(cluster, suite, run, { checksProgress }, (simulation) => simulation.runUntil(faultsEndAt));
   return { ...trial, faultsEndAt };
 }
 
@@ -60,7 +60,7 @@ function runTrial(
   cluster: LockstepCluster,
   { sendsCommands, maxMessages }: Suite,
   initialRun: Run,
-  checksProgress: boolean,
+  { checksProgress }: { readonly checksProgress: boolean },
   injectFaults: (simulation: Simulation) => void,
 ): Trial {
   const simulation = new Simulation(cluster, initialRun, maxMessages);
@@ -105,8 +105,8 @@ function runTrial(
  */
 function isCloserToBug(brokenRule: RecordedFailure, failure: RecordedFailure | null): boolean {
   if (failure === null) return true;
-  const lead = lastLineOf(failure) - lastLineOf(brokenRule);
-  return lead > 0 || (lead === 0 && failure.check === 'commitRule');
+  const linesEarlier = lastLineOf(failure) - lastLineOf(brokenRule);
+  return linesEarlier > 0 || (linesEarlier === 0 && failure.check === 'commitRule');
 }
 
 /** Removes everything after the failure's last line from the trial. */
@@ -130,7 +130,8 @@ const lastLineOf = ({ evidence }: RecordedFailure): number => Math.max(...eviden
 
 /** Applies the checks for log files, and returns the earliest proven finding. */
 function findBrokenRule(events: readonly RecordedEvent[]): RecordedFailure | null {
-  const observer = new RecordingObserver(0);
+  const fileIndex = 0;
+  const observer = new RecordingObserver(fileIndex);
   events.forEach((event, position) => observer.add(event, position + FIRST_EVENT_LINE));
   const failures = checkRun(observer.toRun(null))
     // The last step of Figure 2's AppendEntries can lower commitIndex after a short request, which is harmless.

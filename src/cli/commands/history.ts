@@ -12,6 +12,7 @@ import { defaultBudget, MAX_STEPS } from '../../linearizability/budget.ts';
 import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import { readHistoryText } from '../../log-analysis/input/history-text.ts';
 import { pluralize } from '../../sim/util/english.ts';
+import { EXIT_CODES } from '../exit-codes.ts';
 import { UsageError, readNumber, readOptions } from '../options.ts';
 import { readFileBytes } from '../input.ts';
 import type { Terminal } from '../terminal.ts';
@@ -82,7 +83,7 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
 
   switch (verdict.kind) {
     case 'linearizable': {
-      if (!flags.has('order')) return 0;
+      if (!flags.has('order')) return EXIT_CODES.success;
       const { order } = verdict;
       if (order.length > 0) terminal.out('One valid linearization order:');
       for (const [i, index] of order.entries()) terminal.out(`  ${i + 1}. ${citeOperation(name, file, index)}`);
@@ -92,17 +93,17 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
           `The order leaves out ${pluralize(omittedCount, 'operation', 'operations')} with an unknown outcome.`,
         );
       }
-      return 0;
+      return EXIT_CODES.success;
     }
     case 'notLinearizable': {
       const suggestedValue = initial === null ? suggestInitialValue(file, verdict.conflict) : null;
       if (suggestedValue !== null)
         terminal.out(`If keys start with the value "${suggestedValue}", add --initial "${suggestedValue}".`);
-      return 1;
+      return EXIT_CODES.failure;
     }
     case 'undecided':
       if (budget < MAX_STEPS) terminal.out(`To search longer, use --budget ${MAX_BUDGET}.`);
-      return 3;
+      return EXIT_CODES.inconclusive;
   }
 }
 

@@ -8,8 +8,9 @@ import type { History, Moment } from '../../history/index.ts';
 import { traceLines } from '../../formats/trace/index.ts';
 import { messageOfError } from '../../sim/util/error-message.ts';
 import { clientLines } from '../client-report.ts';
+import { EXIT_CODES } from '../exit-codes.ts';
 import { optionsFlagHelp } from '../option-help.ts';
-import { UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
+import { LAST_SEED, UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
 import { playInput } from '../../grading/replay/playback.ts';
 import { readWholeSource, resolveUserPath } from '../input.ts';
 import { timeText } from '../../sim/util/time.ts';
@@ -33,7 +34,7 @@ Arguments:
 
 Options:
   --seed <n>            Override the random seed (0 to 4294967295)
-${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others.')}
+${optionsFlagHelp('Turn on these protocol options and turn off all others.')}
   --until <time>        Keep running until this simulated time (in ms, s, min or h)
   --trace <file>        Write every event and server state change to an NDJSON file
   --history <file>      Write the client history in the format of "raftarium history"
@@ -54,7 +55,7 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new UsageError('The run command requires exactly one file, link or scenario name. Put links in quotes.');
-  const seed = values['seed'] === undefined ? undefined : readNumber('--seed', values['seed'], 0, 0xffff_ffff);
+  const seed = values['seed'] === undefined ? undefined : readNumber('--seed', values['seed'], 0, LAST_SEED);
   const enabledOptions =
     values['options'] === undefined ? undefined : readProtocolOptions('--options', values['options']);
   const until = values['until'] === undefined ? undefined : readDuration('--until', values['until']);
@@ -79,7 +80,7 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   if (source.kind === 'scenario' && failures.length === 0)
     terminal.out(isPartial ? 'No expectation has failed up to this time.' : 'All expectations passed.');
   for (const { problem } of failures) terminal.err(`FAILED ${problem}`);
-  return failures.length === 0 ? 0 : 1;
+  return failures.length === 0 ? EXIT_CODES.success : EXIT_CODES.failure;
 }
 
 const writeError = (name: string, error: unknown): UsageError =>

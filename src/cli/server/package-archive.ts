@@ -13,6 +13,22 @@ import type { GeneratedFiles } from './static-files.ts';
 const MANIFEST_FIELDS = ['name', 'version', 'private', 'description', 'license', 'bin', 'type', 'exports', 'engines'];
 const BLOCK_SIZE = 512;
 
+type HeaderField = readonly [offset: number, size: number];
+
+const TAR_HEADER = {
+  name: [0, 100],
+  mode: [100, 8],
+  user: [108, 8],
+  group: [116, 8],
+  size: [124, 12],
+  time: [136, 12],
+  checksum: [148, 8],
+  fileType: [156, 1],
+  format: [257, 8],
+  folder: [345, 155],
+} as const satisfies Record<string, HeaderField>;
+const REGULAR_FILE = '0';
+
 /**
  * Returns the package and the file that names it. Compression takes about a second, so it waits until the package is
  * read.
@@ -42,23 +58,25 @@ export function packageFiles(root: string, builtFiles: ReadonlyMap<string, Buffe
 function tarEntry(path: string, content: Buffer): Buffer[] {
   const { dir, base } = posix.parse(`package/${path}`);
   const header = Buffer.alloc(BLOCK_SIZE);
-  const writeText = (offset: number, size: number, text: string): void => {
+  const writeText = ([offset, size]: HeaderField, text: string): void => {
     if (Buffer.byteLength(text) > size) throw new Error(`Cannot pack ${path}, because its name is too long.`);
     header.write(text, offset);
   };
-  const writeNumber = (offset: number, size: number, value: number): void =>
-    writeText(offset, size, `${value.toString(8).padStart(size - 1, '0')}\0`);
-  writeText(0, 100, base);
-  writeNumber(100, 8, 0o644); // The mode
-  writeNumber(108, 8, 0); // The user
-  writeNumber(116, 8, 0); // The group
-  writeNumber(124, 12, content.length);
-  writeNumber(136, 12, 0); // The time
-  writeText(148, 8, ' '.repeat(8)); // The checksum counts its own field as spaces.
-  writeText(156, 1, '0'); // A regular file
-  writeText(257, 8, 'ustar\u000000');
-  writeText(345, 155, dir);
+  const writeNumber = ([offset, size]: HeaderField, value: number): void =>
+    writeText([offset, size], `${value.toString(8).padStart(size - 1, '0')}\0`);
+  writeText(TAR_HEADER.name, base);
+  writeNumber(TAR_HEADER.mode, 0o644);
+  writeNumber(TAR_HEADER.user, 0);
+  writeNumber(TAR_HEADER.group, 0);
+  writeNumber(TAR_HEADER.size, content.length);
+  writeNumber(TAR_HEADER.time, 0);
+  writeText(TAR_HEADER.fileType, REGULAR_FILE);
+  writeText(TAR_HEADER.format, 'ustar\u000000');
+  writeText(TAR_HEADER.folder, dir);
+  // The checksum counts its own field as spaces, and the last of them stays.
+  const [checksumOffset, checksumSize] = TAR_HEADER.checksum;
+  writeText(TAR_HEADER.checksum, ' '.repeat(checksumSize));
   const checksum = header.reduce((sum, byte) => sum + byte, 0);
-  writeNumber(148, 7, checksum);
+  writeNumber([checksumOffset, checksumSize - 1], checksum);
   return [header, content, Buffer.alloc((BLOCK_SIZE - (content.length % BLOCK_SIZE)) % BLOCK_SIZE)];
 }

@@ -2,6 +2,7 @@
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { errorLine } from '../escape-controls.mjs';
+import { EXIT_CODES } from '../exit-codes.ts';
 import { ownCommand } from '../own-command.ts';
 import { startClassroomServer } from './classroom-server.ts';
 import { type ListenOptions, readInstructorKey, readListenOptions } from './listen-options.mjs';
@@ -18,7 +19,7 @@ export async function serve(folder: string, args: readonly string[]): Promise<vo
     await (options.isClassroom ? serveClassroom(site, options, key) : servePage(site, options));
   } catch (error) {
     console.error(`Cannot start the web server: ${errorLine(error)}`);
-    process.exitCode = 1;
+    process.exitCode = EXIT_CODES.failure;
   }
 }
 
@@ -28,7 +29,7 @@ function readSettings(args: readonly string[]): { options: ListenOptions; key: s
     return { options, key: options.isClassroom ? readInstructorKey(process.env) : undefined };
   } catch (error) {
     console.error(errorLine(error));
-    return process.exit(2);
+    return process.exit(EXIT_CODES.invalidInput);
   }
 }
 

@@ -5,6 +5,10 @@ import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
 const DEFAULT_PORT = 5173;
+const MAX_PORT = 65_535;
+const REQUEST_TIMEOUT_MS = 20_000;
+/** The addresses that a computer gives itself when no network has assigned one. */
+const LINK_LOCAL_PREFIX = '169.254.';
 /** The network interfaces of containers, virtual machines and VPNs, which phones usually can't reach. */
 const VIRTUAL_INTERFACE = /^(docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
 
@@ -29,14 +33,14 @@ export async function startWebServer(
   respond: RequestListener,
   { host, port = DEFAULT_PORT, mayChangePort }: WebServerOptions,
 ): Promise<WebServer> {
-  const server = createServer({ headersTimeout: 20_000, requestTimeout: 20_000 }, respond);
+  const server = createServer({ headersTimeout: REQUEST_TIMEOUT_MS, requestTimeout: REQUEST_TIMEOUT_MS }, respond);
   for (let nextPort = port; !server.listening; nextPort++) {
     try {
       // The backlog has room for a lecture hall that connects at the same time.
       await once(server.listen({ port: nextPort, backlog: 4096, ...(host !== true && { host }) }), 'listening');
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
-      if (!mayChangePort || nextPort >= 65535)
+      if (!mayChangePort || nextPort >= MAX_PORT)
         throw new Error(`Port ${nextPort} is in use. Stop the program that uses it, or choose another --port.`, {
           cause: error,
         });
@@ -62,5 +66,5 @@ export const networkAddresses = (interfaces = networkInterfaces()): string[] =>
   Object.entries(interfaces)
     .sort(([a], [b]) => Number(VIRTUAL_INTERFACE.test(a)) - Number(VIRTUAL_INTERFACE.test(b)))
     .flatMap(([, addresses = []]) => addresses)
-    .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'))
+    .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith(LINK_LOCAL_PREFIX))
     .map(({ address }) => address);

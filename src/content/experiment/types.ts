@@ -47,8 +47,8 @@ export interface Experiment {
 }
 export type ExperimentId = 'random-timeouts';
 
-/** Runs the trials of an experiment in the worker. `setting` must be the id of one of its settings. */
+/** Runs the trials of an experiment in the worker. */
 export interface TrialRunner {
-  measure(setting: string, seed: number): Micros | null;
-  buildScenario(setting: string, seed: number): TrialScenario;
+  measure(settingId: string, seed: number): Micros | null;
+  buildScenario(settingId: string, seed: number): TrialScenario;
 }

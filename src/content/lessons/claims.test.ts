@@ -11,17 +11,18 @@ test.each([...LESSONS, tour].map((lesson) => [lesson.id, lesson] as const))(
   'lesson %s lists the claims behind its general statements',
   (_, { steps, ...description }) => {
     const unsupportedSentences = steps
-      .filter(({ claims }) => claims === undefined)
+      .filter(({ modelCheckerClaims }) => modelCheckerClaims === undefined)
       .flatMap((step) => generalSentences(step));
     expect(unsupportedSentences).toEqual([]);
     // A general statement in the lesson's description must be backed by a claim of one of its steps.
-    if (generalSentences(description).length > 0) expect(steps.flatMap(({ claims = [] }) => claims)).not.toEqual([]);
+    if (generalSentences(description).length > 0)
+      expect(steps.flatMap(({ modelCheckerClaims = [] }) => modelCheckerClaims)).not.toEqual([]);
   },
 );
 
 test.each(QUIZ.map((item) => [item.id, item] as const))(
   'quiz item %s lists the claims behind its general statements',
   (_, item) => {
-    if (item.claims === undefined) expect(generalSentences(item)).toEqual([]);
+    if (item.modelCheckerClaims === undefined) expect(generalSentences(item)).toEqual([]);
   },
 );

@@ -29,11 +29,11 @@ const MAX_SERVERS_IN_FULL = 7;
 /** @param text The notes and questions of all steps. */
 export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows']): ScenarioSubject {
   const hasCommand = (pattern: RegExp) => run.commands.some(({ name }) => pattern.test(name));
-  const namedClients = numbersAfter(/\bC(\d\d?)\b/g, text);
+  const namedClients = capturedNumbers(/\bC(\d\d?)\b/g, text);
   const isAboutReads = hasCommand(/^read$/) && namedClients.length > 0;
   return {
     mainView: shows === 'logs' ? 'logs' : isAboutReads ? 'timeline' : 'cluster',
-    servers: numbersAfter(SERVER_NAME, text),
+    servers: capturedNumbers(SERVER_NAME, text),
     clients: namedClients.length > 0 ? namedClients : [1],
     changesMembership: hasCommand(/^(add|remove|replace)Server$|^(changeMembers|promote|demote)$/),
     isLargeCluster: run.options.servers > MAX_SERVERS_IN_FULL,
@@ -100,9 +100,9 @@ export function defaultFocus(note: string, question: string, subject: ScenarioSu
     servers: namesServers ? subject.servers : [],
     clients: showsClients ? subject.clients : [],
     messages: messagesIn(note, views),
-    entries: numbersAfter(/\b(?:entry|index) (\d{1,9})\b/gi, note).map((index) => ({ index })),
+    entries: capturedNumbers(/\b(?:entry|index) (\d{1,9})\b/gi, note).map((index) => ({ index })),
     // A field that only the last sentence of the question names could be its answer.
-    fields: matching(FIELD_CUES, `${note} ${question.replace(/[^.]*$/, '')}`),
+    fields: valuesCuedBy(FIELD_CUES, `${note} ${question.replace(/[^.]*$/, '')}`),
   };
   return { views, ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)) };
 }
@@ -133,13 +133,13 @@ function viewsFor(note: string, text: string, { mainView, changesMembership }: S
 
 /** Selects only delivered messages, unless the note is about sending. Old messages are often still in flight. */
 function messagesIn(note: string, views: readonly FocusView[]): readonly MessagePattern[] {
-  const requests = matching(MESSAGE_CUES, note);
+  const requests = valuesCuedBy(MESSAGE_CUES, note);
   const [, sender] = SENDER.exec(note) ?? [];
   if (sender !== undefined) return requests.map((type) => ({ type, from: Number(sender) }));
   // The logs show the result of a request next to its arrow.
   const showsReplies = REPLY_CUE.test(note) && !views.includes('logs');
   const replies = showsReplies ? requests.flatMap((type) => REPLY_TYPES[type] ?? []) : [];
-  const [first, second, third] = numbersAfter(SERVER_NAME, note);
+  const [first, second, third] = capturedNumbers(SERVER_NAME, note);
   const isAboutOneLink = first !== undefined && second !== undefined && third === undefined;
   const links = isAboutOneLink
     ? [
@@ -150,11 +150,11 @@ function messagesIn(note: string, views: readonly FocusView[]): readonly Message
   return [...requests, ...replies].flatMap((type) => links.map((link) => ({ type, ...link, only: 'delivered' })));
 }
 
-const matching = <Value>(cues: Cues<Value>, text: string): readonly Value[] =>
+const valuesCuedBy = <Value>(cues: Cues<Value>, text: string): readonly Value[] =>
   cues.flatMap(([pattern, value]) => (pattern.test(text) ? [value] : []));
 
 /** Returns the distinct numbers that the pattern captures, in ascending order. */
-function numbersAfter(pattern: RegExp, text: string): readonly number[] {
+function capturedNumbers(pattern: RegExp, text: string): readonly number[] {
   const numbers = new Set(Array.from(text.matchAll(pattern), ([, digits]) => Number(digits)));
   return [...numbers]
     .filter((number) => number > 0)

@@ -63,7 +63,7 @@ export function lessonFromScenario(
   if (story.length === 0) return null;
   const { title, goal, misconception, minutes, sections, instructorNotes } = metadata;
   const slides = slidesOfStory(story, run, metadata);
-  const stops = [...story.keys()].filter((i) => !isSkipped(i, playedStory));
+  const shownSteps = [...story.keys()].filter((i) => !isPassedWithoutStopping(i, playedStory));
 
   /** Whether step `i` only says again what the answer before it says, so that the answer's slide can stand for both. */
   function repeatsAnswer(i: number, questionStep: number | undefined): boolean {
@@ -75,10 +75,13 @@ export function lessonFromScenario(
     return countNewKeywords(caption, answerText) < MIN_KEYWORDS_OF_NEW_POINT;
   }
 
-  const steps = stops.flatMap((i, position): LessonStep[] => {
-    const [step, slide, previousStop] = [story[i]!, slides[i]!, stops[position - 1]];
-    if (repeatsAnswer(i, previousStop) && !skippedSteps.includes(stepMarker(previousStop!))) return [];
-    const lessonStep = toLessonStep(step, i, { ...slide, since: findSince(slide.focus, stops.slice(0, position)) });
+  const steps = shownSteps.flatMap((i, position): LessonStep[] => {
+    const [step, slide, previousShownStep] = [story[i]!, slides[i]!, shownSteps[position - 1]];
+    if (repeatsAnswer(i, previousShownStep) && !skippedSteps.includes(stepMarker(previousShownStep!))) return [];
+    const lessonStep = toLessonStep(step, i, {
+      ...slide,
+      since: findPictureStart(slide.focus, shownSteps.slice(0, position)),
+    });
     if (step.question === null) return [lessonStep];
     const question = toLessonQuestion(step.question, findDecidingMarker(i, playedStory));
     // The answer slide shows the moment that decides the question, so it has the picture of that moment.
@@ -90,7 +93,7 @@ export function lessonFromScenario(
       headline: takesHeadline ? decidingSlide.headline : headlineOfAnswer(step.question),
       caption: question.because,
       focus,
-      since: findSince(focus, stops.slice(0, position + 1)),
+      since: findPictureStart(focus, shownSteps.slice(0, position + 1)),
     };
     const speakerNotes = takesHeadline ? story[decidingStep]!.note : '';
     return [{ ...lessonStep, speakerNotes, question: { ...question, answerSlide } }];
@@ -121,7 +124,7 @@ function headlineOfAnswer(question: MultipleChoiceQuestion): string {
  * Returns the marker where a picture begins, which is normally the previous step. A timeline of client operations begins
  * one step earlier, because a read is fresh or stale only in comparison with the write before it.
  */
-function findSince({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
+function findPictureStart({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
   const comparesOperations = views.join() === 'timeline' && clients !== undefined && messages === undefined;
   const step = earlierSteps.at(comparesOperations ? -2 : -1);
   return step === undefined ? 'start' : stepMarker(step);
@@ -147,7 +150,7 @@ function findDecidingStep(i: number, { story, markers, end }: PlayedStory): numb
 /**
  * Whether step `i` is a note between a question and its deciding event. Playback passes such a note without stopping.
  */
-function isSkipped(i: number, { story, markers }: PlayedStory): boolean {
+function isPassedWithoutStopping(i: number, { story, markers }: PlayedStory): boolean {
   const { moment, question } = story[i]!;
   const lastQuestionStep = story.slice(0, i).findLast((step) => step.question !== null);
   const decidingPoint = markers[lastQuestionStep?.question?.until ?? ''];

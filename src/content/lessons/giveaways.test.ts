@@ -37,7 +37,9 @@ const MULTIPLE_CHOICE = [...PREDICTIONS, ...QUIZ_QUESTIONS, ...SCENARIO_QUESTION
 const namesOf = (questions: readonly { readonly name: string }[]): string[] => questions.map(({ name }) => name);
 
 function lengthsOf({ answers }: NamedQuestion, isCorrect: boolean): number[] {
-  return answers.filter((option) => gradeOption(option).right === isCorrect).map((option) => optionText(option).length);
+  return answers
+    .filter((option) => gradeOption(option).isCorrect === isCorrect)
+    .map((option) => optionText(option).length);
 }
 
 // `option-order.ts` arranges lessons and the quiz, except for ordered options. A scenario file keeps its written order.

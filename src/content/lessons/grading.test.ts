@@ -10,7 +10,7 @@ function grade(prompt: AnswerPrompt, answer: LessonAnswer | null) {
   const question = { text: '', prompt, decidingMarker: 'end', observationQuestion: null, because: '' };
   const verdict = gradeAnswer({ id: 's', text: '', question } satisfies LessonStep, answer);
   if (verdict === null) return 'none';
-  return verdict.right ? 'right' : verdict.wrongAnswerFeedback!.misconception;
+  return verdict.isCorrect ? 'right' : verdict.wrongAnswerFeedback!.misconception;
 }
 
 test('a server answer must contain exactly the correct servers, in any order', () => {

@@ -6,7 +6,7 @@ import { type AnswerGrade, gradeOption, type WrongAnswerFeedback } from '../../f
 export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
   if (question === undefined || question.isUngraded || answer === null || answer.kind === 'classPoll') return null;
   const feedback = feedbackFor(question.prompt, answer);
-  return feedback === undefined ? null : { right: feedback === null, wrongAnswerFeedback: feedback };
+  return feedback === undefined ? null : { isCorrect: feedback === null, wrongAnswerFeedback: feedback };
 }
 
 /** Whether the answer can be submitted: it is of the kind that the prompt expects, and it isn't empty. */
@@ -46,17 +46,17 @@ export function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAn
     case 'message': {
       if (answer.kind !== 'message') return undefined;
       const { type, from, to } = answer.message;
-      const isRight = prompt.correctAnswer.some(
+      const isCorrect = prompt.correctAnswer.some(
         (message) => message.type === type && message.from === from && message.to === to,
       );
-      return isRight ? null : prompt.defaultFeedback;
+      return isCorrect ? null : prompt.defaultFeedback;
     }
     case 'entry': {
       if (answer.kind !== 'entry') return undefined;
-      const isRight = prompt.correctAnswer.some(
+      const isCorrect = prompt.correctAnswer.some(
         ({ server, index }) => server === answer.server && index === answer.index,
       );
-      return isRight ? null : prompt.defaultFeedback;
+      return isCorrect ? null : prompt.defaultFeedback;
     }
     case 'log': {
       if (answer.kind !== 'log') return undefined;

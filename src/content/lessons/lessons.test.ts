@@ -101,7 +101,10 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
         observationAnswers: [],
       });
       const lastVisibleEvent = lastVisibleMarker === null ? Infinity : lessonRun.worldAt(lastVisibleMarker).events;
-      for (const proof of [question.proof, ...wrongFeedbackOf(question).map((feedback) => feedback.proof)]) {
+      for (const proof of [
+        question.proofMarker,
+        ...wrongFeedbackOf(question).map((feedback) => feedback.proofMarker),
+      ]) {
         if (proof === undefined) continue;
         expect(
           lessonRun.worldAt(proof).events,
@@ -203,7 +206,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
     expect(path.some(({ phase }) => phase === 'replaying')).toBe(false);
     for (const { step, phase, answer } of path) {
       if (phase === 'explaining')
-        expect(gradeAnswer(lesson.steps[step]!, answer)).toEqual({ right: true, wrongAnswerFeedback: null });
+        expect(gradeAnswer(lesson.steps[step]!, answer)).toEqual({ isCorrect: true, wrongAnswerFeedback: null });
     }
     expect(path.at(-1)!.step).toBe(lesson.steps.length - 1);
   });
@@ -230,7 +233,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
         const { prompt } = lesson.steps[step]!.question!;
         if (wrongAnswersTo(prompt, runOfStep(step).serverCount).length === 0) continue;
         const verdict = gradeAnswer(lesson.steps[step]!, answer)!;
-        expect(verdict.right, `${id}/${lesson.steps[step]!.id}: ${JSON.stringify(answer)}`).toBe(false);
+        expect(verdict.isCorrect, `${id}/${lesson.steps[step]!.id}: ${JSON.stringify(answer)}`).toBe(false);
         expect(verdict.wrongAnswerFeedback!.because).not.toBe('');
       }
     }

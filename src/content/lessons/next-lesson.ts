@@ -23,17 +23,21 @@ export interface LessonsAndPlans {
  * Returns the sequence that the student has followed so far if it contains the lesson, and otherwise the core course or
  * the lesson's topic. Returns '' for a lesson that is not in the syllabus.
  */
-export function findSequenceId({ lessons, plans }: LessonsAndPlans, lessonId: string, followedId: string): string {
+export function findSequenceId(
+  { lessons, plans }: LessonsAndPlans,
+  lessonId: string,
+  followedSequenceId: string,
+): string {
   const topicId = lessons.find(({ id }) => id === lessonId)?.topic ?? '';
   const containsLesson = (sequenceId: string) =>
     sequenceId === topicId || plans.some(({ id, lessonIds }) => id === sequenceId && lessonIds.includes(lessonId));
-  return lessonId === TOUR_ID ? CORE_COURSE_ID : ([followedId, CORE_COURSE_ID].find(containsLesson) ?? topicId);
+  return lessonId === TOUR_ID ? CORE_COURSE_ID : ([followedSequenceId, CORE_COURSE_ID].find(containsLesson) ?? topicId);
 }
 
-/** `followedId` is the id of the sequence that the student follows, or ''. A topic leads to the next, past any review. */
-export function findNextLesson(syllabus: LessonsAndPlans, lessonId: string, followedId: string): NextLesson {
+/** A topic leads to the next, past any review. */
+export function findNextLesson(syllabus: LessonsAndPlans, lessonId: string, followedSequenceId: string): NextLesson {
   const { lessons, plans } = syllabus;
-  const sequenceId = findSequenceId(syllabus, lessonId, followedId);
+  const sequenceId = findSequenceId(syllabus, lessonId, followedSequenceId);
   const plan = plans.find(({ id }) => id === sequenceId);
   if (plan === undefined) {
     const laterLessons = sequenceId === '' ? [] : lessons.slice(lessons.findIndex(({ id }) => id === lessonId) + 1);

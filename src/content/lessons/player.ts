@@ -57,12 +57,14 @@ export interface PlaybackTarget {
   readonly lastVisibleMarker: RunMarker | null;
 }
 
+const MAX_OBSERVATION_ANSWERS = 2;
+
 /** Starts the lesson at `step`, which is clamped to the range of its steps. */
 export function startLesson(lesson: Lesson, step = 0): LessonPosition {
-  return enterStep(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), true);
+  return enterStep(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), { enteredByJump: true });
 }
 
-const enterStep = (step: number, enteredByJump: boolean): LessonPosition => ({
+const enterStep = (step: number, { enteredByJump }: Pick<LessonPosition, 'enteredByJump'>): LessonPosition => ({
   step,
   phase: 'movingToStep',
   enteredByJump,
@@ -102,7 +104,7 @@ function phaseAfterArriving(
     case 'watching':
       // A student who was right has seen the expected outcome. A class poll has no grade, because some students were
       // wrong.
-      return skipsObservation || question!.observationQuestion === null || gradeAnswer(step, answer)?.right
+      return skipsObservation || question!.observationQuestion === null || gradeAnswer(step, answer)?.isCorrect
         ? 'explaining'
         : 'observing';
     case 'replaying':
@@ -115,17 +117,17 @@ function phaseAfterArriving(
 function continueLesson({ steps }: Lesson, position: LessonPosition): LessonPosition {
   if (position.phase !== 'reading' && position.phase !== 'explaining') return position;
   if (position.step === steps.length - 1) return { ...position, phase: 'ended' };
-  return enterStep(position.step + 1, false);
+  return enterStep(position.step + 1, { enteredByJump: false });
 }
 
-/** The first wrong observation starts a replay. The second leads to the explanation, so that no student gets stuck. */
+/** A wrong observation starts a replay, except for the last allowed one, so that no student gets stuck. */
 function answerObservation({ question }: LessonStep, position: LessonPosition, option: number): LessonPosition {
   const chosenOption = question?.observationQuestion?.answers[option];
   if (position.phase !== 'observing' || chosenOption === undefined) return position;
   const observationAnswers = [...position.observationAnswers, option];
   return {
     ...position,
-    phase: chosenOption.right || observationAnswers.length === 2 ? 'explaining' : 'replaying',
+    phase: chosenOption.right || observationAnswers.length === MAX_OBSERVATION_ANSWERS ? 'explaining' : 'replaying',
     observationAnswers,
   };
 }

@@ -1,5 +1,6 @@
 /** Turns a lesson question into one that a class can answer by choosing among a few options. */
 import { type AnswerOption, optionText, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
+import { CLIENT } from '../../sim/state/types.ts';
 import { feedbackFor, isSameSet } from './grading.ts';
 import type { AnswerPrompt, LessonAnswer, LessonQuestion } from './types.ts';
 
@@ -103,7 +104,7 @@ function messageChoices(
   clusterSize: number,
 ): PromptOf<'message'>['correctAnswer'] {
   const [first] = correctAnswer;
-  if (first === undefined || correctAnswer.some(({ from, to }) => to !== first.to || from === 0)) return [];
+  if (first === undefined || correctAnswer.some(({ from, to }) => to !== first.to || from === CLIENT)) return [];
   const senders = countUpTo(clusterSize).filter((id) => id !== first.to);
   return fillUp([first.from], senders, MAX_OPTIONS).map((from) => ({ ...first, from }));
 }

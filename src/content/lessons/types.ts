@@ -100,7 +100,7 @@ export interface LessonStep {
    * The model checker claims that back the step's general statements. The list is empty if words such as "always" refer
    * only to this run.
    */
-  readonly claims?: readonly ClaimId[];
+  readonly modelCheckerClaims?: readonly ClaimId[];
 }
 
 export interface SlideContent {
@@ -154,7 +154,7 @@ export interface LessonQuestion {
   /** The slide that reveals the answer. By default, it keeps the focus of the question's slide. */
   readonly answerSlide?: Omit<SlideContent, 'focus'> & Partial<SlideContent>;
   /** The marker of the event that proves the answer. The default is `decidingMarker`. */
-  readonly proof?: RunMarker;
+  readonly proofMarker?: RunMarker;
 }
 
 /** How the student answers a question. Where possible, the student clicks in the visualization. */

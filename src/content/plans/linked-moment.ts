@@ -27,7 +27,7 @@ export interface PicturedMoment {
 
 export type Problem = { readonly problem: string };
 
-const MARKER = 'picture';
+const PICTURE_MARKER = 'picture';
 const DEFAULT_SEED = 1;
 
 export async function findLinkedMoment(link: string, play: ScenarioPlayer): Promise<PicturedMoment | Problem> {
@@ -35,7 +35,7 @@ export async function findLinkedMoment(link: string, play: ScenarioPlayer): Prom
   switch (target.kind) {
     case 'run': {
       const { run, moment, end, title } = target.sharedRun;
-      return momentOfRun(inlineRun(title, run, { [MARKER]: moment, end }));
+      return momentOfRun(inlineRun(title, run, { [PICTURE_MARKER]: moment, end }));
     }
     case 'cluster':
       return startOfRun(defaultRun(target.seed ?? DEFAULT_SEED, target.servers, target.preset));
@@ -58,7 +58,7 @@ export function inlineRun(title: string, run: Run, markers: Readonly<Record<RunM
 
 /** A run starts after one boot event per server. */
 function startOfRun(run: Run): PicturedMoment {
-  return momentOfRun(inlineRun('', run, { [MARKER]: { events: run.options.servers, now: 0 } }));
+  return momentOfRun(inlineRun('', run, { [PICTURE_MARKER]: { events: run.options.servers, now: 0 } }));
 }
 
 function momentOfRun(source: InlineLessonRun): PicturedMoment {
@@ -69,7 +69,7 @@ function momentOfRun(source: InlineLessonRun): PicturedMoment {
     views: hasEntries ? ['cluster', 'logs'] : ['cluster'],
     messages: clock === 'manual' ? [] : [{ only: 'inFlight' }],
   };
-  return { source, marker: MARKER, since: MARKER, focus };
+  return { source, marker: PICTURE_MARKER, since: PICTURE_MARKER, focus };
 }
 
 /** A link gives a time, but a picture needs the number of events. A scenario that ends at that time supplies it. */
@@ -89,7 +89,7 @@ async function momentOfScenario(
   const recording = recordScenario({ run: { ...result.run, commands }, end: { at, after: taken }, title });
   const beginning = await play({ text: writeScenario(recording) });
   if (beginning === null) return { problem: planContentText.invalidScenario };
-  return momentOfRun(inlineRun(title, beginning.result.run, { [MARKER]: beginning.result.end }));
+  return momentOfRun(inlineRun(title, beginning.result.run, { [PICTURE_MARKER]: beginning.result.end }));
 }
 
 function momentOfLessonStep(id: string, stepId: string): PicturedMoment | Problem {

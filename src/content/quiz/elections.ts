@@ -1,7 +1,4 @@
-/**
- * Quiz items about leader election. An item's `proof` is a run that demonstrates the answer, and `at` is the label of
- * the relevant event in that run. `claims` lists the model checker claims that back the item.
- */
+/** Quiz items about leader election. */
 import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
 import countingVotesScenario from '../lessons/syllabus/elections/counting-votes.json?raw';
 import type { QuizItem } from './types.ts';
@@ -10,8 +7,8 @@ import slowNetworkTimeoutsScenario from './runs/slow-network-timeouts.json?raw';
 export const elections: readonly QuizItem[] = [
   {
     id: 'q01',
-    proof: { run: { text: countingVotesScenario }, at: 'third-vote' },
-    claims: ['majority-stays-available'],
+    proof: { run: { text: countingVotesScenario }, marker: 'third-vote' },
+    modelCheckerClaims: ['majority-stays-available'],
     variants: [
       {
         text: 'In a five-server cluster, a candidate has sent RequestVote to the other four servers. How many of them must grant their vote for the candidate to become leader?',
@@ -65,8 +62,8 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q02',
-    proof: { run: { scenario: 'split-vote' }, at: 'nobody-wins' },
-    claims: [
+    proof: { run: { scenario: 'split-vote' }, marker: 'nobody-wins' },
+    modelCheckerClaims: [
       'a-tie-has-no-leader',
       'fifth-vote-breaks-a-tie',
       'one-vote-per-term',
@@ -127,8 +124,8 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q03',
-    proof: { run: { text: equalTimeouts }, at: 'term-4' },
-    claims: ['one-vote-per-term', 'one-leader-per-term'],
+    proof: { run: { text: equalTimeouts }, marker: 'term-4' },
+    modelCheckerClaims: ['one-vote-per-term', 'one-leader-per-term'],
     variants: [
       {
         text: 'The Raft paper recommends election timeouts of 150–300 ms, but Figure 16 also measures other ranges. Which of these ranges had the shortest median downtime after a leader crash?',
@@ -186,8 +183,8 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q25',
-    proof: { run: { text: slowNetworkTimeoutsScenario }, at: 'stays' },
-    claims: [
+    proof: { run: { text: slowNetworkTimeoutsScenario }, marker: 'stays' },
+    modelCheckerClaims: [
       'one-leader-per-term',
       'one-vote-per-term',
       'no-vote-for-outdated-log',

@@ -5,8 +5,8 @@ import type { QuizItem } from './types.ts';
 export const logMatching: readonly QuizItem[] = [
   {
     id: 'q45',
-    proof: { run: { text: longestLogLoses }, at: 'loses' },
-    claims: ['no-vote-for-outdated-log', 'latest-leader-has-committed-entries'],
+    proof: { run: { text: longestLogLoses }, marker: 'loses' },
+    modelCheckerClaims: ['no-vote-for-outdated-log', 'latest-leader-has-committed-entries'],
     variants: [
       {
         text: 'The terms of the log entries are 1 1 2 2 2 2 on S1, 1 1 3 on S2, S3 and S4, and 1 1 2 on S5. S1 starts an election for term 4, in which no other server has voted. How many votes can S1 get, including its own?',
@@ -57,8 +57,8 @@ export const logMatching: readonly QuizItem[] = [
   },
   {
     id: 'q46',
-    proof: { run: { text: longestLogLoses }, at: 'applied' },
-    claims: ['same-entry-same-log'],
+    proof: { run: { text: longestLogLoses }, marker: 'applied' },
+    modelCheckerClaims: ['same-entry-same-log'],
     variants: [
       {
         text: 'Each option lists the terms of the entries in two logs. Which two logs cannot exist in the same Raft cluster?',
@@ -109,8 +109,8 @@ export const logMatching: readonly QuizItem[] = [
   },
   {
     id: 'q47',
-    proof: { run: { text: longestLogLoses }, at: 'rejected' },
-    claims: ['same-entry-same-log', 'one-leader-per-term', 'leaders-only-append'],
+    proof: { run: { text: longestLogLoses }, marker: 'rejected' },
+    modelCheckerClaims: ['same-entry-same-log', 'one-leader-per-term', 'leaders-only-append'],
     variants: [
       {
         text: 'The terms in a follower’s log are 1 1 2 2 2 2. The current leader, in term 5, sends AppendEntries with prevLogIndex 3, prevLogTerm 3 and one new entry. What does the follower do?',

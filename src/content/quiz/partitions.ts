@@ -1,9 +1,4 @@
-/**
- * Quiz items about network partitions.
- *
- * An item's `proof` is the labeled point of a scenario that demonstrates the answer. Its `claims` are the model checker
- * claims that back its general statements.
- */
+/** Quiz items about network partitions. */
 import lateCommit from './runs/late-commit.json?raw';
 import type { QuizItem } from './types.ts';
 import voteForTheLoser from './runs/vote-for-the-loser.json?raw';
@@ -12,8 +7,8 @@ export const partitions: readonly QuizItem[] = [
   {
     id: 'q12',
     isHard: true,
-    proof: { run: { text: lateCommit }, at: 's1-commits' },
-    claims: [
+    proof: { run: { text: lateCommit }, marker: 's1-commits' },
+    modelCheckerClaims: [
       'a-deposed-leader-can-commit',
       'stale-leader-cannot-commit-new-entries',
       'latest-leader-has-committed-entries',
@@ -104,8 +99,12 @@ export const partitions: readonly QuizItem[] = [
   },
   {
     id: 'q13',
-    proof: { run: { scenario: 'minority-partition' }, at: 's3-commits' },
-    claims: ['two-leaders-in-different-terms', 'one-leader-per-term', 'stale-leader-cannot-commit-new-entries'],
+    proof: { run: { scenario: 'minority-partition' }, marker: 's3-commits' },
+    modelCheckerClaims: [
+      'two-leaders-in-different-terms',
+      'one-leader-per-term',
+      'stale-leader-cannot-commit-new-entries',
+    ],
     variants: [
       {
         text: 'Two servers in the same cluster are both in the leader state at the same time. Does that indicate a bug?',
@@ -166,8 +165,8 @@ export const partitions: readonly QuizItem[] = [
   },
   {
     id: 'q24',
-    proof: { run: { text: voteForTheLoser }, at: 's1-knows' },
-    claims: ['voter-can-commit-past-its-candidate'],
+    proof: { run: { text: voteForTheLoser }, marker: 's1-knows' },
+    modelCheckerClaims: ['voter-can-commit-past-its-candidate'],
     variants: [
       {
         text: 'S1 voted for S2 in the current term, and S1 now knows that x=1 is committed. Must S2’s log contain x=1?',

@@ -1,15 +1,12 @@
-/**
- * Quiz items about persistence and cluster size. An item's `proof` names a scenario that demonstrates the answer, and
- * the label of the step to show. `claims` lists the statements, verified by the model checker, that the item relies on.
- */
+/** Quiz items about persistence and cluster size. */
 import type { QuizItem } from './types.ts';
 
 export const persistence: readonly QuizItem[] = [
   {
     id: 'q09',
     isHard: true,
-    proof: { run: { scenario: 'forgotten-vote' }, at: 'two-leaders' },
-    claims: ['two-leaders-in-different-terms'],
+    proof: { run: { scenario: 'forgotten-vote' }, marker: 'two-leaders' },
+    modelCheckerClaims: ['two-leaders-in-different-terms'],
     variants: [
       {
         text: 'S3 restarts after a disk fault that erased votedFor but left currentTerm and the log intact. Is it safe for S3 to rejoin the cluster?',
@@ -98,8 +95,8 @@ export const persistence: readonly QuizItem[] = [
   },
   {
     id: 'q10',
-    proof: { run: { scenario: 'whole-cluster-restart' }, at: 'committed-again' },
-    claims: [
+    proof: { run: { scenario: 'whole-cluster-restart' }, marker: 'committed-again' },
+    modelCheckerClaims: [
       'restarted-servers-wait-for-a-new-entry',
       'latest-leader-has-committed-entries',
       'followers-learn-of-commits',
@@ -161,8 +158,8 @@ export const persistence: readonly QuizItem[] = [
   },
   {
     id: 'q22',
-    proof: { run: { scenario: 'four-servers' }, at: 'no-winner' },
-    claims: ['half-is-not-a-majority'],
+    proof: { run: { scenario: 'four-servers' }, marker: 'no-winner' },
+    modelCheckerClaims: ['half-is-not-a-majority'],
     variants: [
       {
         text: 'Can a four-server cluster tolerate more server failures than a three-server cluster?',

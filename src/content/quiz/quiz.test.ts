@@ -52,7 +52,7 @@ const MAX_WAITING_MESSAGES = 8;
 test.each(QUIZ.map(({ id, proof }) => [id, proof] as const))('%s has a proof run that is easy to read', (_, proof) => {
   const { problems, worldAt } = playLessonRun(proof.run);
   expect(problems).toEqual([]);
-  const world = worldAt(proof.at);
+  const world = worldAt(proof.marker);
   expect(world.events).toBeGreaterThan(0);
   if (!world.isClockManual) return;
   // Under the manual clock, messages pile up unless the run delivers or drops them.

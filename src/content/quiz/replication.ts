@@ -1,9 +1,4 @@
-/**
- * Quiz items about log replication.
- *
- * `proof` is the labeled point of a run that demonstrates the answer, and `claims` lists the model checker claims that
- * support the item's general statements.
- */
+/** Quiz items about log replication. */
 import inheritedWrite from './runs/inherited-write.json?raw';
 import type { QuizItem } from './types.ts';
 
@@ -11,8 +6,8 @@ export const replication: readonly QuizItem[] = [
   {
     id: 'q04',
     isHard: true,
-    proof: { run: { scenario: 'log-replication' }, at: 'committed' },
-    claims: [
+    proof: { run: { scenario: 'log-replication' }, marker: 'committed' },
+    modelCheckerClaims: [
       'commits-with-a-majority',
       'commit-needs-only-a-majority',
       'commits-need-current-term-entry',
@@ -90,8 +85,8 @@ export const replication: readonly QuizItem[] = [
   },
   {
     id: 'q14',
-    proof: { run: { text: inheritedWrite }, at: 'both-committed' },
-    claims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
+    proof: { run: { text: inheritedWrite }, marker: 'both-committed' },
+    modelCheckerClaims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     variants: [
       {
         text: 'A client sends the write x=1 to the leader. The leader crashes, and the client receives no response. Will the write take effect?',

@@ -25,6 +25,7 @@ interface AnswerHistory {
   readonly answers: readonly { readonly question: string; readonly right: boolean }[];
 }
 
+const CORRECT_ANSWERS_TO_FINISH = { normal: 2, hard: 3 } as const;
 const LESSONS_BETWEEN_REVIEWS = 2;
 const LESSONS_AFTER_WRONG_ANSWER = 1;
 
@@ -41,8 +42,11 @@ export function dueQuizItems(
 
 function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
   const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
-  // An item is finished after two correct answers, or three if it is hard.
-  if (itemAnswers.filter(({ right }) => right).length >= (item.isHard ? 3 : 2)) return [];
+  if (
+    itemAnswers.filter(({ right }) => right).length >=
+    (item.isHard ? CORRECT_ANSWERS_TO_FINISH.hard : CORRECT_ANSWERS_TO_FINISH.normal)
+  )
+    return [];
   const variantIndex = itemAnswers.length % item.variants.length;
   const dueItems: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
   const lastAnswer = itemAnswers.at(-1);

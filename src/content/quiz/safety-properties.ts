@@ -6,8 +6,8 @@ import type { QuizItem } from './types.ts';
 export const safetyProperties: readonly QuizItem[] = [
   {
     id: 'q48',
-    proof: { run: { text: overlappingVoter }, at: 'one-vote' },
-    claims: ['one-leader-per-term', 'one-vote-per-term'],
+    proof: { run: { text: overlappingVoter }, marker: 'one-vote' },
+    modelCheckerClaims: ['one-leader-per-term', 'one-vote-per-term'],
     variants: [
       {
         text: 'Any two majorities of a cluster have a server in common. Which other fact completes the proof that a term has at most one leader?',
@@ -58,8 +58,12 @@ export const safetyProperties: readonly QuizItem[] = [
   },
   {
     id: 'q49',
-    proof: { run: { text: longestLogLoses }, at: 'replaced' },
-    claims: ['leaders-only-append', 'uncommitted-write-can-be-overwritten', 'earlier-entries-commit-indirectly'],
+    proof: { run: { text: longestLogLoses }, marker: 'replaced' },
+    modelCheckerClaims: [
+      'leaders-only-append',
+      'uncommitted-write-can-be-overwritten',
+      'earlier-entries-commit-indirectly',
+    ],
     variants: [
       {
         text: 'The new leader of term 4 has an entry from term 2 at the end of its log. No other server has that entry. What does the leader do with it?',
@@ -111,8 +115,8 @@ export const safetyProperties: readonly QuizItem[] = [
   },
   {
     id: 'q50',
-    proof: { run: { text: overlappingVoter }, at: 'elected' },
-    claims: [
+    proof: { run: { text: overlappingVoter }, marker: 'elected' },
+    modelCheckerClaims: [
       'latest-leader-has-committed-entries',
       'old-leader-can-lack-committed-entry',
       'commit-needs-only-a-majority',
@@ -174,8 +178,8 @@ export const safetyProperties: readonly QuizItem[] = [
   {
     id: 'q51',
     isHard: true,
-    proof: { run: { text: overlappingVoter }, at: 'denied' },
-    claims: [
+    proof: { run: { text: overlappingVoter }, marker: 'denied' },
+    modelCheckerClaims: [
       'latest-leader-has-committed-entries',
       'stale-requests-change-nothing',
       'no-vote-for-outdated-log',
@@ -253,8 +257,8 @@ export const safetyProperties: readonly QuizItem[] = [
   },
   {
     id: 'q52',
-    proof: { run: { text: longestLogLoses }, at: 'applied' },
-    claims: [
+    proof: { run: { text: longestLogLoses }, marker: 'applied' },
+    modelCheckerClaims: [
       'committed-entries-never-conflict',
       'applies-only-committed-entries',
       'stored-entry-can-differ-from-applied-entry',

@@ -1,9 +1,4 @@
-/**
- * Quiz items about safety.
- *
- * `proof` is a run that demonstrates the answer, and `at` is the label of the scenario step to show. `claims` names the
- * model checker claims that back the item.
- */
+/** Quiz items about safety. */
 import uncommittedOnFourServersScenario from '../lessons/syllabus/safety/uncommitted-on-four-servers.json?raw';
 import type { QuizItem } from './types.ts';
 
@@ -11,8 +6,8 @@ export const safety: readonly QuizItem[] = [
   {
     id: 'q05',
     isHard: true,
-    proof: { run: { text: uncommittedOnFourServersScenario }, at: 'overwritten' },
-    claims: [
+    proof: { run: { text: uncommittedOnFourServersScenario }, marker: 'overwritten' },
+    modelCheckerClaims: [
       'entry-on-four-of-five-can-be-lost',
       'current-term-entry-protects-earlier-ones',
       'voter-can-have-extra-entries',
@@ -90,8 +85,8 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q06',
-    proof: { run: { scenario: 'figure-7' }, at: 'elected' },
-    claims: [
+    proof: { run: { scenario: 'figure-7' }, marker: 'elected' },
+    modelCheckerClaims: [
       'no-vote-for-outdated-log',
       'voter-can-have-extra-entries',
       'one-voter-with-shorter-log-suffices',
@@ -152,8 +147,8 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q07',
-    proof: { run: { scenario: 'figure-7' }, at: 'd-heartbeat' },
-    claims: [
+    proof: { run: { scenario: 'figure-7' }, marker: 'd-heartbeat' },
+    modelCheckerClaims: [
       'follower-can-have-extra-entries',
       'latest-leader-has-committed-entries',
       'only-leaders-change-logs',
@@ -209,8 +204,8 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q08',
-    proof: { run: { scenario: 'figure-7' }, at: 'six-logs' },
-    claims: ['terms-grow-along-a-log', 'same-entry-same-log'],
+    proof: { run: { scenario: 'figure-7' }, marker: 'six-logs' },
+    modelCheckerClaims: ['terms-grow-along-a-log', 'same-entry-same-log'],
     variants: [
       {
         text: 'Each option lists the terms of a log’s entries in order, and _ marks an index with no entry. Which log can occur in Raft?',
@@ -261,8 +256,8 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q11',
-    proof: { run: { scenario: 'figure-7' }, at: 'f-repaired' },
-    claims: ['same-entry-same-log', 'removes-only-by-replacing'],
+    proof: { run: { scenario: 'figure-7' }, marker: 'f-repaired' },
+    modelCheckerClaims: ['same-entry-same-log', 'removes-only-by-replacing'],
     variants: [
       {
         text: 'A leader’s nextIndex for one follower is too high or too low. What is the worst that can happen?',

@@ -7,8 +7,8 @@ import type { QuizItem } from './types.ts';
 export const systemModel: readonly QuizItem[] = [
   {
     id: 'q41',
-    proof: { run: { text: threeOfSevenDown }, at: 'committed' },
-    claims: ['majority-stays-available', 'commits-with-a-majority'],
+    proof: { run: { text: threeOfSevenDown }, marker: 'committed' },
+    modelCheckerClaims: ['majority-stays-available', 'commits-with-a-majority'],
     variants: [
       {
         text: 'A service must keep accepting writes while any three of its servers are down. What is the smallest Raft cluster that can do this?',
@@ -65,8 +65,8 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q42',
-    proof: { run: { scenario: 'forgotten-entry' }, at: 's3-leads' },
-    claims: ['stale-requests-change-nothing', 'committed-entries-never-conflict'],
+    proof: { run: { scenario: 'forgotten-entry' }, marker: 's3-leads' },
+    modelCheckerClaims: ['stale-requests-change-nothing', 'committed-entries-never-conflict'],
     variants: [
       {
         text: 'Which of these faults is outside Raft’s system model, so that it can cause a committed entry to be lost?',
@@ -124,8 +124,8 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q43',
-    proof: { run: { text: sameCommands }, at: 'applied' },
-    claims: ['committed-entries-never-conflict'],
+    proof: { run: { text: sameCommands }, marker: 'applied' },
+    modelCheckerClaims: ['committed-entries-never-conflict'],
     variants: [
       {
         text: 'A state machine has the command “set x to the current time”. Each server reads its own clock when it applies the command. What goes wrong?',
@@ -175,8 +175,8 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q44',
-    proof: { run: { text: slowNetworkTimeoutsScenario }, at: 'no-leader' },
-    claims: ['one-leader-per-term', 'committed-entries-never-conflict', 'leaders-only-append'],
+    proof: { run: { text: slowNetworkTimeoutsScenario }, marker: 'no-leader' },
+    modelCheckerClaims: ['one-leader-per-term', 'committed-entries-never-conflict', 'leaders-only-append'],
     variants: [
       {
         text: 'No server crashes, but the network may delay any message for any length of time. Which of these can Raft no longer guarantee?',

@@ -10,7 +10,7 @@ export interface QuizItem {
   /** Most people get it wrong, so it is asked three times. */
   readonly isHard?: true;
   /** The moment of a run that proves the answer. */
-  readonly proof: { readonly run: LessonRunSource; readonly at: RunMarker };
+  readonly proof: { readonly run: LessonRunSource; readonly marker: RunMarker };
   /** The model checker claims that back the item's general statements. */
-  readonly claims?: readonly ClaimId[];
+  readonly modelCheckerClaims?: readonly ClaimId[];
 }

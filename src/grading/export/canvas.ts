@@ -27,6 +27,7 @@ export function writeCanvasTable(rows: readonly IdentifiedRow[], title: string):
 /** Returns null if the sheet is not from Canvas. */
 export function readCanvasGradebook(sheet: Sheet): Gradebook | ExportProblem | null {
   const { headings, rows, delimiter, isUtf8 } = sheet;
+  // The id follows the name, which has one column or two.
   const idColumn = headings[0] === 'LastName' ? 2 : 1;
   if (!['Student', 'LastName'].includes(headings[0] ?? '') || headings[idColumn] !== 'ID') return null;
   if (!isUtf8 || !',;'.includes(delimiter))

@@ -1,4 +1,7 @@
-/** Moodle names a group's files after the group, with an id that is not in the worksheet and may equal a student's. */
+/**
+ * Finds the members of a group that handed in work together. Moodle names a group's files after the group, with an id
+ * that is not in the worksheet and may equal a student's.
+ */
 import { groupRows } from '../report.ts';
 import { isFromMoodleDownload } from '../submissions/lms-names.ts';
 import type { GradeRow } from '../types.ts';

@@ -16,6 +16,9 @@ const HEADINGS = {
   feedback: /^(feedback comments|feedback als kommentar|feedback par commentaires)$/i,
 };
 
+/** The order is: grade, maximum grade, whether the grade can be changed, and the first date. */
+const COLUMNS_FROM_MAXIMUM_TO_DATE = 2;
+
 const SEPARATOR_NAMES: Readonly<Record<string, string>> = { ';': 'Semicolon', '\t': 'Tab' };
 
 export function moodleUploadSteps({ delimiter, isUtf8 }: Pick<Sheet, 'delimiter' | 'isUtf8'>): string {
@@ -57,7 +60,7 @@ export function readMoodleWorksheet(sheet: Sheet): Gradebook | ExportProblem | n
 
   // In any other language, the columns are known only by their order.
   const isKnownLanguage = columnOf('grade') >= 0 && columnOf('maximum') >= 0;
-  const maximumColumn = isKnownLanguage ? columnOf('maximum') : dateColumns[0]! - 2;
+  const maximumColumn = isKnownLanguage ? columnOf('maximum') : dateColumns[0]! - COLUMNS_FROM_MAXIMUM_TO_DATE;
   const index = isKnownLanguage ? columnOf('grade') : maximumColumn - 1;
   const maximums = new Set(rows.flatMap(({ cells }) => cells[maximumColumn]?.value ?? []));
   const [maximum = ''] = maximums;

@@ -33,11 +33,13 @@ export function readSheet(bytes: Uint8Array): Sheet | ExportProblem {
   return { bytes, isUtf8, delimiter, headings: header?.cells.map(({ value }) => value) ?? [], rows };
 }
 
+const hasByteOrderMark = (bytes: Uint8Array): boolean => bytes[0] === 0xef && bytes[1] === 0xbb;
+
 export function writeSheet({ bytes, isUtf8, delimiter }: Sheet, edits: readonly CellEdit[]): Uint8Array<ArrayBuffer> {
   const original = isUtf8
     ? decodeWithFallback(bytes).text
     : Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  let text = isUtf8 && bytes[0] === 0xef && bytes[1] === 0xbb ? '\ufeff' : '';
+  let text = isUtf8 && hasByteOrderMark(bytes) ? '\ufeff' : '';
   let position = 0;
   for (const { cell, value } of edits.toSorted((a, b) => a.cell.start - b.cell.start)) {
     const needsQuotes = value.includes(delimiter) || /[\s",;]/.test(value);

@@ -6,7 +6,7 @@ import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../
 import type { LinkPosition } from '../../formats/link/types.ts';
 import { catchUp, createHistory, forkHistory, type History, type Moment } from '../../history/index.ts';
 import { passTimeTo } from '../../sim/event-loop.ts';
-import { timeText } from '../../sim/util/time.ts';
+import { SECOND, timeText } from '../../sim/util/time.ts';
 import {
   type Micros,
   type OptionId,
@@ -47,7 +47,7 @@ export interface PlayOverrides {
 }
 
 /** How long a run continues after its last command if the input specifies no end. */
-const DEFAULT_EXTRA_TIME: Micros = 5_000_000;
+const DEFAULT_EXTRA_TIME: Micros = 5 * SECOND;
 
 export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): PlayedInput {
   const { seed, enabledOptions, until, task } = overrides;

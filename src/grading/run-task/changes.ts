@@ -87,9 +87,9 @@ function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld
   return matchesTask || isFreeChoice ? null : `turns ${state} the ${MUTANTS[rule].requirementName}`;
 }
 
-function readChange(readMode: ReadModeId, { statedFields }: HomeworkTask, { run, clients }: World): string | null {
-  // `statedFields` are the cluster fields that the task's file specifies. `reads` and `setReads` set the read mode.
-  const isFixed = statedFields.has('reads') || run.commands.some(({ name }) => name === 'setReads');
+function readChange(readMode: ReadModeId, { fieldsSetByTask }: HomeworkTask, { run, clients }: World): string | null {
+  // `reads` and `setReads` set the read mode.
+  const isFixed = fieldsSetByTask.has('reads') || run.commands.some(({ name }) => name === 'setReads');
   return isFixed && readMode !== clients.readMode
     ? `uses the read mode “${readModeOf(readMode).label}” instead of “${readModeOf(clients.readMode).label}”`
     : null;
@@ -98,12 +98,12 @@ function readChange(readMode: ReadModeId, { statedFields }: HomeworkTask, { run,
 /** A student may switch the options that the task's cluster and opening steps don't set. */
 function optionChange(
   optionValues: Partial<OptionValues>,
-  { statedFields, scenario }: HomeworkTask,
+  { fieldsSetByTask, scenario }: HomeworkTask,
   { run, options }: World,
 ): string | null {
-  const setsPreset = statedFields.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
+  const setsPreset = fieldsSetByTask.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
   const isFixed = (id: OptionId): boolean =>
-    statedFields.has(id) ||
+    fieldsSetByTask.has(id) ||
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.initialRun)[id];
@@ -116,11 +116,11 @@ function optionChange(
 function settingChange(
   id: string,
   value: number,
-  { statedFields }: HomeworkTask,
+  { fieldsSetByTask }: HomeworkTask,
   { run, settings }: World,
 ): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.
-  const isFixed = id !== 'clients' && (statedFields.has(id) || run.commands.some(({ args }) => args['dial'] === id));
+  const isFixed = id !== 'clients' && (fieldsSetByTask.has(id) || run.commands.some(({ args }) => args['dial'] === id));
   return isFixed && value !== settings[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

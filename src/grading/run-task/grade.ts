@@ -24,7 +24,7 @@ export interface GradedRun extends PlayedInput {
   readonly reasons: readonly string[];
 }
 
-export const maxRunScore = ({ openGoals }: HomeworkTask): number => Math.max(1, openGoals.length);
+export const maxRunScore = ({ initiallyUnmetGoals }: HomeworkTask): number => Math.max(1, initiallyUnmetGoals.length);
 
 export function gradeRun(
   task: HomeworkTask,
@@ -47,7 +47,8 @@ export function gradeRun(
   const unmet = unmetExpectations(history, task);
   // An expectation that held from the start rules out a shortcut, so a run that breaks it earns nothing.
   const earnsCredit =
-    failures.length + deviations.length === 0 && unmet.every(({ path }) => task.openGoals.includes(String(path[1])));
+    failures.length + deviations.length === 0 &&
+    unmet.every(({ path }) => task.initiallyUnmetGoals.includes(String(path[1])));
   const hasOtherStart = differences.length > 0;
   return {
     ...played,

@@ -20,13 +20,13 @@ export function explainScore(task: HomeworkTask, findings: Findings): string[] {
   if (openingViolation) return [describeOpeningViolation(openingViolation)];
   // An unmet `holds` goal would repeat a violation.
   const goals = unmetGoals.filter(({ path }) => path[1] !== 'holds' || violations.length === 0);
-  const isOpenGoal = ({ path }: TaskFailure): boolean => task.openGoals.includes(String(path[1]));
+  const isInitiallyUnmet = ({ path }: TaskFailure): boolean => task.initiallyUnmetGoals.includes(String(path[1]));
   return [
     ...deviations.map(problemOf),
     ...(violations.length > 0
       ? violations.map((violation, i) => describeViolation(violation, deviations.length + i === 0))
       : failures.map(describeScenarioFailure)),
-    ...[...goals.filter((goal) => !isOpenGoal(goal)), ...goals.filter(isOpenGoal)].map(problemOf),
+    ...[...goals.filter((goal) => !isInitiallyUnmet(goal)), ...goals.filter(isInitiallyUnmet)].map(problemOf),
   ];
 }
 

@@ -1,4 +1,7 @@
-/** Compares the start of a submission with the cluster and the opening steps of its task. */
+/**
+ * Compares the start of a submission with the cluster and the opening steps of its task, which play before the student
+ * acts.
+ */
 import { statedCluster } from '../../formats/assignment/run-task.ts';
 import { standardName } from '../../formats/former-names.ts';
 import { MUTANT_IDS, MUTANTS } from '../../raft/mutants/index.ts';
@@ -22,8 +25,6 @@ const MAX_LISTED_DIFFERENCES = 3;
 
 /** Returns at most one failure. `end` is the world at the end of the submission. */
 export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
-  // The opening steps are the task's own steps, which play before the student acts. `openingWorld` is the world after
-  // them, or null if there are none.
   if (!task.definesStart) return [];
   const differences = clusterDifferences(end.run, task);
   if (differences.length > 0) return [describeOtherCluster(differences, task)];
@@ -39,12 +40,12 @@ interface Difference extends Setting {
 
 function clusterDifferences(
   run: Run,
-  { scenario: { initialRun }, statedFields, openingWorld }: HomeworkTask,
+  { scenario: { initialRun }, fieldsSetByTask, openingWorld }: HomeworkTask,
 ): Difference[] {
   const servers = Math.min(initialRun.options.servers, run.options.servers);
   const submittedSettings = settingsOf(run, servers);
   // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
-  const fixesSeed = statedFields.has('seed') || openingWorld !== null;
+  const fixesSeed = fieldsSetByTask.has('seed') || openingWorld !== null;
   return settingsOf(initialRun, servers)
     .map((setting, i) => ({ ...setting, submittedValue: submittedSettings[i]!.value }))
     .filter(({ path, value, submittedValue }) => submittedValue !== value && (path[0] !== 'seed' || fixesSeed));
@@ -61,7 +62,7 @@ function describeOtherCluster(differences: readonly Difference[], task: Homework
   if (otherCount > 0) texts.push(pluralize(otherCount, 'other way', 'other ways'));
   const isDueToSteps =
     statedCluster(task.text) === undefined ||
-    (!task.statedFields.has('seed') && differences.every(({ path }) => path[0] === 'seed'));
+    (!task.fieldsSetByTask.has('seed') && differences.every(({ path }) => path[0] === 'seed'));
   const note = isDueToSteps ? ` The start is fixed only because the task has steps. ${REQUIRED_STEPS_NOTE}` : '';
   return {
     path: ['cluster', ...differences[0]!.path],

@@ -16,13 +16,13 @@ import { isRecord } from '../../sim/util/validation.ts';
 
 export interface HomeworkTask extends RunAssignment {
   /** The fields of `cluster` and `cluster.settings` that the file specifies, by their internal ids. */
-  readonly statedFields: ReadonlySet<string>;
+  readonly fieldsSetByTask: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
   readonly definesStart: boolean;
   /** The world after the opening steps, where the student takes over; null if there are no opening steps. */
   readonly openingWorld: World | null;
   /** The names of the expectations that don't hold yet when the student takes over. Each is worth one point. */
-  readonly openGoals: readonly string[];
+  readonly initiallyUnmetGoals: readonly string[];
 }
 
 /** One reason why a submission fails. `path` is the related JSON path in the task's file, or empty. */
@@ -37,12 +37,12 @@ export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
   const { settings, ...fields } = withStandardKeys(cluster ?? {});
   return {
     ...assignment,
-    statedFields: new Set(
+    fieldsSetByTask: new Set(
       Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field),
     ),
     definesStart: cluster !== undefined || steps.length > 0,
     openingWorld: steps.length === 0 ? null : history.end,
-    openGoals: scenario.expect.filter((goal) => mismatchText(history, goal) !== '').map(({ name }) => name),
+    initiallyUnmetGoals: scenario.expect.filter((goal) => mismatchText(history, goal) !== '').map(({ name }) => name),
   };
 }
 
@@ -63,11 +63,13 @@ function describeUnmetGoal(history: History, { name, value }: ScenarioExpectatio
 }
 
 /** The task's expectations that do not hold at the end of a submission. */
-export function unmetExpectations(history: History, { scenario, openGoals }: HomeworkTask): TaskFailure[] {
+export function unmetExpectations(history: History, { scenario, initiallyUnmetGoals }: HomeworkTask): TaskFailure[] {
   return scenario.expect.flatMap((goal) => {
     const mismatch = mismatchText(history, goal);
     if (mismatch === '') return [];
-    const consequence = openGoals.includes(goal.name) ? '' : ' It was met at the start, so the run earns no points.';
+    const consequence = initiallyUnmetGoals.includes(goal.name)
+      ? ''
+      : ' It was met at the start, so the run earns no points.';
     const problem = `${describeUnmetGoal(history, goal)} is not met when the run ends at ${timeText(history.world.now)}.${consequence} ${mismatch}`;
     return [{ path: ['expect', goal.name], problem }];
   });

@@ -24,8 +24,11 @@ const LARGE_FILE_BYTES = PAGE_LIMITS.fileBytes;
 /** A spreadsheet or a run needs its whole text, which takes many times its size in memory when it is parsed. */
 const MAX_PARSED_BYTES = 50 * MB;
 /** The limits for an archive, and for a student's archive inside it. Deeper archives are not opened. */
-const MAX_UNPACKED_BYTES = [500 * MB, 50 * MB];
+const MAX_UNPACKED_BYTES_BY_DEPTH = [500 * MB, 50 * MB];
 const MAX_ARCHIVE_FILES = 10_000;
+const ZIP_SIGNATURE = 'PK';
+/** The first two bytes of a zip archive, such as .xlsx, or of the older binary .xls. */
+const SPREADSHEET_SIGNATURE = /^(PK|ÐÏ)/;
 const ARCHIVE_TOO_LARGE = 'The archive is too large or too deeply nested. Unpack it, and grade the folder.';
 
 /** Files that operating systems and editors leave behind. */
@@ -48,7 +51,7 @@ interface Budget {
 
 /** Never throws. A system file without a submission is dropped, because a wildcard or "Select all" includes it. */
 export function openFile(file: SubmittedFile, maxBytes: number): SubmittedDocument[] {
-  const budget = { bytes: 2 * MAX_UNPACKED_BYTES[0]!, largeFileBytes: 2 * maxBytes };
+  const budget = { bytes: 2 * MAX_UNPACKED_BYTES_BY_DEPTH[0]!, largeFileBytes: 2 * maxBytes };
   return tryOpen(file, maxBytes, 0, budget).filter((document) => !isSystemFile(file.path) || hasSubmission(document));
 }
 
@@ -69,14 +72,14 @@ function open(
   depth: number,
   budget: Budget,
 ): SubmittedDocument[] {
-  if (/\.(xlsx?|ods|numbers)$/i.test(path) && /^(PK|ÐÏ)/.test(String.fromCharCode(...bytes.subarray(0, 2))))
+  if (/\.(xlsx?|ods|numbers)$/i.test(path) && SPREADSHEET_SIGNATURE.test(String.fromCharCode(...bytes.subarray(0, 2))))
     return [unreadable(path, 'Save this spreadsheet as CSV, and grade that file.')];
-  const startsLikeArchive = String.fromCharCode(...bytes.subarray(0, 2)) === 'PK';
+  const startsLikeArchive = String.fromCharCode(...bytes.subarray(0, 2)) === ZIP_SIGNATURE;
   const isArchive = /\.zip$/i.test(path);
   if (!isArchive && !/\.(docx|odt)$/i.test(path)) return [readDocument(path, bytes, size, maxBytes)];
   if (size > bytes.length) return [tooLarge(path, maxBytes)];
   const entries = isArchive
-    ? unzip(bytes, MAX_UNPACKED_BYTES[depth] ?? -1, budget, (name) => !isJunk(name) && !name.endsWith('/'))
+    ? unzip(bytes, MAX_UNPACKED_BYTES_BY_DEPTH[depth] ?? -1, budget, (name) => !isJunk(name) && !name.endsWith('/'))
     : unzip(bytes, LARGE_FILE_BYTES, budget, (name) =>
         /^(word\/(_rels\/)?document\.xml(\.rels)?|content\.xml)$/.test(name),
       );

@@ -11,6 +11,7 @@ export interface LinkedLine {
 const CHUNK_BYTES = 4 * MB;
 /** A link that starts this close to the end of a chunk may continue in the next one. */
 const MAX_LINK_LENGTH = MB;
+/** A hash sign that has been percent-encoded four times, once by each redirect. */
 const LONGEST_HASH_SIGN = '%25252523';
 export const MAX_SCANNED_LINKS = 100_000;
 

@@ -22,13 +22,14 @@ const READABLE_LINK = new RegExp(
 const CONTINUATION = /(=?\s[\s>]{0,40})([\w-]+)/y;
 /** A shorter word continues a link only if it completes the link. */
 const MIN_WRAPPED_LINE = 20;
+const MIN_PAYLOAD_LENGTH = 9;
 
 /** It stands for a line break that was removed from a link, so that the later lines keep their numbers. */
 const REMOVED_LINE_BREAK = '\v';
 
 export const countLineBreaks = (text: string): number => text.match(/[\n\v]/g)?.length ?? 0;
 
-/** The number of characters after `#` that the link's header announces. */
+/** The number of characters after `#`, which the four digits after the link's version announce. */
 const statedLength = (digits: string): number => decodeUint24(digits.slice(1, 5)) - 1;
 
 /** Undoes the changes of Proofpoint's mail filter. Other filters use percent escapes, which `linksIn` accepts. */
@@ -81,7 +82,7 @@ export function linksIn(text: string): string[] {
 function packedLink([, path, rawDigits]: RegExpExecArray): string {
   const digits = cleanUpHash(rawDigits!);
   // A damaged header can state any length, and the link's reader explains what is wrong with it.
-  const payload = digits.slice(0, Math.max(statedLength(digits), 9));
+  const payload = digits.slice(0, Math.max(statedLength(digits), MIN_PAYLOAD_LENGTH));
   return path === undefined ? `#${payload}` : `#${path.toLowerCase()}/${payload}`;
 }
 
@@ -104,9 +105,11 @@ const hasTime = (link: string): boolean => /[?&]at=/i.test(link);
 export const isPackedLink = (link: string): boolean => /^#((submission|assignment)\/)?\d/.test(link);
 
 /** A link with a lower rank is more likely to be the student's work, and less likely to be quoted from the assignment. */
+const RANKS = { run: 0, scenario: 1, assignment: 2 } as const;
+
 function rankOf(link: string): number {
-  if (isPackedLink(link)) return link.startsWith('#assignment/') ? 2 : 0;
-  return 1;
+  if (isPackedLink(link)) return link.startsWith('#assignment/') ? RANKS.assignment : RANKS.run;
+  return RANKS.scenario;
 }
 
 /** Drops one student's repeated links, the shortened text of a hyperlink, and the links quoted from the assignment. */

@@ -69,10 +69,10 @@ export function checkRun(run: ObservedRun): CheckResults {
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((report) => explain(context, report, reports, forcedStarts));
   // After a safety violation, a stall is only one of its consequences.
-  const isUnsafe = reports.some((report) => rankOf(report) === 0);
+  const hasSafetyViolation = reports.some((report) => rankOf(report) === RANKS.safetyProperty);
   const findings = withRecordedFailure(run, [
     ...explained.filter(({ isProven }) => isProven),
-    ...(rpcContext === undefined || isUnsafe ? [] : findStalls(rpcContext)),
+    ...(rpcContext === undefined || hasSafetyViolation ? [] : findStalls(rpcContext)),
     ...explained.filter(({ isProven }) => !isProven),
   ]);
   return {
@@ -100,11 +100,21 @@ function runChecks(context: CheckContext): void {
 function verdictOn(check: LogCheckId, missing: readonly string[], findings: readonly Finding[]): CheckVerdict {
   const { label, section, isSafetyProperty } = LOG_CHECKS[check];
   const isViolated = findings.some((finding) => finding.check === check && finding.isProven);
-  const otherwise = missing.length > 0 ? 'cannotBeChecked' : 'noViolationFound';
-  return { check, label, section, isSafetyProperty, verdict: isViolated ? 'violated' : otherwise, missing };
+  const verdictWithoutViolation = missing.length > 0 ? 'cannotBeChecked' : 'noViolationFound';
+  return {
+    check,
+    label,
+    section,
+    isSafetyProperty,
+    verdict: isViolated ? 'violated' : verdictWithoutViolation,
+    missing,
+  };
 }
 
+/** Findings are listed in this order. */
+const RANKS = { safetyProperty: 0, otherRule: 1, warning: 2 } as const;
+
 function rankOf({ check, isProven }: Report): number {
-  if (!isProven) return 2;
-  return LOG_CHECKS[check].isSafetyProperty ? 0 : 1;
+  if (!isProven) return RANKS.warning;
+  return LOG_CHECKS[check].isSafetyProperty ? RANKS.safetyProperty : RANKS.otherRule;
 }

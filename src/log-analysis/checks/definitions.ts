@@ -79,7 +79,11 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
   stateMachineSafety: {
     ...safetyProperty('stateMachineSafety'),
     requires: ['log', 'commitIndex'],
-    causes: [...CAUSES_OF_LOST_COMMITS.slice(0, -1), 'leaderCompleteness', 'logMatching'],
+    causes: [
+      ...CAUSES_OF_LOST_COMMITS.filter((cause) => cause !== 'committedEntriesRemain'),
+      'leaderCompleteness',
+      'logMatching',
+    ],
     advice:
       'Check that a follower advances commitIndex only after the consistency check, and never past the last entry of the request.',
     lesson: 'log-replication',

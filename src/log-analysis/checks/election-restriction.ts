@@ -17,7 +17,7 @@ export function checkElectionRestriction(context: CheckContext): void {
       const voterText = `${text}, although its own log ${endPhrase(voterEnd)}${ending}`;
       report({
         check: 'electionRestriction',
-        isProven: !vote.mayRecordLeader,
+        isProven: !vote.mayOnlyRecordLeader,
         headline: `${nameOf(voter)} voted in term ${term} for ${nameOf(candidate)}, whose log is less up to date`,
         servers: [voter, candidate],
         term,

@@ -1,3 +1,4 @@
+/** Checks Election Safety: a term has at most one leader (§5.2). */
 import { formatList } from '../../sim/util/english.ts';
 import type { CheckContext } from './context.ts';
 

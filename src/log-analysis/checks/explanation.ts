@@ -78,10 +78,10 @@ function explainByEarlierReport(context: CheckContext, report: Report, reports: 
 function adviceFor({ run }: CheckContext, { check, isProven, advice = LOG_CHECKS[check].advice }: Report): string {
   if (check === 'commitIndexNeverDecreases' || check in RPC_RULES || run.format === 'eventLines') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {
-    const excuse = check === 'termNeverDecreases' ? '' : ', or if votedFor only records the known leader';
+    const otherHarmlessCase = check === 'termNeverDecreases' ? '' : ', or if votedFor only records the known leader';
     return isProven
       ? advice
-      : `This is harmless if the earlier line was printed before it was persisted${excuse}. ${advice}`;
+      : `This is harmless if the earlier line was printed before it was persisted${otherHarmlessCase}. ${advice}`;
   }
   const diskAdvice = 'Check whether a server lost its data directory, or was restored from an old copy of it.';
   return isProven

@@ -2,9 +2,9 @@
 import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { termIn } from '../observed-log.ts';
 
-/** While a server handles one input, its lines are at most this many milliseconds apart, and repeat this often. */
+/** While a server handles one input, its lines are at most this many milliseconds apart. */
 const MAX_UPDATE_DURATION = 20;
-const MAX_REPEATED_LINES = 4;
+const MAX_LINES_PER_UPDATE = 4;
 
 /** A server's consecutive lines with the same term, role and vote. */
 interface Phase {
@@ -21,7 +21,7 @@ interface Phase {
 export const isSameUpdate = (earlier: Observation, later: Observation): boolean =>
   earlier.time === null || later.time === null || Math.abs(later.time - earlier.time) <= MAX_UPDATE_DURATION;
 
-/** Returns the positions of the lines. The lines of other formats are not placed by hand, so they have none. */
+/** Returns the positions of the lines. Only state lines come from print statements that a programmer placed. */
 export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set<number> {
   const found = new Set<number>();
   if (format !== 'stateLines') return found;
@@ -41,7 +41,7 @@ export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set
     if (phase !== undefined && isSamePhase(phase.last, next)) {
       phase.last = next;
       phase.lastPosition = position;
-      if (phase.positions !== null && phase.positions.push(position) > MAX_REPEATED_LINES) phase.positions = null;
+      if (phase.positions !== null && phase.positions.push(position) > MAX_LINES_PER_UPDATE) phase.positions = null;
       return;
     }
     const previous = phase === undefined ? null : endPhase(phase, next);

@@ -1,3 +1,4 @@
+/** Checks Leader Append-Only: a leader never overwrites or deletes entries in its log (§5.3). */
 import type { ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';
 import { differencePhrase, entryPhrase, firstLostIndex } from './log-comparison.ts';

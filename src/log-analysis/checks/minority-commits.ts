@@ -29,22 +29,22 @@ export function checkMinorityCommits({ run, forEachLine, nameOf, cite, report }:
   if (serverCount > MAX_SERVERS) return;
   for (const [term, position] of commits) {
     const { server, commitIndex = 0 } = run.observations[position]!;
-    const lacking = [...firstLines].flatMap(([other, lines]) => {
+    const linesWithoutEntry = [...firstLines].flatMap(([other, lines]) => {
       const line = lines[countWhile(lines, (candidate) => candidate.term <= term)];
       return other !== server && line !== undefined && lastIndexOf(run.observations[line.position]!.log!) < commitIndex
         ? [line]
         : [];
     });
-    if (lacking.length * 2 < serverCount) continue;
+    if (linesWithoutEntry.length * 2 < serverCount) continue;
     report({
       check: 'commitNeedsMajority',
       isProven: false,
-      headline: `${nameOf(server)} possibly advanced commitIndex to ${commitIndex} with at most ${serverCount - lacking.length} of ${serverCount} servers`,
+      headline: `${nameOf(server)} possibly advanced commitIndex to ${commitIndex} with at most ${serverCount - linesWithoutEntry.length} of ${serverCount} servers`,
       servers: [server],
       term,
       evidence: [
         cite(position, `is leader in term ${term} and has commitIndex ${commitIndex}`, ['term', 'role', 'commitIndex']),
-        ...lacking.map((line) =>
+        ...linesWithoutEntry.map((line) =>
           cite(line.position, `enters term ${line.term} without entry ${commitIndex}`, ['term', 'log']),
         ),
       ],

@@ -1,3 +1,4 @@
+/** Checks that a server votes for at most one candidate in a term (§5.2). */
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';
@@ -22,16 +23,16 @@ export function checkOneVotePerTerm(context: CheckContext): void {
     // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
     if (!earlier.isSaved && !showsRestarts && !restartedBetween(voter, earlier.position, vote.position)) return;
     // Only the voter's own lines show which of the two votes came first.
-    const wasBinding =
+    const wasFirstVoteFinal =
       earlier.isLoggedByVoter && vote.isLoggedByVoter
         ? earlier.isSaved || !restartedBetween(voter, earlier.position, vote.position)
         : earlier.isSaved && vote.isSaved;
-    if (candidate === null && !wasBinding) return;
+    if (candidate === null && !wasFirstVoteFinal) return;
     const firstChoice = nameOf(earlier.candidate!);
     const firstChoiceWon = leaders.find(term, earlier.candidate!) !== undefined;
     report({
       check: 'oneVotePerTerm',
-      isProven: candidate !== null && wasBinding && (firstChoiceWon || !vote.mayRecordLeader),
+      isProven: candidate !== null && wasFirstVoteFinal && (firstChoiceWon || !vote.mayOnlyRecordLeader),
       headline:
         candidate === null
           ? `${nameOf(voter)} forgot its vote for ${firstChoice} in term ${term}`

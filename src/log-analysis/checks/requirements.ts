@@ -33,15 +33,15 @@ export function findMissingInformation(run: ObservedRun): MissingInformation {
 
 function findMissingEvents({ observations, rpcs }: ObservedRun): MissingInformation {
   if (rpcs === undefined) return {};
-  const hidesVerdict = (kind: string): boolean =>
+  const lacksAcceptedField = (kind: string): boolean =>
     rpcs.some((rpc) => rpc.kind === kind && rpc.repliedAt !== null && rpc.isAccepted === undefined);
   return {
     ...(observations.some(({ event }) => event?.type === 'save' && event.state !== undefined)
       ? {}
       : { saves: 'saved state' }),
     ...(observations.some(({ event }) => event?.type === 'apply') ? {} : { applies: 'applied entries' }),
-    ...(hidesVerdict('RequestVote') ? { voteGranted: 'a boolean voteGranted' } : {}),
-    ...(hidesVerdict('AppendEntries') ? { success: 'a boolean success' } : {}),
+    ...(lacksAcceptedField('RequestVote') ? { voteGranted: 'a boolean voteGranted' } : {}),
+    ...(lacksAcceptedField('AppendEntries') ? { success: 'a boolean success' } : {}),
   };
 }
 

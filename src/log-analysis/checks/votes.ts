@@ -16,7 +16,7 @@ export interface Vote {
    * Whether the vote may be only bookkeeping. Some implementations set votedFor to the leader's id when they hear from the
    * leader, which is harmless.
    */
-  readonly mayRecordLeader: boolean;
+  readonly mayOnlyRecordLeader: boolean;
   /** The voter's previous line, if the vote comes from a votedFor field. */
   readonly previous: Observation | undefined;
 }
@@ -41,7 +41,7 @@ export function forEachVote(
         position,
         isLoggedByVoter: voter === server,
         isSaved,
-        mayRecordLeader: false,
+        mayOnlyRecordLeader: false,
         previous: undefined,
       });
       return;
@@ -67,7 +67,7 @@ export function forEachVote(
       position,
       isLoggedByVoter: true,
       isSaved: mayBeUnsaved !== true,
-      mayRecordLeader: run.format !== 'etcdTrace' && votedFor !== server && (leaderPosition ?? Infinity) < position,
+      mayOnlyRecordLeader: run.format !== 'etcdTrace' && votedFor !== server && (leaderPosition ?? Infinity) < position,
       previous,
     });
   });

@@ -1,142 +1,145 @@
 /** What to check next for each cause, and the scenario that shows it. */
 
 interface Advice {
-  readonly check: string;
+  readonly nextStep: string;
   readonly scenario: string | null;
 }
 
 /** The problems that can hold when a log ends. If there are several, the first one in this list decides the advice. */
 const PROBLEMS = {
   lostData: {
-    check:
+    nextStep:
       'The leader expects entries that this server no longer has, as after a lost or replaced data directory. Remove the server from the cluster, and add it again as a new member.',
     scenario: 'old-name-empty-disk',
   },
-  panic: { check: 'Read the stack trace that follows the panic.', scenario: 'three-servers' },
+  panic: { nextStep: 'Read the stack trace that follows the panic.', scenario: 'three-servers' },
   storageFailure: {
-    check: 'Check the free space, the permissions and the health of that server’s disk.',
+    nextStep: 'Check the free space, the permissions and the health of that server’s disk.',
     scenario: 'three-servers',
   },
   removed: {
-    check: 'If the server should still be a member, clear its data directory and add it again as a new one.',
+    nextStep: 'If the server should still be a member, clear its data directory and add it again as a new one.',
     scenario: 'removed-server-ignored',
   },
   clusterIdMismatch: {
-    check:
+    nextStep:
       'The servers were bootstrapped as different clusters. Compare their --initial-cluster and --initial-cluster-token, and look for a data directory from an earlier cluster.',
     scenario: null,
   },
   bootstrapConflict: {
-    check:
+    nextStep:
       'Each server in bootstrap mode starts its own cluster. Use bootstrap_expect instead, and decide whose data to keep before you join them.',
     scenario: null,
   },
   notMember: {
-    check:
+    nextStep:
       'Compare the member list with that server’s id and address. Stop the server, or add it to the cluster again.',
     scenario: 'removed-server-ignored',
   },
   notVoter: {
-    check:
+    nextStep:
       'A server that is not a voter can only wait for a leader. Check that a majority of the voters is running, and that the member list has this server’s current id.',
     scenario: 'learner',
   },
   noConfiguration: {
-    check:
+    nextStep:
       'This is normal until the cluster is bootstrapped or a leader adds the server. If it lasts, check the join addresses and the expected number of servers.',
     scenario: 'catch-up-first',
   },
   tls: {
-    check: 'Check the peer certificates: their names, their expiry dates and the CA that each server trusts.',
+    nextStep: 'Check the peer certificates: their names, their expiry dates and the CA that each server trusts.',
     scenario: 'back-with-prevote',
   },
   unknownHost: {
-    check: 'Check that the peers’ names resolve on that server, and that the member list has their current names.',
+    nextStep: 'Check that the peers’ names resolve on that server, and that the member list has their current names.',
     scenario: 'back-with-prevote',
   },
   unreachable: {
-    check:
+    nextStep:
       'Check that the unreachable servers are running, that the member list has their current addresses, and that no firewall blocks their Raft port.',
     scenario: 'back-with-prevote',
   },
   pendingChange: {
-    check: 'The server campaigns once it has applied its log. If that takes long, check its disk and its load.',
+    nextStep: 'The server campaigns once it has applied its log. If that takes long, check its disk and its load.',
     scenario: null,
   },
   hasLeader: {
-    check:
+    nextStep:
       'The voters still heard from a leader, so check why its heartbeats don’t reach the candidate, and whether the candidate is still a member.',
     scenario: 'removed-server-ignored',
   },
   staleLog: {
-    check:
+    nextStep:
       'Only a server whose log is at least as up-to-date as a majority’s can win. Check that such a server is running, is a voter and can reach the others.',
     scenario: null,
   },
   stopped: {
-    check: 'If the shutdown wasn’t planned, the service manager’s log shows what requested it.',
+    nextStep: 'If the shutdown wasn’t planned, the service manager’s log shows what requested it.',
     scenario: 'three-servers',
   },
   slow: {
-    check:
+    nextStep:
       'Check that server’s disk latency and CPU load, and whether its process or virtual machine was paused. A longer election timeout tolerates longer delays.',
     scenario: 'three-servers',
   },
   transfer: {
-    check: 'A transfer is deliberate. An operator, a shutdown or a balancer requests it.',
+    nextStep: 'A transfer is deliberate. An operator, a shutdown or a balancer requests it.',
     scenario: 'leadership-transfer',
   },
-  rejected: { check: 'A voter logs why it rejects a candidate.', scenario: 'split-vote' },
+  rejected: { nextStep: 'A voter logs why it rejects a candidate.', scenario: 'split-vote' },
 } as const satisfies Record<string, Advice>;
 
 export const ADVICE = {
   ...PROBLEMS,
   // The other ways in which a log can end
-  none: { check: '', scenario: null },
+  none: { nextStep: '', scenario: null },
   followerDown: {
-    check:
+    nextStep:
       'The cluster works while a majority is connected. Check that the unreachable servers are running at their addresses in the member list.',
     scenario: 'slow-follower',
   },
   noVotes: {
-    check: 'Check that a majority of the voters is running, and that they can reach each other on their Raft port.',
+    nextStep: 'Check that a majority of the voters is running, and that they can reach each other on their Raft port.',
     scenario: 'back-with-prevote',
   },
-  endsEarly: { check: 'The lines that follow would show whether a leader was elected.', scenario: 'normal-election' },
-  filtered: { check: 'Give the whole log of that period, at the info level.', scenario: null },
+  endsEarly: {
+    nextStep: 'The lines that follow would show whether a leader was elected.',
+    scenario: 'normal-election',
+  },
+  filtered: { nextStep: 'Give the whole log of that period, at the info level.', scenario: null },
   notShown: {
-    check: 'A longer part of the log, from before the last election, would show the leader.',
+    nextStep: 'A longer part of the log, from before the last election, would show the leader.',
     scenario: null,
   },
   // The other ways to lose a leader
   restart: {
-    check: 'Look for a crash, a reboot or the out-of-memory killer in that machine’s system log.',
+    nextStep: 'Look for a crash, a reboot or the out-of-memory killer in that machine’s system log.',
     scenario: 'three-servers',
   },
   removal: {
-    check: 'If the removal wasn’t planned, check which operator or automation made the membership change.',
+    nextStep: 'If the removal wasn’t planned, check which operator or automation made the membership change.',
     scenario: 'remove-leader',
   },
   quorumLost: {
-    check:
+    nextStep:
       'Check whether the followers were running, and the network between them and the leader. A leader that is starved of CPU or paused reports the same.',
     scenario: 'isolated-leader-steps-down',
   },
   higherTerm: {
-    check:
+    nextStep:
       'A server gets a higher term when it misses heartbeats and campaigns, or from another server that did. Check the connections and the load of both servers. PreVote keeps a returning server from deposing a healthy leader.',
     scenario: 'back-with-term-17',
   },
   timeout: {
-    check:
+    nextStep:
       'The leader crashed, was paused or was partitioned, or the follower was slow. Check both machines at that time.',
     scenario: 'three-servers',
   },
   missedHeartbeats: {
-    check: 'Check the network between the two servers, and the load on both.',
+    nextStep: 'Check the network between the two servers, and the load on both.',
     scenario: 'back-with-prevote',
   },
-  notLogged: { check: 'The server that started the next election logs what made it do so.', scenario: null },
+  notLogged: { nextStep: 'The server that started the next election logs what made it do so.', scenario: null },
 } as const satisfies Record<string, Advice>;
 
 export type CauseId = keyof typeof ADVICE;

@@ -9,7 +9,7 @@ import type { LeaderSummary, OrderedRun } from '../timeline/types.ts';
 import { ADVICE } from './advice.ts';
 import { describeEnding } from './ending.ts';
 import { describeLosses, describeMissedHeartbeats, PLANNED_CAUSES } from './repeated-losses.ts';
-import { followServers } from './server-views.ts';
+import { trackServers } from './server-views.ts';
 import type { ClusterDiagnosis, Diagnosis, DiagnosisDraft } from './types.ts';
 
 const MAX_LOSSES = 50;
@@ -23,20 +23,22 @@ export function diagnoseCluster(
   if (!isClusterLog(run)) return null;
   const label = createServerLabeler(run.servers);
   const describe = createObservationDescriber(run);
-  const views = followServers(run, leaders);
+  const views = trackServers(run, leaders);
   const lacksLog = (server: ServerKey): boolean => views.get(server)?.hasLog !== true;
   const serversWithoutLogs = run.servers.map(({ key }) => key).filter(lacksLog);
-  const hasUnidentifiedWriter = run.servers.some(({ isUnidentified }) => isUnidentified);
+  const hasUnidentifiedServer = run.servers.some(({ isUnidentified }) => isUnidentified);
 
-  function nameMissingLogs({ cause, witnesses }: DiagnosisDraft): string {
-    const missing = [...new Set(witnesses)].filter(lacksLog);
-    // An unidentified writer may be one of the servers that seem to have no log.
-    const isVague = ['noVotes', 'notShown', 'notLogged', 'endsEarly'].includes(cause);
-    if (missing.length > 0 && hasUnidentifiedWriter && isVague)
+  function nameMissingLogs({ cause, serversWorthReading }: DiagnosisDraft): string {
+    const missing = [...new Set(serversWorthReading)].filter(lacksLog);
+    // A log that doesn't name its server may belong to one of the servers that seem to have no log.
+    const isCauseUnclear = ['noVotes', 'notShown', 'notLogged', 'endsEarly'].includes(cause);
+    if (missing.length > 0 && hasUnidentifiedServer && isCauseUnclear)
       return 'Add the other servers’ logs from the same time.';
     if (missing.length > 0)
       return `Add the ${plural(missing.length, 'log', 'logs')} of ${nameServers(missing, label)} from the same time.`;
-    return run.servers.length === 1 && isVague ? 'If there are other servers, add their logs from the same time.' : '';
+    return run.servers.length === 1 && isCauseUnclear
+      ? 'If there are other servers, add their logs from the same time.'
+      : '';
   }
 
   function complete(draft: DiagnosisDraft): Diagnosis {
@@ -48,7 +50,7 @@ export function diagnoseCluster(
         const { file, line } = run.observations[observation]!;
         return { file, line, observation, text: describe(observation).slice(0, -1), fields: [] };
       });
-    const { check, scenario } = ADVICE[cause];
+    const { nextStep, scenario } = ADVICE[cause];
     return {
       cause,
       headline,
@@ -56,7 +58,7 @@ export function diagnoseCluster(
       servers,
       count,
       evidence,
-      advice: `${check} ${nameMissingLogs(draft)}`.trim(),
+      advice: `${nextStep} ${nameMissingLogs(draft)}`.trim(),
       scenario,
     };
   }
@@ -68,8 +70,8 @@ export function diagnoseCluster(
   ].sort((a, b) => b.count - a.count || b.lines.at(-1)! - a.lines.at(-1)!);
   const unplanned = losses.filter(({ cause }) => !PLANNED_CAUSES.includes(cause));
   const lostLeaders = unplanned.reduce((sum, { cause, count }) => sum + (cause === 'missedHeartbeats' ? 0 : count), 0);
-  // Another server's line about the same loss has another key for an unidentified writer.
-  const mayCountTwice = hasUnidentifiedWriter && run.servers.length - serversWithoutLogs.length > 1;
+  // If a log doesn't name its server, other logs call that server by another key, and one loss can look like two.
+  const mayCountTwice = hasUnidentifiedServer && run.servers.length - serversWithoutLogs.length > 1;
   const history =
     lostLeaders > 1 && !mayCountTwice
       ? ` Leadership was lost ${formatTimes(lostLeaders)} in this log, apart from planned changes.`

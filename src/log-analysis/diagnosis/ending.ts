@@ -11,7 +11,7 @@ import type { CauseId } from './advice.ts';
 import { findLastLeader, type LastLeader } from './last-leader.ts';
 import { findProblems, type Problem } from './problems.ts';
 import { causeOf } from './repeated-losses.ts';
-import { describeSearch, describeVotes, type Searcher } from './searches.ts';
+import { describeLeaderlessPeriod, describeVotes, type LeaderlessServer } from './leaderless-periods.ts';
 import type { ServerView } from './server-views.ts';
 import type { ClusterDiagnosis, DiagnosisDraft, Statement } from './types.ts';
 
@@ -29,7 +29,7 @@ export interface Ending extends Pick<ClusterDiagnosis, 'status' | 'leader' | 'is
 
 const MAX_PROBLEMS = 4;
 /** Messages of an election can arrive this many milliseconds after its win. */
-const ELECTION_AFTERMATH = 2000;
+const LATE_ELECTION_MESSAGES_MS = 2000;
 
 export function describeEnding(context: EndingContext): Ending {
   const { run, leaders, views, label } = context;
@@ -40,24 +40,28 @@ export function describeEnding(context: EndingContext): Ending {
     : tenure?.isInferred === false
       ? tenure.observation
       : -1;
-  const searchers = [...views.values()]
-    .filter((view): view is Searcher => view.search !== null && view.exit === null && view.server !== leader?.server)
-    .filter(({ search }) => search.last > lastWin)
-    .sort((a, b) => b.search.campaigns - a.search.campaigns);
-  const certainSearchers = searchers.filter(({ search }) => !search.mayBeOver);
+  const leaderlessServers = [...views.values()]
+    .filter(
+      (view): view is LeaderlessServer =>
+        view.leaderless !== null && view.exitLine === null && view.server !== leader?.server,
+    )
+    .filter(({ leaderless }) => leaderless.last > lastWin)
+    .sort((a, b) => b.leaderless.campaigns - a.leaderless.campaigns);
+  const certainlyLeaderless = leaderlessServers.filter(({ leaderless }) => !leaderless.mayBeOver);
   const leaderView = [...views.values()].filter(({ server }) => server === leader?.server);
   const problems = findProblems(
     { run, label, views, leader: leader?.server, lastChange: Math.max(lastWin, tenure?.end ?? -1) },
-    [...new Set([...certainSearchers, ...leaderView, ...views.values()])],
+    [...new Set([...certainlyLeaderless, ...leaderView, ...views.values()])],
   ).slice(0, MAX_PROBLEMS);
-  if (leader !== null) return describeLeader(context, leader, certainSearchers, problems);
-  if (certainSearchers.length > 0) return describeNoLeader(context, certainSearchers, problems);
-  return describeUnknown(context, leaders.isFiltered ? undefined : searchers[0], problems);
+  if (leader !== null) return describeLeader(context, leader, certainlyLeaderless, problems);
+  if (certainlyLeaderless.length > 0) return describeNoLeader(context, certainlyLeaderless, problems);
+  return describeUnknown(context, leaders.isFiltered ? undefined : leaderlessServers[0], problems);
 }
 
 function findElectionEnd(run: OrderedRun, win: number): number {
   let end = win;
-  while (run.hasClock && end + 1 < run.observations.length && areWithin(run, win, end + 1, ELECTION_AFTERMATH)) end++;
+  while (run.hasClock && end + 1 < run.observations.length && areWithin(run, win, end + 1, LATE_ELECTION_MESSAGES_MS))
+    end++;
   return end;
 }
 
@@ -65,7 +69,7 @@ type Part = Statement | string | false;
 
 function toDraft(
   { leaders }: EndingContext,
-  summary: Pick<DiagnosisDraft, 'cause' | 'headline' | 'servers' | 'witnesses'>,
+  summary: Pick<DiagnosisDraft, 'cause' | 'headline' | 'servers' | 'serversWorthReading'>,
   parts: readonly Part[],
 ): DiagnosisDraft {
   const caveat =
@@ -77,71 +81,75 @@ function toDraft(
   return { ...summary, count: 1, text, lines: statements.flatMap(({ lines }) => lines) };
 }
 
-const serversOf = (searchers: readonly Searcher[]): ServerKey[] => searchers.map(({ server }) => server);
+const serversOf = (leaderlessServers: readonly LeaderlessServer[]): ServerKey[] =>
+  leaderlessServers.map(({ server }) => server);
 
-const sayLeaderless = (searchers: readonly Searcher[], label: Labeler): string =>
-  `${nameServers(serversOf(searchers), label)} ${plural(searchers.length, 'has', 'have')} no leader`;
+const leaderlessText = (leaderlessServers: readonly LeaderlessServer[], label: Labeler): string =>
+  `${nameServers(serversOf(leaderlessServers), label)} ${plural(leaderlessServers.length, 'has', 'have')} no leader`;
 
 function describeLeader(
   context: EndingContext,
   leader: LastLeader,
-  searchers: readonly Searcher[],
+  leaderlessServers: readonly LeaderlessServer[],
   problems: readonly Problem[],
 ): Ending {
   const { run, label, leaders } = context;
   const { server, term, line, isElected } = leader;
-  const [[searcher], [problem]] = [searchers, problems];
-  const witness = run.observations[line]!.server;
+  const [[leaderlessServer], [problem]] = [leaderlessServers, problems];
+  const reportingServer = run.observations[line]!.server;
   const previous = leaders.tenures.at(-2);
   const hasRival = previous !== undefined && term !== null && previous.term === term && previous.server !== server;
-  const isFine = searcher === undefined && problem === undefined && !leaders.isFiltered && !hasRival;
-  const leads = `${label(server)} is leader${term === null ? '' : ` in term ${term}`}`;
+  const showsNoProblem = leaderlessServer === undefined && problem === undefined && !leaders.isFiltered && !hasRival;
+  const leaderText = `${label(server)} is leader${term === null ? '' : ` in term ${term}`}`;
   const unreachable = new Set(problems.flatMap(({ cause, peers }) => (cause === 'unreachable' ? peers : [])));
   const voters = context.views.get(server)?.voters ?? run.servers.map(({ key }) => key);
   const isMinorityDown =
     !unreachable.has(server) && unreachable.size <= Math.max(1, voters.length - majorityOf(voters));
-  const isFollowerDown = problem?.cause === 'unreachable' && searcher === undefined && isMinorityDown;
-  const otherCause: CauseId = searcher ? 'missedHeartbeats' : leaders.isFiltered ? 'filtered' : 'none';
+  const isFollowerDown = problem?.cause === 'unreachable' && leaderlessServer === undefined && isMinorityDown;
+  const otherCause: CauseId = leaderlessServer ? 'missedHeartbeats' : leaders.isFiltered ? 'filtered' : 'none';
   const summary = {
     cause: isFollowerDown ? 'followerDown' : (problem?.cause ?? otherCause),
-    headline: searcher ? `${leads}, but ${sayLeaderless(searchers, label)}` : `${leads} when the log ends`,
+    headline: leaderlessServer
+      ? `${leaderText}, but ${leaderlessText(leaderlessServers, label)}`
+      : `${leaderText} when the log ends`,
     servers: [server],
-    witnesses: problems.flatMap(({ servers, peers }) => [...servers, ...peers]),
+    serversWorthReading: problems.flatMap(({ servers, peers }) => [...servers, ...peers]),
   } as const;
   const draft = toDraft(context, summary, [
-    { text: witness === server ? '' : `This is according to ${label(witness)}.`, lines: [line] },
+    { text: reportingServer === server ? '' : `This is according to ${label(reportingServer)}.`, lines: [line] },
     hasRival && { text: `${label(previous.server)} was elected in the same term.`, lines: [previous.observation] },
-    searcher !== undefined && describeSearch(run, searcher, label),
+    leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
     ...problems,
-    isFine && 'No later line shows that it lost leadership.',
+    showsNoProblem && 'No later line shows that it lost leadership.',
   ]);
   return {
     status: 'leader',
     leader: { server, term },
-    isHealthy: isFine && isElected && leaders.changes.at(-1)!.cause.type !== 'notLogged',
+    isHealthy: showsNoProblem && isElected && leaders.changes.at(-1)!.cause.type !== 'notLogged',
     draft,
   };
 }
 
 function describeNoLeader(
   context: EndingContext,
-  searchers: readonly Searcher[],
+  leaderlessServers: readonly LeaderlessServer[],
   problems: readonly Problem[],
 ): Ending {
   const { run, label, leaders, serversWithoutLogs } = context;
-  const searcher = searchers.find(({ server }) => problems[0]?.servers.includes(server)) ?? searchers[0]!;
-  const hasRetried = searcher.search.campaigns > 1;
+  const leaderlessServer =
+    leaderlessServers.find(({ server }) => problems[0]?.servers.includes(server)) ?? leaderlessServers[0]!;
+  const hasRetried = leaderlessServer.leaderless.campaigns > 1;
   const summary = {
     cause: problems[0]?.cause ?? (hasRetried ? 'noVotes' : 'endsEarly'),
-    headline: `${sayLeaderless(searchers, label)} when ${plural(searchers.length, 'its log ends', 'their logs end')}`,
-    servers: serversOf(searchers),
-    witnesses: serversWithoutLogs,
+    headline: `${leaderlessText(leaderlessServers, label)} when ${plural(leaderlessServers.length, 'its log ends', 'their logs end')}`,
+    servers: serversOf(leaderlessServers),
+    serversWorthReading: serversWithoutLogs,
   } as const;
   const draft = toDraft(context, summary, [
     describeLastLoss(context, problems),
-    describeSearch(run, searcher, label),
+    describeLeaderlessPeriod(run, leaderlessServer, label),
     ...problems,
-    ...describeVotes(searcher, problems, run.format === 'etcd' && !leaders.isFiltered, label),
+    ...describeVotes(leaderlessServer, problems, run.format === 'etcd' && !leaders.isFiltered, label),
     problems.length === 0 &&
       `No line from Raft says ${hasRetried ? 'why the elections failed' : 'whether a leader followed'}.`,
     describeSilentLeader(context),
@@ -149,26 +157,31 @@ function describeNoLeader(
   return { status: 'noLeader', leader: null, isHealthy: false, draft };
 }
 
-function describeUnknown(context: EndingContext, searcher: Searcher | undefined, problems: readonly Problem[]): Ending {
+function describeUnknown(
+  context: EndingContext,
+  leaderlessServer: LeaderlessServer | undefined,
+  problems: readonly Problem[],
+): Ending {
   const { run, leaders, views, label, serversWithoutLogs } = context;
-  const haveAllLeft = run.servers.length > 1 && run.servers.every(({ key }) => (views.get(key)?.exit ?? null) !== null);
+  const haveAllLeft =
+    run.servers.length > 1 && run.servers.every(({ key }) => (views.get(key)?.exitLine ?? null) !== null);
   const unknown = haveAllLeft ? 'No server in this log is still running' : 'The log doesn’t show who leads at its end';
   const statements = [describeLastLoss(context, problems), ...problems].filter((statement) => statement !== false);
   const [first, ...others] = statements;
   const summary = {
-    cause: first?.cause ?? (leaders.isFiltered ? 'filtered' : searcher ? 'endsEarly' : 'notShown'),
+    cause: first?.cause ?? (leaders.isFiltered ? 'filtered' : leaderlessServer ? 'endsEarly' : 'notShown'),
     headline: first?.text.slice(0, -1) ?? unknown,
     servers: [...new Set(problems.flatMap(({ servers }) => servers))],
-    witnesses: serversWithoutLogs,
+    serversWorthReading: serversWithoutLogs,
   } as const;
   const isQuiet = !leaders.isFiltered && problems.length === 0;
   const draft = toDraft(context, summary, [
     { text: '', lines: first?.lines ?? [run.observations.length - 1] },
     ...others,
-    searcher !== undefined && describeSearch(run, searcher, label),
+    leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
     first !== undefined && `${unknown}.`,
     describeUnnamedLeader(context),
-    isQuiet && leaders.tenures.length === 0 && !searcher?.search.campaigns && 'The log has no election.',
+    isQuiet && leaders.tenures.length === 0 && !leaderlessServer?.leaderless.campaigns && 'The log has no election.',
     isQuiet && run.format === 'hashicorp' && 'A follower in hashicorp/raft doesn’t log when it finds a leader.',
   ]);
   return { status: haveAllLeft ? 'noLeader' : 'unknown', leader: null, isHealthy: false, draft };
@@ -181,7 +194,7 @@ function describeLastLoss(
 ): (Statement & { readonly cause: CauseId }) | false {
   const tenure = leaders.tenures.at(-1);
   const loss = tenure && findLoss(run, tenure, undefined);
-  const hasExited = problems.some(({ lines }) => lines.includes(views.get(tenure?.server ?? '')?.exit ?? -1));
+  const hasExited = problems.some(({ lines }) => lines.includes(views.get(tenure?.server ?? '')?.exitLine ?? -1));
   return loss && !hasExited
     ? { cause: causeOf(loss), text: describeReason(run, loss, label), lines: [loss.line] }
     : false;
@@ -197,8 +210,13 @@ function describeSilentLeader({ leaders, views, label }: EndingContext): string 
 }
 
 function describeUnnamedLeader({ run, views, label }: EndingContext): Statement | false {
-  for (const { server, search, exit, lastLeaderLine: line } of views.values()) {
-    if (line !== null && search === null && exit === null && run.observations[line]!.event?.type === 'leaderHeard')
+  for (const { server, leaderless, exitLine, lastLeaderLine: line } of views.values()) {
+    if (
+      line !== null &&
+      leaderless === null &&
+      exitLine === null &&
+      run.observations[line]!.event?.type === 'leaderHeard'
+    )
       return { text: `${label(server)} heard from a leader, but didn’t log which one.`, lines: [line] };
   }
   return false;

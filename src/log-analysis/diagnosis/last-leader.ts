@@ -3,7 +3,7 @@ import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
 import { areWithin } from '../timeline/time-spans.ts';
 import type { OrderedRun, Tenure } from '../timeline/types.ts';
-import { MAX_SILENCE, type ServerView } from './server-views.ts';
+import { MAX_GAP_WHILE_LEADERLESS_MS, type ServerView } from './server-views.ts';
 
 export interface LastLeader {
   readonly server: ServerKey;
@@ -21,28 +21,31 @@ export function findLastLeader(
   views: ReadonlyMap<ServerKey, ServerView>,
   hasAllLogs: boolean,
 ): LastLeader | null {
-  const isInOffice = tenure !== undefined && tenure.end === null;
-  const candidate = isInOffice ? confirmTenure(run, tenure, views) : findNamedLeader(run, tenure, views);
-  if (candidate === null) return null;
-  const { leader, confirmation } = candidate;
+  const isStillLeader = tenure !== undefined && tenure.end === null;
+  const possibleLeader = isStillLeader ? confirmTenure(run, tenure, views) : findNamedLeader(run, tenure, views);
+  if (possibleLeader === null) return null;
+  const { leader, confirmation } = possibleLeader;
   // A killed leader logs nothing, so a server that has lost its leader outweighs all earlier lines.
-  const isDoubted = [...views.values()].some(({ server, search, exit }) => {
-    if (search === null || server === leader.server || search.last < confirmation) return false;
+  const isContradicted = [...views.values()].some(({ server, leaderless, exitLine }) => {
+    if (leaderless === null || server === leader.server || leaderless.last < confirmation) return false;
     // If every log is there, no other server can have become leader unseen.
-    if (search.mayBeOver && hasAllLogs) return false;
-    return exit === null && (search.first > confirmation || !areWithin(run, confirmation, search.last, MAX_SILENCE));
+    if (leaderless.mayBeOver && hasAllLogs) return false;
+    return (
+      exitLine === null &&
+      (leaderless.first > confirmation || !areWithin(run, confirmation, leaderless.last, MAX_GAP_WHILE_LEADERLESS_MS))
+    );
   });
-  return isDoubted ? null : leader;
+  return isContradicted ? null : leader;
 }
 
 /** `confirmation` is the last observation at which the server still led. */
-type Candidate = { readonly leader: LastLeader; readonly confirmation: number } | null;
+type PossibleLeader = { readonly leader: LastLeader; readonly confirmation: number } | null;
 
 function confirmTenure(
   { observations }: OrderedRun,
   tenure: Tenure,
   views: ReadonlyMap<ServerKey, ServerView>,
-): Candidate {
+): PossibleLeader {
   const { server, term, isInferred } = tenure;
   const first = observations[tenure.observation]!;
   // A leader that was paused and replaced also reports a late heartbeat.
@@ -53,12 +56,12 @@ function confirmTenure(
   for (let index = tenure.observation + 1; index < observations.length; index++) {
     const { server: writer, event } = observations[index]!;
     const isNamed = (event?.type === 'leaderKnown' || event?.type === 'rejection') && event.leader === server;
-    const isKept =
+    const voterKeepsLeader =
       event?.type === 'vote' &&
       event.decision === 'ignored' &&
       event.voterLog !== undefined &&
-      views.get(writer)!.search === null;
-    if ((writer === server && trustsOwnLines) || isNamed || isKept) confirmation = index;
+      views.get(writer)!.leaderless === null;
+    if ((writer === server && trustsOwnLines) || isNamed || voterKeepsLeader) confirmation = index;
     if (isNamed && !isOwn && isInferred) line = index;
   }
   return confirmation < 0 ? null : { leader: { server, term, line, isElected: !isInferred }, confirmation };
@@ -69,13 +72,13 @@ function findNamedLeader(
   { observations }: OrderedRun,
   ended: Tenure | undefined,
   views: ReadonlyMap<ServerKey, ServerView>,
-): Candidate {
+): PossibleLeader {
   for (let line = observations.length - 1; line >= (ended?.end ?? 0); line--) {
     const { server: witness, event } = observations[line]!;
     const server = event?.type === 'rejection' ? (event.leader ?? null) : null;
     if (server === null || server === ended?.server) continue;
-    if (views.get(server)?.search) return null;
-    const hasLostIt = (views.get(witness)!.search?.last ?? -1) > line;
+    if (views.get(server)?.leaderless) return null;
+    const hasLostIt = (views.get(witness)!.leaderless?.last ?? -1) > line;
     return hasLostIt ? null : { leader: { server, term: null, line, isElected: false }, confirmation: line };
   }
   return null;

@@ -13,7 +13,7 @@ import {
 import { areWithin } from '../timeline/time-spans.ts';
 import type { OrderedRun } from '../timeline/types.ts';
 import { PROBLEM_ORDER, type ProblemId } from './advice.ts';
-import { MAX_SILENCE, type ServerView } from './server-views.ts';
+import { MAX_GAP_WHILE_LEADERLESS_MS, type ServerView } from './server-views.ts';
 import type { Statement } from './types.ts';
 
 export interface Problem extends Statement {
@@ -40,11 +40,11 @@ const CONNECTION_CAUSES: Readonly<Partial<Record<ConnectionError, ProblemId>>> =
 
 /** Returns the most important problem first. Of equal problems, it keeps that of the first server in `views`. */
 export function findProblems(context: ProblemContext, views: readonly ServerView[]): Problem[] {
-  const running = views.filter(({ exit }) => exit === null);
+  const running = views.filter(({ exitLine }) => exitLine === null);
   // A removed server is not expected to respond.
   const removed = new Set(
     views
-      .filter(({ exit }) => context.run.observations[exit ?? -1]?.event?.type === 'removed')
+      .filter(({ exitLine }) => context.run.observations[exitLine ?? -1]?.event?.type === 'removed')
       .map(({ server }) => server),
   );
   const problems = [
@@ -62,18 +62,18 @@ export function findProblems(context: ProblemContext, views: readonly ServerView
 }
 
 /** A problem that continues is logged again and again, so an old line shows one that has passed. */
-function isRecent({ run }: ProblemContext, { search }: ServerView, line: number): boolean {
-  const end = search === null || search.mayBeOver ? run.observations.length - 1 : search.last;
-  return !run.hasClock || line >= end || areWithin(run, line, end, MAX_SILENCE);
+function isRecent({ run }: ProblemContext, { leaderless }: ServerView, line: number): boolean {
+  const end = leaderless === null || leaderless.mayBeOver ? run.observations.length - 1 : leaderless.last;
+  return !run.hasClock || line >= end || areWithin(run, line, end, MAX_GAP_WHILE_LEADERLESS_MS);
 }
 
 function describeExits({ run, label }: ProblemContext, views: readonly ServerView[]): Problem[] {
   const problems: Problem[] = [];
   const stopped: ServerView[] = [];
   for (const view of views) {
-    if (view.exit === null) continue;
-    const { event } = run.observations[view.exit]!;
-    const common = { servers: [view.server], peers: [], lines: [view.exit] };
+    if (view.exitLine === null) continue;
+    const { event } = run.observations[view.exitLine]!;
+    const common = { servers: [view.server], peers: [], lines: [view.exitLine] };
     if (event?.type === 'panic') {
       const cause = isLostDataPanic(event.text) ? 'lostData' : 'panic';
       const text =
@@ -87,7 +87,7 @@ function describeExits({ run, label }: ProblemContext, views: readonly ServerVie
   }
   if (stopped.length === 0) return problems;
   const servers = stopped.map(({ server }) => server);
-  const lines = stopped.map(({ exit }) => exit!);
+  const lines = stopped.map(({ exitLine }) => exitLine!);
   return [
     ...problems,
     { cause: 'stopped', text: `${nameServers(servers, label)} shut down.`, servers, peers: [], lines },
@@ -108,14 +108,15 @@ function describeConnections(context: ProblemContext, view: ServerView, removed:
 function describeRejections(context: ProblemContext, view: ServerView): Problem[] {
   const { label, leader, lastChange } = context;
   // Rejections are normal in an election, so they matter only to a server that may still have no leader.
-  const hasLeader = view.hasLog && (view.search === null || (view.search.mayBeOver && leader !== undefined));
+  const hasLeader = view.hasLog && (view.leaderless === null || (view.leaderless.mayBeOver && leader !== undefined));
   if (hasLeader || view.server === leader) return [];
   const servers = [view.server];
   const problems: Problem[] = [];
   const rejections = new Map<RejectionReason | null, [voter: ServerKey, line: number][]>();
   for (const [voter, reply] of view.replies) {
     if (reply === null || reply.line <= lastChange || !isRecent(context, view, reply.line)) continue;
-    const hasLostLeader = reply.reason === 'hasLeader' && (context.views.get(voter)?.search?.last ?? -1) > reply.line;
+    const hasLostLeader =
+      reply.reason === 'hasLeader' && (context.views.get(voter)?.leaderless?.last ?? -1) > reply.line;
     if (!hasLostLeader) addToGroup(rejections, reply.reason, [voter, reply.line]);
   }
   for (const [reason, replies] of rejections) {
@@ -144,7 +145,7 @@ function describeComplaints(context: ProblemContext, view: ServerView): Problem[
     ];
     if (event?.type === 'storageFailure' && line > context.lastChange)
       return toProblems(event.type, `${name} could not write to its Raft log.`);
-    if (view.exit !== null) return [];
+    if (view.exitLine !== null) return [];
     if (event?.type === 'cannotCampaign')
       return toProblems(
         event.reason,
@@ -166,7 +167,7 @@ function describeComplaints(context: ProblemContext, view: ServerView): Problem[
     if (event.error === 'clusterId')
       return toProblems('clusterIdMismatch', `${name} ignored a server whose cluster id differs.`);
     // Clients cause the same lines, so they matter only if the server may have no leader.
-    return view.search === null && context.leader !== undefined
+    return view.leaderless === null && context.leader !== undefined
       ? []
       : toProblems('tls', `Incoming connections to ${name} failed with TLS errors.`);
   });

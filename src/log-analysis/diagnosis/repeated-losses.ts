@@ -59,11 +59,11 @@ function describeGroup(run: OrderedRun, { reason, server, count, last }: LossGro
       ? `${label(server)} lost leadership${when}${circumstance && ` ${circumstance}`}`
       : `${label(server)} deposed the leader${when}`;
   const isExplained = !['timeout', 'notLogged', 'higherTerm'].includes(cause);
-  const witnesses = isExplained
+  const serversWorthReading = isExplained
     ? []
     : [tenure.server, deposerOf(run, last) ?? next?.server].filter((key) => key !== undefined);
   const text = `${count > 1 ? 'The last time: ' : ''}${describeLoss(run, last, label)}`;
-  return { cause, headline, text, servers: [server], count, lines: linesOf(last), witnesses };
+  return { cause, headline, text, servers: [server], count, lines: linesOf(last), serversWorthReading };
 }
 
 export function describeMissedHeartbeats({ server, missedHeartbeats }: ServerView, label: Labeler): DiagnosisDraft[] {
@@ -71,5 +71,7 @@ export function describeMissedHeartbeats({ server, missedHeartbeats }: ServerVie
   const { count, leader, lines } = missedHeartbeats;
   const headline = `${label(server)} stopped hearing from its leader${count > 1 ? ` ${formatTimes(count)}` : ''}`;
   const text = `${count > 1 ? 'The last time: ' : ''}${label(server)} timed out, and then followed ${label(leader)} again.`;
-  return [{ cause: 'missedHeartbeats', headline, text, servers: [server], count, lines, witnesses: [leader] }];
+  return [
+    { cause: 'missedHeartbeats', headline, text, servers: [server], count, lines, serversWorthReading: [leader] },
+  ];
 }

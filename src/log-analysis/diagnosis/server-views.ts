@@ -9,7 +9,7 @@ import { areWithin } from '../timeline/time-spans.ts';
 import type { LeaderSummary, OrderedRun, Tenure } from '../timeline/types.ts';
 
 /** A period in which a server's log shows no leader. Positions are in the run's observations, here and below. */
-export interface Search {
+export interface LeaderlessPeriod {
   readonly first: number;
   last: number;
   /** The tenure during which it began. */
@@ -32,9 +32,9 @@ export interface ServerView {
   readonly server: ServerKey;
   /** False if only other servers mention it. */
   hasLog: boolean;
-  search: Search | null;
+  leaderless: LeaderlessPeriod | null;
   /** The line with which the server left the cluster, unless it came back. */
-  exit: number | null;
+  exitLine: number | null;
   voters: readonly ServerKey[] | null;
   /** The last line that shows that it has a leader. */
   lastLeaderLine: number | null;
@@ -49,23 +49,23 @@ export interface ServerView {
 }
 
 /** A server without a leader campaigns or complains at least this often, in milliseconds. */
-export const MAX_SILENCE = 120_000;
+export const MAX_GAP_WHILE_LEADERLESS_MS = 120_000;
 /** Requests that began without a leader can fail this many milliseconds after its election, and a shutdown takes no longer. */
-const LINGERING_TIME = 30_000;
+const LATE_LINES_WINDOW_MS = 30_000;
 /** A healthy election often takes this many campaigns, and a filtered log hides their result. */
 const USUAL_CAMPAIGNS = 2;
 
-export function followServers(run: OrderedRun, leaders: LeaderSummary): ReadonlyMap<ServerKey, ServerView> {
-  const follower = new ServerFollower(run, leaders);
-  run.observations.forEach((observation, index) => follower.add(observation, index));
-  return follower.views;
+export function trackServers(run: OrderedRun, leaders: LeaderSummary): ReadonlyMap<ServerKey, ServerView> {
+  const tracker = new ServerTracker(run, leaders);
+  run.observations.forEach((observation, index) => tracker.add(observation, index));
+  return tracker.views;
 }
 
 const createView = (server: ServerKey): ServerView => ({
   server,
   hasLog: false,
-  search: null,
-  exit: null,
+  leaderless: null,
+  exitLine: null,
   voters: null,
   lastLeaderLine: null,
   unreachable: new Map(),
@@ -74,7 +74,7 @@ const createView = (server: ServerKey): ServerView => ({
   missedHeartbeats: null,
 });
 
-class ServerFollower {
+class ServerTracker {
   readonly views = new Map<ServerKey, ServerView>();
   readonly #run: OrderedRun;
   readonly #leaders: LeaderSummary;
@@ -94,7 +94,8 @@ class ServerFollower {
     const view = this.#viewOf(observation.server);
     view.hasLog = true;
     const isActive = observation.role !== undefined || observation.event?.type === 'leaderKnown';
-    if (view.exit !== null && isActive && !areWithin(this.#run, view.exit, index, LINGERING_TIME)) view.exit = null;
+    if (view.exitLine !== null && isActive && !areWithin(this.#run, view.exitLine, index, LATE_LINES_WINDOW_MS))
+      view.exitLine = null;
     if (observation.role !== undefined) this.#addRole(view, observation, index);
     if (observation.event !== undefined) this.#addEvent(view, observation, observation.event, index);
     this.#lastLines.set(view.server, index);
@@ -108,7 +109,8 @@ class ServerFollower {
   #beginTenure(): void {
     const { server, term } = this.#leaders.tenures[this.#begunTenures++]!;
     const view = this.views.get(server);
-    if (view !== undefined && term !== null && term > (this.#roles.get(server)?.term ?? -1)) this.#endSearch(view);
+    if (view !== undefined && term !== null && term > (this.#roles.get(server)?.term ?? -1))
+      this.#endLeaderlessPeriod(view);
   }
 
   #viewOf(server: ServerKey): ServerView {
@@ -120,39 +122,39 @@ class ServerFollower {
     const before = this.#roles.get(server);
     const isCounted = this.#timedOut.delete(server);
     this.#roles.set(server, observation);
-    if (role === 'leader') return this.#endSearch(view);
+    if (role === 'leader') return this.#endLeaderlessPeriod(view);
     if (role === 'follower') {
       // etcd logs every leader that it finds, but not every program that uses its library does.
       const logsLeaders =
         this.#run.format === 'etcd' && server.length >= MIN_RANDOM_ID_LENGTH && !this.#leaders.isFiltered;
       const cause = this.#run.observations[this.#lastLines.get(server) ?? -1]?.event;
       if (logsLeaders && !(cause?.type === 'higherTerm' && cause.message === 'leaderRequest'))
-        this.#search(view, index);
+        this.#extendLeaderlessPeriod(view, index);
       // An excerpt can end just before the line about the leader.
-      if (view.search !== null) view.search.mayBeOver = true;
+      if (view.leaderless !== null) view.leaderless.mayBeOver = true;
       return;
     }
     const continuesCampaign =
       role === 'candidate' &&
       (before?.role === 'preCandidate' || (before?.role === role && term !== undefined && before.term === term));
-    const isKnown = (isCounted || continuesCampaign) && this.#search(view, index).campaigns > 0;
+    const isKnown = (isCounted || continuesCampaign) && this.#extendLeaderlessPeriod(view, index).campaigns > 0;
     if (!isKnown) this.#campaign(view, index);
   }
 
   #addEvent(view: ServerView, observation: Observation, event: ObservedEvent, index: number): void {
     switch (event.type) {
       case 'start':
-        view.exit = view.lastLeaderLine = null;
+        view.exitLine = view.lastLeaderLine = null;
         view.unreachable.clear();
         view.complaints.clear();
         return;
       case 'stop':
       case 'panic':
       case 'removed':
-        view.exit ??= index;
+        view.exitLine ??= index;
         return;
       case 'timeout':
-        if (event.lastLeader !== undefined) this.#findLeader(view, event.lastLeader, index);
+        if (event.lastLeader !== undefined) this.#recordLeader(view, event.lastLeader, index);
         this.#timedOut.add(view.server);
         this.#campaign(view, index).formerLeader ??= event.lastLeader;
         return;
@@ -160,34 +162,34 @@ class ServerFollower {
         view.lastLeaderLine = index;
         view.unreachable.delete(event.leader);
         this.views.get(event.leader)?.unreachable.delete(view.server);
-        return this.#findLeader(view, event.leader, index);
+        return this.#recordLeader(view, event.leader, index);
       case 'voteRequested':
         this.#campaign(view, index);
         return;
       case 'leaderHeard':
         view.lastLeaderLine = index;
-        return this.#endSearch(view);
+        return this.#endLeaderlessPeriod(view);
       case 'leading':
-        return this.#endSearch(view);
+        return this.#endLeaderlessPeriod(view);
       case 'leaderLost':
       case 'quorumLost':
-        if (event.type === 'quorumLost' && view.search?.campaigns) this.#endSearch(view);
-        this.#search(view, index).formerLeader ??= formerLeaderIn(observation);
+        if (event.type === 'quorumLost' && view.leaderless?.campaigns) this.#endLeaderlessPeriod(view);
+        this.#extendLeaderlessPeriod(view, index).formerLeader ??= formerLeaderIn(observation);
         // Consul and Nomad log the loss late, when the server may already follow another leader.
-        view.search!.mayBeOver =
+        view.leaderless!.mayBeOver =
           this.#leaders.isFiltered || (this.#run.format === 'hashicorp' && event.type === 'leaderLost');
         return;
       case 'noLeader': {
         const isLeader = this.#tenure?.server === view.server && (this.#tenure.end ?? Infinity) > index;
         const mayBeLate =
           view.lastLeaderLine !== null &&
-          view.search === null &&
-          areWithin(this.#run, view.lastLeaderLine, index, LINGERING_TIME);
-        if (!isLeader && !mayBeLate) this.#search(view, index);
+          view.leaderless === null &&
+          areWithin(this.#run, view.lastLeaderLine, index, LATE_LINES_WINDOW_MS);
+        if (!isLeader && !mayBeLate) this.#extendLeaderlessPeriod(view, index);
         return;
       }
       case 'cannotCampaign':
-        this.#search(view, index);
+        this.#extendLeaderlessPeriod(view, index);
         view.complaints.set(event.type, index);
         return;
       case 'configuration':
@@ -202,7 +204,8 @@ class ServerFollower {
     switch (event.type) {
       case 'contactLost': {
         const known = view.unreachable.get(event.peer)?.line;
-        const isOutdated = event.error !== undefined && !areWithin(this.#run, known ?? index, index, MAX_SILENCE);
+        const isOutdated =
+          event.error !== undefined && !areWithin(this.#run, known ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
         const keepsKnown = !isOutdated && !isMoreSpecific(this.#run, index, known);
         view.unreachable.set(event.peer, { line: keepsKnown ? known! : index, last: index });
         return;
@@ -232,11 +235,11 @@ class ServerFollower {
     if (voter === candidate || (decision === 'ignored' && voterLog === undefined)) return;
     const { replies, unreachable } = this.#viewOf(candidate);
     if (view.server === candidate) unreachable.delete(voter);
-    else if (view.search !== null && decision !== 'ignored') this.#search(view, index);
+    else if (view.leaderless !== null && decision !== 'ignored') this.#extendLeaderlessPeriod(view, index);
     if (decision === 'granted') replies.set(voter, null);
     else if (decision === 'ignored') {
       // Old versions also ignore requests while they are pre-candidates themselves.
-      if (view.search === null) replies.set(voter, { line: index, reason: 'hasLeader' });
+      if (view.leaderless === null) replies.set(voter, { line: index, reason: 'hasLeader' });
     } else if (voterLog && candidateLog && isMoreUpToDate(voterLog, candidateLog))
       replies.set(voter, { line: index, reason: 'staleLog' });
     else if (view.server === voter || !replies.get(voter)?.reason) replies.set(voter, { line: index, reason: null });
@@ -249,19 +252,19 @@ class ServerFollower {
       if (
         view !== undefined &&
         view !== writer &&
-        view.search?.campaigns === 0 &&
+        view.leaderless?.campaigns === 0 &&
         view.complaints.has('cannotCampaign')
       )
-        this.#endSearch(view);
+        this.#endLeaderlessPeriod(view);
     }
     for (const peer of writer.unreachable.keys())
       if (this.#run.format === 'etcd' && !members.includes(peer)) writer.unreachable.delete(peer);
   }
 
-  #search(view: ServerView, index: number): Search {
-    if (view.search === null || !areWithin(this.#run, view.search.last, index, MAX_SILENCE)) {
+  #extendLeaderlessPeriod(view: ServerView, index: number): LeaderlessPeriod {
+    if (view.leaderless === null || !areWithin(this.#run, view.leaderless.last, index, MAX_GAP_WHILE_LEADERLESS_MS)) {
       const tenure = this.#tenure;
-      view.search = {
+      view.leaderless = {
         first: index,
         last: index,
         tenure,
@@ -272,36 +275,36 @@ class ServerFollower {
         mayBeOver: false,
       };
     }
-    view.search.last = index;
-    view.search.mayBeOver = false;
-    return view.search;
+    view.leaderless.last = index;
+    view.leaderless.mayBeOver = false;
+    return view.leaderless;
   }
 
-  #campaign(view: ServerView, index: number): Search {
-    const search = this.#search(view, index);
-    if (search.campaigns++ === 0) search.firstCampaign = index;
-    search.lastCampaign = index;
-    search.mayBeOver = this.#leaders.isFiltered && search.campaigns <= USUAL_CAMPAIGNS;
+  #campaign(view: ServerView, index: number): LeaderlessPeriod {
+    const leaderless = this.#extendLeaderlessPeriod(view, index);
+    if (leaderless.campaigns++ === 0) leaderless.firstCampaign = index;
+    leaderless.lastCampaign = index;
+    leaderless.mayBeOver = this.#leaders.isFiltered && leaderless.campaigns <= USUAL_CAMPAIGNS;
     // A server that campaigns is a voter with a configuration.
     view.complaints.delete('cannotCampaign');
-    return search;
+    return leaderless;
   }
 
-  #findLeader(view: ServerView, leader: ServerKey, index: number): void {
-    const { search, missedHeartbeats } = view;
+  #recordLeader(view: ServerView, leader: ServerKey, index: number): void {
+    const { leaderless, missedHeartbeats } = view;
     const tenure = this.#tenure;
-    const isSameTenure = search?.tenure === tenure && tenure?.server === leader && (tenure.end ?? Infinity) > index;
-    if (search !== null && search.campaigns > 0 && search.formerLeader === leader && isSameTenure)
+    const isSameTenure = leaderless?.tenure === tenure && tenure?.server === leader && (tenure.end ?? Infinity) > index;
+    if (leaderless !== null && leaderless.campaigns > 0 && leaderless.formerLeader === leader && isSameTenure)
       view.missedHeartbeats = {
         count: (missedHeartbeats?.count ?? 0) + 1,
         leader,
-        lines: [search.firstCampaign, index],
+        lines: [leaderless.firstCampaign, index],
       };
-    this.#endSearch(view);
+    this.#endLeaderlessPeriod(view);
   }
 
-  #endSearch(view: ServerView): void {
-    view.search = null;
+  #endLeaderlessPeriod(view: ServerView): void {
+    view.leaderless = null;
     if (view.replies.size > 0) view.replies.clear();
     view.complaints.delete('cannotCampaign');
   }

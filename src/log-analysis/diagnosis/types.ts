@@ -44,5 +44,5 @@ export interface Statement {
 /** A diagnosis before its lines are described. */
 export interface DiagnosisDraft extends Statement, Pick<Diagnosis, 'cause' | 'headline' | 'servers' | 'count'> {
   /** The servers whose logs would tell more. */
-  readonly witnesses: readonly ServerKey[];
+  readonly serversWorthReading: readonly ServerKey[];
 }

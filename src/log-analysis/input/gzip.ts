@@ -4,12 +4,17 @@ import { inputFromStream, type LogInput } from './log-input.ts';
 /** Small, because the stream expands all of one write at the same time, by a factor of up to 1,000. */
 const WRITE_BYTES = 2 ** 14;
 
-export const isGzip = (head: Uint8Array): boolean => head[0] === 0x1f && head[1] === 0x8b;
+const GZIP_SIGNATURE = [0x1f, 0x8b];
+
+export const isGzip = (head: Uint8Array): boolean => GZIP_SIGNATURE.every((byte, i) => head[i] === byte);
 
 export const DAMAGED_GZIP = 'The compressed file is damaged, so its end is missing.';
 
-/** `otherBytes` is the size of the other files. A damaged file yields the part before the damage. */
-export async function gunzip(input: LogInput, otherBytes: number): Promise<{ input: LogInput; isDamaged: boolean }> {
+/** A damaged file yields the part before the damage. */
+export async function gunzip(
+  input: LogInput,
+  sizeOfOtherFiles: number,
+): Promise<{ input: LogInput; isDamaged: boolean }> {
   const { writable, readable } = new DecompressionStream('gzip');
   const reader = readable.getReader();
   const writer = writable.getWriter();
@@ -33,6 +38,6 @@ export async function gunzip(input: LogInput, otherBytes: number): Promise<{ inp
 
   // Aborting passes the error on to the reader.
   writeAll().catch(() => writer.abort().catch(() => {}));
-  const decompressed = await inputFromStream(input.name, readAll(), otherBytes);
+  const decompressed = await inputFromStream(input.name, readAll(), sizeOfOtherFiles);
   return { input: decompressed, isDamaged };
 }

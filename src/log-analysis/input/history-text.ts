@@ -1,6 +1,7 @@
 /** Turns the bytes of a history file into text, for both commands and for the page. */
 import type { HistoryProblem } from '../../formats/history-file/types.ts';
 import { decodeText } from '../../formats/scenario/file/encoding.ts';
+import { WHOLE_FILE } from '../observation.ts';
 import { isBinary, NOT_TEXT } from './binary.ts';
 import { DAMAGED_GZIP, gunzip, isGzip } from './gzip.ts';
 import { inputFromBytes, MAX_INPUT_BYTES, UnreadableInputError } from './log-input.ts';
@@ -8,7 +9,7 @@ import { removeTerminalCodes } from './terminal-codes.ts';
 
 const HEAD_BYTES = 2 ** 16;
 
-const aboutFile = (problem: string): HistoryProblem => ({ line: 0, problem, source: '' });
+const aboutFile = (problem: string): HistoryProblem => ({ line: WHOLE_FILE, problem, source: '' });
 
 /** Decompresses the file if necessary, and removes color codes. */
 export async function readHistoryText(bytes: Uint8Array): Promise<string | HistoryProblem> {

@@ -29,13 +29,13 @@ export class LogFile {
   readonly #encoding: string;
   readonly #lineBreak: number;
 
-  /** `head` is the beginning of the file. */
-  constructor(input: LogInput, head: Uint8Array) {
+  constructor(input: LogInput, firstBytes: Uint8Array) {
     this.size = input.size;
     this.#input = input;
-    this.#encoding = detectEncoding(head);
+    this.#encoding = detectEncoding(firstBytes);
     // A carriage return by itself ends a line only in a file without line feeds, so that line numbers match grep's.
-    this.#lineBreak = !head.includes(LINE_FEED) && head.includes(CARRIAGE_RETURN) ? CARRIAGE_RETURN : LINE_FEED;
+    this.#lineBreak =
+      !firstBytes.includes(LINE_FEED) && firstBytes.includes(CARRIAGE_RETURN) ? CARRIAGE_RETURN : LINE_FEED;
   }
 
   /** A slice consists of whole lines, unless `splitsLongLines` lets it end after a comma in a long line. */

@@ -30,18 +30,18 @@ export function requireSizeWithinLimit(size: number): void {
   );
 }
 
-/** Collects a stream in memory, and stops at the size limit. `otherBytes` is the size of the other files. */
+/** Collects a stream in memory, and stops at the size limit. */
 export async function inputFromStream(
   name: string,
   stream: AsyncIterable<Uint8Array>,
-  otherBytes: number,
+  sizeOfOtherFiles: number,
 ): Promise<LogInput> {
   const chunks: Chunk[] = [];
   let size = 0;
   for await (const bytes of stream) {
     chunks.push({ start: size, bytes });
     size += bytes.length;
-    requireSizeWithinLimit(otherBytes + size);
+    requireSizeWithinLimit(sizeOfOtherFiles + size);
   }
   return { name, size, read: async (start, end) => copyRange(chunks, start, Math.min(end, size)) };
 }

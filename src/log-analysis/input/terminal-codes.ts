@@ -1,3 +1,4 @@
+/** Removes color codes and other characters that a terminal would not show. */
 /**
  * Matches color and cursor codes, byte order marks and NUL characters. Log rotation and crashes leave runs of NULs, and
  * UTF-16 without a byte order mark looks like ASCII with NULs in between.

@@ -14,7 +14,9 @@ const WITHOUT_YEAR = new RegExp(
 /** The year of a date that has none. It is a leap year, so that February 29 is valid, and no real log is from it. */
 const UNKNOWN_YEAR = 1972;
 
-const FIRST_FULL_DATE = Date.UTC(UNKNOWN_YEAR + 8, 0);
+/** Far enough after `UNKNOWN_YEAR` that a log without years doesn't get there by passing New Year. */
+const FIRST_FULL_DATE = Date.UTC(1980, 0);
+const MINUTE_MS = 60_000;
 
 /** Whether a time came with a full date. Otherwise, only its time of day is worth showing, even after New Year. */
 export const hasFullDate = (time: number): boolean => time >= FIRST_FULL_DATE;
@@ -29,15 +31,17 @@ export function findTimestamp(text: string): number | null {
   const partial = WITHOUT_YEAR.exec(text);
   if (partial === null) return null;
   const [, monthName, dayOfNamedMonth, month, day, hours, minutes, seconds, fraction] = partial;
-  const timeOfDay = (Number(hours) * 60 + Number(minutes)) * 60_000 + toMillis(seconds!, fraction);
+  const timeOfDay = (Number(hours) * 60 + Number(minutes)) * MINUTE_MS + toMillis(seconds!, fraction);
   if (monthName !== undefined)
     return Date.UTC(UNKNOWN_YEAR, MONTHS.indexOf(monthName), Number(dayOfNamedMonth)) + timeOfDay;
   return (month === undefined ? 0 : Date.UTC(UNKNOWN_YEAR, Number(month) - 1, Number(day))) + timeOfDay;
 }
 
+const CODE_OF_ZERO = '0'.charCodeAt(0);
+
 /** Returns NaN if the character is not a digit. */
 function digitAt(text: string, position: number): number {
-  const digit = text.charCodeAt(position) - 48;
+  const digit = text.charCodeAt(position) - CODE_OF_ZERO;
   return digit >= 0 && digit <= 9 ? digit : NaN;
 }
 
@@ -63,13 +67,13 @@ function readFullTimestamp(text: string, start: number): number {
       fraction = fraction * 10 + digitAt(text, end++);
   }
   const millis = twoDigitsAt(text, start + 17) * 1000 + (fraction * 1000) / POWERS_OF_TEN[length]!;
-  return lastDay.time + minutes * 60_000 + millis - readZoneOffset(text, end);
+  return lastDay.time + minutes * MINUTE_MS + millis - readZoneOffset(text, end);
 }
 
 function readZoneOffset(text: string, position: number): number {
   ZONE.lastIndex = position;
   const zone = text[position] === 'Z' ? null : ZONE.exec(text);
-  return zone === null ? 0 : (Number(zone[2]) * 60 + Number(zone[3] ?? 0)) * (zone[1] === '-' ? -60_000 : 60_000);
+  return zone === null ? 0 : (Number(zone[2]) * 60 + Number(zone[3] ?? 0)) * (zone[1] === '-' ? -MINUTE_MS : MINUTE_MS);
 }
 
 const POWERS_OF_TEN: readonly number[] = Array.from({ length: MAX_FRACTION_DIGITS + 1 }, (_, i) => 10 ** i);
@@ -77,7 +81,10 @@ const POWERS_OF_TEN: readonly number[] = Array.from({ length: MAX_FRACTION_DIGIT
 const toMillis = (seconds: string, fraction = ''): number =>
   Number(seconds) * 1000 + (Number(fraction) * 1000) / POWERS_OF_TEN[fraction.length]!;
 
-/** Converts a Unix time in seconds, milliseconds, microseconds or nanoseconds. Its magnitude gives the unit. */
+/**
+ * Converts a Unix time in seconds, milliseconds, microseconds or nanoseconds. Its magnitude gives the unit, because a
+ * recent time has 10, 13, 16 or 19 digits.
+ */
 export function unixTimeToMillis(time: number): number {
   if (time < 1e11) return time * 1000;
   if (time < 1e14) return time;

@@ -14,5 +14,7 @@ const SIGNS: readonly (readonly [UnsupportedSystem, RegExp])[] = [
   ['NATS', /\[(?:INF|WRN|ERR|DBG|TRC)\] +(?:.*JetStream|RAFT \[|Starting nats-server)/],
 ];
 
+const MAX_SEARCHED_LENGTH = 1000;
+
 export const findUnsupportedSystem = (line: string): UnsupportedSystem | null =>
-  SIGNS.find(([, sign]) => sign.test(line.slice(0, 1000)))?.[0] ?? null;
+  SIGNS.find(([, sign]) => sign.test(line.slice(0, MAX_SEARCHED_LENGTH)))?.[0] ?? null;

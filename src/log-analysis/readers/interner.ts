@@ -1,3 +1,4 @@
+/** Saves memory by keeping one copy of each string that many lines repeat. */
 import { copyText } from '../copy-text.ts';
 
 export type Interner = (text: string) => string;

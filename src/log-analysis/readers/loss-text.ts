@@ -1,3 +1,4 @@
+/** Why a message was lost, as the page shows it. */
 import type { LossReason } from '../../sim/state/types.ts';
 
 export const LOSS_TEXT: Readonly<Record<LossReason, string>> = {

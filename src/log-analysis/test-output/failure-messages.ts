@@ -64,11 +64,14 @@ const FORMATS: readonly MessageFormat[] = [
   { start: /^ *[\w.]*(?:Error|Exception)(?::| at |$)/, kind: 'exception', continuation: noLines },
 ];
 
-const HINT = /^(?:panic|fatal|Fatal|WARNING: D|thread '| *E| *[A-Za-z][\w.]*E[rx])/;
+const POSSIBLE_MESSAGE_START = /^(?:panic|fatal|Fatal|WARNING: D|thread '| *E| *[A-Za-z][\w.]*E[rx])/;
 
 /** Rejects nearly all other lines faster than the formats would. */
 const mayStartMessage = (text: string): boolean =>
-  HINT.test(text) || text.includes('.go:') || text.includes('apply error') || text.endsWith(': Failure');
+  POSSIBLE_MESSAGE_START.test(text) ||
+  text.includes('.go:') ||
+  text.includes('apply error') ||
+  text.endsWith(': Failure');
 
 const RANKS: Readonly<Record<MessageFormat['kind'], number>> = {
   fatal: 4,
@@ -90,7 +93,7 @@ export function findFailureMessage(fullText: string, line: number): FailureMessa
 }
 
 /** A line in no known format, which is the message only because the process ended after it, as with `log.Fatal`. */
-export const toLastWords = (text: string, line: number): FailureMessage => ({
+export const messageFromLastOutput = (text: string, line: number): FailureMessage => ({
   format: { start: /^/, kind: 'fatal', continuation: noLines },
   line,
   firstLine: text,

@@ -6,7 +6,7 @@ export interface TestMarker {
   /**
    * - `start` and `end` enclose one test.
    * - `description` comes from a test of MIT's course 6.5840, after it has started its servers.
-   * - `heading` comes before one or more tests, and no runner vouches for it.
+   * - `heading` comes before one or more tests, and is printed by the user's own code.
    * - `replay` comes before a test's captured output, which the runner prints after the test.
    * - `pause` and `resume` switch between Go tests that run in parallel.
    * - `verdict` says nothing about where the test's output ends.
@@ -81,7 +81,7 @@ const PATTERNS: Readonly<Record<TestMarker['runner'], readonly Pattern[]>> = {
 const RUNNERS = Object.keys(PATTERNS) as TestMarker['runner'][];
 
 /** Rejects nearly all other lines faster than the patterns would. */
-const HINT =
+const POSSIBLE_MARKER_START =
   /^ *(?:[-_=#*]{2}|\.\.\. P|\[ |(?:\[\w+\] )?(?:run|test)|pass|fail|error|ok|exit|signal|begin|start|[\w./\\-]+(?:::| > ))/i;
 const MAX_MARKER_LENGTH = 300;
 
@@ -97,7 +97,7 @@ export function findTestMarker(line: string): TestMarker | null {
 
 function matchMarker(line: string): TestMarker | null {
   const text = line.slice(0, MAX_MARKER_LENGTH);
-  if (!HINT.test(text) && !text.includes('=== ') && !text.includes('--- ')) return null;
+  if (!POSSIBLE_MARKER_START.test(text) && !text.includes('=== ') && !text.includes('--- ')) return null;
   for (const runner of RUNNERS) {
     for (const [kind, pattern, verdict] of PATTERNS[runner]) {
       const match = pattern.exec(text);

@@ -7,7 +7,7 @@ import {
   linesOfMessage,
   MAX_FOLLOWING_LINES,
   supersedes,
-  toLastWords,
+  messageFromLastOutput,
 } from './failure-messages.ts';
 import { findTestMarker, type MarkerVerdict, type TestMarker } from './markers.ts';
 
@@ -52,7 +52,7 @@ interface Test {
 const UNNAMED_TEST = 'Unnamed test';
 
 /** Other goroutines can print this many state lines between a fatal error and the end of the process. */
-const MAX_LINES_AFTER_LAST_WORDS = 10;
+const MAX_LINES_BEFORE_EXIT = 10;
 
 /** The lines after a failed test's verdict that are still about that test. */
 const AFTER_VERDICT = /^(?:\s|$|panic: .*\[recovered|\[ERROR\]|[\w.]+(?:Error|Exception)\b)/;
@@ -163,15 +163,16 @@ export function createTestOutputReader(file: number): TestOutputReader {
   function exit({ kind, verdict }: TestMarker, text: string, line: number): void {
     // Any program can have an exit status, so only the package's line shows that an unnamed test was running.
     if (current.name === null && kind === 'exit' && verdict === 'failed') return;
-    const hasLastWords = line - lastTextLine <= MAX_LINES_AFTER_LAST_WORDS;
+    const hasRecentOutput = line - lastTextLine <= MAX_LINES_BEFORE_EXIT;
     const hasCrashed = verdict === 'failed' && !isExitExplained;
-    if (current.name === null && hasCrashed && (hasLastWords || current.message !== null)) current.name = UNNAMED_TEST;
+    if (current.name === null && hasCrashed && (hasRecentOutput || current.message !== null))
+      current.name = UNNAMED_TEST;
     if (current.name !== null && (hasCrashed || verdict !== 'failed')) {
       current.exitVerdict = verdict;
       current.line = line;
       if (hasCrashed && current.message?.format.kind !== 'fatal') {
-        const isSilent = !hasLastWords || text.startsWith('signal');
-        current.message = isSilent ? toLastWords(text, line) : toLastWords(lastText, lastTextLine);
+        const isSilent = !hasRecentOutput || text.startsWith('signal');
+        current.message = isSilent ? messageFromLastOutput(text, line) : messageFromLastOutput(lastText, lastTextLine);
       }
     }
     isExitExplained = kind === 'exit';

@@ -1,3 +1,4 @@
+/** Finds the test that a run belongs to. */
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { LogFormat, ObservedRun, TestResult } from '../observation.ts';
 import type { TestOutput } from './reader.ts';

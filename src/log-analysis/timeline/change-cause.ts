@@ -96,8 +96,8 @@ export function createChangeExplainer(
     // A line can show a former leader and the next one, whose tenure is then the later of the two.
     const position = firstWhere(tenures.length, (index) => tenures[index]!.observation > next.observation) - 1;
     const [tenure, successor] = [tenures[position - 1], tenures[position]];
-    const isVague = cause.type === 'timeout' || cause.type === 'notLogged';
-    if (!isVague || !tenure || successor?.observation !== next.observation) return cause;
+    const isCauseUnclear = cause.type === 'timeout' || cause.type === 'notLogged';
+    if (!isCauseUnclear || !tenure || successor?.observation !== next.observation) return cause;
     const loss = findLoss(run, tenure, successor);
     if (loss === null) return cause;
     const addsNothing = (loss.reason === 'timeout' || loss.reason === 'notLogged') && loss.slowLines.length === 0;

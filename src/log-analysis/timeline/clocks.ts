@@ -10,6 +10,7 @@ const MINUTE = 60 * SECOND;
 const MAX_DELIVERY_TIME = 10 * SECOND;
 const TIME_ZONE_STEP = 15 * MINUTE;
 const MAX_ALIGNMENT_ROUNDS = 100;
+export const NO_CLOCK = -1;
 
 /** Smaller times count from the start of a process or of a day. */
 export const isCalendarTime = (time: number): boolean => time >= Date.UTC(1971, 0);
@@ -17,7 +18,7 @@ export const isCalendarTime = (time: number): boolean => time >= Date.UTC(1971, 
 /** A stretch of one server's log in which its time doesn't go back. */
 interface Clock {
   readonly server: ServerKey;
-  /** The server's preceding clock, or -1. */
+  /** The server's preceding clock, or `NO_CLOCK`. */
   readonly previous: number;
   readonly first: number;
   last: number;
@@ -26,7 +27,7 @@ interface Clock {
 
 export interface LocalTimes {
   readonly clocks: readonly Clock[];
-  /** By observation: its position in `clocks`, or -1 if the server prints no times. */
+  /** By observation: its position in `clocks`, or `NO_CLOCK` if the server prints no times. */
   readonly clockOf: Int32Array;
   /** By observation: its time on that clock. A line without a time gets the time of the server's nearest earlier line. */
   readonly times: Float64Array;
@@ -40,7 +41,7 @@ export function readLocalTimes(observations: readonly Observation[]): LocalTimes
   const clocks: Clock[] = [];
   const current = new Map<ServerKey, number>();
   function startClock(server: ServerKey, time: number): number {
-    clocks.push({ server, previous: current.get(server) ?? -1, first: time, last: time, hasFractions: false });
+    clocks.push({ server, previous: current.get(server) ?? NO_CLOCK, first: time, last: time, hasFractions: false });
     current.set(server, clocks.length - 1);
     return clocks.length - 1;
   }
@@ -49,7 +50,7 @@ export function readLocalTimes(observations: readonly Observation[]): LocalTimes
   const clockOf = new Int32Array(observations.length);
   const times = new Float64Array(observations.length);
   observations.forEach(({ server, time }, index) => {
-    let id = current.get(server) ?? -1;
+    let id = current.get(server) ?? NO_CLOCK;
     if (time !== null) {
       if (time < clocks[id]!.last - (isCalendarTime(time) ? SECOND : JITTER)) id = startClock(server, time);
       const clock = clocks[id]!;
@@ -57,7 +58,7 @@ export function readLocalTimes(observations: readonly Observation[]): LocalTimes
       clock.hasFractions ||= time % SECOND !== 0;
     }
     clockOf[index] = id;
-    times[index] = id < 0 ? 0 : clocks[id]!.last;
+    times[index] = id === NO_CLOCK ? 0 : clocks[id]!.last;
   });
   return { clocks, clockOf, times };
 }
@@ -81,7 +82,7 @@ function compareClocks({ clocks, clockOf, times }: LocalTimes, { causeOf, isDeli
     return pair;
   }
   clocks.forEach(({ previous, first }, id) => {
-    if (previous >= 0) addBound(previous, id, clocks[previous]!.last - first);
+    if (previous !== NO_CLOCK) addBound(previous, id, clocks[previous]!.last - first);
   });
   causeOf.forEach((cause, index) => {
     if (cause === NO_CAUSE) return;
@@ -112,7 +113,7 @@ function estimateOffsets(clocks: readonly Clock[], pairs: readonly ClockPair[]):
   const offsets = clocks.map(() => NaN);
   clocks.forEach(({ previous, first }, root) => {
     if (!Number.isNaN(offsets[root])) return;
-    offsets[root] = previous < 0 ? 0 : offsets[previous]! + clocks[previous]!.last - first;
+    offsets[root] = previous === NO_CLOCK ? 0 : offsets[previous]! + clocks[previous]!.last - first;
     const queue = [root];
     for (const from of queue) {
       for (const [to, difference] of neighbors[from]!) {
@@ -166,12 +167,12 @@ export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
       clocks[from]!.server === clocks[to]!.server ? [] : [clocks[from]!.server, clocks[to]!.server],
     ),
   );
-  const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous < 0 && compared.has(clocks[id]!.server));
+  const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous === NO_CLOCK && compared.has(clocks[id]!.server));
   const reference = firstOffsets.length > 0 ? upperMedian(firstOffsets) : 0;
   const shifts = new Map<ServerKey, number>();
   clocks.forEach(({ server, previous, first }, id) => {
     if (compared.has(server)) offsets[id]! -= reference;
-    if (previous < 0) shifts.set(server, offsets[id]!);
+    if (previous === NO_CLOCK) shifts.set(server, offsets[id]!);
     else offsets[id] = Math.max(offsets[id]!, offsets[previous]! + clocks[previous]!.last - first);
   });
   return { times: local.times.map((time, index) => time + offsets[clockOf[index]!]!), shifts };

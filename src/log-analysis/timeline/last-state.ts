@@ -88,12 +88,12 @@ function describeLogs(
     const seconds = Math.round(measureWait(run, leader, holders, index) / 1000);
     return `${nameHolders(holders)} ${entry}, but ${leaderCommit} ${seconds > 0 ? `stayed ${commitIndex} for ${seconds} s` : `is ${commitIndex}`}.`;
   }
-  const lacking = states.filter((state) => !hasEntry(state.log, log, lastIndex));
-  if (lacking.length > 0)
-    return `${leaderCommit} is ${commitIndex}, but ${subject(lacking, 'lacks', 'lack')} entry ${lastIndex}.`;
-  const unaware = states.filter((state) => state.commitIndex! < commitIndex);
-  if (unaware.length > 0)
-    return `${leaderCommit} is ${commitIndex}, but ${subject(unaware, 'has', 'have')} a lower one.`;
+  const withoutLastEntry = states.filter((state) => !hasEntry(state.log, log, lastIndex));
+  if (withoutLastEntry.length > 0)
+    return `${leaderCommit} is ${commitIndex}, but ${subject(withoutLastEntry, 'lacks', 'lack')} entry ${lastIndex}.`;
+  const withLowerCommitIndex = states.filter((state) => state.commitIndex! < commitIndex);
+  if (withLowerCommitIndex.length > 0)
+    return `${leaderCommit} is ${commitIndex}, but ${subject(withLowerCommitIndex, 'has', 'have')} a lower one.`;
   return `${nameHolders(states)} entry ${lastIndex}, and ${leaderCommit} is ${commitIndex}.`;
 }
 

@@ -78,6 +78,8 @@ function describeHigherTerm(run: OrderedRun, { tenure, line, campaigns }: Leader
   return `${leader} stepped down because ${peer} replied with ${term}.`;
 }
 
+const MIN_REPORTED_DELAY_MS = 100;
+
 function describeSlowness(run: OrderedRun, { tenure, line, slowLines }: LeaderLoss, label: Labeler): string[] {
   if (slowLines.length === 0) return [];
   const parts = slowLines.flatMap((index) => {
@@ -86,6 +88,8 @@ function describeSlowness(run: OrderedRun, { tenure, line, slowLines }: LeaderLo
   });
   const delay = run.hasClock ? run.times[line]! - run.times[Math.min(...slowLines)]! : 0;
   const when =
-    Math.abs(delay) < 100 ? 'at that time' : `${formatSpan(Math.abs(delay))} ${delay > 0 ? 'earlier' : 'later'}`;
+    Math.abs(delay) < MIN_REPORTED_DELAY_MS
+      ? 'at that time'
+      : `${formatSpan(Math.abs(delay))} ${delay > 0 ? 'earlier' : 'later'}`;
   return [`${label(tenure.server)} reported ${parts.join(' and ')} ${when}.`];
 }

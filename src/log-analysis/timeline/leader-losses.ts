@@ -8,8 +8,8 @@ import type { LeaderLoss, OrderedRun, Tenure } from './types.ts';
 
 /** A line further than this many milliseconds from a loss doesn't explain it. Vault's election timeout is up to 10 seconds. */
 const CLUE_DISTANCE = 15_000;
-/** An excerpt's first sign of a leader, and a loss, can have clues this many events before and after them. */
-const MARGIN = 12;
+/** The search for clues begins this many events before an inferred tenure, and ends this many after the loss. */
+const EXTRA_EVENTS_SEARCHED = 12;
 
 const OWN_REASONS: Readonly<Partial<Record<ObservedEvent['type'], LeaderLoss['reason']>>> = {
   stop: 'shutdown',
@@ -115,8 +115,8 @@ function collectClues(run: OrderedRun, tenure: Tenure, next: Tenure | undefined,
   const clues: Clues = { campaigns: new Map(), slowLines: new Map(), unreachablePeers: new Map() };
   const isNear = (index: number): boolean => areWithin(run, index, loss, CLUE_DISTANCE);
   const lateEnd = tenure.end !== null && observations[tenure.end]!.event?.type !== 'start' ? tenure.end : loss;
-  const from = Math.max(0, tenure.observation - (tenure.isInferred ? MARGIN : 0));
-  const to = Math.min(observations.length - 1, Math.max(loss + MARGIN, lateEnd));
+  const from = Math.max(0, tenure.observation - (tenure.isInferred ? EXTRA_EVENTS_SEARCHED : 0));
+  const to = Math.min(observations.length - 1, Math.max(loss + EXTRA_EVENTS_SEARCHED, lateEnd));
   for (let index = from; index <= to; index++) {
     const { server, event } = observations[index]!;
     const isInTenure = index >= tenure.observation;

@@ -13,7 +13,7 @@ interface LeaderLoss {
   /** When the leader's own log shows that it no longer leads. */
   readonly stepDown: number;
   /** For each server that is still looking for a leader, when it began. */
-  readonly searches: ReadonlyMap<ServerKey, number>;
+  readonly leaderlessSince: ReadonlyMap<ServerKey, number>;
 }
 
 function findLeaderLoss(
@@ -22,7 +22,7 @@ function findLeaderLoss(
   end: number,
 ): LeaderLoss {
   let stepDown = Infinity;
-  const searches = new Map<ServerKey, number>();
+  const leaderlessSince = new Map<ServerKey, number>();
   for (let index = leader ? leader.observation + 1 : 0; index < end; index++) {
     const observation = observations[index]!;
     const { server, role, term, event } = observation;
@@ -32,12 +32,12 @@ function findLeaderLoss(
     // A server that campaigns for the leader's own term, or an earlier one, has only not heard of the leader yet.
     const isBehind = term !== undefined && (role === 'candidate' ? term : term + 1) <= (leader?.term ?? -1);
     if (isLeaderless(observation) && role !== 'leader' && !isBehind) {
-      if (!searches.has(server)) searches.set(server, times[index]!);
+      if (!leaderlessSince.has(server)) leaderlessSince.set(server, times[index]!);
     } else if (isGone(observation) || event?.type === 'leaderKnown' || (role === 'follower' && !isLaterTerm)) {
-      searches.delete(server);
+      leaderlessSince.delete(server);
     }
   }
-  return { stepDown, searches };
+  return { stepDown, leaderlessSince };
 }
 
 /** Leaves out each leader that won when its term or a later one already had a leader. */
@@ -61,23 +61,23 @@ export function findLeaderlessPeriods(run: OrderedRun, allChanges: readonly Lead
 
   changes.forEach((next, position) => {
     const leader = changes[position - 1];
-    const { stepDown, searches } = findLeaderLoss(run, leader, next.observation);
-    const witness = observations[next.observation]!.server;
+    const { stepDown, leaderlessSince } = findLeaderLoss(run, leader, next.observation);
+    const reportingServer = observations[next.observation]!.server;
     const isNextTerm = next.term !== null && leader?.term === next.term - 1;
     const start = Math.min(
       next.cause.type === 'firstElection'
-        ? times[observations.findIndex(({ server }) => server === witness)]!
+        ? times[observations.findIndex(({ server }) => server === reportingServer)]!
         : Infinity,
       hasAllLogs || isNextTerm ? stepDown : Infinity,
-      searches.get(witness) ?? Infinity,
+      leaderlessSince.get(reportingServer) ?? Infinity,
     );
     if (start < next.time) periods.push({ start, end: next.time, isOpen: false });
   });
 
-  const { stepDown, searches } = findLeaderLoss(run, changes.at(-1), observations.length);
+  const { stepDown, leaderlessSince } = findLeaderLoss(run, changes.at(-1), observations.length);
   // A few servers without a leader may only be partitioned from a working majority.
-  const searchOfHalf = [...searches.values()][Math.ceil(servers.length / 2) - 1] ?? Infinity;
-  const start = Math.min(hasAllLogs ? stepDown : Infinity, searchOfHalf);
+  const halfLeaderlessSince = [...leaderlessSince.values()][Math.ceil(servers.length / 2) - 1] ?? Infinity;
+  const start = Math.min(hasAllLogs ? stepDown : Infinity, halfLeaderlessSince);
   const end = times.at(-1) ?? 0;
   if (start < end) periods.push({ start, end, isOpen: true });
   return periods;

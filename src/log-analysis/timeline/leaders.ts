@@ -22,7 +22,7 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const explainChange = createChangeExplainer(run, tenures);
   const changes = leaderships.map((leadership, position, all): LeaderChange => {
     const { server, term, observation } = leadership;
-    const { file, line, server: witness } = observations[observation]!;
+    const { file, line, server: reportingServer } = observations[observation]!;
     const cause = explainChange(all[position - 1] ?? null, leadership);
     return {
       server,
@@ -31,7 +31,7 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
       file,
       line,
       time: times[observation]!,
-      isReportedByOthers: witness !== server,
+      isReportedByOthers: reportingServer !== server,
       cause,
     };
   });

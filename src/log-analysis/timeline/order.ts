@@ -7,12 +7,22 @@ import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { lastIndexOf } from '../observed-log.ts';
 import { createServerLabeler } from '../server-label.ts';
 import { type Causes, findCauses, NO_CAUSE } from './causality.ts';
-import { alignClocks, followLineOrder, isCalendarTime, JITTER, readLocalTimes } from './clocks.ts';
+import { NO_CLOCK, alignClocks, followLineOrder, isCalendarTime, JITTER, readLocalTimes } from './clocks.ts';
 import { formatSpan } from './time-spans.ts';
 import type { OrderedRun } from './types.ts';
 
 /** Bounds the recursion if a log has absurdly many servers. */
 const MAX_WAITING_SERVERS = 100;
+const MIN_REPORTED_SHIFT_MS = 1000;
+/** A clock that starts with the run shows at most this time in the first line of a short log. */
+const MAX_STARTUP_MS = 1000;
+/** In a file that was written in order, few lines come before the line that caused them. */
+const MAX_SHARE_OF_EARLY_EFFECTS = 0.25;
+
+/** The order of the lines within one term. After the win, longer logs come later. */
+const STAGES = { candidacy: 0, voting: 1, win: 2, replication: 3 } as const;
+/** Puts a follower after the leader that has the same log. */
+const FOLLOWER_DELAY = 0.5;
 
 export function orderRun(run: ObservedRun): OrderedRun {
   const { observations } = run;
@@ -21,11 +31,11 @@ export function orderRun(run: ObservedRun): OrderedRun {
   if (causes === null || isWrittenInOrder(observations, causes)) {
     return withTimes(run, local.clocks.length > 0 ? followLineOrder(observations, local) : null, []);
   }
-  const aligned = local.clockOf.includes(-1) ? null : alignClocks(local, causes);
+  const aligned = local.clockOf.includes(NO_CLOCK) ? null : alignClocks(local, causes);
   const { order, times } = mergeServers(observations, aligned?.times ?? new Float64Array(observations.length), causes);
   const label = createServerLabeler(run.servers);
   const notes = [...(aligned?.shifts ?? [])]
-    .filter(([, shift]) => Math.abs(shift) >= 1000)
+    .filter(([, shift]) => Math.abs(shift) >= MIN_REPORTED_SHIFT_MS)
     .map(
       ([server, shift]) =>
         `The clock of ${label(server)} seems to be ${shift < 0 ? 'ahead' : 'behind'}, so its times are shown ` +
@@ -41,7 +51,8 @@ function withTimes(run: ObservedRun, clockTimes: Float64Array | null, clockNotes
   }
   const first = clockTimes[0]!;
   // If the log itself counts from the run's start, the page shows the same times as the lines.
-  const start = first >= 0 && !isCalendarTime(first) && first <= Math.max(1000, clockTimes.at(-1)! - first) ? 0 : first;
+  const start =
+    first >= 0 && !isCalendarTime(first) && first <= Math.max(MAX_STARTUP_MS, clockTimes.at(-1)! - first) ? 0 : first;
   const times = clockTimes.map((time) => time - start);
   return { ...run, times, hasClock: true, wallClockStart: hasFullDate(start) ? start : null, clockNotes };
 }
@@ -71,19 +82,20 @@ function isWrittenInOrder(observations: readonly Observation[], { causeOf }: Cau
     if (causeOf[index]! > index) earlyEffects++;
   }
   const hasOneBlockPerServer = blocks === servers.size && blocks < observations.length;
-  return !hasOneBlockPerServer && earlyEffects * 4 <= effects;
+  return !hasOneBlockPerServer && earlyEffects <= effects * MAX_SHARE_OF_EARLY_EFFECTS;
 }
 
-/** Orders the lines within one term: candidacies, the other servers' first lines, the win, and then the growth of the logs. */
 function stageOf(
   { role, event, log, lastIndex = 0, commitIndex = 0 }: Observation,
   isNewTerm: boolean,
   isNewRole: boolean,
 ): number {
-  if (role === 'candidate') return 0;
-  if (role === 'leader' && isNewRole) return 2;
-  if (isNewTerm || (event?.type === 'vote' && !event.isPreVote)) return 1;
-  return 3 + (log ? lastIndexOf(log) : lastIndex) + commitIndex + (role === 'leader' ? 0 : 0.5);
+  if (role === 'candidate') return STAGES.candidacy;
+  if (role === 'leader' && isNewRole) return STAGES.win;
+  if (isNewTerm || (event?.type === 'vote' && !event.isPreVote)) return STAGES.voting;
+  return (
+    STAGES.replication + (log ? lastIndexOf(log) : lastIndex) + commitIndex + (role === 'leader' ? 0 : FOLLOWER_DELAY)
+  );
 }
 
 function mergeServers(

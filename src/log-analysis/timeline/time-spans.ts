@@ -5,6 +5,9 @@ import type { OrderedRun } from './types.ts';
 /** In a log without times, lines count as close if there are fewer events than this between them. */
 const NEARBY_EVENTS = 20;
 
+/** In seconds. */
+const [MINUTE, HOUR] = [60, 3600];
+
 /** Whether two observations are at most `milliseconds` apart, in either order. */
 export const areWithin = ({ hasClock, times }: OrderedRun, a: number, b: number, milliseconds: number): boolean =>
   hasClock ? Math.abs(times[a]! - times[b]!) <= milliseconds : Math.abs(a - b) <= NEARBY_EVENTS;
@@ -12,7 +15,7 @@ export const areWithin = ({ hasClock, times }: OrderedRun, a: number, b: number,
 /** "1.4 seconds", "24 seconds", "7 minutes" or "2 hours" */
 export function formatSpan(milliseconds: number): string {
   const seconds = milliseconds < 10_000 ? Math.round(milliseconds / 100) / 10 : Math.round(milliseconds / 1000);
-  if (seconds < 120) return pluralize(seconds, 'second', 'seconds');
-  if (seconds % 3600 !== 0 && seconds < 36_000) return `${Math.round(seconds / 60)} minutes`;
-  return pluralize(Math.round(seconds / 3600), 'hour', 'hours');
+  if (seconds < 2 * MINUTE) return pluralize(seconds, 'second', 'seconds');
+  if (seconds % HOUR !== 0 && seconds < 10 * HOUR) return `${Math.round(seconds / MINUTE)} minutes`;
+  return pluralize(Math.round(seconds / HOUR), 'hour', 'hours');
 }

@@ -33,7 +33,7 @@ export interface Tenure extends Leadership {
   readonly end: number | null;
 }
 
-/** Why a tenure ended. The numbers other than `campaigns` are positions in the run's observations. */
+/** Why a tenure ended. The numbers other than `campaignCount` are positions in the run's observations. */
 export interface LeaderLoss {
   readonly tenure: Tenure;
   readonly next: Tenure | undefined;

@@ -21,20 +21,20 @@ export const exchangeRpc = (from: ServerId, to: ServerId): ScriptedStep => ({
 });
 
 /** Makes a server time out and exchange RequestVote with these voters. */
-export const campaign = (server: ServerId, ...voters: readonly ServerId[]): readonly ScriptedStep[] => [
-  { do: 'timeout', server },
-  ...voters.map((to) => exchangeRpc(server, to)),
-];
+export const campaign = (
+  server: ServerId,
+  { voters = [] }: { voters?: readonly ServerId[] } = {},
+): readonly ScriptedStep[] => [{ do: 'timeout', server }, ...voters.map((to) => exchangeRpc(server, to))];
 
 export const clientWrite = (server: ServerId): readonly ScriptedStep[] => [{ do: 'write', server }];
 
 /** Replicates the leader's log to these followers. Three exchanges each allow for up to two rejections. */
-export const replicate = (from: ServerId, ...followers: readonly ServerId[]): readonly ScriptedStep[] =>
+export const replicate = (from: ServerId, { to: followers }: { to: readonly ServerId[] }): readonly ScriptedStep[] =>
   followers.flatMap((to) => Array.from({ length: 3 }, () => exchangeRpc(from, to)));
 
 export const restart = (server: ServerId): readonly ScriptedStep[] => [{ do: 'restart', server }];
 
 /** Sends the current request from one server to another, and leaves it in flight. */
-export const sendDelayed = (from: ServerId, to: ServerId): readonly ScriptedStep[] => [
+export const sendDelayed = (from: ServerId, { to }: { to: ServerId }): readonly ScriptedStep[] => [
   { do: 'send', rpc: { from, to } },
 ];

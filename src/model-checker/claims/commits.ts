@@ -1,9 +1,7 @@
 /**
  * Claims about when an entry is committed, and when it can still be lost.
- * `ghostState` holds what no single server knows: the leader of each term, and the committed entries.
  *
- * In `setupSteps`, the first argument is the server that acts and the others are its peers: `campaign(1, 2, 3)` makes
- * S1 time out and request the votes of S2 and S3. `bounds.term` is the highest term in which an election may start.
+ * `bounds.term` is the highest term in which an election may start.
  */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/commit-ghost.ts';
@@ -16,15 +14,15 @@ import { exchangeRpc, replicate, type Claim, restart, sendDelayed, campaign, cli
  * and S1 is the leader again.
  */
 const FIGURE_8_STEPS = [
-  ...campaign(1, 2, 3),
+  ...campaign(1, { voters: [2, 3] }),
   ...clientWrite(1),
   ...campaign(5),
-  ...campaign(5, 3, 4),
+  ...campaign(5, { voters: [3, 4] }),
   ...clientWrite(5),
   ...restart(5),
   ...restart(1),
-  ...campaign(1, 2),
-  ...campaign(1, 2, 3),
+  ...campaign(1, { voters: [2] }),
+  ...campaign(1, { voters: [2, 3] }),
 ];
 
 /**
@@ -74,7 +72,7 @@ export const COMMIT_CLAIMS = {
     statement: 'An entry from an earlier term can still be overwritten even if it is stored on four of five servers.',
     kind: 'reachable',
     initialCluster: { servers: 5 },
-    setupSteps: [...FIGURE_8_STEPS, ...replicate(1, 2, 3, 4)],
+    setupSteps: [...FIGURE_8_STEPS, ...replicate(1, { to: [2, 3, 4] })],
     bounds: { term: 4, maxLogLength: 1 },
     matchesState: (after) => newestLeader(after)?.id === 5,
     dependsOnServerIds: true,
@@ -83,18 +81,17 @@ export const COMMIT_CLAIMS = {
     statement:
       'If leaders advance commitIndex just by counting replicas, even a three-server cluster can lose an applied entry.',
     kind: 'reachable',
-    // With `commitsByCount`, a leader also commits entries from earlier terms by counting their replicas.
     initialCluster: { servers: 3, disabledRules: ['commitsByCount'] },
     setupSteps: [
-      ...campaign(1, 3),
+      ...campaign(1, { voters: [3] }),
       ...clientWrite(1),
-      ...campaign(2, 3),
-      ...campaign(2, 3),
+      ...campaign(2, { voters: [3] }),
+      ...campaign(2, { voters: [3] }),
       ...clientWrite(2),
       ...restart(1),
-      ...campaign(1, 3),
-      ...campaign(1, 3),
-      ...replicate(1, 3),
+      ...campaign(1, { voters: [3] }),
+      ...campaign(1, { voters: [3] }),
+      ...replicate(1, { to: [3] }),
     ],
     bounds: { term: 4, maxLogLength: 1 },
     matchesState: isLostAfter(4),
@@ -104,7 +101,7 @@ export const COMMIT_CLAIMS = {
       'If leaders advance commitIndex just by counting replicas, a three-server cluster needs more than three successful elections to lose an applied entry.',
     kind: 'unreachable',
     initialCluster: { servers: 3, disabledRules: ['commitsByCount'] },
-    setupSteps: [...campaign(1, 3), ...clientWrite(1)],
+    setupSteps: [...campaign(1, { voters: [3] }), ...clientWrite(1)],
     bounds: { term: 4, maxLogLength: 1 },
     matchesState: isLostAfter(3),
   },
@@ -114,15 +111,15 @@ export const COMMIT_CLAIMS = {
     kind: 'unreachable',
     initialCluster: { servers: 3 },
     setupSteps: [
-      ...campaign(1, 3),
+      ...campaign(1, { voters: [3] }),
       ...clientWrite(1),
-      ...campaign(2, 3),
-      ...campaign(2, 3),
+      ...campaign(2, { voters: [3] }),
+      ...campaign(2, { voters: [3] }),
       ...clientWrite(2),
-      ...sendDelayed(2, 3),
+      ...sendDelayed(2, { to: 3 }),
       exchangeRpc(1, 3),
-      ...campaign(1, 3),
-      ...replicate(1, 2, 3),
+      ...campaign(1, { voters: [3] }),
+      ...replicate(1, { to: [2, 3] }),
     ],
     bounds: { term: 5, maxLogLength: 2, messagesInFlight: 1, steps: 7 },
     matchesState: (after) =>
@@ -134,17 +131,17 @@ export const COMMIT_CLAIMS = {
     kind: 'reachable',
     initialCluster: { servers: 5 },
     setupSteps: [
-      ...campaign(1, 2, 3),
+      ...campaign(1, { voters: [2, 3] }),
       ...clientWrite(1),
-      ...replicate(1, 4),
-      ...campaign(5, 2, 3),
-      ...campaign(5, 2, 3),
+      ...replicate(1, { to: [4] }),
+      ...campaign(5, { voters: [2, 3] }),
+      ...campaign(5, { voters: [2, 3] }),
       ...clientWrite(5),
-      ...sendDelayed(5, 4),
+      ...sendDelayed(5, { to: 4 }),
       ...restart(1),
-      ...campaign(1, 2, 3),
-      ...campaign(1, 2, 3),
-      ...replicate(1, 2, 3, 5),
+      ...campaign(1, { voters: [2, 3] }),
+      ...campaign(1, { voters: [2, 3] }),
+      ...replicate(1, { to: [2, 3, 5] }),
     ],
     bounds: { term: 4, maxLogLength: 1, messagesInFlight: 1 },
     matchesState: (after) => {
@@ -157,7 +154,7 @@ export const COMMIT_CLAIMS = {
       'Once a leader has replicated an entry from its own term on a majority, no server that is missing an earlier entry from that leader’s log can be elected in a later term.',
     kind: 'unreachable',
     initialCluster: { servers: 5 },
-    setupSteps: [...FIGURE_8_STEPS, ...clientWrite(1), ...replicate(1, 2, 3)],
+    setupSteps: [...FIGURE_8_STEPS, ...clientWrite(1), ...replicate(1, { to: [2, 3] })],
     bounds: { term: 4, maxLogLength: 2, steps: 6 },
     matchesState: (after) =>
       after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
@@ -167,7 +164,7 @@ export const COMMIT_CLAIMS = {
       'If a leader crashes before one of its entries is committed, that entry can still be committed under a later leader.',
     kind: 'reachable',
     initialCluster: { servers: 3 },
-    setupSteps: [...campaign(1, 2, 3), ...clientWrite(1)],
+    setupSteps: [...campaign(1, { voters: [2, 3] }), ...clientWrite(1)],
     bounds: { term: 2, maxLogLength: 2 },
     matchesState: (after) => termAt(after.ghostState.committedLog, 1) === 1 && isLeading(after.servers[1]!),
     dependsOnServerIds: true,
@@ -176,7 +173,7 @@ export const COMMIT_CLAIMS = {
     statement: 'If a leader crashes before one of its entries is committed, that entry can be overwritten.',
     kind: 'reachable',
     initialCluster: { servers: 3 },
-    setupSteps: [...campaign(1, 2, 3), ...clientWrite(1)],
+    setupSteps: [...campaign(1, { voters: [2, 3] }), ...clientWrite(1)],
     bounds: { term: 2, maxLogLength: 2 },
     matchesState: (after) => termAt(after.ghostState.committedLog, 1) === 2,
   },

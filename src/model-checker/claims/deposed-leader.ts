@@ -1,8 +1,4 @@
-/**
- * Claims about a leader that has been replaced but doesn't know it yet. `ghostState` is what no single server knows.
- * `campaign(server, ...voters)` runs an election, `clientWrite(leader)` appends an entry, and `replicate(leader,
- * ...followers)` replicates the log.
- */
+/** Claims about a leader that has been replaced but doesn't know it yet. */
 import { termAt } from '../../raft/index.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { replicate, type Claim, campaign, clientWrite } from './claim.ts';
@@ -11,7 +7,12 @@ import { replicate, type Claim, campaign, clientWrite } from './claim.ts';
  * S1 wins term 1 and replicates an entry to S2. S2 then wins term 2 with the votes of S4 and S5, unnoticed by S1 and
  * S3.
  */
-const STEPS_THAT_DEPOSE_S1 = [...campaign(1, 2, 3), ...clientWrite(1), ...replicate(1, 2), ...campaign(2, 4, 5)];
+const STEPS_THAT_DEPOSE_S1 = [
+  ...campaign(1, { voters: [2, 3] }),
+  ...clientWrite(1),
+  ...replicate(1, { to: [2] }),
+  ...campaign(2, { voters: [4, 5] }),
+];
 
 export const DEPOSED_LEADER_CLAIMS = {
   'a-deposed-leader-can-commit': {
@@ -29,7 +30,7 @@ export const DEPOSED_LEADER_CLAIMS = {
       'Two servers that are leaders at the same time can both advance commitIndex, but they never treat different entries at the same index as committed.',
     kind: 'reachable',
     initialCluster: { servers: 5 },
-    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(2), ...replicate(2, 4, 5)],
+    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(2), ...replicate(2, { to: [4, 5] })],
     bounds: { term: 2, maxLogLength: 2 },
     matchesStep: ({ before, after }) =>
       after.servers.every(({ volatile }, i) => i > 1 || volatile.role.name === 'leader') &&
@@ -55,7 +56,7 @@ export const DEPOSED_LEADER_CLAIMS = {
       'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
     kind: 'reachable',
     initialCluster: { servers: 5 },
-    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(1), ...replicate(1, 3)],
+    setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(1), ...replicate(1, { to: [3] })],
     bounds: { term: 3, maxLogLength: 3, participants: [3, 4, 5] },
     matchesState: (after) => termAt(after.ghostState.committedLog, 2) === 1,
     dependsOnServerIds: true,

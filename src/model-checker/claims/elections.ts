@@ -1,18 +1,17 @@
-/** Claims about elections. `ghostState` holds facts about the run that no single server knows. */
+/** Claims about elections. */
 import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';
-import { type Claim, campaign } from './claim.ts';
+import { exchangeRpc, type Claim, campaign } from './claim.ts';
 
-// `campaign(a, ...voters)` makes server a time out and request these votes, and `slice(1)` omits the timeout. Here, S1
-// and S3 both time out, and then S2 votes for S1 and S4 votes for S3.
-const SPLIT_VOTE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...campaign(3, 4).slice(1)];
+/** S1 and S3 both time out. S2 then votes for S1, and S4 for S3. */
+const SPLIT_VOTE = [...campaign(1), ...campaign(3), exchangeRpc(1, 2), exchangeRpc(3, 4)];
 
 export const ELECTION_CLAIMS = {
   'half-is-not-a-majority': {
     statement: 'A group of exactly half the servers is too small to elect a leader or commit a new entry.',
     kind: 'unreachable',
     initialCluster: { servers: 4 },
-    setupSteps: campaign(1, 2, 3),
+    setupSteps: campaign(1, { voters: [2, 3] }),
     bounds: { term: 3, maxLogLength: 2, participants: [1, 2] },
     matchesStep: (step) => electedIn(step).length > 0 || step.after.ghostState.committedLog.length > 0,
   },
@@ -21,7 +20,7 @@ export const ELECTION_CLAIMS = {
       'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
     kind: 'reachable',
     initialCluster: { servers: 5 },
-    setupSteps: campaign(1, 2, 3),
+    setupSteps: campaign(1, { voters: [2, 3] }),
     bounds: { term: 2, maxLogLength: 1, participants: [3, 4, 5] },
     matchesState: (after) => after.ghostState.committedLog.length > 0,
   },
@@ -86,7 +85,7 @@ export const ELECTION_CLAIMS = {
       'A server can learn that an entry is committed even if the candidate it voted for does not have that entry.',
     kind: 'reachable',
     initialCluster: { servers: 5 },
-    setupSteps: [...campaign(2, 1), ...campaign(3, 4, 5)],
+    setupSteps: [...campaign(2, { voters: [1] }), ...campaign(3, { voters: [4, 5] })],
     bounds: { term: 1, maxLogLength: 1 },
     matchesState: (after) =>
       after.servers.some(({ id, persistent, volatile }) => {

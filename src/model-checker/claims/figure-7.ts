@@ -1,8 +1,4 @@
-/**
- * The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. `campaign(server,
- * ...voters)` runs an election, `clientWrite(leader)` appends an entry, and `replicate(leader, ...followers)`
- * replicates the log.
- */
+/** The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. */
 import { type Log, termAt } from '../../raft/index.ts';
 import { replicate, type Claim, restart, campaign, clientWrite } from './claim.ts';
 
@@ -25,28 +21,28 @@ export const FIGURE_7_CLAIMS = {
     kind: 'reachable',
     initialCluster: { servers: 7 },
     setupSteps: [
-      ...campaign(1, 2, 3, 4),
+      ...campaign(1, { voters: [2, 3, 4] }),
       ...[...clientWrite(1), ...clientWrite(1), ...clientWrite(1)],
-      ...replicate(1, 2, 3, 4, 5, 6, 7),
+      ...replicate(1, { to: [2, 3, 4, 5, 6, 7] }),
       // (f) is the leader of terms 2 and 3, and replicates none of its entries.
-      ...campaign(7, 2, 3, 4),
+      ...campaign(7, { voters: [2, 3, 4] }),
       ...[...clientWrite(7), ...clientWrite(7), ...clientWrite(7)],
       ...restart(7),
-      ...campaign(7, 2, 3, 4),
+      ...campaign(7, { voters: [2, 3, 4] }),
       ...[...clientWrite(7), ...clientWrite(7), ...clientWrite(7), ...clientWrite(7), ...clientWrite(7)],
       // (e) is the leader of term 4.
       // An election without voters fails, and only increments the term.
-      ...[...campaign(6), ...campaign(6), ...campaign(6, 1, 2, 3)],
-      ...[...clientWrite(6), ...replicate(6, 3)],
-      ...[...clientWrite(6), ...replicate(6, 1, 2, 4, 5)],
+      ...[...campaign(6), ...campaign(6), ...campaign(6, { voters: [1, 2, 3] })],
+      ...[...clientWrite(6), ...replicate(6, { to: [3] })],
+      ...[...clientWrite(6), ...replicate(6, { to: [1, 2, 4, 5] })],
       ...[...clientWrite(6), ...clientWrite(6)],
       // The server at the top is the leader of term 5, (c) of term 6, and (d) of term 7.
-      ...campaign(1, 2, 3, 4),
-      ...[...clientWrite(1), ...clientWrite(1), ...replicate(1, 2, 4, 5)],
-      ...campaign(4, 1, 2, 3),
-      ...[...clientWrite(4), ...clientWrite(4), ...replicate(4, 2)],
-      ...[...clientWrite(4), ...replicate(4, 1, 5), ...clientWrite(4)],
-      ...campaign(5, 1, 2, 3),
+      ...campaign(1, { voters: [2, 3, 4] }),
+      ...[...clientWrite(1), ...clientWrite(1), ...replicate(1, { to: [2, 4, 5] })],
+      ...campaign(4, { voters: [1, 2, 3] }),
+      ...[...clientWrite(4), ...clientWrite(4), ...replicate(4, { to: [2] })],
+      ...[...clientWrite(4), ...replicate(4, { to: [1, 5] }), ...clientWrite(4)],
+      ...campaign(5, { voters: [1, 2, 3] }),
       ...clientWrite(5),
     ],
     bounds: { term: 7, maxLogLength: 12, steps: 1 },

@@ -1,7 +1,4 @@
-/**
- * Claims that hold in every run. A single search from a new cluster checks all of them.
- * `ghostState` holds what no single server knows: the leader of each term, and the committed entries.
- */
+/** Claims that hold in every run. A single search from a new cluster checks all of them. */
 import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';

@@ -8,7 +8,7 @@ export const PROPERTY_LIMIT_CLAIMS = {
     statement: 'A server that is still the leader of an earlier term can lack a committed entry.',
     kind: 'reachable',
     initialCluster: { servers: 3 },
-    setupSteps: campaign(1, 2),
+    setupSteps: campaign(1, { voters: [2] }),
     bounds: { term: 2, maxLogLength: 1 },
     matchesState: ({ servers, ghostState: { committedLog } }) =>
       servers.some(
@@ -19,7 +19,7 @@ export const PROPERTY_LIMIT_CLAIMS = {
     statement: 'A server can store one entry at an index where another server has applied a different entry.',
     kind: 'reachable',
     initialCluster: { servers: 3 },
-    setupSteps: [...campaign(1, 2), ...clientWrite(1)],
+    setupSteps: [...campaign(1, { voters: [2] }), ...clientWrite(1)],
     bounds: { term: 2, maxLogLength: 1 },
     matchesState: ({ servers }) =>
       servers.some(

@@ -41,8 +41,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
     actions.push(action('minElectionTimeout', { type: 'timeout', timer: 'silence' }));
   }
   if (isLeader && lastIndex(log) < (bounds.maxLogLength ?? Infinity)) {
-    // `by` records which server created the entry.
-    const command = model.recordsEntryCreators ? { ...PLACEHOLDER_WRITE, by: id } : PLACEHOLDER_WRITE;
+    const command = model.recordsEntryCreators ? { ...PLACEHOLDER_WRITE, createdBy: id } : PLACEHOLDER_WRITE;
     actions.push(action('write', { type: 'clientRequest', request: 0, command }, 'writes'));
   }
   const { readMode = 'readIndex' } = model;

@@ -42,13 +42,13 @@ export interface MembershipChoice {
 }
 
 /** What happens to the reply to a request. A `delayed` reply stays in flight while other steps happen. */
-export type ResponseFate = 'arrives' | 'lost' | 'delayed';
+export type ReplyFate = 'arrives' | 'lost' | 'delayed';
 
 /** A server sends a request, such as RequestVote or AppendEntries, and the request arrives in the same step. */
 export interface RequestChoice {
   readonly do: 'request';
   readonly rpc: ModelMessage;
-  readonly replyFate: ResponseFate;
+  readonly replyFate: ReplyFate;
 }
 /** A server sends a request, which stays in flight while other steps happen. */
 export interface SendChoice {
@@ -59,7 +59,7 @@ export interface SendChoice {
 export interface DeliverChoice {
   readonly do: 'deliver' | 'duplicate';
   readonly rpc: ModelMessage;
-  readonly replyFate: ResponseFate;
+  readonly replyFate: ReplyFate;
 }
 /** A message in flight is lost, which makes room for another. */
 export interface DropChoice {

@@ -14,8 +14,7 @@ export interface CommitGhostState {
 /** Updates the ghost state when a server is elected or advances commitIndex. */
 export const commitObserver = (initialState: CommitGhostState): GhostObserver<CommitGhostState> => ({
   initialState,
-  // The key under which the result of `nextState` is cached, or null if the event changes nothing.
-  eventKey: ({ id, before: { server: before }, after: { server: after } }) => {
+  ghostUpdateKey: ({ id, before: { server: before }, after: { server: after } }) => {
     const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
     return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? id : null;
   },
@@ -25,8 +24,7 @@ export const commitObserver = (initialState: CommitGhostState): GhostObserver<Co
       commitIndex > committedLog.length ? truncate(server.persistent.log, commitIndex) : committedLog;
     return { leaderByTerm: recordLeader(leaderByTerm, server), committedLog: committedPrefix };
   },
-  // A shape is the set of hashes by which the search recognizes equal states.
-  addToShape: (shape, { leaderByTerm, committedLog }) => {
+  addToStateHash: (shape, { leaderByTerm, committedLog }) => {
     addShapes(shape, logShape(committedLog));
     for (const leader of leaderByTerm) addServers(shape, leader);
   },
@@ -35,9 +33,9 @@ export const commitObserver = (initialState: CommitGhostState): GhostObserver<Co
 /** The observer for searches that need no ghost state. */
 export const NO_GHOST_STATE: GhostObserver<null> = {
   initialState: null,
-  eventKey: () => null,
+  ghostUpdateKey: () => null,
   nextState: () => null,
-  addToShape: () => {},
+  addToStateHash: () => {},
 };
 
 /**

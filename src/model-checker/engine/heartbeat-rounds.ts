@@ -25,7 +25,7 @@ export function heartbeatInSameRound(server: Server, options: Options): Step {
  * Whether the server still has at most one round and one read. A duplicated ReadIndex request (RI-5) can create a
  * second.
  */
-export const isInFirstRound = (server: Server): boolean =>
+export const hasAtMostOneReadAndRound = (server: Server): boolean =>
   heartbeatRoundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;
 
 /** Removes the pending reads and heartbeat rounds that the server had before the search. */

@@ -71,7 +71,12 @@ export function createInitialCluster(start: InitialCluster): ModelCluster<Commit
 
 /** Creates a model without ghost state. */
 export function createPlainModel(start: InitialCluster, bounds: ModelBounds): RaftModel<null> {
-  return { options: initialOptions(start), bounds, nodes: createInitialCluster(start).nodes, observer: NO_GHOST_STATE };
+  return {
+    options: initialOptions(start),
+    bounds,
+    nodes: createInitialCluster(start).nodes,
+    ghostObserver: NO_GHOST_STATE,
+  };
 }
 
 const termsIn = (log: string): readonly Term[] => log.split(' ').filter(Boolean).map(Number);

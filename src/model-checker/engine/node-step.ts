@@ -29,7 +29,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
     !isDown &&
     persistent.currentTerm === previousServer.persistent.currentTerm &&
     volatile.role.name === previousServer.volatile.role.name;
-  // The outbox holds the unsent requests. Keying them by their hash removes duplicates.
+  // Keying the unsent requests by their hash removes duplicates.
   const outbox = new Map(
     [...(keepsOutbox ? before.outbox : []), ...newRequests].map((message) => [
       shapeKey(messageShape(message)),

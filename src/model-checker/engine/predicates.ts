@@ -32,8 +32,7 @@ export function newestLeader({
 export const sameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a !== undefined && b !== undefined && a.term === b.term && creatorOf(a) === creatorOf(b);
 
-// The model checker stores the id of the server that created an entry in its command, as `by`.
-const creatorOf = ({ payload }: Entry) => (payload.kind === 'command' ? payload.command['by'] : undefined);
+const creatorOf = ({ payload }: Entry) => (payload.kind === 'command' ? payload.command['createdBy'] : undefined);
 
 /** Whether the first `length` entries of the two logs are the same. */
 export function sharePrefix(a: Log, b: Log, length: Index): boolean {

@@ -1,5 +1,5 @@
 /** Follows a script by matching each of its steps against the steps that the model allows. */
-import type { ResponseFate, ModelChoice, ModelMessage } from './choice.ts';
+import type { ReplyFate, ModelChoice, ModelMessage } from './choice.ts';
 import type { StateSpace, StateRow } from './state-space.ts';
 import type { StepCode } from './step-code.ts';
 import type { ModelCluster, SearchGoal, ModelStep } from './types.ts';
@@ -11,7 +11,7 @@ import type { ModelCluster, SearchGoal, ModelStep } from './types.ts';
  */
 export type ScriptedStep =
   | ModelChoice
-  | { readonly do: 'request' | 'send'; readonly rpc: Omit<ModelMessage, 'message'>; readonly replyFate?: ResponseFate };
+  | { readonly do: 'request' | 'send'; readonly rpc: Omit<ModelMessage, 'message'>; readonly replyFate?: ReplyFate };
 
 export interface ScriptResult<Ghost> {
   /** The steps taken. The run stops before the first scripted step that is not possible. */

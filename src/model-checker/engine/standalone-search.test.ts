@@ -36,7 +36,7 @@ const withBounds = (bounds: object) => ({ bounds: { ...plainModel.bounds, ...bou
 const voteRequest = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
 
 const variants: [string, Partial<RaftModel<unknown>>][] = [
-  ['a server that the query names', { namedServers: [2] }],
+  ['a server that the query names', { distinguishedServers: [2] }],
   ['a server that does not participate', withBounds({ participants: [2, 3] })],
   ['a message from before the start', { preexistingMessages: [{ from: 3, to: 2, message: voteRequest }] }],
   [
@@ -74,7 +74,7 @@ test.each(variants)('symmetry reduction loses no state with %s', (_, overrides) 
     servers
       .map(({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex, reads } }) =>
         [
-          model.namedServers?.includes(id),
+          model.distinguishedServers?.includes(id),
           currentTerm,
           votedFor === id,
           log.length,
@@ -87,7 +87,10 @@ test.each(variants)('symmetry reduction loses no state with %s', (_, overrides) 
       .sort()
       .join(' ');
   expect(
-    sampleSymmetricDifference(statesOf(model, summarize), statesOf({ ...model, namedServers: [1, 2, 3] }, summarize)),
+    sampleSymmetricDifference(
+      statesOf(model, summarize),
+      statesOf({ ...model, distinguishedServers: [1, 2, 3] }, summarize),
+    ),
   ).toEqual([]);
 });
 

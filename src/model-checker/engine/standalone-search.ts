@@ -62,10 +62,8 @@ function modelOf(
     bounds,
     nodes,
     messagesInFlight,
-    // The observer updates the ghost state after each step.
-    observer: commitObserver(ghostState),
-    // The servers that the symmetry reduction must keep distinct.
-    namedServers: dependsOnServerIds ? options.voters : [],
+    ghostObserver: commitObserver(ghostState),
+    distinguishedServers: dependsOnServerIds ? options.voters : [],
     recordsEntryCreators,
     observesDeliveries: (matchesStep ?? matchesEvent) !== undefined,
   };

@@ -1,11 +1,9 @@
 /**
  * Millions of states share a few thousand parts: nodes, messages, ghost states and budgets. Each distinct part is
- * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the result is
- * cached.
+ * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the result is cached.
  *
  * A node is a server with its disk and its outbox of requests. A budget counts the writes, crashes and other bounded
- * actions that are still allowed. A shape is a value's hash, which serves as its key. The model's observer updates the
- * ghost state after each event, and events that it treats alike have the same event key.
+ * actions that are still allowed.
  */
 import type { Log, Server } from '../../raft/index.ts';
 import { createPersistentState, createServerState } from '../../raft/core/state.ts';
@@ -17,7 +15,7 @@ import { stepServer } from './server-step.ts';
 import { Fingerprints } from './fingerprint.ts';
 import { createStateReducer } from './state-reduction.ts';
 import { stepNode } from './node-step.ts';
-import { HEARTBEAT, isInFirstRound } from './heartbeat-rounds.ts';
+import { HEARTBEAT, hasAtMostOneReadAndRound } from './heartbeat-rounds.ts';
 import { emptyShape, shapeHash, shapeKey, addValue, type HashShape } from './shape.ts';
 import { IdTable, MISSING } from './storage/id-table.ts';
 import type { ExactHash } from './storage/recent-hashes.ts';
@@ -57,10 +55,8 @@ export interface NodeTransition extends ModelEvent, ExactHash {
   /** The index of the node in a state row. */
   readonly slot: number;
   readonly response: MessagePart | null;
-  /**
-   * The id of the first event for which the observer returned the same key, or -1 if the observer ignores this event.
-   */
-  readonly eventKey: number;
+  /** The id of the first event for which the observer returned the same key, or `NO_GHOST_UPDATE`. */
+  readonly ghostUpdateKey: number;
   readonly isWithinBounds: boolean;
 }
 
@@ -82,6 +78,13 @@ export interface EnabledStep extends EnabledAction {
 
 type Part<Ghost> = NodePart | MessagePart | GhostPart<Ghost> | BudgetPart;
 
+/** The part id that stands for nothing, such as an empty message slot. */
+export const NO_PART = 0;
+
+/** The `ghostUpdateKey` of an event that never changes the ghost state. */
+export const NO_GHOST_UPDATE = -1;
+
+/** The cached result for a message that a node can't receive. It must differ from `MISSING`. */
 const UNDELIVERABLE = -2;
 
 export class StateParts<Ghost> {
@@ -96,7 +99,7 @@ export class StateParts<Ghost> {
   private readonly byId: (Part<Ghost> | null)[] = [null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
-  private readonly eventKeys = new Map<string | number, number>();
+  private readonly ghostUpdateKeys = new Map<string | number, number>();
   private readonly costIds = new Map<string, number>();
   /** From a node and a message to the id of the transition. */
   private readonly deliveries = new IdTable();
@@ -145,7 +148,7 @@ export class StateParts<Ghost> {
       input: { type: 'message', from, message },
       senderSlot: from - 1,
       receiverSlot: to - 1,
-      lastReceiverId: 0,
+      lastReceiverId: NO_PART,
       lastDelivery: null,
     }));
   }
@@ -153,7 +156,7 @@ export class StateParts<Ghost> {
   internGhostState(ghost: Ghost): GhostPart<Ghost> {
     const shape = emptyShape();
     addValue(shape, 'ghost');
-    this.model.observer.addToShape(shape, ghost);
+    this.model.ghostObserver.addToStateHash(shape, ghost);
     return this.intern(shape, (id) => ({ id, ghost }));
   }
 
@@ -176,11 +179,11 @@ export class StateParts<Ghost> {
   }
 
   ghostAfter(ghostId: number, event: NodeTransition): number {
-    const id = this.nextParts.get(ghostId, event.eventKey);
+    const id = this.nextParts.get(ghostId, event.ghostUpdateKey);
     return id === MISSING ? this.cacheGhostAfter(this.partById(ghostId), event) : id;
   }
 
-  /** Returns the id of the remaining budget, or 0 if the budget doesn't allow the action. */
+  /** Returns the id of the remaining budget, or `NO_PART` if the budget doesn't allow the action. */
   budgetAfter(budgetId: number, action: EnabledStep): number {
     if (action.budgetKind === null) return budgetId;
     const id = this.nextParts.get(budgetId, action.costId);
@@ -227,15 +230,15 @@ export class StateParts<Ghost> {
   }
 
   private cacheGhostAfter({ id, ghost }: GhostPart<Ghost>, event: NodeTransition): number {
-    const nextGhost = this.model.observer.nextState(ghost, event);
+    const nextGhost = this.model.ghostObserver.nextState(ghost, event);
     const nextId = nextGhost === ghost ? id : this.internGhostState(nextGhost).id;
-    this.nextParts.add(id, event.eventKey, nextId);
+    this.nextParts.add(id, event.ghostUpdateKey, nextId);
     return nextId;
   }
 
   private cacheBudgetAfter({ id, budget }: BudgetPart, action: EnabledStep): number {
     const remainingBudget = spendBudget(budget, action);
-    const nextId = remainingBudget === null ? 0 : this.internBudget(remainingBudget).id;
+    const nextId = remainingBudget === null ? NO_PART : this.internBudget(remainingBudget).id;
     this.nextParts.add(id, action.costId, nextId);
     return nextId;
   }
@@ -246,12 +249,11 @@ export class StateParts<Ghost> {
     const nextNode = result.after === before ? before : this.internNode(result.after);
     const response = result.response === undefined ? null : this.internMessage(result.response);
     const id = this.transitions.length;
-    const eventKey = this.eventKeyOf({ id, input, before, after: nextNode, response });
+    const ghostUpdateKey = this.ghostUpdateKeyOf({ id, input, before, after: nextNode, response });
     const { server } = nextNode;
     const { currentTerm, votedFor } = server.persistent;
     const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
-    // `isInFirstRound` limits a server to one ReadIndex heartbeat round and one read.
-    const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && isInFirstRound(server);
+    const isWithinBounds = (!startsElection || currentTerm <= bounds.term) && hasAtMostOneReadAndRound(server);
     this.objectBytes += OBJECT_BYTES.transition;
     const [hashBefore, hashAfter] = [this.hashes[before.id]!, this.hashes[nextNode.id]!];
     const transition = {
@@ -261,7 +263,7 @@ export class StateParts<Ghost> {
       afterId: nextNode.id,
       low: hashBefore.low ^ hashAfter.low,
       high: hashBefore.high ^ hashAfter.high,
-      eventKey,
+      ghostUpdateKey,
       response,
       input,
       before,
@@ -272,11 +274,11 @@ export class StateParts<Ghost> {
     return transition;
   }
 
-  private eventKeyOf(event: ModelEvent): number {
-    const eventKey = this.model.observer.eventKey(event);
-    if (eventKey === null) return -1;
-    if (!this.eventKeys.has(eventKey)) this.eventKeys.set(eventKey, event.id);
-    return this.eventKeys.get(eventKey)!;
+  private ghostUpdateKeyOf(event: ModelEvent): number {
+    const ghostUpdateKey = this.model.ghostObserver.ghostUpdateKey(event);
+    if (ghostUpdateKey === null) return NO_GHOST_UPDATE;
+    if (!this.ghostUpdateKeys.has(ghostUpdateKey)) this.ghostUpdateKeys.set(ghostUpdateKey, event.id);
+    return this.ghostUpdateKeys.get(ghostUpdateKey)!;
   }
 
   /** Makes equal logs share one object, so that a long log is stored and hashed only once. */

@@ -6,8 +6,9 @@
  * `request` sends a request and delivers it in one step, while `send` leaves it in flight.
  */
 import { initialBudget } from './budget.ts';
-import type { ModelChoice, ResponseFate } from './choice.ts';
+import type { ModelChoice, ReplyFate } from './choice.ts';
 import {
+  NO_PART,
   type BudgetPart,
   type EnabledRequest,
   type EnabledStep,
@@ -24,7 +25,7 @@ import type { ModelCluster, ModelEvent, RaftModel, ModelStep } from './types.ts'
 
 export type { StateRow };
 
-const FATE_NAMES = Object.keys(Fate) as readonly ResponseFate[];
+const REPLY_FATE_NAMES = Object.keys(Fate) as readonly ReplyFate[];
 
 export class StateSpace<Ghost> {
   readonly parts: StateParts<Ghost>;
@@ -40,7 +41,7 @@ export class StateSpace<Ghost> {
   private skippedStates: RecentHashes | null = null;
 
   constructor(model: RaftModel<Ghost>) {
-    const { nodes, observer, bounds, messagesInFlight = [], preexistingMessages = [] } = model;
+    const { nodes, ghostObserver, bounds, messagesInFlight = [], preexistingMessages = [] } = model;
     const parts = (this.parts = new StateParts(model));
     this.model = model;
     this.step = new StepBuilder(model, parts);
@@ -48,7 +49,7 @@ export class StateSpace<Ghost> {
     this.participates = nodes.map(({ server }) => bounds.participants?.includes(server.id) ?? true);
     const initialParts = [
       ...nodes.map((node) => parts.internNode(node)),
-      parts.internGhostState(observer.initialState),
+      parts.internGhostState(ghostObserver.initialState),
       parts.internBudget(initialBudget(model)),
       ...messagesInFlight.map((flight) => parts.internMessage(flight)),
     ];
@@ -69,7 +70,7 @@ export class StateSpace<Ghost> {
     this.skippedStates = skippedStates;
     skippedStates?.add(step.low, step.high);
     for (let index = 0; index < preexistingMessages.length; index++)
-      this.visitDelivery(stepCodeOf(StepKind.earlierMessage, 0, index), preexistingMessages[index]!);
+      this.visitDelivery(stepCodeOf(StepKind.deliverPreexisting, 0, index), preexistingMessages[index]!);
     const { serverCount } = parts.partById<BudgetPart>(state[step.budgetSlot]!).budget;
     for (let slot = 0; slot < serverCount; slot++) {
       if (!participates[slot]) continue;
@@ -79,7 +80,7 @@ export class StateSpace<Ghost> {
         this.visitAction(stepCodeOf(StepKind.action, slot, index), actions[index]!);
     }
     for (let slot = step.firstMessageSlot; slot < state.length; slot++) {
-      if (state[slot] === 0) continue;
+      if (state[slot] === NO_PART) continue;
       const message = parts.partById<MessagePart>(state[slot]!);
       step.toggleMessage(slot, message);
       this.visitDelivery(stepCodeOf(StepKind.deliver, slot, 0), message);
@@ -113,7 +114,7 @@ export class StateSpace<Ghost> {
     }
     copyRow(step.after, result);
     for (let at = step.findObsoleteSlot(step.firstMessageSlot); at !== NO_SLOT; at = step.findObsoleteSlot(at + 1))
-      result[at] = 0;
+      result[at] = NO_PART;
   }
 
   /** Whether any event of the step being visited satisfies `predicate`. */
@@ -140,7 +141,7 @@ export class StateSpace<Ghost> {
     for (let slot = 0; slot < budget.serverCount; slot++) nodes.push(parts.partById<NodePart>(state[slot]!));
     const messagesInFlight = [];
     for (let slot = step.firstMessageSlot; slot < state.length; slot++) {
-      if (state[slot] !== 0) messagesInFlight.push(parts.partById<MessagePart>(state[slot]!).modelMessage);
+      if (state[slot] !== NO_PART) messagesInFlight.push(parts.partById<MessagePart>(state[slot]!).modelMessage);
     }
     const { ghost: ghostState } = parts.partById<GhostPart<Ghost>>(state[step.ghostSlot]!);
     return { nodes, servers: nodes.map(({ server }) => server), messagesInFlight, ghostState };
@@ -154,13 +155,13 @@ export class StateSpace<Ghost> {
     const rpc = this.messageOf(code).modelMessage;
     if (kind === StepKind.send || kind === StepKind.drop) return { do: kind === StepKind.send ? 'send' : 'drop', rpc };
     const name = kind === StepKind.request ? 'request' : kind === StepKind.duplicate ? 'duplicate' : 'deliver';
-    return { do: name, rpc, replyFate: FATE_NAMES[fateOf(code)]! };
+    return { do: name, rpc, replyFate: REPLY_FATE_NAMES[fateOf(code)]! };
   }
 
   /** Returns the message that a step sends, delivers or drops. */
   private messageOf(code: StepCode): MessagePart {
     const kind = kindOf(code);
-    if (kind === StepKind.earlierMessage) return this.preexistingMessages[indexOf(code)]!;
+    if (kind === StepKind.deliverPreexisting) return this.preexistingMessages[indexOf(code)]!;
     const id = this.step.before[slotOf(code)]!;
     return kind === StepKind.request || kind === StepKind.send
       ? this.parts.enabledSteps(id).requests[indexOf(code)]!.message
@@ -170,7 +171,7 @@ export class StateSpace<Ghost> {
   /** Visits the steps that deliver the request, and the step that leaves it in flight. */
   private visitRequest(slot: number, index: number, { message, heartbeat }: EnabledRequest): void {
     if (!this.participates[message.receiverSlot]) return;
-    const ghostId = heartbeat === null ? 0 : this.step.apply(heartbeat);
+    const ghostId = heartbeat === null ? NO_PART : this.step.apply(heartbeat);
     this.visitDelivery(stepCodeOf(StepKind.request, slot, index), message);
     this.visitWithMessage(stepCodeOf(StepKind.send, slot, index), message);
     if (heartbeat !== null) this.step.undo(heartbeat, ghostId);
@@ -179,9 +180,11 @@ export class StateSpace<Ghost> {
   private visitAction(code: StepCode, action: EnabledStep): void {
     const { step } = this;
     const budgetId = step.before[step.budgetSlot]!;
-    // The id is 0 if the budget doesn't allow the action.
     const remainingBudgetId = this.parts.budgetAfter(budgetId, action);
-    if (remainingBudgetId === 0 || (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice)))
+    if (
+      remainingBudgetId === NO_PART ||
+      (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice))
+    )
       return;
     const ghostId = step.apply(action.transition);
     this.spendBudget(remainingBudgetId);

@@ -4,12 +4,13 @@
  */
 import { type ObsoleteMessageTest, obsoleteMessageTest } from './obsolete-messages.ts';
 import type { MessagePart, NodePart, NodeTransition, StateParts } from './state-parts.ts';
+import { NO_GHOST_UPDATE, NO_PART } from './state-parts.ts';
 import type { ExactHash } from './storage/recent-hashes.ts';
 import type { RaftModel } from './types.ts';
 
 /**
  * A state is a row of part ids: the nodes, the ghost state, the budget, and one slot for each message that may be in
- * flight. A message slot of 0 is empty.
+ * flight. An empty message slot holds `NO_PART`.
  */
 export type StateRow = Int32Array;
 
@@ -73,8 +74,8 @@ export class StepBuilder<Ghost> implements ExactHash {
     this.low ^= transition.low;
     this.high ^= transition.high;
     this.eventIds[this.eventCount++] = transition.id;
-    // `eventKey` is -1 if the event never changes the ghost state.
-    if (transition.eventKey >= 0) this.replace(ghostSlot, this.parts.ghostAfter(ghostId, transition));
+    if (transition.ghostUpdateKey !== NO_GHOST_UPDATE)
+      this.replace(ghostSlot, this.parts.ghostAfter(ghostId, transition));
     return ghostId;
   }
 
@@ -83,7 +84,7 @@ export class StepBuilder<Ghost> implements ExactHash {
     this.low ^= transition.low;
     this.high ^= transition.high;
     this.eventCount--;
-    if (transition.eventKey >= 0) this.replace(this.ghostSlot, ghostId);
+    if (transition.ghostUpdateKey !== NO_GHOST_UPDATE) this.replace(this.ghostSlot, ghostId);
   }
 
   replace(slot: number, id: number): void {
@@ -108,7 +109,7 @@ export class StepBuilder<Ghost> implements ExactHash {
     let freeSlot = NO_SLOT;
     for (let slot = after.length - 1; slot >= this.firstMessageSlot; slot--) {
       if (after[slot] === id) return NO_SLOT;
-      if (after[slot] === 0) freeSlot = slot;
+      if (after[slot] === NO_PART) freeSlot = slot;
     }
     return freeSlot;
   }
@@ -119,7 +120,7 @@ export class StepBuilder<Ghost> implements ExactHash {
     if (isObsolete === null) return NO_SLOT;
     for (let slot = start; slot < after.length; slot++) {
       const id = after[slot]!;
-      if (id === 0) continue;
+      if (id === NO_PART) continue;
       const { modelMessage, senderSlot, receiverSlot } = parts.partById<MessagePart>(id);
       const sender = after[senderSlot]!;
       const receiver = after[receiverSlot]!;

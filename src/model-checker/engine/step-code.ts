@@ -2,13 +2,13 @@
  * A step code identifies one of the steps from a state in a single integer. It refers to positions in the state row and
  * in a node's lists, never to part ids, so it means the same in every thread.
  */
-import type { ResponseFate } from './choice.ts';
+import type { ReplyFate } from './choice.ts';
 
 export type StepCode = number;
 
-/** `earlierMessage` delivers a message from before the search. The other kinds are explained in `choice.ts`. */
+/** The kinds correspond to the choices in `choice.ts`. */
 export const StepKind = {
-  earlierMessage: 0,
+  deliverPreexisting: 0,
   request: 1,
   send: 2,
   action: 3,
@@ -18,17 +18,25 @@ export const StepKind = {
 } as const;
 export type StepKind = (typeof StepKind)[keyof typeof StepKind];
 
-export const Fate = { arrives: 0, lost: 1, delayed: 2 } as const satisfies Record<ResponseFate, number>;
+export const Fate = { arrives: 0, lost: 1, delayed: 2 } as const satisfies Record<ReplyFate, number>;
 export type Fate = (typeof Fate)[keyof typeof Fate];
+
+// From its lowest bit up, a code holds the fate of the reply, the kind, the slot and the index.
+const FATE_MASK = 0b11;
+const KIND_SHIFT = 2;
+const KIND_MASK = 0b111;
+const SLOT_SHIFT = 5;
+const SLOT_MASK = 0xff;
+const INDEX_SHIFT = 13;
 
 /**
  * Returns the code of a step whose reply arrives. Add another `Fate` to get the code of that variant. `slot` is the
  * row's node or message that starts the step, and `index` selects one of the node's requests or actions.
  */
 export const stepCodeOf = (kind: StepKind, slot: number, index: number): StepCode =>
-  (index << 13) | (slot << 5) | (kind << 2);
+  (index << INDEX_SHIFT) | (slot << SLOT_SHIFT) | (kind << KIND_SHIFT);
 
-export const fateOf = (code: StepCode): Fate => (code & 0b11) as Fate;
-export const kindOf = (code: StepCode): StepKind => ((code >> 2) & 0b111) as StepKind;
-export const slotOf = (code: StepCode): number => (code >> 5) & 0xff;
-export const indexOf = (code: StepCode): number => code >> 13;
+export const fateOf = (code: StepCode): Fate => (code & FATE_MASK) as Fate;
+export const kindOf = (code: StepCode): StepKind => ((code >> KIND_SHIFT) & KIND_MASK) as StepKind;
+export const slotOf = (code: StepCode): number => (code >> SLOT_SHIFT) & SLOT_MASK;
+export const indexOf = (code: StepCode): number => code >> INDEX_SHIFT;

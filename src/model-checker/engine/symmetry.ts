@@ -1,6 +1,6 @@
 /**
  * Determines which servers are interchangeable. Anything in the model that refers to a specific server breaks the
- * symmetry. A shape describes a value as one shared hash, plus one hash for each server that the value mentions.
+ * symmetry.
  */
 import { messageShape } from './value-shapes.ts';
 import { emptyShape, addShapes, addServers, addValue, type HashShape } from './shape.ts';
@@ -10,13 +10,13 @@ import type { ServerId } from '../../raft/index.ts';
 
 /** Returns a shape in which two servers have the same hash only if swapping their ids leaves the model unchanged. */
 export function symmetryClasses(model: RaftModel<unknown>): HashShape {
-  const { options, bounds, nodes, namedServers = [], preexistingMessages = [], newServerCount = 0 } = model;
+  const { options, bounds, nodes, distinguishedServers = [], preexistingMessages = [], newServerCount = 0 } = model;
   const shape = emptyShape();
   addServers(shape, ...options.voters);
   addServers(shape, ...(bounds.participants ?? []));
   // New servers are added in the order of their ids, so they are not interchangeable.
   const futureServers = nodes.slice(nodes.length - newServerCount).map(({ server }) => server.id);
-  for (const id of [...namedServers, ...futureServers]) addServers(shape, id);
+  for (const id of [...distinguishedServers, ...futureServers]) addServers(shape, id);
   // For messages sent before the search, fix the id of the server that made the request. Servers that got identical
   // requests from it remain interchangeable.
   for (const id of new Set(preexistingMessages.map(requesterOf))) addServers(shape, id);

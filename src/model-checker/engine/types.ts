@@ -1,9 +1,4 @@
-/**
- * The engine's types: a model of a cluster without time, the bounds of a search, and its goal.
- *
- * A shape (`HashShape`) is a hash of a value that keeps server ids separate, so that symmetric states can be
- * recognized.
- */
+/** The engine's types: a model of a cluster without time, the bounds of a search, and its goal. */
 import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
 import type { HashShape } from './shape.ts';
@@ -61,21 +56,21 @@ export interface GhostObserver<Ghost> {
    * Returns a cache key, or null if the event never changes the ghost state. Events with the same key must have the
    * same effect. The event's `id` is always a valid key.
    */
-  eventKey(event: ModelEvent): string | number | null;
+  ghostUpdateKey(event: ModelEvent): string | number | null;
   /**
    * Returns the ghost state after the event. This must be pure, because its result is cached by ghost state and event
    * key.
    */
   nextState(ghost: Ghost, event: ModelEvent): Ghost;
   /** Adds the ghost state to `shape`. Ghost states with equal shapes are treated as equal. */
-  addToShape(shape: HashShape, ghost: Ghost): void;
+  addToStateHash(shape: HashShape, ghost: Ghost): void;
 }
 
 /** The limits of a search. Actions are counted from the start of the search. */
 export interface ModelBounds {
   /** The highest term in which a server may start an election. */
   readonly term: Term;
-  /** These four are unlimited by default. A leader whose log has reached `maxLogLength` gets no more writes. */
+  // The next four bounds are unlimited by default. A leader whose log has reached `maxLogLength` gets no more writes.
   readonly steps?: number;
   readonly maxLogLength?: number;
   readonly writes?: number;
@@ -96,7 +91,7 @@ export interface RaftModel<Ghost> {
   readonly options: Options;
   readonly bounds: ModelBounds;
   readonly nodes: readonly ModelNode[];
-  readonly observer: GhostObserver<Ghost>;
+  readonly ghostObserver: GhostObserver<Ghost>;
   /** The messages in flight at the start. They count toward `bounds.messagesInFlight`. */
   readonly messagesInFlight?: readonly ModelMessage[];
   /**
@@ -107,7 +102,7 @@ export interface RaftModel<Ghost> {
   /** The number of nodes at the end of `nodes` that don't exist until a membership change adds them. */
   readonly newServerCount?: number;
   /** The servers that the query refers to by id. Runs that differ only in the ids of other servers count as one. */
-  readonly namedServers?: readonly ServerId[];
+  readonly distinguishedServers?: readonly ServerId[];
   /** Whether entries record their creator. This is needed if a disabled rule can give a term two leaders. */
   readonly recordsEntryCreators?: boolean;
   /**

@@ -1,11 +1,8 @@
 /**
  * Computes the hash shapes of Raft's values. Every field of a server or a message must be included, or states that
- * differ only in that field count as one.
- * Only this file knows which of their fields are server ids.
- *
- * A shape is a hash that keeps each server's part separate, so that states that differ only in server ids can be
- * recognized.
+ * differ only in that field count as one. Only this file knows which of their fields are server ids.
  */
+import { NOBODY } from '../../raft/core/types.ts';
 import type { Configuration, Entry, LeaderExtras, Log, Role, Sending } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
 import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
@@ -19,9 +16,9 @@ export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, p
   addValue(shape, index, term, prevTerm, payload.kind);
   if (payload.kind === 'configuration') addConfigurationShape(shape, payload.configuration);
   if (payload.kind !== 'command') return;
-  const { by: creator = 0, ...command } = payload.command;
+  const { createdBy = NOBODY, ...command } = payload.command;
   addValue(shape, ...Object.values(command));
-  addServers(shape, Number(creator));
+  addServers(shape, Number(createdBy));
 });
 
 export const logShape = memoizeShape<Log>((shape, { base, entries, length, change, applied = 0 }) => {

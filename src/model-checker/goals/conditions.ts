@@ -10,7 +10,7 @@ import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import { EventMark, type SimEvent, type World } from '../../sim/index.ts';
 import { SUPPORTED_CONDITIONS } from '../supported-checks.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
-import { withServers, replayEvent, createProxyWorld } from './proxy-world.ts';
+import { withServers, replayEvent, createReusableWorld } from './reusable-world.ts';
 
 /**
  * Conditions match events, but some also describe a state. If the cluster starts in that state, the answer is "yes".
@@ -41,12 +41,11 @@ function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
 
 function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): SearchTarget {
   const { name, args } = condition;
-  // The scope says what the search must be able to observe to detect the condition.
   const scope = SUPPORTED_CONDITIONS[name];
   return {
-    observer: NO_GHOST_STATE,
+    ghostObserver: NO_GHOST_STATE,
     goal: goalOf(preparedWorld, condition),
-    namedServers: args['server'] ? [Number(args['server'])] : [],
+    distinguishedServers: args['server'] ? [Number(args['server'])] : [],
     observesCrashes: scope === 'crashes' || scope === 'cluster',
     observesDeliveries: scope === 'messages',
     observesClientResponses: scope === 'clients',
@@ -59,7 +58,7 @@ export function avoidCondition(target: SearchTarget, preparedWorld: World, condi
   return {
     ...target,
     excludesStep: (step) => reachesGoal(avoidedTarget.goal, step) || target.excludesStep?.(step) === true,
-    namedServers: [...(target.namedServers ?? []), ...(avoidedTarget.namedServers ?? [])],
+    distinguishedServers: [...(target.distinguishedServers ?? []), ...(avoidedTarget.distinguishedServers ?? [])],
     observesCrashes: Boolean(target.observesCrashes || avoidedTarget.observesCrashes),
     observesClientResponses: Boolean(target.observesClientResponses || avoidedTarget.observesClientResponses),
   };
@@ -74,9 +73,7 @@ function goalOf(preparedWorld: World, { name, args }: NamedCondition): SearchGoa
       matchesEvent: memoizeByEvent((event) => responsesIn(event).some(({ answer }) => answer.status === 'applied')),
     };
   }
-  // A proxy world is a reusable simulator world that is loaded with each search state, so that the simulator's own
-  // predicates can evaluate it.
-  const world = createProxyWorld(preparedWorld);
+  const world = createReusableWorld(preparedWorld);
   const ghost = world.ghostState!;
   const isConditionTrue = predicateFor(name);
   if (SUPPORTED_CONDITIONS[name] !== 'cluster')

@@ -1,6 +1,6 @@
 /**
  * Search goals for elections: whether a server can win, and whether it can vote for a given candidate. A target's
- * `observer` tracks the ghost state that its goal needs, and `namedServers` are excluded from symmetry reduction.
+ * `ghostObserver` tracks the ghost state that its goal needs, and `distinguishedServers` are excluded from symmetry reduction.
  */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
@@ -29,8 +29,8 @@ export function electionWinTarget(
   const hasOtherWin = ({ events }: ModelStep): boolean =>
     events.some((event) => isElection(event) && !isRequestedWin(event));
   return {
-    observer: NO_GHOST_STATE,
-    namedServers: [server],
+    ghostObserver: NO_GHOST_STATE,
+    distinguishedServers: [server],
     goal: { matchesEvent: isRequestedWin },
     ...(mustWinNext && { excludesStep: hasOtherWin }),
   };
@@ -41,5 +41,5 @@ export function voteTarget({ server, candidate, term }: VoteQuery): SearchTarget
     const voter = servers[server - 1]?.persistent;
     return voter?.votedFor === candidate && (term === undefined || voter.currentTerm === term);
   };
-  return { observer: NO_GHOST_STATE, namedServers: [server, candidate], goal: { matchesState: hasVoted } };
+  return { ghostObserver: NO_GHOST_STATE, distinguishedServers: [server, candidate], goal: { matchesState: hasVoted } };
 }

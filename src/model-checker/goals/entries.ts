@@ -1,6 +1,6 @@
 /**
- * Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. A target's `observer`
- * tracks the ghost state that its goal needs, and `namedServers` are excluded from symmetry reduction.
+ * Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. A target's `ghostObserver`
+ * tracks the ghost state that its goal needs, and `distinguishedServers` are excluded from symmetry reduction.
  */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
@@ -21,7 +21,10 @@ export function entryLostTarget(world: World, { index, term }: EntryQuery): Sear
   // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
   const compactedLogs = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
   const isReplaced = compactedLogs.some((log) => !sameEntry(entryAtEvenIfCompacted(world, log, index) ?? entry, entry));
-  return { observer: NO_GHOST_STATE, goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) } };
+  return {
+    ghostObserver: NO_GHOST_STATE,
+    goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) },
+  };
 }
 
 /**
@@ -30,7 +33,7 @@ export function entryLostTarget(world: World, { index, term }: EntryQuery): Sear
  */
 export function committedEntryLostTarget(world: World): SearchTarget<SafetyGhostState> {
   return {
-    observer: safetyObserver(world, [], ['committedEntries']),
+    ghostObserver: safetyObserver(world, [], ['committedEntries']),
     goal: {
       matchesState({ servers, ghostState: { checkerState } }) {
         const { items, length } = checkerState.committedRecords;
@@ -59,7 +62,7 @@ export function committedEntryOverwrittenTarget(world: World): SearchTarget<Safe
         event.before.server.persistent.log !== event.after.server.persistent.log &&
         toArray(before.ghostState.checkerState.committedRecords).some(({ entry }) => overwrites(event, entry)),
     );
-  return { observer: safetyObserver(world, [], ['committedEntries']), goal: { matchesStep } };
+  return { ghostObserver: safetyObserver(world, [], ['committedEntries']), goal: { matchesStep } };
 }
 
 const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
@@ -80,7 +83,7 @@ export function entryCommittedTarget(world: World, query: EntryQuery): SearchTar
     });
   }
   const target: SearchTarget<SafetyGhostState> = {
-    observer: safetyObserver(world, [], ['committedEntries', 'laterCommits']),
+    ghostObserver: safetyObserver(world, [], ['committedEntries', 'laterCommits']),
     goal: {
       matchesState: ({ ghostState }) => commitsAt(ghostState.checkerState, index).some(({ entry }) => isEntry(entry)),
     },
@@ -108,9 +111,9 @@ export function entryAppliedTarget(world: World, query: EntryQuery): SearchTarge
 
 /** Looks for an event at the server that the question names, or at any server if it names none. */
 function eventTarget({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => boolean): SearchTarget<null> {
-  if (server === undefined) return { observer: NO_GHOST_STATE, goal: { matchesEvent } };
+  if (server === undefined) return { ghostObserver: NO_GHOST_STATE, goal: { matchesEvent } };
   const goal = { matchesEvent: (event: ModelEvent) => event.after.server.id === server && matchesEvent(event) };
-  return { observer: NO_GHOST_STATE, namedServers: [server], goal };
+  return { ghostObserver: NO_GHOST_STATE, distinguishedServers: [server], goal };
 }
 
 /** Returns a test for the query's entry. If no server has the entry yet, a leader of its term may still create it. */

@@ -9,7 +9,7 @@ import { stateMachineAt } from '../../sim/state/state-machine.ts';
 import { newServersWithin } from '../model.ts';
 import type { ModelCheckBounds } from '../types.ts';
 import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
-import { withServers, createProxyWorld } from './proxy-world.ts';
+import { withServers, createReusableWorld } from './reusable-world.ts';
 import { type GhostField, type SafetyGhostState, safetyObserver } from './safety-observer.ts';
 
 type Expectations = Readonly<Record<string, unknown>>;
@@ -32,13 +32,12 @@ export function expectationTarget(
     );
   }
   const text = JSON.stringify({ ...stateExpectations, store: Object.keys(stateExpectations['store'] ?? {}) });
-  const namedServers = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
-  for (const id of namedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
+  const distinguishedServers = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
+  for (const id of distinguishedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
   const ghostFields: GhostField[] = [];
   if ('leaders' in stateExpectations) ghostFields.push('leaders');
   if ('committed' in stateExpectations) ghostFields.push('committedEntries');
-  // A reusable simulator world, which is loaded with each search state so that the simulator's checks can read it.
-  const proxy = createProxyWorld(preparedWorld);
+  const reusableWorld = createReusableWorld(preparedWorld);
   const checks = Object.entries(stateExpectations).map(([name, value]) => ({
     ...findExpectation(name)!,
     value: value as never,
@@ -53,8 +52,8 @@ export function expectationTarget(
       !propertiesToViolate.every((id) => violatedProperties.includes(id))
     )
       return false;
-    proxy.ghostState = checkerState;
-    const world = withServers(proxy, nodes);
+    reusableWorld.ghostState = checkerState;
+    const world = withServers(reusableWorld, nodes);
     if ('store' in stateExpectations) {
       for (const node of world.nodes)
         node.stateMachine = stateMachineAt(node.durable.log, node.server.volatile.lastApplied);
@@ -65,9 +64,9 @@ export function expectationTarget(
   }
 
   return {
-    observer: safetyObserver(preparedWorld, [...intactProperties, ...propertiesToViolate], ghostFields),
+    ghostObserver: safetyObserver(preparedWorld, [...intactProperties, ...propertiesToViolate], ghostFields),
     goal: { matchesState: (cluster) => meetsExpectations(cluster) !== isNegated },
-    namedServers,
+    distinguishedServers,
     observesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in stateExpectations),
   };
 }

@@ -25,7 +25,9 @@ const S3_BEHIND = withLogs('1 1', '1 1', '1');
 const EMPTY_LOGS = withLogs('', '', '');
 // S1 is elected with S2's vote, receives a write and replicates it to S2.
 const withCommittedEntry = (): World =>
-  worldAfterLastCommand(buildRun({ servers: 3 }, [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)]));
+  worldAfterLastCommand(
+    buildRun({ servers: 3 }, [...campaign(1, { voters: [2] }), ...clientWrite(1), ...replicate(1, { to: [2] })]),
+  );
 
 function parse(text: string): ModelCheckQuery {
   const parseResult = parseQuery(text);
@@ -67,7 +69,7 @@ describe('entries', () => {
   });
 
   test('without the election restriction, a second entry can be committed at an index', () => {
-    const script = [...campaign(1, 2), ...clientWrite(1), ...replicate(1, 2)];
+    const script = [...campaign(1, { voters: [2] }), ...clientWrite(1), ...replicate(1, { to: [2] })];
     const world = worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['votesForAnyLog'] }, script));
     expect(isReachable(world, 'entry 1 of term 2 be committed', { steps: 7 })).toBe(true);
   });

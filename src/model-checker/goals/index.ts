@@ -93,19 +93,17 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
   }
 }
 
-/** A claim is a general statement that a lesson relies on. An observer keeps the ghost state that a goal needs. */
 function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget {
   const { maxLogLength = Infinity, participants = voters } = claim.bounds;
   const assumptions = [];
   if (maxLogLength > 0 && maxLogLength < Infinity)
     assumptions.push(`Clients stop writing once the leader’s log has ${pluralize(maxLogLength, 'entry', 'entries')}.`);
   if (participants !== voters) assumptions.push(`Only ${serverNames(participants)} send and receive messages.`);
-  const observer = commitObserver(clusterAfterScript(claim).ghostState);
+  const ghostObserver = commitObserver(clusterAfterScript(claim).ghostState);
   return {
-    observer,
+    ghostObserver,
     goal: claim,
-    // The search treats all servers except these as interchangeable.
-    namedServers: claim.dependsOnServerIds ? voters : [],
+    distinguishedServers: claim.dependsOnServerIds ? voters : [],
     observesDeliveries: true,
     extraBounds: { maxLogLength, participants },
     assumptions,
@@ -117,7 +115,7 @@ function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<
   const properties =
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
   return {
-    observer: safetyObserver(world, properties),
+    ghostObserver: safetyObserver(world, properties),
     goal: { matchesGhostState: ({ violatedProperties }) => violatedProperties.length > 0 },
   };
 }

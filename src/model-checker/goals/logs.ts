@@ -11,8 +11,7 @@ import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 export function logsTarget(
   { nodes, options, hasLostSafetyGuarantees }: World,
   logs: readonly PlannedLog[],
-  // The most snapshots, client writes and membership changes that a run may have.
-  { snapshots, writes, changes }: ModelCheckBounds,
+  { snapshots: maxSnapshots, writes: maxWrites, changes: maxMembershipChanges }: ModelCheckBounds,
 ): SearchTarget {
   if (logs.length !== nodes.length) {
     throw new UnsupportedQueryError(
@@ -20,7 +19,7 @@ export function logsTarget(
     );
   }
   // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
-  if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
+  if (maxSnapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
     throw new UnsupportedQueryError(
       'A snapshot does not record the terms of the entries that it replaces. To ask about complete logs, use a run without snapshots.',
     );
@@ -29,9 +28,11 @@ export function logsTarget(
     logs.every(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && isPrefixOf(servers[i]!.persistent.log, terms),
     );
-  // The goal needs no ghost state. Every server is named, so the symmetry reduction treats no two servers as
-  // equivalent.
-  const target = { observer: NO_GHOST_STATE, namedServers: nodes.map(({ id }) => id), goal: { matchesState } };
+  const target = {
+    ghostObserver: NO_GHOST_STATE,
+    distinguishedServers: nodes.map(({ id }) => id),
+    goal: { matchesState },
+  };
 
   // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so
   // prune it.
@@ -39,11 +40,11 @@ export function logsTarget(
     // No-op entries, disabled rules, membership changes and starting logs add other entries.
     !options.noop &&
     !hasLostSafetyGuarantees &&
-    changes === 0 &&
+    maxMembershipChanges === 0 &&
     nodes.every(({ durable }) => durable.log.length === 0);
   const wastesWrite = ({ choice, after }: ModelStep) =>
     choice.do === 'write' && !logs.some((terms) => isPrefixOf(after.servers[choice.server - 1]!.persistent.log, terms));
-  return everyEntryNeedsWrite && writes <= countDistinctEntries(logs)
+  return everyEntryNeedsWrite && maxWrites <= countDistinctEntries(logs)
     ? { ...target, excludesStep: wastesWrite }
     : target;
 }

@@ -1,8 +1,7 @@
 /**
  * Runs the simulator's safety checks and their ghost state as a search observer.
  *
- * A shape is the hash by which the search recognizes equal states. The proxy world is one reusable simulator world,
- * into which each event is replayed so that the checks can run.
+ * Each event is replayed in a simulator world so that the checks can run.
  */
 import { addConfigurationShape, entryShape, logShape } from '../engine/value-shapes.ts';
 import { isLeading } from '../engine/predicates.ts';
@@ -20,7 +19,7 @@ import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../r
 import { allTerms, type GhostState, type LeaderRecord } from '../../sim/state/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
 import type { AppendOnlyList } from '../../sim/util/append-only-list.ts';
-import { replayEvent, createProxyWorld } from './proxy-world.ts';
+import { replayEvent, createReusableWorld } from './reusable-world.ts';
 
 export interface SafetyGhostState {
   readonly checkerState: GhostState;
@@ -57,7 +56,7 @@ export function safetyObserver(
   properties: readonly CheckId[],
   extraFields: readonly GhostField[] = [],
 ): GhostObserver<SafetyGhostState> {
-  const world = createProxyWorld(preparedWorld);
+  const world = createReusableWorld(preparedWorld);
   const trackedFields = new Set([...extraFields, ...properties.flatMap((property) => REQUIRED_FIELDS[property])]);
   const findViolations = (earlierViolations: readonly CheckId[]) =>
     properties.filter(
@@ -74,13 +73,13 @@ export function safetyObserver(
   const startIndex = settledIndex(preparedWorld.ghostState!);
   return {
     initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
-    eventKey: (event) =>
-      trackedFields.size + properties.length === 0 ? null : eventKey(event, preparedWorld, startIndex),
+    ghostUpdateKey: (event) =>
+      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, preparedWorld, startIndex),
     nextState({ checkerState, violatedProperties }, event) {
       replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
       return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };
     },
-    addToShape(shape, { checkerState, violatedProperties }) {
+    addToStateHash(shape, { checkerState, violatedProperties }) {
       addValue(shape, ...violatedProperties);
       if (trackedFields.has('committedEntries')) addShapes(shape, entryListShape(checkerState.committedRecords));
       if (tracksLaterCommits)
@@ -112,7 +111,7 @@ const comparesStateMachines = ({ facts }: Violation): boolean => facts['snapshot
  * Builds a key from the parts of an event that the checks read. An event that sends a new acknowledgment gets a key
  * even if the server's state did not change.
  */
-function eventKey(
+function ghostUpdateKey(
   { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
   startWorld: World,
   settledIndex: Index,

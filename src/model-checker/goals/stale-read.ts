@@ -45,13 +45,12 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
   return {
     readMode,
     observesClientResponses: true,
-    observer: {
+    ghostObserver: {
       initialState: { write: lastCompletedWrite(world), readStatus: 'notStarted' },
       // Null marks an event that cannot change the read's progress.
-      eventKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
+      ghostUpdateKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
       nextState,
-      // A shape is the data that identifies a state, so states with different progress are not merged.
-      addToShape: (shape, { write, readStatus }) => addValue(shape, write.index, write.term, readStatus),
+      addToStateHash: (shape, { write, readStatus }) => addValue(shape, write.index, write.term, readStatus),
     },
     goal: { matchesGhostState: ({ readStatus }) => readStatus === 'stale' },
   };

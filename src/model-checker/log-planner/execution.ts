@@ -35,7 +35,9 @@ export function executePlan(
     }
   }
 
-  for (const { term, leader, voters, logs } of planLogs(targetLogs, bounds.term, options.maxEntries === 1) ?? []) {
+  for (const { term, leader, voters, logs } of planLogs(targetLogs, bounds.term, {
+    oneEntryPerRequest: options.maxEntries === 1,
+  }) ?? []) {
     repeat({ do: 'restart', server: leader }, () => !isLeading(currentServer(leader)));
     repeat({ do: 'timeout', server: leader }, () => currentServer(leader).persistent.currentTerm >= term);
     for (const voter of voters)

@@ -37,7 +37,7 @@ export const isSameLog = (a: PlannedLog, b: PlannedLog): boolean =>
 export function planLogs(
   targetLogs: readonly PlannedLog[],
   lastTerm: Term,
-  oneEntryPerRequest: boolean,
+  { oneEntryPerRequest }: { oneEntryPerRequest: boolean },
 ): readonly PlannedTerm[] | null {
   const triedKeys = new Set<string>();
   let tries = 0;

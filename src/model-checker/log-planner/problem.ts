@@ -17,7 +17,6 @@ export function boundsForLogs(logs: readonly PlannedLog[]): ModelCheckBounds {
 export function problemForLogs(logs: readonly PlannedLog[]): ModelCheckProblem {
   const bounds = boundsForLogs(logs);
   // With one entry per request, more logs are possible but runs are longer, so use that only if necessary.
-  // The `false` asks for a plan that allows several entries per request.
-  const batchOptions = planLogs(logs, bounds.term, false) === null ? { maxEntries: 1 } : {};
+  const batchOptions = planLogs(logs, bounds.term, { oneEntryPerRequest: false }) === null ? { maxEntries: 1 } : {};
   return { run: buildRun({ servers: logs.length, ...batchOptions }), query: { kind: 'logs', logs }, bounds };
 }

@@ -7,7 +7,10 @@ import type { CommandArgs } from '../../sim/index.ts';
 import { type ConditionPhrases, legacyPhrasesFor } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
 
-export interface PhraseArguments {
+export /** The term or index for a phrase that has no number. */
+const DEFAULT_NUMBER = 2;
+
+interface PhraseArguments {
   /** 0 for any server. */
   readonly server: number;
   /** The value for a condition's integer parameter, such as a term or an index. */
@@ -17,7 +20,7 @@ export interface PhraseArguments {
 /** Extracts the first server and the first number from normalized text, with defaults if they are missing. */
 export const argumentsIn = (normalizedText: string): PhraseArguments => ({
   server: Number(/\bs(\d+)\b/.exec(normalizedText)?.[1] ?? 0),
-  number: Number(/\b\d+\b/.exec(normalizedText)?.[0] ?? 2),
+  number: Number(/\b\d+\b/.exec(normalizedText)?.[0] ?? DEFAULT_NUMBER),
 });
 
 /** Lists every condition with these arguments, once for each combination of its choice parameters. */

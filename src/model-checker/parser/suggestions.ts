@@ -16,6 +16,7 @@ import { normalize } from './normalization.ts';
 const MAX_SUGGESTIONS = 3;
 /** The work grows with the square of the length, so later words are not considered. */
 const MAX_WORDS = 16;
+const MIN_LENGTH_FOR_TWO_TYPOS = 7;
 
 /** Wordings that are close to a supported one but do not mean the same, so they are suggested and never assumed. */
 const NEAR_MISSES: readonly (readonly [RegExp, string])[] = [
@@ -75,7 +76,7 @@ function correctSpelling(word: string): string {
   if (!/^[a-z]{3,20}$/.test(word) || VOCABULARY.includes(word)) return word;
   const findWordWithin = (distance: number): string | undefined =>
     VOCABULARY.find((knownWord) => editDistance(word, knownWord) <= distance);
-  return findWordWithin(1) ?? (word.length > 6 ? findWordWithin(2) : undefined) ?? word;
+  return findWordWithin(1) ?? (word.length >= MIN_LENGTH_FOR_TWO_TYPOS ? findWordWithin(2) : undefined) ?? word;
 }
 
 /** Returns one question of each kind, sorted by how many words it shares with the text. Common questions win ties. */
@@ -94,7 +95,7 @@ function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
     ...CHECKS.map(({ id }): ModelCheckQuery => ({ kind: 'violatesProperty', property: id })),
     ...conditionsWith({ server, number }).map((condition): ModelCheckQuery => ({ kind: 'condition', condition })),
   ];
-  const typedStems = new Set(words.filter((word) => word.length > 3 || /\d/.test(word)).map(stem));
+  const typedStems = new Set(words.filter((word) => word.length >= STEM_LENGTH || /\d/.test(word)).map(stem));
   const countSharedStems = (query: ModelCheckQuery): number =>
     new Set(
       normalize(queryText(query))
@@ -109,4 +110,6 @@ function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
     .map(({ query }) => query);
 }
 
-const stem = (word: string): string => word.slice(0, 4);
+const STEM_LENGTH = 4;
+
+const stem = (word: string): string => word.slice(0, STEM_LENGTH);

@@ -8,10 +8,10 @@ import type { WitnessRun } from '../types.ts';
 /** `steps` lists the server events of each step. */
 export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisiveEvent'] {
   const events = steps.flatMap((stepEvents, step) =>
-    stepEvents.map((event) => ({ step, event, fired: describeEvent(event).firedRules })),
+    stepEvents.map((event) => ({ step, event, ruleReports: describeEvent(event).firedRules })),
   );
-  for (const { step: stepIndex, event, fired: ruleFirings } of events) {
-    const disabledRule = ruleFirings.find((firing) => firing.isViolated);
+  for (const { step: stepIndex, event, ruleReports } of events) {
+    const disabledRule = ruleReports.find((report) => report.isViolated);
     if (disabledRule !== undefined) return { stepIndex, event: event.id, rule: disabledRule.rule };
   }
   const election = events.findLast(({ event }) => becomesLeader(event));

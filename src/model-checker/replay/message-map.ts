@@ -7,7 +7,7 @@ import { withoutRound } from '../engine/heartbeat-rounds.ts';
 import { waitingReadsOf } from '../../raft/clients/read-index.ts';
 import { type MessageId, nodeOf, type SimEvent, type World } from '../../sim/index.ts';
 import { applyManualCommand } from './manual-world.ts';
-import { toEarlierMessage, toModelMessage } from '../model.ts';
+import { toPreexistingMessage, toModelMessage } from '../model.ts';
 
 /** A future use of a message: the run either delivers it, or is certain to send it. */
 export interface MessageUse {
@@ -33,7 +33,7 @@ export function createMessageMap(world: World): MessageMap {
   // Under the manual clock, `heldMessages` contains all messages in flight.
   for (const envelope of world.heldMessages) {
     // These messages were sent before the search began. Those that only serve a client request convert to null.
-    const modelMessage = toEarlierMessage(envelope);
+    const modelMessage = toPreexistingMessage(envelope);
     if (modelMessage !== null) keysById.set(envelope.id, messageKey(modelMessage));
   }
   const copiesOf = (key: string): MessageId[] =>

@@ -69,7 +69,7 @@ test.each(Array.from({ length: scaledCaseCount(30) }, (_, i) => i + 1))(
     const properties = CHECKS.map(({ id }) => id);
     const readMode = (['any', 'readIndex', 'follower'] as const)[random(2)]!;
     const target = {
-      observer: safetyObserver(preparedWorld.world, properties),
+      ghostObserver: safetyObserver(preparedWorld.world, properties),
       goal: {},
       observesCrashes: random(1) === 0,
       readMode,
@@ -79,7 +79,7 @@ test.each(Array.from({ length: scaledCaseCount(30) }, (_, i) => i + 1))(
     // `replaySteps` compares the server's state in the model and the simulator after every event.
     const violations = toArray(replayFromStart(replaySteps(preparedWorld, run)).violations);
     const violatedProperties = properties.filter((id) => violations.some(({ check }) => check === id));
-    expect((run.at(-1)?.after.ghostState ?? target.observer.initialState).violatedProperties).toEqual(
+    expect((run.at(-1)?.after.ghostState ?? target.ghostObserver.initialState).violatedProperties).toEqual(
       violatedProperties,
     );
     expect(stateHash(world)).toBe(hashBefore);

@@ -1,14 +1,13 @@
 /**
  * Text for a client: what it sends, what it receives, and what it knows in the end. No rule of Raft applies to a
- * client. The `say` tag builds rich text, in which `S(id)` is a server. The first argument of each sentence is a rule
- * id, so it is always ''.
+ * client.
  */
 import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { formatDuration } from '../core/numbers.ts';
-import { S, say } from '../core/parts.ts';
+import { serverRef, richText } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { NO_RULE, rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** Describes a value that was read: "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
@@ -25,63 +24,63 @@ const RETRY_NOTES = {
 
 export const CLIENT_SENTENCES = {
   clientSends: ({ client, to, command, attempt }) =>
-    actionSentence('', say`C${client} sends ${commandName(command)} to ${S(to)}`, [
+    actionSentence(NO_RULE, richText`C${client} sends ${commandName(command)} to ${serverRef(to)}`, [
       attempt <= 1 ? 'The client now waits for a response.' : attemptText(attempt),
     ]),
   clientReads: ({ client, to, key, readMode, attempt }) =>
-    actionSentence('', say`C${client} sends ${S(to)} a request to read ${key}`, [
+    actionSentence(NO_RULE, richText`C${client} sends ${serverRef(to)} a request to read ${key}`, [
       attempt <= 1 ? `The read mode is “${readModeOf(readMode).label}”.` : attemptText(attempt),
     ]),
   clientRegisters: ({ client, to, command }) =>
     actionSentence(
-      '',
-      say`C${client} requests a session from ${S(to)}`,
-      say`The client needs a session before it can send the command ${commandName(command)}.`,
+      NO_RULE,
+      richText`C${client} requests a session from ${serverRef(to)}`,
+      richText`The client needs a session before it can send the command ${commandName(command)}.`,
     ),
   clientQueues: ({ client, command }) =>
     rejectionSentence(
-      '',
-      say`C${client} queues ${commandName(command)}`,
-      say`The client is still waiting for its session to open.`,
+      NO_RULE,
+      richText`C${client} queues ${commandName(command)}`,
+      richText`The client is still waiting for its session to open.`,
     ),
   clientRetries: ({ client, to, command, waited: waitTime, requestKind: retryKind }) =>
     actionSentence(
-      '',
-      say`C${client} resends ${commandName(command)} to ${S(to)}`,
-      say`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatDuration(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
+      NO_RULE,
+      richText`C${client} resends ${commandName(command)} to ${serverRef(to)}`,
+      richText`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatDuration(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
     ),
   // The client receives a response other than a result or a value.
   clientHears: ({ client, from, responseKind }) => {
     switch (responseKind) {
       case 'notLeader':
         return rejectionSentence(
-          '',
-          say`C${client} receives a rejection from ${S(from)}`,
-          say`${S(from)} did not accept the client’s request.`,
+          NO_RULE,
+          richText`C${client} receives a rejection from ${serverRef(from)}`,
+          richText`${serverRef(from)} did not accept the client’s request.`,
         );
       case 'tooLate':
         return rejectionSentence(
-          '',
-          say`C${client} receives a late response from ${S(from)}`,
-          say`The client is no longer waiting for this response.`,
+          NO_RULE,
+          richText`C${client} receives a late response from ${serverRef(from)}`,
+          richText`The client is no longer waiting for this response.`,
         );
       case 'unknown':
         return rejectionSentence(
-          '',
-          say`C${client} does not get a result from ${S(from)}`,
-          say`${S(from)} is no longer the leader.`,
+          NO_RULE,
+          richText`C${client} does not get a result from ${serverRef(from)}`,
+          richText`${serverRef(from)} is no longer the leader.`,
         );
       case 'registered':
         return actionSentence(
-          '',
-          say`C${client} now has a session`,
-          say`The client will give each write a sequence number.`,
+          NO_RULE,
+          richText`C${client} now has a session`,
+          richText`The client will give each write a sequence number.`,
         );
       case 'expired':
         return rejectionSentence(
-          '',
-          say`C${client} learns that its session has expired`,
-          say`The state machine did not execute this request.`,
+          NO_RULE,
+          richText`C${client} learns that its session has expired`,
+          richText`The state machine did not execute this request.`,
         );
     }
   },
@@ -107,20 +106,20 @@ export const CLIENT_SENTENCES = {
       none: 'The client could not open a session for the command.',
     };
     const [outcomeText, reason] = outcomes[outcome];
-    return actionSentence('', say`C${client} ${outcomeText}`, [
+    return actionSentence(NO_RULE, richText`C${client} ${outcomeText}`, [
       session === undefined ? reason : sessionReasons[session],
     ]);
   },
   clientGetsReadResult: ({ client, from, key, value, index }) =>
     actionSentence(
-      '',
-      say`C${client} receives a response saying that ${valueText(key, value)}`,
-      say`${S(from)} had ${index === 0 ? 'not applied any entries' : `applied its log through entry ${index}`} when it responded.`,
+      NO_RULE,
+      richText`C${client} receives a response saying that ${valueText(key, value)}`,
+      richText`${serverRef(from)} had ${index === 0 ? 'not applied any entries' : `applied its log through entry ${index}`} when it responded.`,
     ),
   clientAbandonsRead: ({ client, key, attempts }) =>
     actionSentence(
-      '',
-      say`C${client} gives up on reading ${key}`,
-      say`The client did not get a value after ${pluralize(attempts, 'attempt', 'attempts')}.`,
+      NO_RULE,
+      richText`C${client} gives up on reading ${key}`,
+      richText`The client did not get a value after ${pluralize(attempts, 'attempt', 'attempts')}.`,
     ),
 } satisfies Partial<SentenceWriters>;

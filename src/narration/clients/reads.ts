@@ -1,27 +1,22 @@
-/**
- * Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads.
- *
- * `say` builds rich text, in which `S(id)` is a server and `T(term)` is a term. `me` is the server at which the event
- * happened.
- */
+/** Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
-import { type RichText, S, say, T } from '../core/parts.ts';
+import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { clientRedirectText, OBSOLETE_RESPONSE_REASON, disabledRuleNote, serverOrItself } from '../core/phrases.ts';
-import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
+import { NO_RULE, rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
 
 const leadershipConfirmedText = (me: ServerId): RichText =>
-  say`A majority has confirmed ${S(me)}’s leadership since the read arrived.`;
+  richText`A majority has confirmed ${serverRef(me)}’s leadership since the read arrived.`;
 
 /** The rule to cite for each way of serving a read. No rule allows the two kinds of local read. */
 const READ_RULES = {
   // `any` and `leader` are local reads, at any server and at a server that considers itself the leader.
-  any: '',
-  leader: '',
+  any: NO_RULE,
+  leader: NO_RULE,
   log: 'LR-2',
   readIndex: 'RI-3',
   lease: 'LL-3',
@@ -33,25 +28,25 @@ const READ_RULES = {
 export const READ_SENTENCES = {
   servesRead: ({ client, key, value, index, servedBy: readMode }, me) => {
     const reasons = {
-      any: say`${S(me)} reads its own state machine without contacting any other server.`,
-      leader: say`${S(me)} believes that it is the leader and does not check with any other server.`,
-      log: say`${S(me)} has just applied entry ${index}, which contains the read.`,
+      any: richText`${serverRef(me)} reads its own state machine without contacting any other server.`,
+      leader: richText`${serverRef(me)} believes that it is the leader and does not check with any other server.`,
+      log: richText`${serverRef(me)} has just applied entry ${index}, which contains the read.`,
       readIndex: leadershipConfirmedText(me),
-      lease: say`${S(me)}’s lease is still valid according to its own clock, so it does not contact any other server.`,
-      follower: say`${S(me)} has applied its log through the readIndex that the leader provided.`,
-      applying: say`${S(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
+      lease: richText`${serverRef(me)}’s lease is still valid according to its own clock, so it does not contact any other server.`,
+      follower: richText`${serverRef(me)} has applied its log through the readIndex that the leader provided.`,
+      applying: richText`${serverRef(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
     };
     return actionSentence(
       READ_RULES[readMode],
-      say`${S(me)} responds to C${client} that ${valueText(key, value)}`,
+      richText`${serverRef(me)} responds to C${client} that ${valueText(key, value)}`,
       reasons[readMode],
     );
   },
   rejectsRead: ({ client, leader, because: cause }, me) => {
     const reasons = {
       notLeader: notLeaderReasonText(me, leader),
-      noReadIndex: say`${S(me)} could not get a readIndex for this read.`,
-      tooManyPendingReads: say`${S(me)} has too many pending reads, and this read is the oldest.`,
+      noReadIndex: richText`${serverRef(me)} could not get a readIndex for this read.`,
+      tooManyPendingReads: richText`${serverRef(me)} has too many pending reads, and this read is the oldest.`,
     };
     return rejectionSentence('CL-1', clientRedirectText(me, client, leader), reasons[cause]);
   },
@@ -59,18 +54,19 @@ export const READ_SENTENCES = {
     if (waitsFor === 'leader')
       return actionSentence(
         'RI-5',
-        say`${S(me)} sends a ReadIndex request to ${S(leader)}`,
-        say`C${client}’s read must reflect every committed write.`,
+        richText`${serverRef(me)} sends a ReadIndex request to ${serverRef(leader)}`,
+        richText`C${client}’s read must reflect every committed write.`,
       );
     // `follower` is nonzero for a follower's ReadIndex request. `client` is 0 if the read did not just arrive from a
     // client.
-    const possessive = follower !== 0 ? say`${S(follower)}’s` : client === 0 ? 'a pending' : `C${client}’s`;
+    const possessive =
+      follower !== 0 ? richText`${serverRef(follower)}’s` : client === 0 ? 'a pending' : `C${client}’s`;
     const reasons = {
-      commit: say`${S(me)}’s commitIndex has not reached an entry from its current term.`,
-      round: say`${noLeaseReason === null ? '' : say`${noLeaseText(me, noLeaseReason)} `}A majority must first acknowledge heartbeat round ${round}.`,
-      apply: say`${S(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', because the client has already seen the state at that index'}.`,
+      commit: richText`${serverRef(me)}’s commitIndex has not reached an entry from its current term.`,
+      round: richText`${noLeaseReason === null ? '' : richText`${noLeaseText(me, noLeaseReason)} `}A majority must first acknowledge heartbeat round ${round}.`,
+      apply: richText`${serverRef(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', because the client has already seen the state at that index'}.`,
     };
-    const headline = say`${S(me)} cannot serve ${possessive} read yet`;
+    const headline = richText`${serverRef(me)} cannot serve ${possessive} read yet`;
     if (waitsFor === 'round') return actionSentence('RI-2', headline, reasons.round);
     if (waitsFor === 'commit') return rejectionSentence('RI-1', headline, reasons.commit);
     // A read that has just arrived waits for entries only if its client has already seen them (monotonic reads).
@@ -79,97 +75,97 @@ export const READ_SENTENCES = {
   countsHeartbeatResponse: ({ from, round, missingResponseCount: missingReplies, isFromEarlierRound }, me) =>
     rejectionSentence(
       'RI-3',
-      say`${S(me)} receives a reply from ${S(from)} but cannot serve the pending read yet`,
+      richText`${serverRef(me)} receives a reply from ${serverRef(from)} but cannot serve the pending read yet`,
       isFromEarlierRound
-        ? say`The read needs replies to heartbeat round ${round}, and this reply is for an earlier request.`
-        : say`Heartbeat round ${round} needs at least ${missingReplies} more ${plural(missingReplies, 'reply', 'replies')}.`,
+        ? richText`The read needs replies to heartbeat round ${round}, and this reply is for an earlier request.`
+        : richText`Heartbeat round ${round} needs at least ${missingReplies} more ${plural(missingReplies, 'reply', 'replies')}.`,
     ),
   repliesToReadIndexRequest: ({ follower, readIndex }, me) =>
     readIndex === null
       ? rejectionSentence(
           'RI-5',
-          say`${S(me)} rejects ${S(follower)}’s ReadIndex request`,
-          say`${S(me)} cannot confirm that it is the leader for the term given in ${S(follower)}’s request.`,
+          richText`${serverRef(me)} rejects ${serverRef(follower)}’s ReadIndex request`,
+          richText`${serverRef(me)} cannot confirm that it is the leader for the term given in ${serverRef(follower)}’s request.`,
         )
       : actionSentence(
           'RI-3',
-          say`${S(me)} sends readIndex ${readIndex} to ${S(follower)}`,
+          richText`${serverRef(me)} sends readIndex ${readIndex} to ${serverRef(follower)}`,
           leadershipConfirmedText(me),
         ),
 } satisfies Partial<SentenceWriters>;
 
-/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
+/** The text for each rule id. */
 export const READ_RULE_TEXT: RuleNarrations = {
   'CL-1': {
-    whenRejected: template(['leaderId'], (me, leader) =>
+    whenRejected: textFromFacts(['leaderId'], (me, leader) =>
       leader === 0
-        ? say`${S(me)} cannot serve the read and does not know which server is the leader.`
-        : say`${S(me)} cannot serve the read, and its response names ${serverOrItself(me, leader)} as the leader.`,
+        ? richText`${serverRef(me)} cannot serve the read and does not know which server is the leader.`
+        : richText`${serverRef(me)} cannot serve the read, and its response names ${serverOrItself(me, leader)} as the leader.`,
     ),
   },
   'RI-1': {
-    whenRejected: template(
+    whenRejected: textFromFacts(
       ['currentTerm', 'commitIndex'],
       (me, term, index) =>
-        say`${S(me)}’s commitIndex (${index}) has not reached an entry from term ${T(term)} and may be too low, so the read must wait.`,
+        richText`${serverRef(me)}’s commitIndex (${index}) has not reached an entry from term ${termRef(term)} and may be too low, so the read must wait.`,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} has chosen its commitIndex as the readIndex, although its commitIndex has not yet reached an entry from term ${T(term)}. ${disabledRuleNote('readsBeforeCommit')}`,
+        richText`${serverRef(me)} has chosen its commitIndex as the readIndex, although its commitIndex has not yet reached an entry from term ${termRef(term)}. ${disabledRuleNote('readsBeforeCommit')}`,
     ),
-    decidedOutcomes: ['queuesRead', 'servesRead', 'repliesToReadIndexRequest'],
+    outcomesExplainedWhenDisabled: ['queuesRead', 'servesRead', 'repliesToReadIndexRequest'],
   },
   'RI-2': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['readIndex', 'round'],
       (me, index, round) =>
-        say`${S(me)} records ${index} as the readIndex. Only replies to heartbeat round ${round} or later count for this read.`,
+        richText`${serverRef(me)} records ${index} as the readIndex. Only replies to heartbeat round ${round} or later count for this read.`,
     ),
   },
   'RI-3': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['round', 'heard', 'needed'],
       (me, round, heardCount, majority) =>
-        say`Heartbeat round ${round} is confirmed by ${pluralize(heardCount, 'voter', 'voters')}, and a majority requires ${majority}, so ${S(me)} was still the leader when the read arrived.`,
+        richText`Heartbeat round ${round} is confirmed by ${pluralize(heardCount, 'voter', 'voters')}, and a majority requires ${majority}, so ${serverRef(me)} was still the leader when the read arrived.`,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       ['needed'],
       (me, majority) =>
-        say`${S(me)} does not wait for a majority (${pluralize(majority, 'server', 'servers')}) to confirm that it is still the leader. ${disabledRuleNote('readsUnconfirmed')}`,
+        richText`${serverRef(me)} does not wait for a majority (${pluralize(majority, 'server', 'servers')}) to confirm that it is still the leader. ${disabledRuleNote('readsUnconfirmed')}`,
     ),
-    decidedOutcomes: ['servesRead', 'repliesToReadIndexRequest'],
+    outcomesExplainedWhenDisabled: ['servesRead', 'repliesToReadIndexRequest'],
   },
   'RI-4': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['readIndex', 'lastApplied'],
       (me, index, lastApplied) =>
-        say`The readIndex is ${index} and ${S(me)}’s lastApplied is ${lastApplied}, so ${S(me)} serves the read.`,
+        richText`The readIndex is ${index} and ${serverRef(me)}’s lastApplied is ${lastApplied}, so ${serverRef(me)} serves the read.`,
     ),
-    whenRejected: template(
+    whenRejected: textFromFacts(
       ['readIndex', 'lastApplied'],
       (me, index, lastApplied) =>
-        say`The readIndex is ${index}, but ${S(me)}’s lastApplied is only ${lastApplied}, so the read must wait.`,
+        richText`The readIndex is ${index}, but ${serverRef(me)}’s lastApplied is only ${lastApplied}, so the read must wait.`,
     ),
   },
   'RI-5': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['leaderId'],
       (me, leader) =>
-        say`${S(me)}’s state machine may be out of date, so ${S(me)} requests a readIndex from ${S(leader)}.`,
+        richText`${serverRef(me)}’s state machine may be out of date, so ${serverRef(me)} requests a readIndex from ${serverRef(leader)}.`,
     ),
-    whenRejected: template(['follower', 'term', 'currentTerm'], (me, follower, term, currentTerm) =>
+    whenRejected: textFromFacts(['follower', 'term', 'currentTerm'], (me, follower, term, currentTerm) =>
       term === currentTerm
-        ? say`${S(me)} is not the leader of term ${T(term)}, so it rejects ${S(follower)}’s ReadIndex request.`
-        : say`${S(me)} is in term ${T(currentTerm)}, so it rejects ${S(follower)}’s ReadIndex request from term ${T(term)}.`,
+        ? richText`${serverRef(me)} is not the leader of term ${termRef(term)}, so it rejects ${serverRef(follower)}’s ReadIndex request.`
+        : richText`${serverRef(me)} is in term ${termRef(currentTerm)}, so it rejects ${serverRef(follower)}’s ReadIndex request from term ${termRef(term)}.`,
     ),
-    rejectionReason: template([], () => OBSOLETE_RESPONSE_REASON),
+    rejectionReason: textFromFacts([], () => OBSOLETE_RESPONSE_REASON),
   },
   'RI-6': {
-    whenRejected: template(
+    whenRejected: textFromFacts(
       ['seen', 'lastApplied'],
       (me, seenIndex, lastApplied) =>
-        say`The client has already seen entry ${seenIndex}, but ${S(me)}’s lastApplied is only ${lastApplied}, so the read must wait.`,
+        richText`The client has already seen entry ${seenIndex}, but ${serverRef(me)}’s lastApplied is only ${lastApplied}, so the read must wait.`,
     ),
   },
 };

@@ -1,23 +1,22 @@
-/**
- * Text for client sessions (diss. §6.3).
- *
- * `say` builds rich text, in which `S` marks a server. `decidedOutcomes` lists the outcomes whose reason is replaced by
- * the `whenDisabled` text if the rule was violated.
- */
+/** Text for client sessions (diss. §6.3). */
 import { pluralize } from '../../sim/util/english.ts';
-import { S, say } from '../core/parts.ts';
+import { serverRef, richText } from '../core/parts.ts';
 import { commandName, disabledRuleNote } from '../core/phrases.ts';
-import { type RuleNarrations, template } from '../core/rule-templates.ts';
+import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const SESSION_SENTENCES = {
   opensSession: ({ session }, me) =>
-    actionSentence('CL-2', say`${S(me)} opens session ${session}`, say`Entry ${session} registers a new client.`),
+    actionSentence(
+      'CL-2',
+      richText`${serverRef(me)} opens session ${session}`,
+      richText`Entry ${session} registers a new client.`,
+    ),
   expiresSession: ({ session }, me) =>
     actionSentence(
       'CL-5',
-      say`${S(me)} expires session ${session}`,
-      say`The session table is full, and session ${session} is the least recently used.`,
+      richText`${serverRef(me)} expires session ${session}`,
+      richText`The session table is full, and session ${session} is the least recently used.`,
     ),
   skipsCommand: ({ index, command, session, rule }, me) => {
     const reasons = {
@@ -27,7 +26,7 @@ export const SESSION_SENTENCES = {
     };
     return rejectionSentence(
       rule,
-      say`${S(me)} does not execute ${commandName(command)}${rule === 'CL-3' ? ' again' : ''}`,
+      richText`${serverRef(me)} does not execute ${commandName(command)}${rule === 'CL-3' ? ' again' : ''}`,
       [reasons[rule]],
     );
   },
@@ -35,51 +34,52 @@ export const SESSION_SENTENCES = {
 
 const SESSION_FACTS = ['clientId', 'sequenceNum'] as const;
 
-/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
+/** The text for each rule id. */
 export const SESSION_RULE_TEXT: RuleNarrations = {
   'CL-2': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['clientId'],
-      (me, sessionId) => say`Entry ${sessionId} registers a new client, so ${S(me)} opens session ${sessionId}.`,
+      (me, sessionId) =>
+        richText`Entry ${sessionId} registers a new client, so ${serverRef(me)} opens session ${sessionId}.`,
     ),
   },
   'CL-3': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       SESSION_FACTS,
       (me, sessionId, sequenceNumber) =>
-        say`Sequence number ${sequenceNumber} is new in session ${sessionId}, so ${S(me)} executes the command and saves the response.`,
+        richText`Sequence number ${sequenceNumber} is new in session ${sessionId}, so ${serverRef(me)} executes the command and saves the response.`,
     ),
-    whenRejected: template(
+    whenRejected: textFromFacts(
       SESSION_FACTS,
       (me, sessionId, sequenceNumber) =>
-        say`Session ${sessionId} already has a saved response for sequence number ${sequenceNumber}, so ${S(me)} does not execute the command again.`,
+        richText`Session ${sessionId} already has a saved response for sequence number ${sequenceNumber}, so ${serverRef(me)} does not execute the command again.`,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       SESSION_FACTS,
       (me, sessionId, sequenceNumber) =>
-        say`The log entry should include the session ID (${sessionId}) and the sequence number (${sequenceNumber}), but ${S(me)} leaves them out. ${disabledRuleNote('executesRepeats')}`,
+        richText`The log entry should include the session ID (${sessionId}) and the sequence number (${sequenceNumber}), but ${serverRef(me)} leaves them out. ${disabledRuleNote('executesRepeats')}`,
     ),
-    decidedOutcomes: ['appendsCommand'],
+    outcomesExplainedWhenDisabled: ['appendsCommand'],
   },
   'CL-4': {
-    whenRejected: template(
+    whenRejected: textFromFacts(
       SESSION_FACTS,
       (me, sessionId, sequenceNumber) =>
-        say`Session ${sessionId} has expired and its saved responses are gone, so ${S(me)} does not execute the command with sequence number ${sequenceNumber}.`,
+        richText`Session ${sessionId} has expired and its saved responses are gone, so ${serverRef(me)} does not execute the command with sequence number ${sequenceNumber}.`,
     ),
   },
   'CL-5': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['clientId', 'most'],
       (me, sessionId, maxSessions) =>
-        say`${S(me)} keeps at most ${pluralize(maxSessions, 'session', 'sessions')}, so it expires session ${sessionId}, the least recently used one.`,
+        richText`${serverRef(me)} keeps at most ${pluralize(maxSessions, 'session', 'sessions')}, so it expires session ${sessionId}, the least recently used one.`,
     ),
   },
   'CL-7': {
-    whenRejected: template(
+    whenRejected: textFromFacts(
       SESSION_FACTS,
       (me, sessionId, sequenceNumber) =>
-        say`The client in session ${sessionId} is no longer waiting for the command with sequence number ${sequenceNumber}, so ${S(me)} does not execute it.`,
+        richText`The client in session ${sessionId} is no longer waiting for the command with sequence number ${sequenceNumber}, so ${serverRef(me)} does not execute it.`,
     ),
   },
 };

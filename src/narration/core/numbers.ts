@@ -1,24 +1,30 @@
 /** Formats numbers without using the locale, so that the text is the same on every machine. */
 import type { Micros } from '../../sim/state/types.ts';
 import { plural } from '../../sim/util/english.ts';
+import { SECOND, MS } from '../../sim/util/time.ts';
 
 /**
  * Formats a time as seconds with three decimals: '1.288'. It rounds down, so that the clock never shows a future time.
  */
 export function formatClock(time: Micros): string {
-  const millis = Math.floor(time / 1000);
+  const millis = Math.floor(time / MS);
   return `${Math.floor(millis / 1000)}.${String(millis % 1000).padStart(3, '0')}`;
 }
 
+const MIN_DURATION_IN_SECONDS = SECOND - MS / 2;
+/** A shorter duration would be formatted as '0.0 ms'. */
+const MIN_VISIBLE_DURATION = 0.05 * MS;
+
 /** Formats a duration: '7.3 ms' below ten milliseconds, '176 ms' below a second, and otherwise '1.288 s'. */
 export function formatDuration(duration: Micros): string {
-  if (duration >= 999_500) return `${formatClock(duration + 500)} s`;
-  if (duration >= 10_000 || duration % 1000 === 0) return `${Math.round(duration / 1000)} ms`;
+  if (duration >= MIN_DURATION_IN_SECONDS) return `${formatClock(duration + MS / 2)} s`;
+  if (duration >= 10 * MS || duration % MS === 0) return `${Math.round(duration / MS)} ms`;
   return `${(Math.round(duration / 100) / 10).toFixed(1)} ms`;
 }
 
 /** Says when something is due: 'in 5 ms', or 'now' if the wait would round to zero. */
-export const formatDue = (timeLeft: Micros): string => (timeLeft < 50 ? 'now' : `in ${formatDuration(timeLeft)}`);
+export const formatDue = (timeLeft: Micros): string =>
+  timeLeft < MIN_VISIBLE_DURATION ? 'now' : `in ${formatDuration(timeLeft)}`;
 
 /** Adds thousands separators: '1,204'. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');

@@ -5,12 +5,12 @@ export type TextPart = string | { readonly term: Term } | { readonly server: Ser
 export type RichText = readonly TextPart[];
 
 /** Marks a term number in a sentence. */
-export const T = (term: Term): TextPart => ({ term });
+export const termRef = (term: Term): TextPart => ({ term });
 /** Marks a server id in a sentence. */
-export const S = (server: ServerId): TextPart => ({ server });
+export const serverRef = (server: ServerId): TextPart => ({ server });
 
 /** A template tag that builds `RichText` from strings, numbers and parts. It merges adjacent strings. */
-export function say(texts: TemplateStringsArray, ...values: readonly (TextPart | RichText | number)[]): RichText {
+export function richText(texts: TemplateStringsArray, ...values: readonly (TextPart | RichText | number)[]): RichText {
   const parts: TextPart[] = [];
   const add = (part: TextPart): void => {
     if (part === '') return;
@@ -38,7 +38,7 @@ export const plainText = (parts: RichText): string =>
 export function joinList(items: readonly (TextPart | RichText)[], conjunction: string): RichText {
   return items.flatMap((item, i) => {
     const separator = i === 0 ? '' : i === items.length - 1 ? ` ${conjunction} ` : ', ';
-    return say`${separator}${item}`;
+    return richText`${separator}${item}`;
   });
 }
 

@@ -1,43 +1,44 @@
-/**
- * Phrases that the text of several features shares.
- *
- * `say` builds a sentence, in which `S` marks a server and `T` marks a term. `me` is the server that the sentence is
- * about. `template` lists the values of a rule's report that its text needs.
- */
+/** Phrases that the text of several features shares. */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import { type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
-import { type RichText, S, say, T, type TextPart } from './parts.ts';
-import { template } from './rule-templates.ts';
+import { type RichText, serverRef, richText, termRef, type TextPart } from './parts.ts';
+import { textFromFacts } from './rule-templates.ts';
 
 export const entryRangeText = (from: Index, to: Index): RichText =>
-  from === to ? say`entry ${from}` : to === from + 1 ? say`entries ${from} and ${to}` : say`entries ${from} to ${to}`;
+  from === to
+    ? richText`entry ${from}`
+    : to === from + 1
+      ? richText`entries ${from} and ${to}`
+      : richText`entries ${from} to ${to}`;
 
 /** Continues a sentence that starts with "S1's log". */
 export const logEndText = (index: Index, term: Term): RichText =>
-  index === 0 ? say`is empty` : say`ends with entry ${index} from term ${T(term)}`;
+  index === 0 ? richText`is empty` : richText`ends with entry ${index} from term ${termRef(term)}`;
 
 /** Names a server in a sentence whose subject is `me`. */
-export const serverOrItself = (me: ServerId, server: ServerId): TextPart => (me === server ? 'itself' : S(server));
+export const serverOrItself = (me: ServerId, server: ServerId): TextPart =>
+  me === server ? 'itself' : serverRef(server);
 
 /** The sentence that ends the text of a disabled rule: "The election restriction is turned off." */
 export const disabledRuleNote = (rule: MutantId): string => `The ${MUTANTS[rule].requirementName} is turned off.`;
 
-export const OBSOLETE_RESPONSE_REASON = say`The reply belongs to a request that is no longer pending.`;
+export const OBSOLETE_RESPONSE_REASON = richText`The reply belongs to a request that is no longer pending.`;
 
-export const OLD_TERM_REASON = template(
+export const OLD_TERM_REASON = textFromFacts(
   ['term', 'currentTerm'],
   (me, term, currentTerm) =>
-    say`The request is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}.`,
+    richText`The request is from term ${termRef(term)}, but ${serverRef(me)} is already in term ${termRef(currentTerm)}.`,
 );
 
-export const ALREADY_VOTED_REASON = template(
+export const ALREADY_VOTED_REASON = textFromFacts(
   ['votedFor', 'term'],
-  (me, votedFor, term) => say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}.`,
+  (me, votedFor, term) =>
+    richText`${serverRef(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}.`,
 );
 
 export const becomesCandidateText = (me: ServerId, term: Term): RichText =>
-  say`${S(me)} becomes a candidate in term ${T(term)} and votes for itself`;
+  richText`${serverRef(me)} becomes a candidate in term ${termRef(term)} and votes for itself`;
 
 /** Names the half of a joint configuration that a count is about. `outgoing` is 1 for the old configuration. */
 export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
@@ -75,5 +76,5 @@ export function commandName(command: string): string {
 
 export const clientRedirectText = (me: ServerId, client: number, leader: ServerId): RichText =>
   leader === 0 || leader === me
-    ? say`${S(me)} rejects C${client}’s request`
-    : say`${S(me)} redirects C${client} to ${S(leader)}`;
+    ? richText`${serverRef(me)} rejects C${client}’s request`
+    : richText`${serverRef(me)} redirects C${client} to ${serverRef(leader)}`;

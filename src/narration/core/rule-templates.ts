@@ -20,7 +20,7 @@ type TextBuilder<Names extends readonly string[]> = (
 ) => RichText;
 
 /** Creates a template. The compiler infers the number of parameters of `write` from `factNames`. */
-export const template = <const Names extends readonly string[]>(
+export const textFromFacts = <const Names extends readonly string[]>(
   factNames: Names,
   write: TextBuilder<Names>,
 ): readonly RuleTemplate[] => [{ factNames, buildText: write as RuleTemplate['buildText'] }];
@@ -33,11 +33,11 @@ export interface RuleNarration {
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
   readonly rejectionReason?: readonly RuleTemplate[];
   /** The earlier outcomes that can explain a rejection, most relevant first. */
-  readonly rejectionCauses?: readonly EventOutcome['what'][];
+  readonly outcomesThatCauseRejection?: readonly EventOutcome['what'][];
   /** Describes how a server violated the rule while the rule was turned off. */
   readonly whenDisabled?: readonly RuleTemplate[];
   /** The outcomes that the rule decides. If the rule was violated, the `whenDisabled` text replaces their reason. */
-  readonly decidedOutcomes?: readonly EventOutcome['what'][];
+  readonly outcomesExplainedWhenDisabled?: readonly EventOutcome['what'][];
 }
 
 export type RuleNarrations = Readonly<Partial<Record<RuleId, RuleNarration>>>;

@@ -14,6 +14,9 @@ export type SentenceRule = RuleId | 'you' | NetworkFaultLabel | '';
 /** A message was blocked by a cut link, was lost, or is waiting at a paused server. */
 type NetworkFaultLabel = 'cut' | 'lost' | 'slow';
 
+/** The label of an outcome that no rule of Raft decides, such as anything that a client does. */
+export const NO_RULE = '';
+
 export interface Sentence {
   /** What happened, without a period: "S3 votes for S2". */
   readonly headline: RichText;

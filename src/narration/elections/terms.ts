@@ -1,11 +1,8 @@
-/**
- * Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. In a `say`
- * template, `S` formats a server and `T` formats a term.
- */
+/** Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. */
 import type { RuleReport } from '../../history/describe/types.ts';
-import { S, say, T } from '../core/parts.ts';
+import { serverRef, richText, termRef } from '../core/parts.ts';
 import { OBSOLETE_RESPONSE_REASON, disabledRuleNote } from '../core/phrases.ts';
-import { type RuleNarrations, template } from '../core/rule-templates.ts';
+import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const LEAVE_ROLE_PHRASES = {
@@ -17,28 +14,32 @@ const LEAVE_ROLE_PHRASES = {
 
 export const TERM_SENTENCES = {
   boots: (_, me) =>
-    actionSentence('RO-1', say`${S(me)} boots`, say`${S(me)} starts as a follower and waits to hear from a leader.`),
+    actionSentence(
+      'RO-1',
+      richText`${serverRef(me)} boots`,
+      richText`${serverRef(me)} starts as a follower and waits to hear from a leader.`,
+    ),
   adoptsTerm: ({ term, from, previousRole }, me) =>
     actionSentence(
       'TM-1',
-      say`${S(me)} ${LEAVE_ROLE_PHRASES[previousRole]}moves to term ${T(term)}`,
-      say`${S(me)} saw a higher term in a message from ${S(from)}.`,
+      richText`${serverRef(me)} ${LEAVE_ROLE_PHRASES[previousRole]}moves to term ${termRef(term)}`,
+      richText`${serverRef(me)} saw a higher term in a message from ${serverRef(from)}.`,
     ),
   followsLeader: ({ leader, term, previousRole }, me) =>
     actionSentence(
       previousRole === 'follower' ? 'AE-6' : 'RO-2',
-      say`${S(me)} ${LEAVE_ROLE_PHRASES[previousRole]}starts following ${S(leader)}`,
+      richText`${serverRef(me)} ${LEAVE_ROLE_PHRASES[previousRole]}starts following ${serverRef(leader)}`,
       previousRole === 'preCandidate'
-        ? say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} stops collecting pre-votes.`
-        : say`${S(leader)} is the leader of term ${T(term)}.`,
+        ? richText`${serverRef(leader)} is the leader of term ${termRef(term)}, so ${serverRef(me)} stops collecting pre-votes.`
+        : richText`${serverRef(leader)} is the leader of term ${termRef(term)}.`,
     ),
   ignores: (ignoredMessage, me, { fired: ruleFirings, rejectionReasonFor }) => {
     const messageNoun = ignoredMessage.rule === 'TM-3' ? 'reply' : 'message';
     return rejectionSentence(
       ignoredMessage.rule,
       ruleFirings.some(isTermAdoption)
-        ? say`${S(me)} adopts the term in ${S(ignoredMessage.from)}’s ${messageNoun} but otherwise ignores it`
-        : say`${S(me)} ignores a ${messageNoun} from ${S(ignoredMessage.from)}`,
+        ? richText`${serverRef(me)} adopts the term in ${serverRef(ignoredMessage.from)}’s ${messageNoun} but otherwise ignores it`
+        : richText`${serverRef(me)} ignores a ${messageNoun} from ${serverRef(ignoredMessage.from)}`,
       rejectionReasonFor(ignoredMessage, ignoredMessage.from),
     );
   },
@@ -47,41 +48,40 @@ export const TERM_SENTENCES = {
 const isTermAdoption = ({ rule, verdict, isViolated: isRuleOff }: RuleReport): boolean =>
   rule === 'TM-1' && verdict === 'acted' && !isRuleOff;
 
-/** The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. */
+/** The text for each rule id. */
 export const TERM_RULE_TEXT: RuleNarrations = {
   'TM-1': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['term', 'currentTerm', 'sender'],
       (me, term, previousTerm, sender) =>
-        say`${S(sender)}’s message carries a higher term, so ${S(me)} moves from term ${T(previousTerm)} to term ${T(term)} as a follower.`,
+        richText`${serverRef(sender)}’s message carries a higher term, so ${serverRef(me)} moves from term ${termRef(previousTerm)} to term ${termRef(term)} as a follower.`,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       ['sender', 'term', 'currentTerm'],
       (me, sender, term, currentTerm) =>
-        say`${S(sender)}’s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(currentTerm)}. ${disabledRuleNote('ignoresTermOfReplies')}`,
+        richText`${serverRef(sender)}’s reply carries term ${termRef(term)}, but ${serverRef(me)} stays in term ${termRef(currentTerm)}. ${disabledRuleNote('ignoresTermOfReplies')}`,
     ),
-    // If the rule was violated, the `whenDisabled` text replaces the reason that is given for these outcomes.
-    decidedOutcomes: ['countsReplica', 'lowersNextIndex', 'ignores'],
+    outcomesExplainedWhenDisabled: ['countsReplica', 'lowersNextIndex', 'ignores'],
   },
   'TM-3': {
-    whenRejected: template(['term', 'currentTerm', 'sender'], (me, term, currentTerm, sender) =>
+    whenRejected: textFromFacts(['term', 'currentTerm', 'sender'], (me, term, currentTerm, sender) =>
       term < currentTerm
-        ? say`${S(me)} is already in term ${T(currentTerm)}, so it ignores ${S(sender)}’s reply from term ${T(term)}.`
+        ? richText`${serverRef(me)} is already in term ${termRef(currentTerm)}, so it ignores ${serverRef(sender)}’s reply from term ${termRef(term)}.`
         : term > currentTerm
-          ? say`${S(me)} is in term ${T(currentTerm)} and is no longer collecting pre-votes, so it ignores ${S(sender)}’s pre-vote for term ${T(term)}.`
-          : say`${S(me)} ignores ${S(sender)}’s reply in term ${T(currentTerm)}, because the request is no longer pending.`,
+          ? richText`${serverRef(me)} is in term ${termRef(currentTerm)} and is no longer collecting pre-votes, so it ignores ${serverRef(sender)}’s pre-vote for term ${termRef(term)}.`
+          : richText`${serverRef(me)} ignores ${serverRef(sender)}’s reply in term ${termRef(currentTerm)}, because the request is no longer pending.`,
     ),
-    rejectionReason: template(['term', 'currentTerm'], (me, term, currentTerm) =>
+    rejectionReason: textFromFacts(['term', 'currentTerm'], (me, term, currentTerm) =>
       term < currentTerm
-        ? say`The reply is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}.`
+        ? richText`The reply is from term ${termRef(term)}, but ${serverRef(me)} is already in term ${termRef(currentTerm)}.`
         : OBSOLETE_RESPONSE_REASON,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       ['sender', 'term', 'currentTerm'],
       (me, sender, term, currentTerm) =>
-        say`${S(sender)}’s reply is from term ${T(term)}, but ${S(me)} counts it in term ${T(currentTerm)}. The check for stale replies is turned off.`,
+        richText`${serverRef(sender)}’s reply is from term ${termRef(term)}, but ${serverRef(me)} counts it in term ${termRef(currentTerm)}. The check for stale replies is turned off.`,
     ),
-    decidedOutcomes: [
+    outcomesExplainedWhenDisabled: [
       'countsVote',
       'becomesLeader',
       'countsReplica',
@@ -92,18 +92,25 @@ export const TERM_RULE_TEXT: RuleNarrations = {
     ],
   },
   'RO-1': {
-    whenApplied: template(['currentTerm'], (me, term) => say`${S(me)} starts as a follower in term ${T(term)}.`),
+    whenApplied: textFromFacts(
+      ['currentTerm'],
+      (me, term) => richText`${serverRef(me)} starts as a follower in term ${termRef(term)}.`,
+    ),
   },
   'RO-2': {
-    whenApplied: template(
-      ['term', 'leaderId'],
-      (me, term, leader) => say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} becomes a follower again.`,
-    ),
-    whenRejected: template(
+    whenApplied: textFromFacts(
       ['term', 'leaderId'],
       (me, term, leader) =>
-        say`${S(leader)} and ${S(me)} both claim to be the leader of term ${T(term)}, so ${S(me)} does not accept ${S(leader)}’s request.`,
+        richText`${serverRef(leader)} is the leader of term ${termRef(term)}, so ${serverRef(me)} becomes a follower again.`,
     ),
-    rejectionReason: template(['term'], (me, term) => say`${S(me)} is itself the leader of term ${T(term)}.`),
+    whenRejected: textFromFacts(
+      ['term', 'leaderId'],
+      (me, term, leader) =>
+        richText`${serverRef(leader)} and ${serverRef(me)} both claim to be the leader of term ${termRef(term)}, so ${serverRef(me)} does not accept ${serverRef(leader)}’s request.`,
+    ),
+    rejectionReason: textFromFacts(
+      ['term'],
+      (me, term) => richText`${serverRef(me)} is itself the leader of term ${termRef(term)}.`,
+    ),
   },
 };

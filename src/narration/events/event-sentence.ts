@@ -3,9 +3,10 @@ import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { CommandName } from '../../sim/index.ts';
-import { lowercaseFirst, plainText, type RichText, S, say } from '../core/parts.ts';
+import { lowercaseFirst, plainText, type RichText, serverRef, richText } from '../core/parts.ts';
 import { fillTemplate } from '../core/rule-templates.ts';
 import type { Sentence, SentenceContext } from '../core/sentence.ts';
+import { NO_RULE } from '../core/sentence.ts';
 import { stepsDownAndRemoves, treatsAsCommitted } from '../replication/follower.ts';
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
@@ -26,7 +27,8 @@ const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([...TRIGG
 export function sentenceOf(row: EventRow): Sentence {
   const [firstOutcome] = row.outcomes;
   // `mark` is the style of the bullet next to the sentence.
-  if (firstOutcome === undefined) return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
+  if (firstOutcome === undefined)
+    return { headline: nothingChanges(row.server), reason: [], rule: NO_RULE, mark: 'hollow' };
   const stepDown = row.outcomes.find((outcome) => outcome.what === 'adoptsTerm' && outcome.previousRole === 'leader');
   const sentence = sentenceOfOutcome(firstOutcome, row);
   if (
@@ -38,7 +40,7 @@ export function sentenceOf(row: EventRow): Sentence {
     const [, effect] = sentencesOf(row);
     return effect === undefined
       ? sentence
-      : { ...sentence, reason: say`${effect.headline}.`, rule: effect.rule || sentence.rule };
+      : { ...sentence, reason: richText`${effect.headline}.`, rule: effect.rule || sentence.rule };
   }
   if (stepDown === undefined || firstOutcome.what === 'userCommand' || firstOutcome.what === 'violates')
     return sentence;
@@ -55,11 +57,11 @@ export const sentencesOf = (row: EventRow): readonly Sentence[] =>
 
 /** Joins the headline and the reason, with a colon if the result is one sentence with no other colon. */
 export function spokenSentence({ headline, reason }: Sentence): RichText {
-  if (reason.length === 0) return say`${headline}.`;
-  const joinedText = say`${headline}: ${withPronoun(headline, reason) ?? lowercaseFirst(reason)}`;
+  if (reason.length === 0) return richText`${headline}.`;
+  const joinedText = richText`${headline}: ${withPronoun(headline, reason) ?? lowercaseFirst(reason)}`;
   const text = plainText(joinedText);
   const isOneSentence = text.indexOf(':') === text.lastIndexOf(':') && !/\. /.test(text);
-  return isOneSentence ? joinedText : say`${headline}. ${reason}`;
+  return isOneSentence ? joinedText : richText`${headline}. ${reason}`;
 }
 
 /** Replaces the reason's subject with "it" or "its" if that server is the headline's subject and its only server. */
@@ -67,10 +69,11 @@ function withPronoun(headline: RichText, [subject, followingText, ...rest]: Rich
   if (typeof subject !== 'object' || !('server' in subject) || typeof followingText !== 'string') return undefined;
   const text = plainText(headline);
   if (!text.startsWith(`S${subject.server} `) || /.\b[SC]\d/.test(text)) return undefined;
-  return say`it${followingText.replace(/^’s/, 's')}${rest}`;
+  return richText`it${followingText.replace(/^’s/, 's')}${rest}`;
 }
 
-const nothingChanges = (me: ServerId): RichText => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`);
+const nothingChanges = (me: ServerId): RichText =>
+  me === 0 ? richText`Nothing changes` : richText`Nothing changes at ${serverRef(me)}`;
 
 /**
  * Describes one outcome. If a rule that decides the outcome was violated, the rule's text replaces the normal reason.
@@ -81,7 +84,8 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
   // Of the user's commands, only a restart involves a rule.
   if (outcome.what === 'userCommand' && outcome.name !== 'restart') return defaultSentence;
   const disabledRule = ruleFirings.find(
-    ({ rule, isViolated: isRuleOff }) => isRuleOff && RULE_TEXT[rule]?.decidedOutcomes?.includes(outcome.what),
+    ({ rule, isViolated: isRuleOff }) =>
+      isRuleOff && RULE_TEXT[rule]?.outcomesExplainedWhenDisabled?.includes(outcome.what),
   );
   if (disabledRule === undefined) return defaultSentence;
   return {
@@ -104,6 +108,7 @@ function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleFir
     context: SentenceContext,
   ) => Sentence;
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
-    fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ?? say`The protocol does not allow it.`;
+    fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ??
+    richText`The protocol does not allow it.`;
   return writeSentence(outcome, me, { fired: ruleFirings, rejectionReasonFor, isUserTriggered: kind === 'command' });
 }

@@ -25,7 +25,7 @@ const isAction = ({ outcomes }: EventRow): boolean =>
   outcomes.some((outcome) => outcome.what === 'userCommand' && !TRIGGER_COMMANDS.has(outcome.name));
 
 /** An event is of the first kind that matches it. */
-const EVENT_KINDS: readonly (readonly [matches: (row: EventRow) => boolean, weight: number])[] = [
+const WEIGHT_BY_KIND: readonly (readonly [matches: (row: EventRow) => boolean, weight: number])[] = [
   [isViolation, 10],
   [isElectionWin, 9],
   [isFault, 8],
@@ -53,11 +53,11 @@ export function selectKeyEvents(events: readonly KeyEvent[], limit: number): rea
   const ranked = events.map((event) => {
     const { row, headline } = event;
     if (isFault(row) || isElectionWin(row)) counts.clear();
-    const kind = EVENT_KINDS.findIndex(([matches]) => matches(row));
+    const kind = WEIGHT_BY_KIND.findIndex(([matches]) => matches(row));
     const key = isViolation(row) ? headline : kind;
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
-    return { event, importance: EVENT_KINDS[kind]![1] / count };
+    return { event, importance: WEIGHT_BY_KIND[kind]![1] / count };
   });
   const selected = ranked.toSorted((a, b) => a.importance - b.importance).slice(-limit);
   return selected.map(({ event }) => event).sort((a, b) => a.row.id - b.row.id);

@@ -1,7 +1,7 @@
 /** Builds the text of a rule, with the values that the rule looked at filled in. */
 import type { EventRow, RuleReport } from '../../history/describe/types.ts';
 import { RULES } from '../../raft/catalog/index.ts';
-import { type RichText, say } from '../core/parts.ts';
+import { type RichText, richText } from '../core/parts.ts';
 import { fillTemplate } from '../core/rule-templates.ts';
 import { RULE_TEXT } from './features.ts';
 
@@ -13,5 +13,5 @@ import { RULE_TEXT } from './features.ts';
 export function ruleSentence({ rule, verdict, facts, isViolated }: RuleReport, row: EventRow): RichText {
   // The verdict `acted` means that the rule took effect. Otherwise, it rejected something.
   const situation = isViolated ? 'whenDisabled' : verdict === 'acted' ? 'whenApplied' : 'whenRejected';
-  return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? say`${RULES[rule].line}`;
+  return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? richText`${RULES[rule].line}`;
 }

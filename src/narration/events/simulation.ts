@@ -15,15 +15,15 @@ import {
   violationSentence,
 } from '../../sim/index.ts';
 import { CLIENT, type LossReason, type MessageKind } from '../../sim/state/types.ts';
-import { type RichText, S, say, type TextPart } from '../core/parts.ts';
-import { type Sentence, type SentenceRule, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { type RichText, serverRef, richText, type TextPart } from '../core/parts.ts';
+import { NO_RULE, type Sentence, type SentenceRule, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { violationText } from '../safety/violation-text.ts';
 import { commandConsequence } from './command-consequences.ts';
 
 export const SIMULATION_SENTENCES = {
   userCommand: describeCommand,
   lost: ({ from, to, message, lossReason, client = FIRST_CLIENT }) => ({
-    headline: say`${MESSAGE_NAMES[message](from, client)} is lost`,
+    headline: richText`${MESSAGE_NAMES[message](from, client)} is lost`,
     reason: LOSS_REASONS[lossReason](endpointName(from, client), endpointName(to, client)),
     rule: LOSS_LABELS[lossReason],
     mark: 'fault',
@@ -34,14 +34,14 @@ export const SIMULATION_SENTENCES = {
       // This label appears in the event's row in place of a rule id.
       'slow',
       message === 'write'
-        ? say`A disk write is pending at ${S(me)}`
-        : say`${MESSAGE_NAMES[message](from, client)} is queued at ${S(me)}`,
-      say`${S(me)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
+        ? richText`A disk write is pending at ${serverRef(me)}`
+        : richText`${MESSAGE_NAMES[message](from, client)} is queued at ${serverRef(me)}`,
+      richText`${serverRef(me)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
     ),
   violates: ({ violation }) => ({
     headline: violationText(violation),
-    reason: say`${violationSentence(violation)}`,
-    rule: '',
+    reason: richText`${violationSentence(violation)}`,
+    rule: NO_RULE,
     mark: 'fault',
   }),
 } satisfies Partial<SentenceWriters>;
@@ -52,11 +52,11 @@ function describeCommand(command: EventOutcomeOf<'userCommand'>): Sentence {
   const { label, subject } = commandDefinition(name);
   const consequence = commandConsequence(command);
   if (rejection !== null) {
-    const headline = say`The action “${label}” has no effect`;
-    return { headline, reason: say`${commandRejectionText(rejection)}`, rule: 'you', mark: 'hollow' };
+    const headline = richText`The action “${label}” has no effect`;
+    return { headline, reason: richText`${commandRejectionText(rejection)}`, rule: 'you', mark: 'hollow' };
   }
   return {
-    headline: say`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,
+    headline: richText`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,
     reason: consequence === '' ? [] : [consequence],
     // `you` labels the row as the user's action, and the `act` mark is the icon for such an action.
     rule: 'you',
@@ -64,36 +64,36 @@ function describeCommand(command: EventOutcomeOf<'userCommand'>): Sentence {
   };
 }
 
-const endpointName = (id: ServerId, client: number): TextPart => (id === CLIENT ? `C${client}` : S(id));
+const endpointName = (id: ServerId, client: number): TextPart => (id === CLIENT ? `C${client}` : serverRef(id));
 
 /** Names a message by its kind and its sender: "The vote from S3". */
 const MESSAGE_NAMES: Readonly<Record<MessageKind, (from: ServerId, client: number) => RichText>> = {
-  voteRequest: (from) => say`The RequestVote from ${S(from)}`,
-  voteGranted: (from) => say`The vote from ${S(from)}`,
-  voteRefused: (from) => say`The RequestVote rejection from ${S(from)}`,
-  heartbeat: (from) => say`The heartbeat from ${S(from)}`,
-  append: (from) => say`The AppendEntries from ${S(from)}`,
-  stored: (from) => say`The AppendEntries reply from ${S(from)}`,
-  mismatch: (from) => say`The AppendEntries rejection from ${S(from)}`,
-  oldTerm: (from) => say`The rejection from ${S(from)}`,
-  snapshot: (from) => say`An InstallSnapshot chunk from ${S(from)}`,
-  snapshotPart: (from) => say`The InstallSnapshot reply from ${S(from)}`,
-  preVoteRequest: (from) => say`The PreVote request from ${S(from)}`,
-  preVoteGranted: (from) => say`The pre-vote from ${S(from)}`,
-  preVoteRefused: (from) => say`The PreVote rejection from ${S(from)}`,
-  timeoutNow: (from) => say`The TimeoutNow from ${S(from)}`,
-  readIndexRequest: (from) => say`The ReadIndex request from ${S(from)}`,
-  readIndexGranted: (from) => say`The ReadIndex reply from ${S(from)}`,
-  readIndexRefused: (from) => say`The ReadIndex rejection from ${S(from)}`,
-  clientRequest: (_, client) => say`The request from C${client}`,
-  clientAnswer: (from, client) => say`The response from ${S(from)} to C${client}`,
+  voteRequest: (from) => richText`The RequestVote from ${serverRef(from)}`,
+  voteGranted: (from) => richText`The vote from ${serverRef(from)}`,
+  voteRefused: (from) => richText`The RequestVote rejection from ${serverRef(from)}`,
+  heartbeat: (from) => richText`The heartbeat from ${serverRef(from)}`,
+  append: (from) => richText`The AppendEntries from ${serverRef(from)}`,
+  stored: (from) => richText`The AppendEntries reply from ${serverRef(from)}`,
+  mismatch: (from) => richText`The AppendEntries rejection from ${serverRef(from)}`,
+  oldTerm: (from) => richText`The rejection from ${serverRef(from)}`,
+  snapshot: (from) => richText`An InstallSnapshot chunk from ${serverRef(from)}`,
+  snapshotPart: (from) => richText`The InstallSnapshot reply from ${serverRef(from)}`,
+  preVoteRequest: (from) => richText`The PreVote request from ${serverRef(from)}`,
+  preVoteGranted: (from) => richText`The pre-vote from ${serverRef(from)}`,
+  preVoteRefused: (from) => richText`The PreVote rejection from ${serverRef(from)}`,
+  timeoutNow: (from) => richText`The TimeoutNow from ${serverRef(from)}`,
+  readIndexRequest: (from) => richText`The ReadIndex request from ${serverRef(from)}`,
+  readIndexGranted: (from) => richText`The ReadIndex reply from ${serverRef(from)}`,
+  readIndexRefused: (from) => richText`The ReadIndex rejection from ${serverRef(from)}`,
+  clientRequest: (_, client) => richText`The request from C${client}`,
+  clientAnswer: (from, client) => richText`The response from ${serverRef(from)} to C${client}`,
 };
 
 const LOSS_REASONS: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
-  loss: (_, to) => say`The network drops the message before it reaches ${to}.`,
-  cut: (from, to) => say`The link from ${from} to ${to} is cut.`,
-  down: (_, to) => say`The recipient, ${to}, is down.`,
-  dropped: (_, to) => say`You drop the message before it reaches ${to}.`,
+  loss: (_, to) => richText`The network drops the message before it reaches ${to}.`,
+  cut: (from, to) => richText`The link from ${from} to ${to} is cut.`,
+  down: (_, to) => richText`The recipient, ${to}, is down.`,
+  dropped: (_, to) => richText`You drop the message before it reaches ${to}.`,
 };
 
 const LOSS_LABELS: Readonly<Record<LossReason, SentenceRule>> = {

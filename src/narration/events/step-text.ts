@@ -6,7 +6,7 @@ import { sentenceOf, spokenSentence } from './event-sentence.ts';
 /** A longer text would make the headline on a phone taller, and move the cluster. */
 const MAX_LENGTH = 140;
 
-/** Says what the event did. The reason follows if there is room, which `stateNote` takes unless it is ''. */
+/** Says what the event did, followed by `stateNote`. If there is no note, the event's reason follows if it fits. */
 export function stepText(row: EventRow, stateNote: string): string {
   const sentence = sentenceOf(row);
   const fullText = plainText(spokenSentence(sentence));

@@ -251,14 +251,17 @@ function missingReplicaNotes(
 function groupServerNotes(
   serverNotes: readonly (readonly [ServerId, (isPlural: boolean) => RichText])[],
 ): DiagnosisText['serverNotes'] {
-  const group = new Map<string, { readonly servers: Set<ServerId>; readonly text: (isPlural: boolean) => RichText }>();
+  const linesByText = new Map<
+    string,
+    { readonly servers: Set<ServerId>; readonly text: (isPlural: boolean) => RichText }
+  >();
   for (const [server, text] of serverNotes) {
     const key = plainText(text(false));
-    const line = group.get(key) ?? { servers: new Set(), text };
+    const line = linesByText.get(key) ?? { servers: new Set(), text };
     line.servers.add(server);
-    group.set(key, line);
+    linesByText.set(key, line);
   }
-  return [...group.values()].map(({ servers, text }) => ({
+  return [...linesByText.values()].map(({ servers, text }) => ({
     servers: [...servers].sort((a, b) => a - b),
     text: text(servers.size > 1),
   }));

@@ -6,10 +6,11 @@ import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { LEADER_CONTACT_KINDS } from '../core/rule-templates.ts';
+import { NO_RULE } from '../core/sentence.ts';
 import { RULE_TEXT } from '../events/features.ts';
 import { diagnosisText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from '../core/sentence.ts';
-import { type RichText, say } from '../core/parts.ts';
+import { type RichText, richText } from '../core/parts.ts';
 import { sentenceOf, sentencesOf, spokenSentence } from '../events/event-sentence.ts';
 import { EXPLANATION_TEXT, type ExplanationMessages } from './explanation-text.ts';
 
@@ -62,18 +63,18 @@ export function causeSentence(
   const { laggingServer } = link;
   if (laggingServer !== undefined)
     return {
-      text: say`${headline}. ${strings.laggingLogEnd(laggingServer.server, laggingServer.lastIndex)}`,
+      text: richText`${headline}. ${strings.laggingLogEnd(laggingServer.server, laggingServer.lastIndex)}`,
       rule,
       mark,
     };
   const timeoutCause =
     link.linkKind === 'blockedMessage' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
-  if (timeoutCause !== null) return { text: say`${headline}. ${timeoutCause}`, rule, mark };
+  if (timeoutCause !== null) return { text: richText`${headline}. ${timeoutCause}`, rule, mark };
   // The last step needs only a headline, because its rules are shown below it with their values. A client's event may
   // have no rules, so it keeps its reason.
-  const isRuleless = link.row.firedRules.length === 0 && rule === '';
+  const isRuleless = link.row.firedRules.length === 0 && rule === NO_RULE;
   return {
-    text: link.linkKind === 'explainedEvent' && !isRuleless ? say`${headline}.` : spokenSentence(sentence),
+    text: link.linkKind === 'explainedEvent' && !isRuleless ? richText`${headline}.` : spokenSentence(sentence),
     rule,
     mark,
   };
@@ -148,7 +149,7 @@ function relevantSentence(row: EventRow, next: EventRow): Sentence {
   if (firstOutcome?.what === 'userCommand' && firstOutcome.name === 'compact') return defaultSentence;
   const causeKinds =
     CAUSES[nextOutcome.what] ??
-    ('rule' in nextOutcome ? RULE_TEXT[nextOutcome.rule]?.rejectionCauses : undefined) ??
+    ('rule' in nextOutcome ? RULE_TEXT[nextOutcome.rule]?.outcomesThatCauseRejection : undefined) ??
     [];
   // One event may respond to several clients, so find the response to this client.
   const responsePosition = row.outcomes.findIndex(
@@ -166,7 +167,7 @@ function relevantSentence(row: EventRow, next: EventRow): Sentence {
   const sentence = sentencesOf(row)[position]!;
   // An event that the user triggered keeps the user's action as its headline.
   return row.outcomes[0]?.what === 'userCommand'
-    ? { ...defaultSentence, reason: say`${sentence.headline}.` }
+    ? { ...defaultSentence, reason: richText`${sentence.headline}.` }
     : sentence;
 }
 

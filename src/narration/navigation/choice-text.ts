@@ -3,36 +3,36 @@ import type { Index, ServerId } from '../../raft/core/types.ts';
 import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
-import { lowercaseFirst, type RichText, S, say } from '../core/parts.ts';
+import { lowercaseFirst, type RichText, serverRef, richText } from '../core/parts.ts';
 import { entryRangeText } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
 /** Server id 0 stands for a client. */
-// `S(id)` is a server name in rich text, and the `say` tag builds rich text from a template.
 const endpointName = (id: ServerId, client?: number) =>
-  id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`;
+  id !== 0 ? serverRef(id) : client === undefined ? 'a client' : `C${client}`;
 
 export const CHOICE_TEXT = {
-  unknownMessage: (message: MessageId): RichText => say`Message m${message}`,
+  unknownMessage: (message: MessageId): RichText => richText`Message m${message}`,
   message: ({ kind, from, to, count, client, requestKind }: MessageView): RichText => {
     const name = requestKind ? STATE_TEXT.nameParts.clientRequestKind[requestKind] : STATE_TEXT.nameParts.message[kind];
-    return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
+    return richText`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
   },
-  diskWrite: (server: ServerId): RichText => say`${S(server)}’s disk write`,
+  diskWrite: (server: ServerId): RichText => richText`${serverRef(server)}’s disk write`,
   timer: {
-    election: (server: ServerId): RichText => say`${S(server)}’s election timer`,
-    heartbeat: (server: ServerId): RichText => say`${S(server)}’s heartbeat timer`,
+    election: (server: ServerId): RichText => richText`${serverRef(server)}’s election timer`,
+    heartbeat: (server: ServerId): RichText => richText`${serverRef(server)}’s heartbeat timer`,
     // This timer measures the time since the server last heard from a leader.
-    silence: (server: ServerId): RichText => say`${S(server)}’s minimum election timeout`,
+    silence: (server: ServerId): RichText => richText`${serverRef(server)}’s minimum election timeout`,
   },
-  nothingChanges: say`Then nothing changes.`,
+  nothingChanges: richText`Then nothing changes.`,
   canSendAfterWrite: (server: ServerId): RichText =>
-    say`Then ${S(server)} can send any messages that were waiting for this write.`,
-  ownCopyCounts: (server: ServerId): RichText => say`Then ${S(server)} counts its own replica toward a majority.`,
+    richText`Then ${serverRef(server)} can send any messages that were waiting for this write.`,
+  ownCopyCounts: (server: ServerId): RichText =>
+    richText`Then ${serverRef(server)} counts its own replica toward a majority.`,
   writesEntries: (server: ServerId, first: Index, last: Index): RichText =>
-    say`Then ${S(server)} writes ${entryRangeText(first, last)} to disk.`,
-  resultSentence: (headline: RichText): RichText => say`Then ${lowercaseFirst(headline)}.`,
+    richText`Then ${serverRef(server)} writes ${entryRangeText(first, last)} to disk.`,
+  resultSentence: (headline: RichText): RichText => richText`Then ${lowercaseFirst(headline)}.`,
   verb(name: CommandName): string {
     const { shortLabel, label } = commandDefinition(name);
     return shortLabel ?? label;

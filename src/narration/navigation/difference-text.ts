@@ -1,17 +1,18 @@
-/** The text for the differences between two branches. `say` builds rich text, in which `S` marks a server id. */
+/** The text for the differences between two branches. */
 import type { RoleName, ServerId } from '../../raft/core/types.ts';
 import { CHECKS } from '../../sim/checks/index.ts';
 import type { BranchDifference } from '../../history/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import { formatClock, formatEntryRange } from '../core/numbers.ts';
-import { joinList, type RichText, plainText, S, say } from '../core/parts.ts';
+import { joinList, type RichText, plainText, serverRef, richText } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
-const serverList = (ids: readonly ServerId[]): RichText => joinList(ids.map(S), 'and');
+const serverList = (ids: readonly ServerId[]): RichText => joinList(ids.map(serverRef), 'and');
 const countText = (n: number, singular: string, pluralForm: string): string =>
   n === 0 ? 'none' : `${n} ${n === 1 ? singular : pluralForm}`;
-const serverOrNone = (id: string | number): RichText => (id === 0 ? say`none` : say`${S(Number(id))}`);
-const valueAsText = (value: string | number): RichText => say`${value}`;
+const serverOrNone = (id: string | number): RichText =>
+  id === 0 ? richText`none` : richText`${serverRef(Number(id))}`;
+const valueAsText = (value: string | number): RichText => richText`${value}`;
 
 interface DifferenceKind {
   /** The row label. It follows the names of the servers that differ, if there are any. */
@@ -26,24 +27,29 @@ export const DIFFERENCE_TEXT = {
     role: {
       rowLabel: 'role',
       summaryLabel: 'roles',
-      formatValue: (role) => say`${STATE_TEXT.nameParts.role[role as RoleName]}`,
+      formatValue: (role) => richText`${STATE_TEXT.nameParts.role[role as RoleName]}`,
     },
-    currentTerm: { rowLabel: 'term', summaryLabel: 'terms', formatValue: (term) => say`${{ term: Number(term) }}` },
+    currentTerm: {
+      rowLabel: 'term',
+      summaryLabel: 'terms',
+      formatValue: (term) => richText`${{ term: Number(term) }}`,
+    },
     votes: {
       rowLabel: 'votes received',
       summaryLabel: 'votes received',
-      formatValue: (votes) => say`${countText(Number(votes), 'vote', 'votes')}`,
+      formatValue: (votes) => richText`${countText(Number(votes), 'vote', 'votes')}`,
     },
     votedFor: { rowLabel: 'votedFor', summaryLabel: 'votes cast', formatValue: serverOrNone },
     leaderId: { rowLabel: 'known leader', summaryLabel: 'known leaders', formatValue: serverOrNone },
     status: { rowLabel: 'status', summaryLabel: 'server statuses', formatValue: valueAsText },
-    log: { rowLabel: 'log', summaryLabel: 'logs', formatValue: (log) => say`${logText(String(log))}` },
+    log: { rowLabel: 'log', summaryLabel: 'logs', formatValue: (log) => richText`${logText(String(log))}` },
     commitIndex: { rowLabel: 'commitIndex', summaryLabel: 'commitIndex', formatValue: valueAsText },
     lastApplied: { rowLabel: 'lastApplied', summaryLabel: 'lastApplied', formatValue: valueAsText },
     snapshot: {
       rowLabel: 'snapshot',
       summaryLabel: 'snapshots',
-      formatValue: (snapshotIndex) => say`${snapshotIndex === 0 ? 'none' : formatEntryRange(Number(snapshotIndex))}`,
+      formatValue: (snapshotIndex) =>
+        richText`${snapshotIndex === 0 ? 'none' : formatEntryRange(Number(snapshotIndex))}`,
     },
     clientResponses: {
       rowLabel: 'Clients',
@@ -54,17 +60,18 @@ export const DIFFERENCE_TEXT = {
     messages: {
       rowLabel: 'In flight',
       summaryLabel: 'messages in flight',
-      formatValue: (messages) => say`${messagesText(messages)}`,
+      formatValue: (messages) => richText`${messagesText(messages)}`,
     },
     cuts: {
       rowLabel: 'Network cuts',
       summaryLabel: 'network cuts',
-      formatValue: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))),
+      formatValue: (cuts) => (cuts === 0 ? richText`none` : cutsText(String(cuts))),
     },
     violations: {
       rowLabel: 'Violations',
       summaryLabel: 'safety checks',
-      formatValue: (n) => say`${typeof n === 'number' ? countText(n, 'property', 'properties') : propertiesText(n)}`,
+      formatValue: (n) =>
+        richText`${typeof n === 'number' ? countText(n, 'property', 'properties') : propertiesText(n)}`,
     },
   } satisfies Readonly<Record<BranchDifference['what'], DifferenceKind>> as Readonly<
     Record<BranchDifference['what'], DifferenceKind>
@@ -120,7 +127,7 @@ const propertiesText = (ids: string): string =>
 
 /** Formats the sides of a partition, given as "1 2 | 3 4 5". A list of single links is returned unchanged. */
 function cutsText(cuts: string): RichText {
-  if (!cuts.includes('|')) return say`${cuts}`;
+  if (!cuts.includes('|')) return richText`${cuts}`;
   const sides = cuts.split(' | ').map((side) => serverList(side.split(' ').map(Number)));
   return sides.flatMap((side, i) => (i === 0 ? side : [' | ', ...side]));
 }

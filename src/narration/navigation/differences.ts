@@ -1,7 +1,7 @@
-/** Describes the differences between two branches. `say` builds rich text, in which `S` marks a server id. */
+/** Describes the differences between two branches. */
 import type { BranchComparisonResult, BranchDifference } from '../../history/index.ts';
 import { type DifferenceMessages, DIFFERENCE_TEXT } from './difference-text.ts';
-import { type RichText, S, say } from '../core/parts.ts';
+import { type RichText, serverRef, richText } from '../core/parts.ts';
 
 export interface DifferenceText {
   /** The row label: "S4 role", "S3, S5 known leader", "In flight". */
@@ -15,10 +15,9 @@ export function differenceText(
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): DifferenceText {
   const kind = strings.kinds[aspect];
-  const names: RichText = servers.flatMap((id, i) => (i === 0 ? [S(id)] : [', ', S(id)]));
-  // `a` and `b` are the values in the two branches.
+  const names: RichText = servers.flatMap((id, i) => (i === 0 ? [serverRef(id)] : [', ', serverRef(id)]));
   return {
-    label: servers.length === 0 ? say`${kind.rowLabel}` : say`${names} ${kind.rowLabel}`,
+    label: servers.length === 0 ? richText`${kind.rowLabel}` : richText`${names} ${kind.rowLabel}`,
     valueInA: kind.formatValue(a),
     valueInB: kind.formatValue(b),
   };

@@ -3,6 +3,7 @@ import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import type { Micros } from '../../sim/state/types.ts';
+import { SECOND } from '../../sim/util/time.ts';
 
 export { parseCondition } from '../../sim/conditions/parse.ts';
 
@@ -29,7 +30,7 @@ export function conditionNotReachedText(
   timeLimit: Micros,
   strings: RunUntilMessages = RUN_UNTIL_TEXT,
 ): string {
-  return strings.notMetWithin(String(timeLimit / 60_000_000), sentenceOf(condition, args));
+  return strings.notMetWithin(String(timeLimit / (60 * SECOND)), sentenceOf(condition, args));
 }
 
 const sentenceOf = (condition: string, args: CommandArgs): string =>

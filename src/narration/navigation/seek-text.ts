@@ -2,13 +2,13 @@
 import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { formatClock } from '../core/numbers.ts';
-import { type RichText, plainText, say } from '../core/parts.ts';
+import { type RichText, plainText, richText } from '../core/parts.ts';
 import { sentenceOf } from '../events/event-sentence.ts';
 
 export const SEEK_TEXT = {
   back: (time: string): string => `Moved back to ${time} s.`,
   forward: (time: string): string => `Moved to ${time} s.`,
-  lastEvent: (headline: RichText): RichText => say`${headline}.`,
+  lastEvent: (headline: RichText): RichText => richText`${headline}.`,
   newBranch: (time: string): string => `Started a new branch at ${time} s. The previous branch is still available.`,
   bookmark: (time: string): string => `Bookmark at ${time} s`,
 };

@@ -1,22 +1,19 @@
-/**
- * Text for persistence (Figure 2): disk writes, and what a server recovers after a crash. The `say` tag builds rich
- * text, in which `S(id)` is a server and `T(term)` is a term.
- */
+/** Text for persistence (Figure 2): disk writes, and what a server recovers after a crash. */
 import type { EventRow } from '../../history/describe/types.ts';
 import type { Index } from '../../raft/core/types.ts';
-import { type RichText, S, say, T } from '../core/parts.ts';
+import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { disabledRuleNote, serverOrItself } from '../core/phrases.ts';
-import { type RuleNarrations, template } from '../core/rule-templates.ts';
+import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const PERSISTENCE_SENTENCES = {
   writesDisk: ({ lastIndex }, me) =>
     actionSentence(
       'PS-3',
-      say`${S(me)} finishes a disk write`,
+      richText`${serverRef(me)} finishes a disk write`,
       lastIndex === 0
-        ? say`The term and vote that ${S(me)} wrote will now survive a crash.`
-        : say`${S(me)}’s term, its vote, and its log entries through index ${lastIndex} will now survive a crash.`,
+        ? richText`The term and vote that ${serverRef(me)} wrote will now survive a crash.`
+        : richText`${serverRef(me)}’s term, its vote, and its log entries through index ${lastIndex} will now survive a crash.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -30,65 +27,67 @@ export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 
 const reportsDurability = ({ firedRules: ruleFirings }: EventRow, fact: string): boolean =>
   ruleFirings.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 
-const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log through entry ${index}`);
+const logUpTo = (index: Index): RichText =>
+  index === 0 ? richText`an empty log` : richText`the log through entry ${index}`;
 
-/**
- * The text for each rule id. A template lists the reported facts that it needs, and `me` is the server. If the rule was
- * violated, the `whenDisabled` text replaces the reason of each outcome in `decidedOutcomes`.
- */
+/** The text for each rule id. */
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
   'PS-1': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['currentTerm'],
-      (me, term) => say`${S(me)} writes term ${T(term)} to disk before it sends any message with that term.`,
+      (me, term) =>
+        richText`${serverRef(me)} writes term ${termRef(term)} to disk before it sends any message with that term.`,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       ['term', 'currentTerm'],
       (me, term, currentTerm) =>
-        say`${S(me)} had term ${T(term)} on disk, but it restarts in term ${T(currentTerm)}. ${disabledRuleNote('forgetsTerm')}`,
+        richText`${serverRef(me)} had term ${termRef(term)} on disk, but it restarts in term ${termRef(currentTerm)}. ${disabledRuleNote('forgetsTerm')}`,
     ),
-    decidedOutcomes: ['userCommand'],
+    outcomesExplainedWhenDisabled: ['userCommand'],
   },
   'PS-2': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['votedFor', 'term', 'currentTerm'],
       (me, votedFor, term, currentTerm) =>
-        say`${S(me)} voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, and it clears votedFor when it moves to term ${T(currentTerm)}.`,
+        richText`${serverRef(me)} voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}, and it clears votedFor when it moves to term ${termRef(currentTerm)}.`,
     ),
-    whenDisabled: template(
+    whenDisabled: textFromFacts(
       ['votedFor', 'currentTerm'],
       (me, votedFor, term) =>
-        say`${S(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${T(term)}. ${disabledRuleNote('forgetsVote')}`,
+        richText`${serverRef(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}. ${disabledRuleNote('forgetsVote')}`,
     ),
-    decidedOutcomes: ['userCommand'],
+    outcomesExplainedWhenDisabled: ['userCommand'],
   },
   'PS-3': {
     whenApplied: [
-      ...template(
+      ...textFromFacts(
         ['matchIndex'],
-        (me, index) => say`${S(me)} has ${logUpTo(index)} on disk, so it can count its own replica.`,
+        (me, index) => richText`${serverRef(me)} has ${logUpTo(index)} on disk, so it can count its own replica.`,
       ),
-      ...template(['lastLogIndex'], (me, index) => say`${S(me)} replies only after it has ${logUpTo(index)} on disk.`),
+      ...textFromFacts(
+        ['lastLogIndex'],
+        (me, index) => richText`${serverRef(me)} replies only after it has ${logUpTo(index)} on disk.`,
+      ),
     ],
     whenDisabled: [
-      ...template(
+      ...textFromFacts(
         ['lost'],
         (me, lostIndex) =>
-          say`${S(me)} had entry ${lostIndex} on disk but lost it in the restart. ${disabledRuleNote('losesTail')}`,
+          richText`${serverRef(me)} had entry ${lostIndex} on disk but lost it in the restart. ${disabledRuleNote('losesTail')}`,
       ),
-      ...template(
+      ...textFromFacts(
         ['matchIndex'],
         (me, matchIndex) =>
-          say`${S(me)} counts its own replica of entry ${matchIndex} before the entry is on its disk. ${disabledRuleNote('countsUnwrittenCopy')}`,
+          richText`${serverRef(me)} counts its own replica of entry ${matchIndex} before the entry is on its disk. ${disabledRuleNote('countsUnwrittenCopy')}`,
       ),
     ],
-    decidedOutcomes: ['userCommand', 'commits'],
+    outcomesExplainedWhenDisabled: ['userCommand', 'commits'],
   },
   'PS-4': {
-    whenApplied: template(
+    whenApplied: textFromFacts(
       ['currentTerm', 'lastLogIndex', 'votedFor'],
       (me, term, index, candidate) =>
-        say`${S(me)} starts with only its persistent state: term ${T(term)}, ${logUpTo(index)}, and ${candidate === 0 ? 'no vote' : say`its vote for ${candidate === me ? 'itself' : S(candidate)}`}.`,
+        richText`${serverRef(me)} starts with only its persistent state: term ${termRef(term)}, ${logUpTo(index)}, and ${candidate === 0 ? 'no vote' : richText`its vote for ${candidate === me ? 'itself' : serverRef(candidate)}`}.`,
     ),
   },
 };

@@ -29,7 +29,7 @@ export interface RuleGroup {
 }
 
 // The keys are the released names of the rule groups, and the values are the titles to show.
-const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
+const GROUP_TITLES: Readonly<Record<RuleBox, string>> = {
   State: 'State',
   RequestVote: 'RequestVote RPC',
   AppendEntries: 'AppendEntries RPC',
@@ -43,7 +43,7 @@ const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
 /** Returns the rules grouped into the boxes of Figure 2, followed by the extensions. */
 export function ruleGroups(): readonly RuleGroup[] {
   const allRules = Object.entries(RULES) as [RuleId, RuleEntry][];
-  return (Object.entries(BOX_TITLES) as [RuleBox, string][]).map(([box, title]) => ({
+  return (Object.entries(GROUP_TITLES) as [RuleBox, string][]).map(([box, title]) => ({
     box,
     title,
     rules: allRules

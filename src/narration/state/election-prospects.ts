@@ -49,7 +49,7 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
 export function unavailableVoters(
   view: ClusterView,
   { id, currentTerm, votes, lastTerm, lastIndex }: ServerView,
-): { readonly down: readonly ServerId[]; readonly newer: readonly ServerId[] } | null {
+): { readonly down: readonly ServerId[]; readonly moreUpToDate: readonly ServerId[] } | null {
   if ((view.disabledRules ?? []).length > 0) return null;
   const voters = allVotersIn(configurationKnownTo(view, id).configuration);
   // A vote that was granted still counts, whatever has happened to the voter since. A voter in a later term no longer
@@ -61,7 +61,7 @@ export function unavailableVoters(
       (voter.currentTerm < currentTerm || (voter.currentTerm === currentTerm && voter.votedFor !== id)),
   );
   const down = undecided.filter(({ status }) => status === 'down').map((voter) => voter.id);
-  const newer = undecided
+  const moreUpToDate = undecided
     .filter((voter) => voter.status !== 'down' && !rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex))
     .map((voter) => voter.id);
   const hasQuorumWithout = (excluded: readonly ServerId[]) =>
@@ -72,6 +72,6 @@ export function unavailableVoters(
         voters.filter((voter) => !excluded.includes(voter)),
       ),
     );
-  if (newer.length === 0 || hasQuorumWithout([...down, ...newer])) return null;
-  return { down: hasQuorumWithout(newer) ? down : [], newer };
+  if (moreUpToDate.length === 0 || hasQuorumWithout([...down, ...moreUpToDate])) return null;
+  return { down: hasQuorumWithout(moreUpToDate) ? down : [], moreUpToDate };
 }

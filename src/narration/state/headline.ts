@@ -11,7 +11,7 @@ import { conflictHeadline, conflictDetail } from '../linearizability/conflict-he
 import { mayStillWin, unavailableVoters } from './election-prospects.ts';
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
-import { plainText, type RichText, say } from '../core/parts.ts';
+import { plainText, type RichText, richText } from '../core/parts.ts';
 import { replicationText, unknownCommitText } from './replication-headline.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
 import {
@@ -67,11 +67,11 @@ function manualClockHeadline(view: ClusterView, { term, text }: Headline, string
   const status =
     hasWorkingLeader && leader.lastIndex > leader.commitIndex
       ? commitRequirementText(view, leader, strings)
-      : say`${text}.`;
+      : richText`${text}.`;
   return headline(
     term,
     strings.yourMove(choiceCount),
-    say`${strings.clockStopped} ${choiceCount === 0 ? strings.noChoices : status}`,
+    richText`${strings.clockStopped} ${choiceCount === 0 ? strings.noChoices : status}`,
   );
 }
 
@@ -217,7 +217,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
     );
   const unavailable = unavailableVoters(view, candidate);
   if (unavailable !== null)
-    return headline(term, candidateText, strings.lacksVoters(candidate.id, unavailable.down, unavailable.newer));
+    return headline(term, candidateText, strings.lacksVoters(candidate.id, unavailable.down, unavailable.moreUpToDate));
   const hasReplies =
     candidate.votes.filter((vote) => vote !== 0).length > 1 || overview.hasRepliesInFlight(candidate.id);
   const text = hasReplies ? strings.needsMoreVotes(candidate.id, votes) : candidateText;
@@ -330,8 +330,8 @@ function explainStuckLeader(view: ClusterView, leader: ServerView, strings: Stat
       : explainNoMajority(view, leader, strings);
   // With the disabled rule `leadsUnheard`, a leader does not step down even if no majority responds.
   const checksQuorum = view.network.options?.checkQuorum === true && !isRuleDisabled(view, 'leadsUnheard');
-  if (checksQuorum) return say`${reason} ${strings.stepsDownSoon(leader.id)}`;
-  return leader.pendingReads ? say`${reason} ${strings.readsWait(leader.id, leader.pendingReads)}` : reason;
+  if (checksQuorum) return richText`${reason} ${strings.stepsDownSoon(leader.id)}`;
+  return leader.pendingReads ? richText`${reason} ${strings.readsWait(leader.id, leader.pendingReads)}` : reason;
 }
 
 /** The headline for when there is no leader and servers are still requesting pre-votes (PV-1). */

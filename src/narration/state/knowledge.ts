@@ -1,38 +1,34 @@
-/**
- * The text for what one server knows about another. `say` builds rich text, in which `S` marks a server id and `T`
- * marks a term.
- */
+/** The text for what one server knows about another. */
 import type { LastHeard } from '../../history/index.ts';
 import { type Micros, NO_EVENT } from '../../sim/state/types.ts';
 import { formatDuration } from '../core/numbers.ts';
-import { type RichText, S, say, T } from '../core/parts.ts';
+import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 
 export const KNOWLEDGE_TEXT = {
-  noMessageSentence: (sender: number): RichText => say`No message has arrived from ${S(sender)}.`,
+  noMessageSentence: (sender: number): RichText => richText`No message has arrived from ${serverRef(sender)}.`,
   lastMessageSentence: (sender: number, elapsed: Micros, role: RichText, log: RichText): RichText =>
-    say`The last message from ${S(sender)} arrived ${elapsed === 0 ? 'just now' : say`${formatDuration(elapsed)} ago`}. ${S(sender)} ${role}${log}.`,
-  noMessageLabel: say`no messages received`,
-  lastLogIndex: (index: number): RichText => say`, and its last log index was ${index}`,
+    richText`The last message from ${serverRef(sender)} arrived ${elapsed === 0 ? 'just now' : richText`${formatDuration(elapsed)} ago`}. ${serverRef(sender)} ${role}${log}.`,
+  noMessageLabel: richText`no messages received`,
+  lastLogIndex: (index: number): RichText => richText`, and its last log index was ${index}`,
   /**
    * Only RequestVote and PreVote requests say exactly where the sender's log ends. Other messages give a lower bound.
    */
-  lastLogIndexAtLeast: (index: number): RichText => say`, and its last log index was at least ${index}`,
-  /** The sender's role as part of a sentence. The `role` object below has the same phrases as short labels. */
-  pastRole: {
-    leader: (term: number): RichText => say`was the leader of term ${T(term)}`,
-    candidate: (term: number): RichText => say`was a candidate in term ${T(term)}`,
-    preCandidate: (term: number): RichText => say`was a pre-candidate in term ${T(term)}`,
-    follower: (term: number): RichText => say`was a follower in term ${T(term)}`,
-    preVoteGranter: (term: number): RichText => say`granted a pre-vote for term ${T(term)}`,
-    unknown: (term: number): RichText => say`was in term ${T(term)}`,
+  lastLogIndexAtLeast: (index: number): RichText => richText`, and its last log index was at least ${index}`,
+  rolePhrase: {
+    leader: (term: number): RichText => richText`was the leader of term ${termRef(term)}`,
+    candidate: (term: number): RichText => richText`was a candidate in term ${termRef(term)}`,
+    preCandidate: (term: number): RichText => richText`was a pre-candidate in term ${termRef(term)}`,
+    follower: (term: number): RichText => richText`was a follower in term ${termRef(term)}`,
+    preVoteGranter: (term: number): RichText => richText`granted a pre-vote for term ${termRef(term)}`,
+    unknown: (term: number): RichText => richText`was in term ${termRef(term)}`,
   },
-  role: {
-    leader: (term: number): RichText => say`leader of term ${T(term)}`,
-    candidate: (term: number): RichText => say`candidate in term ${T(term)}`,
-    preCandidate: (term: number): RichText => say`pre-candidate in term ${T(term)}`,
-    follower: (term: number): RichText => say`follower in term ${T(term)}`,
-    preVoteGranter: (term: number): RichText => say`granted a pre-vote for term ${T(term)}`,
-    unknown: (term: number): RichText => say`in term ${T(term)}`,
+  roleLabel: {
+    leader: (term: number): RichText => richText`leader of term ${termRef(term)}`,
+    candidate: (term: number): RichText => richText`candidate in term ${termRef(term)}`,
+    preCandidate: (term: number): RichText => richText`pre-candidate in term ${termRef(term)}`,
+    follower: (term: number): RichText => richText`follower in term ${termRef(term)}`,
+    preVoteGranter: (term: number): RichText => richText`granted a pre-vote for term ${termRef(term)}`,
+    unknown: (term: number): RichText => richText`in term ${termRef(term)}`,
   },
 };
 export type KnowledgeMessages = typeof KNOWLEDGE_TEXT;
@@ -48,7 +44,7 @@ export function lastHeardText(
     role === 'candidate' || role === 'preCandidate'
       ? strings.lastLogIndex(lastIndex)
       : strings.lastLogIndexAtLeast(lastIndex);
-  return strings.lastMessageSentence(server, now - at, strings.pastRole[role](term), lastIndex === 0 ? [] : log);
+  return strings.lastMessageSentence(server, now - at, strings.rolePhrase[role](term), lastIndex === 0 ? [] : log);
 }
 
 /** Returns a label for the cluster view: "leader of term 3" or "no messages received". */
@@ -56,5 +52,5 @@ export function lastKnownStateText(
   { event, role, term }: LastHeard,
   strings: KnowledgeMessages = KNOWLEDGE_TEXT,
 ): RichText {
-  return event === NO_EVENT ? strings.noMessageLabel : strings.role[role](term);
+  return event === NO_EVENT ? strings.noMessageLabel : strings.roleLabel[role](term);
 }

@@ -66,8 +66,7 @@ const rivalsOf = (view: ClusterView): readonly ServerView[] =>
   serversOf(view).filter(
     ({ id, status, role }) =>
       status === 'up' &&
-      // Matches both `candidate` and `preCandidate`.
-      /andidate$/.test(role) &&
+      (role === 'candidate' || role === 'preCandidate') &&
       hasQuorum(quorumStatusForServer(view, id, serverReachability(view, id).responding)),
   );
 

@@ -1,28 +1,24 @@
-/**
- * The headline from one server's point of view, using only what that server can know.
- *
- * `say` builds rich text, in which `S(id)` is a server and `T(term)` is a term.
- */
+/** The headline from one server's point of view, using only what that server can know. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { LastHeard } from '../../history/index.ts';
 import { type Micros, NO_EVENT } from '../../sim/state/types.ts';
 import { lastHeardText } from './knowledge.ts';
-import { type RichText, plainText, S, say, T } from '../core/parts.ts';
+import { type RichText, plainText, serverRef, richText, termRef } from '../core/parts.ts';
 import type { Headline } from './headline.ts';
 import type { ServerView } from './cluster-view.ts';
 
 export const PERSPECTIVE_TEXT = {
-  viewOf: (id: number, belief: RichText): RichText => say`${S(id)}’s view: ${belief}`,
-  isLeaderOf: (id: number, term: number): RichText => say`${S(id)} is the leader of term ${T(term)}`,
+  viewOf: (id: number, belief: RichText): RichText => richText`${serverRef(id)}’s view: ${belief}`,
+  isLeaderOf: (id: number, term: number): RichText => richText`${serverRef(id)} is the leader of term ${termRef(term)}`,
   ownRole: {
-    leader: (term: number): RichText => say`it is the leader of term ${T(term)}`,
-    preCandidate: (term: number): RichText => say`it is requesting pre-votes for term ${T(term + 1)}`,
-    candidate: (term: number): RichText => say`it is a candidate in term ${T(term)}`,
+    leader: (term: number): RichText => richText`it is the leader of term ${termRef(term)}`,
+    preCandidate: (term: number): RichText => richText`it is requesting pre-votes for term ${termRef(term + 1)}`,
+    candidate: (term: number): RichText => richText`it is a candidate in term ${termRef(term)}`,
   },
-  noLeader: (term: number): RichText => say`it doesn’t know of a leader in term ${T(term)}`,
-  noMessagesReceived: (id: number): RichText => say`${S(id)} hasn’t received any messages`,
+  noLeader: (term: number): RichText => richText`it doesn’t know of a leader in term ${termRef(term)}`,
+  noMessagesReceived: (id: number): RichText => richText`${serverRef(id)} hasn’t received any messages`,
   notRunning: (id: number, status: 'down' | 'paused'): RichText =>
-    say`${S(id)} is ${status} and isn’t processing messages`,
+    richText`${serverRef(id)} is ${status} and isn’t processing messages`,
 };
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 

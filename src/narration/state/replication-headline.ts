@@ -1,7 +1,7 @@
 /** The headline's second sentence while a leader is replicating its log. */
 import { membersIn } from '../../raft/core/configuration.ts';
 import type { EntryReplication } from '../../sim/analysis/commit-progress.ts';
-import { plainText, type RichText, say } from '../core/parts.ts';
+import { plainText, type RichText, richText } from '../core/parts.ts';
 import { isBehind, isCommittedAt, leaderCommitProgress, leaderOf, type StatusView } from './cluster-status.ts';
 import { type ClusterView, configurationKnownTo, serversOf, type ServerView } from './cluster-view.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
@@ -26,7 +26,7 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
   if (serversOf(view).every((server) => server.lastIndex === 0)) return strings.noEntries;
   const progress = leaderCommitProgress(view, leader);
   const olderEntryText = (entry: EntryReplication, need: RichText): RichText =>
-    isCommittedAt(view, id, entry.index) ? need : say`${strings.entryReplicas(entry, serverCount)} ${need}`;
+    isCommittedAt(view, id, entry.index) ? need : richText`${strings.entryReplicas(entry, serverCount)} ${need}`;
   if ('nextToCommit' in progress && isCommittedAt(view, id, progress.nextToCommit.index)) return [];
   switch (progress.needs) {
     case 'nothing':

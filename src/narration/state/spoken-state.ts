@@ -5,7 +5,7 @@ import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 import { checkName } from '../../sim/checks/index.ts';
 import { NOT_LINEARIZABLE } from '../linearizability/conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
-import { type RichText, plainText, say } from '../core/parts.ts';
+import { type RichText, plainText, richText } from '../core/parts.ts';
 import { spokenJointCounts } from './joint-consensus-text.ts';
 import { STATE_TEXT } from './state-text.ts';
 import { whyLeaderIsIsolated } from './cluster-status.ts';
@@ -42,10 +42,10 @@ export const SPOKEN_TEXT = {
   ): string =>
     `S${id} is ${isStale ? 'still acting as' : 'the'} leader of term ${term}${limitation && ` but ${limitation}`}.`,
   noLeader: 'There is no leader.',
-  down: (ids: RichText, isSingle: boolean): RichText => say`${ids} ${isSingle ? 'is' : 'are'} down.`,
-  paused: (ids: RichText, isSingle: boolean): RichText => say`${ids} ${isSingle ? 'is' : 'are'} paused.`,
+  down: (ids: RichText, isSingle: boolean): RichText => richText`${ids} ${isSingle ? 'is' : 'are'} down.`,
+  paused: (ids: RichText, isSingle: boolean): RichText => richText`${ids} ${isSingle ? 'is' : 'are'} paused.`,
   partition: (sides: readonly RichText[]): RichText =>
-    say`The network is partitioned into ${sides.length} groups: ${sides.flatMap((side, i) => (i === 0 ? side : ['; ', ...side]))}.`,
+    richText`The network is partitioned into ${sides.length} groups: ${sides.flatMap((side, i) => (i === 0 ? side : ['; ', ...side]))}.`,
   cutLinks: (count: number): string => `${count} ${plural(count, 'one-way link is', 'one-way links are')} cut.`,
   inFlight: (count: number): string =>
     count === 0 ? 'No messages are in flight.' : `${count} ${plural(count, 'message is', 'messages are')} in flight.`,

@@ -1,8 +1,7 @@
 /**
  * The text for the state of the cluster: headlines and accessible names.
  *
- * `say` builds a sentence, in which `S` marks a server and `T` marks a term. In a quorum count, `agreedCount` is the
- * number of voters that count so far, and `needed` is the size of a majority.
+ * In a quorum count, `agreedCount` is the number of voters that count so far, and `needed` is the size of a majority.
  */
 import { plural, pluralize } from '../../sim/util/english.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
@@ -10,7 +9,7 @@ import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 import type { EntryReplication } from '../../sim/analysis/commit-progress.ts';
 import type { MessageKind, Micros } from '../../sim/state/types.ts';
 import { formatClock, formatDuration } from '../core/numbers.ts';
-import { joinList, lowercaseFirst, type RichText, S, say, T } from '../core/parts.ts';
+import { joinList, lowercaseFirst, type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import type { ServerView } from './cluster-view.ts';
 import {
   JOINT_CONSENSUS_NOTE,
@@ -24,14 +23,15 @@ import { violationText } from '../safety/violation-text.ts';
 /** Longer lists of servers are replaced by their count. */
 const MAX_NAMED_SERVERS = 4;
 
-const servers = (ids: readonly ServerId[]): RichText => joinList(ids.map(S), 'and');
+const servers = (ids: readonly ServerId[]): RichText => joinList(ids.map(serverRef), 'and');
 const namesOrCount = (ids: readonly ServerId[]): RichText =>
   ids.length <= MAX_NAMED_SERVERS ? servers(ids) : [`${ids.length} servers`];
 const isOrAre = (ids: readonly ServerId[]): string => plural(ids.length, 'is', 'are');
 const votes = (n: number): string => (n === 0 ? 'no votes' : pluralize(n, 'vote', 'votes'));
-const isLeaderOf = (id: ServerId, term: Term): RichText => say`${S(id)} is the leader of term ${T(term)}`;
+const isLeaderOf = (id: ServerId, term: Term): RichText =>
+  richText`${serverRef(id)} is the leader of term ${termRef(term)}`;
 const stillLeaderText = (id: ServerId, term: Term): RichText =>
-  say`${S(id)} is still acting as leader of term ${T(term)}`;
+  richText`${serverRef(id)} is still acting as leader of term ${termRef(term)}`;
 
 /** Returns a note that explains how a candidate that has voted for itself can have no votes, or '' if it has some. */
 const noVotesNote = (n: number): string => (n === 0 ? ' A candidate’s own vote counts only once it is on disk.' : '');
@@ -61,7 +61,7 @@ function readsWait({ count, waitsFor, readIndex }: Reads): string {
   };
   return `${count === 1 ? 'a read' : `the first of ${count} pending reads`} is waiting for ${waitDescriptions[waitsFor]}`;
 }
-const readsWaitAt = (id: ServerId, reads: Reads): RichText => say`At ${S(id)}, ${readsWait(reads)}.`;
+const readsWaitAt = (id: ServerId, reads: Reads): RichText => richText`At ${serverRef(id)}, ${readsWait(reads)}.`;
 
 /**
  * Returns the noun for what a quorum is counted among: "servers", "voters", or "voters in C_old" during joint
@@ -89,10 +89,10 @@ const storageText = (entry: EntryReplication, clusterSize: number): string =>
       : `is stored on ${formatCountOfTotal(entry, clusterSize)}`;
 /** Includes the term, because other logs may have a different entry at the same index. */
 const entryReplicas = (entry: EntryReplication, clusterSize: number): RichText =>
-  say`Entry ${entry.index} from term ${T(entry.term)} ${storageText(entry, clusterSize)}`;
+  richText`Entry ${entry.index} from term ${termRef(entry.term)} ${storageText(entry, clusterSize)}`;
 const entryRange = (first: Index, last: Index): string =>
   first === last ? `Entry ${last}` : `Entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
-const jointConsensusNote = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
+const jointConsensusNote = richText`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
 
 interface Tally {
   readonly id: ServerId;
@@ -125,89 +125,93 @@ const messageKinds: Readonly<Record<MessageKind, string>> = {
 export const STATE_TEXT = {
   violation: violationText,
   violationTitle: (description: RichText, name = 'Safety'): RichText =>
-    say`${name} violation: ${lowercaseFirst(description)}`,
+    richText`${name} violation: ${lowercaseFirst(description)}`,
   tooFewUp: (upStatus: QuorumStatus, clusterSize: number): RichText =>
     upStatus.agreedCount === 0
-      ? say`No majority: no ${quorumNoun(upStatus, clusterSize, 1)} is up`
-      : say`No majority: only ${formatCountOfTotal(upStatus, clusterSize)} ${plural(upStatus.agreedCount, 'is', 'are')} up`,
-  tooFewConnected: say`No majority: too few servers can reach each other`,
-  noServerCanWin: say`No server can win an election.`,
+      ? richText`No majority: no ${quorumNoun(upStatus, clusterSize, 1)} is up`
+      : richText`No majority: only ${formatCountOfTotal(upStatus, clusterSize)} ${plural(upStatus.agreedCount, 'is', 'are')} up`,
+  tooFewConnected: richText`No majority: too few servers can reach each other`,
+  noServerCanWin: richText`No server can win an election.`,
   noServerCanWinWithLeader: (leader: ServerId, term: Term): RichText =>
-    say`${isLeaderOf(leader, term)} but can’t commit new entries, and no server can win a new election.`,
+    richText`${isLeaderOf(leader, term)} but can’t commit new entries, and no server can win a new election.`,
 
-  requestingVotes: (id: ServerId): RichText => say`${S(id)} is requesting votes`,
+  requestingVotes: (id: ServerId): RichText => richText`${serverRef(id)} is requesting votes`,
   /** For a candidate whose requests may still be waiting for its disk write (PS-1). */
-  startingElection: (id: ServerId): RichText => say`${S(id)} is starting an election`,
+  startingElection: (id: ServerId): RichText => richText`${serverRef(id)} is starting an election`,
   needsMoreVotes: (id: ServerId, { agreedCount, needed, joint }: QuorumStatus): RichText =>
     joint
-      ? say`Election: ${S(id)} still needs ${missingMajoritiesText(joint)}`
-      : say`Election: ${S(id)} needs ${needed - agreedCount} more ${plural(needed - agreedCount, 'vote', 'votes')}`,
-  /** `haveRequested` is true if all the candidates have sent RequestVote, and none is waiting for its disk. */
-  competingCandidates: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
-    say`Election: ${namesOrCount(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
-  cannotWin: (id: ServerId, term: Term): RichText => say`${S(id)} can’t win the election in term ${T(term)}`,
+      ? richText`Election: ${serverRef(id)} still needs ${missingMajoritiesText(joint)}`
+      : richText`Election: ${serverRef(id)} needs ${needed - agreedCount} more ${plural(needed - agreedCount, 'vote', 'votes')}`,
+  competingCandidates: (ids: readonly ServerId[], haveAllSentRequestVote: boolean): RichText =>
+    richText`Election: ${namesOrCount(ids)} are ${haveAllSentRequestVote ? 'requesting votes' : 'candidates'}`,
+  cannotWin: (id: ServerId, term: Term): RichText =>
+    richText`${serverRef(id)} can’t win the election in term ${termRef(term)}`,
   rejections: (id: ServerId, rejections: QuorumStatus, clusterSize: number): RichText =>
-    say`${S(id)}’s RequestVote was rejected by ${formatCountOfTotal(rejections, clusterSize)}.`,
-  splitVote: (term: Term): RichText => say`Split vote in term ${T(term)}`,
+    richText`${serverRef(id)}’s RequestVote was rejected by ${formatCountOfTotal(rejections, clusterSize)}.`,
+  splitVote: (term: Term): RichText => richText`Split vote in term ${termRef(term)}`,
   votesPerCandidate: (tallies: readonly Tally[]): RichText => {
     const [first, ...rest] = tallies;
     if (rest.length > 0 && rest.every((other) => other.votes === first!.votes))
-      return say`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ isVoter }) => isVoter) ? noVotesNote(first!.votes) : ''}`;
+      return richText`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ isVoter }) => isVoter) ? noVotesNote(first!.votes) : ''}`;
     const tallyTexts = tallies.map(
-      (tally, i) => say`${S(tally.id)} has ${i === 0 ? votes(tally.votes) : tally.votes || 'none'}`,
+      (tally, i) => richText`${serverRef(tally.id)} has ${i === 0 ? votes(tally.votes) : tally.votes || 'none'}`,
     );
-    return say`${joinList(tallyTexts, 'and')}.`;
+    return richText`${joinList(tallyTexts, 'and')}.`;
   },
   /** `isVoter` is false if the candidate was removed from the configuration, so its own vote doesn't count (MC-10). */
   votesSoFar: (id: ServerId, votes: QuorumStatus, isVoter: boolean): RichText =>
     votes.joint
-      ? say`${S(id)} has ${jointCountsText(votes.joint, 'vote')}. ${JOINT_CONSENSUS_NOTE}`
+      ? richText`${serverRef(id)} has ${jointCountsText(votes.joint, 'vote')}. ${JOINT_CONSENSUS_NOTE}`
       : isVoter
-        ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${noVotesNote(votes.agreedCount)}`
-        : say`${S(id)} has ${votesNeeded(votes, 'vote')}. ${S(id)} is not a voter, so its own vote doesn’t count.`,
-  /** `downVoters` can't vote, and `newerVoters` reject the candidate because of the election restriction (§5.4.1). */
-  lacksVoters: (id: ServerId, downVoters: readonly ServerId[], newerVoters: readonly ServerId[]): RichText =>
-    say`${S(id)} can’t win${downVoters.length > 0 ? say` for now: ${namesOrCount(downVoters)} ${isOrAre(downVoters)} down, and` : ':'} ${namesOrCount(newerVoters)} ${plural(newerVoters.length, 'has a log that is', 'have logs that are')} more up to date.`,
+        ? richText`${serverRef(id)} has ${votesNeeded(votes, 'vote')}.${noVotesNote(votes.agreedCount)}`
+        : richText`${serverRef(id)} has ${votesNeeded(votes, 'vote')}. ${serverRef(id)} is not a voter, so its own vote doesn’t count.`,
+  /**
+   * Names the voters that are down, and those that reject the candidate because of the election restriction (§5.4.1).
+   */
+  lacksVoters: (id: ServerId, downVoters: readonly ServerId[], moreUpToDateVoters: readonly ServerId[]): RichText =>
+    richText`${serverRef(id)} can’t win${downVoters.length > 0 ? richText` for now: ${namesOrCount(downVoters)} ${isOrAre(downVoters)} down, and` : ':'} ${namesOrCount(moreUpToDateVoters)} ${plural(moreUpToDateVoters.length, 'has a log that is', 'have logs that are')} more up to date.`,
   reachesTooFew: (id: ServerId, reach: QuorumStatus, clusterSize: number): RichText =>
     reach.group === undefined && reach.voterCount === clusterSize
       ? reach.agreedCount === 1
-        ? say`${S(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${clusterSize} servers.`
-        : say`${S(id)} can reach only ${formatCountOfTotal(reach, clusterSize)}, including itself, but it needs ${reach.needed}.`
+        ? richText`${serverRef(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${clusterSize} servers.`
+        : richText`${serverRef(id)} can reach only ${formatCountOfTotal(reach, clusterSize)}, including itself, but it needs ${reach.needed}.`
       : reach.agreedCount === 0
-        ? say`${S(id)} can’t reach any ${quorumNoun(reach, clusterSize, 1)}.`
-        : say`${S(id)} can reach only ${formatCountOfTotal(reach, clusterSize)}, but it needs ${reach.needed}.`,
+        ? richText`${serverRef(id)} can’t reach any ${quorumNoun(reach, clusterSize, 1)}.`
+        : richText`${serverRef(id)} can reach only ${formatCountOfTotal(reach, clusterSize)}, but it needs ${reach.needed}.`,
   /** The server's messages reach `ids`, but the links back are cut. `haveVoted` is true if they all voted for it. */
   repliesBlocked: (id: ServerId, ids: readonly ServerId[], haveVoted: boolean): RichText =>
-    say`${namesOrCount(ids)} ${haveVoted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${haveVoted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
+    richText`${namesOrCount(ids)} ${haveVoted ? 'voted for' : 'can receive messages from'} ${serverRef(id)}, but ${plural(ids.length, 'its', 'their')} ${haveVoted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${serverRef(id)}.`,
 
   isLeaderOf,
-  cannotCommit: (id: ServerId, term: Term): RichText => say`${isLeaderOf(id, term)} but can’t commit new entries`,
+  cannotCommit: (id: ServerId, term: Term): RichText => richText`${isLeaderOf(id, term)} but can’t commit new entries`,
   higherTerms: (id: ServerId): RichText =>
-    say`Too many servers have a higher term than ${S(id)} and reject its requests.`,
+    richText`Too many servers have a higher term than ${serverRef(id)} and reject its requests.`,
   /** For a leader with CheckQuorum that doesn't hear from a majority (CQ-1). */
-  stepsDownSoon: (id: ServerId): RichText => say`${S(id)} will step down unless it hears from a majority soon.`,
+  stepsDownSoon: (id: ServerId): RichText =>
+    richText`${serverRef(id)} will step down unless it hears from a majority soon.`,
   /** Servers that still hear from a leader without a majority keep `rivals` from replacing it. */
   rivalsBlocked: (stickyFollowers: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
-    say`${namesOrCount(stickyFollowers)} ${plural(stickyFollowers.length, 'has', 'have')} recently heard from ${S(leader)} and won’t vote for another server, so ${namesOrCount(rivals)} can’t be elected.`,
+    richText`${namesOrCount(stickyFollowers)} ${plural(stickyFollowers.length, 'has', 'have')} recently heard from ${serverRef(leader)} and won’t vote for another server, so ${namesOrCount(rivals)} can’t be elected.`,
 
   requestingPreVotes: (ids: readonly ServerId[]): RichText =>
-    say`${namesOrCount(ids)} ${isOrAre(ids)} requesting pre-votes`,
+    richText`${namesOrCount(ids)} ${isOrAre(ids)} requesting pre-votes`,
   preVotesSoFar: (id: ServerId, votes: QuorumStatus, term: Term): RichText =>
     votes.joint
-      ? say`${S(id)} has ${jointCountsText(votes.joint, 'pre-vote')}. ${JOINT_CONSENSUS_NOTE}`
-      : say`${S(id)} has ${votesNeeded(votes, 'pre-vote')} to start an election for term ${T(term)}.`,
+      ? richText`${serverRef(id)} has ${jointCountsText(votes.joint, 'pre-vote')}. ${JOINT_CONSENSUS_NOTE}`
+      : richText`${serverRef(id)} has ${votesNeeded(votes, 'pre-vote')} to start an election for term ${termRef(term)}.`,
   preVotesNeeded: ({ needed, group }: QuorumStatus): RichText =>
     group === undefined
-      ? say`A server starts an election once it has ${pluralize(needed, 'pre-vote', 'pre-votes')}, which is a majority.`
+      ? richText`A server starts an election once it has ${pluralize(needed, 'pre-vote', 'pre-votes')}, which is a majority.`
       : jointConsensusNote,
 
-  transferring: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}`,
-  /** `isBehind` is true if the target doesn't have the whole log yet. */
-  waitsForTarget: (leader: ServerId, to: ServerId, isBehind: boolean): RichText =>
-    say`${S(leader)} accepts no new commands while it waits for ${S(to)} to ${isBehind ? 'catch up and ' : ''}start an election.`,
-  transferNote: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}.`,
+  transferring: (leader: ServerId, to: ServerId): RichText =>
+    richText`${serverRef(leader)} is transferring leadership to ${serverRef(to)}`,
+  waitsForTarget: (leader: ServerId, to: ServerId, isTargetBehind: boolean): RichText =>
+    richText`${serverRef(leader)} accepts no new commands while it waits for ${serverRef(to)} to ${isTargetBehind ? 'catch up and ' : ''}start an election.`,
+  transferNote: (leader: ServerId, to: ServerId): RichText =>
+    richText`${serverRef(leader)} is transferring leadership to ${serverRef(to)}.`,
   sendsSnapshot: (leader: ServerId, laggingServers: readonly ServerId[]): RichText =>
-    say`${S(leader)} is sending a snapshot to ${namesOrCount(laggingServers)}, which ${isOrAre(laggingServers)} too far behind`,
+    richText`${serverRef(leader)} is sending a snapshot to ${namesOrCount(laggingServers)}, which ${isOrAre(laggingServers)} too far behind`,
   /**
    * `firstIndex` is the first index in the leader's log. It is past `snapshotIndex + 1` if the leader has since taken a
    * newer snapshot.
@@ -219,98 +223,99 @@ export const STATE_TEXT = {
         : lastIndex <= snapshotIndex
           ? ''
           : ` ${entryRange(snapshotIndex + 1, lastIndex)} will follow in AppendEntries.`;
-    return say`The snapshot covers ${entryRange(1, snapshotIndex).toLowerCase()}.${followUpNote}`;
+    return richText`The snapshot covers ${entryRange(1, snapshotIndex).toLowerCase()}.${followUpNote}`;
   },
   remainsLeader: (leader: ServerId, rival: ServerId): RichText =>
-    say`${S(rival)} is requesting pre-votes, but ${S(leader)} remains the leader`,
+    richText`${serverRef(rival)} is requesting pre-votes, but ${serverRef(leader)} remains the leader`,
   tooFewPreVotes: (rival: ServerId): RichText =>
-    say`${S(rival)} can’t start an election, because too few servers would vote for it.`,
+    richText`${serverRef(rival)} can’t start an election, because too few servers would vote for it.`,
 
   oldLeaderAcrossPartition: (id: ServerId, term: Term, sideCount: number): RichText =>
-    say`${stillLeaderText(id, term)} ${sideCount > 2 ? 'in another part of the partitioned network' : 'on the other side of the partition'}.`,
+    richText`${stillLeaderText(id, term)} ${sideCount > 2 ? 'in another part of the partitioned network' : 'on the other side of the partition'}.`,
   oldLeaderWithoutMajority: (id: ServerId, term: Term, reach: QuorumStatus, clusterSize: number): RichText =>
-    say`${stillLeaderText(id, term)}, but it reaches ${reach.agreedCount === 0 ? '' : 'only '}${formatCountOfTotal(reach, clusterSize)}, so it can’t commit new entries.`,
-  /** `obeysHigherTerm` is true if the rule that makes a leader step down for a higher term is on. */
-  oldLeader: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
-    say`${stillLeaderText(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
+    richText`${stillLeaderText(id, term)}, but it reaches ${reach.agreedCount === 0 ? '' : 'only '}${formatCountOfTotal(reach, clusterSize)}, so it can’t commit new entries.`,
+  oldLeader: (id: ServerId, term: Term, stepsDownForHigherTerm: boolean): RichText =>
+    richText`${stillLeaderText(id, term)}${stepsDownForHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
   isolatedCandidate: (id: ServerId, isPreVote: boolean): RichText =>
-    say`${S(id)} is ${isPreVote ? 'requesting pre-votes' : 'a candidate'}, but it can’t exchange messages with a majority.`,
+    richText`${serverRef(id)} is ${isPreVote ? 'requesting pre-votes' : 'a candidate'}, but it can’t exchange messages with a majority.`,
   leaderPaused: (id: ServerId, term: Term, isStalled = false): RichText =>
-    say`${S(id)}, the leader of term ${T(term)}, is ${isStalled ? 'stalled' : 'paused'}`,
+    richText`${serverRef(id)}, the leader of term ${termRef(term)}, is ${isStalled ? 'stalled' : 'paused'}`,
   readsWait: readsWaitAt,
   /** For a leader that has been replaced. */
   oldLeaderWithReads: (id: ServerId, term: Term, reads: Reads): RichText =>
-    say`${stillLeaderText(id, term)}. ${readsWaitAt(id, reads)}`,
+    richText`${stillLeaderText(id, term)}. ${readsWaitAt(id, reads)}`,
   oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
-    say`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,
-  noEntries: say`All logs are empty.`,
-  entryReplicas: (entry: EntryReplication, clusterSize: number): RichText => say`${entryReplicas(entry, clusterSize)}.`,
+    richText`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,
+  noEntries: richText`All logs are empty.`,
+  entryReplicas: (entry: EntryReplication, clusterSize: number): RichText =>
+    richText`${entryReplicas(entry, clusterSize)}.`,
   /** For an entry from the leader's own term, while the leader obeys all rules. */
   entryAwaitsMajority: (entry: EntryReplication, clusterSize: number): RichText =>
-    say`${entryReplicas(entry, clusterSize)}. It will be committed once ${entry.needed} store it.`,
+    richText`${entryReplicas(entry, clusterSize)}. It will be committed once ${entry.needed} store it.`,
   unknownCommit: (id: ServerId, first: Index, last = first): RichText =>
-    say`${entryRange(first, last)} ${first === last ? 'is' : 'are'} committed, but ${S(id)} doesn’t know it yet`,
+    richText`${entryRange(first, last)} ${first === last ? 'is' : 'are'} committed, but ${serverRef(id)} doesn’t know it yet`,
   needsOwnEntry: (leader: ServerId): RichText =>
-    say`${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
+    richText`${serverRef(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
   waitsForOwnTermMajority: (leader: ServerId, nextEntry: EntryReplication): RichText =>
-    say`${S(leader)} can’t advance commitIndex until ${nextEntry.joint ? 'majorities of both store' : 'a majority stores'} entry ${nextEntry.index} from term ${T(nextEntry.term)}.`,
+    richText`${serverRef(leader)} can’t advance commitIndex until ${nextEntry.joint ? 'majorities of both store' : 'a majority stores'} entry ${nextEntry.index} from term ${termRef(nextEntry.term)}.`,
   /** For an entry that is on a majority without being committed. */
   awaitingAcknowledgments: (entry: EntryReplication, clusterSize: number, leader: ServerId): RichText =>
-    say`${entryReplicas(entry, clusterSize)}, but ${S(leader)} hasn’t advanced commitIndex yet.`,
+    richText`${entryReplicas(entry, clusterSize)}, but ${serverRef(leader)} hasn’t advanced commitIndex yet.`,
   uncommitted: (count: number): RichText =>
-    say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
-  writingToDisk: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
-  allServersStored: say`Every server has stored every entry.`,
-  membersStored: say`Every member of the cluster has stored every entry.`,
+    richText`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
+  writingToDisk: (ids: readonly ServerId[]): RichText =>
+    richText`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
+  allServersStored: richText`Every server has stored every entry.`,
+  membersStored: richText`Every member of the cluster has stored every entry.`,
   followersBehind: (
     laggingServers: readonly { readonly id: ServerId; readonly missingEntryCount: number }[],
   ): RichText => {
     const [first, ...rest] = laggingServers;
     return rest.length === 0
-      ? say`${S(first!.id)} is ${pluralize(first!.missingEntryCount, 'entry', 'entries')} behind the leader.`
-      : say`${servers(laggingServers.map(({ id }) => id))} are behind the leader.`;
+      ? richText`${serverRef(first!.id)} is ${pluralize(first!.missingEntryCount, 'entry', 'entries')} behind the leader.`
+      : richText`${servers(laggingServers.map(({ id }) => id))} are behind the leader.`;
   },
   logsDiffer: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
-      ? say`${servers(ids)}’s log differs from ${S(leader)}’s.`
-      : say`The logs of ${servers(ids)} differ from ${S(leader)}’s log.`,
-  waitingForFirstElection: say`Waiting for the first election`,
-  noLeader: say`The cluster has no leader`,
+      ? richText`${servers(ids)}’s log differs from ${serverRef(leader)}’s.`
+      : richText`The logs of ${servers(ids)} differ from ${serverRef(leader)}’s log.`,
+  waitingForFirstElection: richText`Waiting for the first election`,
+  noLeader: richText`The cluster has no leader`,
   firstTimeoutNote: (hasPreVote: boolean): RichText =>
-    say`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
+    richText`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
 
   /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
   needsJointMajority: (index: Index, joint: JointCounts): RichText =>
-    say`Entry ${index} still needs ${missingMajoritiesText(joint)}`,
-  jointReplicas: (joint: JointCounts): RichText => say`It is stored on ${jointCountsText(joint, 'voter')}.`,
+    richText`Entry ${index} still needs ${missingMajoritiesText(joint)}`,
+  jointReplicas: (joint: JointCounts): RichText => richText`It is stored on ${jointCountsText(joint, 'voter')}.`,
   jointConsensusNote,
   /** For a leader that has appended C_new, which ends joint consensus (JC-2). */
-  usesNewConfiguration: (id: ServerId): RichText => say`${S(id)} now needs only a majority of C_new`,
+  usesNewConfiguration: (id: ServerId): RichText => richText`${serverRef(id)} now needs only a majority of C_new`,
   /** For a leader that is removing or demoting itself (MC-9). */
   removedLeader: (id: ServerId, isLearner: boolean): RichText =>
-    say`${S(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
+    richText`${serverRef(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
   stepsDownOnCommit: (id: ServerId, index: Index): RichText =>
-    say`${S(id)} will step down when its commitIndex reaches configuration entry ${index}.`,
+    richText`${serverRef(id)} will step down when its commitIndex reaches configuration entry ${index}.`,
   catchingUp: (ids: readonly ServerId[]): RichText =>
-    say`${namesOrCount(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
+    richText`${namesOrCount(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
   round: (leader: ServerId, catchUpRound: number, targetIndex: Index): RichText =>
-    say`In catch-up round ${catchUpRound}, ${S(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
-  changeWaits: say`The next membership change can’t start yet`,
+    richText`In catch-up round ${catchUpRound}, ${serverRef(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
+  changeWaits: richText`The next membership change can’t start yet`,
   waitsForConfiguration: (index: Index): RichText =>
-    say`The leader’s commitIndex must first reach configuration entry ${index}.`,
+    richText`The leader’s commitIndex must first reach configuration entry ${index}.`,
   waitsForOwnTermEntry: (leader: ServerId): RichText =>
-    say`${S(leader)}’s commitIndex must first reach an entry from its own term.`,
+    richText`${serverRef(leader)}’s commitIndex must first reach an entry from its own term.`,
 
   yourMove: (choiceCount: number | undefined): RichText =>
     choiceCount === undefined
-      ? say`Your move: choose what happens next`
+      ? richText`Your move: choose what happens next`
       : choiceCount === 0
-        ? say`No event can happen next`
-        : say`Your move: ${pluralize(choiceCount, 'event', 'events')} can happen next`,
-  clockStopped: say`The clock is stopped.`,
-  noChoices: say`Resume or restart a server to continue.`,
+        ? richText`No event can happen next`
+        : richText`Your move: ${pluralize(choiceCount, 'event', 'events')} can happen next`,
+  clockStopped: richText`The clock is stopped.`,
+  noChoices: richText`Resume or restart a server to continue.`,
   needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, clusterSize: number): RichText =>
-    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${entry.joint ? 'majorities of both C_old and C_new' : formatCountOfTotal({ ...entry, agreedCount: entry.needed }, clusterSize)}.`,
+    richText`${serverRef(leader)}, the leader of term ${termRef(term)}, needs entry ${entry.index} to be stored on ${entry.joint ? 'majorities of both C_old and C_new' : formatCountOfTotal({ ...entry, agreedCount: entry.needed }, clusterSize)}.`,
   branch: (number: number, total: number): string =>
     number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
   recordedUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,

@@ -54,7 +54,12 @@ test('an entry can be lost even if every server that can win now has it', () => 
     initialCluster: { servers: 5, logs, maxEntries: 1 },
     // `campaign` takes a candidate and its voters, and `replicate` takes a leader and its followers.
     // S1 replaces one entry at S2 and S3. Their logs then end in term 2, so they can vote for S5.
-    setupSteps: [...campaign(1, 4, 5), ...replicate(1, 2, 3), ...campaign(5), ...campaign(5, 2, 3, 4)],
+    setupSteps: [
+      ...campaign(1, { voters: [4, 5] }),
+      ...replicate(1, { to: [2, 3] }),
+      ...campaign(5),
+      ...campaign(5, { voters: [2, 3, 4] }),
+    ],
     bounds: { term: 7, maxLogLength: 4, steps: 1 },
     matchesStep: ({ after }) =>
       after.ghostState.leaderByTerm.at(-1) === 5 && after.servers[4]!.persistent.log.length === 2,

@@ -35,6 +35,7 @@ import {
 import { recordAcknowledgment } from '../../sim/checks/monitor.ts';
 import type { Envelope, SimNode, World } from '../../sim/index.ts';
 import { findTermRecord } from '../../sim/state/ghost.ts';
+import { MS } from '../../sim/util/time.ts';
 import { showValue } from '../../sim/util/validation.ts';
 import { CommandTable } from './command-table.ts';
 import { failedCheck } from './failures.ts';
@@ -141,7 +142,7 @@ export class ExternalServers {
     const external = this.get(node.id);
     const position = this.#events.length;
     const event = {
-      time: world.now / 1000,
+      time: world.now / MS,
       type: 'step',
       server: node.id,
       ...(received && { received }),

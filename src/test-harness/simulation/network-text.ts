@@ -1,3 +1,4 @@
+/** Describes a command that changes the network, for the recording of a test. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { findSetting, formatSetting, type NamedCommand } from '../../sim/index.ts';
 import { formatList, serverSet } from '../../sim/util/english.ts';

@@ -14,6 +14,9 @@ import type { Simulation } from './simulation.ts';
 /** More than 30 election timeouts, so that repeated split votes can't explain a failure. */
 const TIME_TO_ELECT = 10 * SECOND;
 
+/** The time for a write to reach every state machine, apart from the time to repair the logs. */
+const TIME_TO_APPLY = 2 * SECOND;
+
 /** A leader must last longer than any election timeout. Without commands, a longer check is cheap. */
 const STABLE_TIME = 400 * MS;
 const STABLE_TIME_WITHOUT_COMMANDS = 1200 * MS;
@@ -86,7 +89,7 @@ function checkCommit(
   const hasApplied = ({ stateMachine }: SimNode) => readKey(stateMachine, key).result === value;
   const longestLog = Math.max(...group.map(({ server }) => server.persistent.log.length));
   simulation.execute('write', { op: 'set', key, value, target: leader.id });
-  const deadline = world.now + 2 * SECOND + longestLog * TIME_PER_ENTRY;
+  const deadline = world.now + TIME_TO_APPLY + longestLog * TIME_PER_ENTRY;
   if (simulation.runUntil(deadline, () => isDeposed() || group.every(hasApplied))) return;
   const laggingNodes = group.filter((node) => !hasApplied(node));
   throw failedCheck(

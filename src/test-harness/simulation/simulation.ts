@@ -18,6 +18,7 @@ import {
   toArray,
   type World,
 } from '../../sim/index.ts';
+import { MS } from '../../sim/util/time.ts';
 import { ExternalServers, messageNumberOf } from './external-servers.ts';
 import { failedCheck, failedSafetyCheck } from './failures.ts';
 import { describeNetworkChange } from './network-text.ts';
@@ -77,7 +78,7 @@ export class Simulation {
     const { id, lossReason, envelope, sentMessageCount } = world.currentEvent;
     if (events[position]?.type === 'step') this.stepPositions.set(id, position);
     const message = lossReason === null ? undefined : messageNumberOf(envelope!);
-    if (message !== undefined) events.push({ time: world.now / 1000, type: 'lost', message, reason: lossReason! });
+    if (message !== undefined) events.push({ time: world.now / MS, type: 'lost', message, reason: lossReason! });
     if (world.violations.length > 0) this.#failSafetyCheck(position);
     if (sentMessageCount > 0) this.#limitMessages(position);
     return true;
@@ -89,7 +90,7 @@ export class Simulation {
     if (command === null || rejection !== null) return;
     const sides = partitionSides(world);
     const text = describeNetworkChange(command, sides);
-    const time = world.now / 1000;
+    const time = world.now / MS;
     this.commands.push(command);
     if (command.name === 'crash') events.push({ time, type: 'crash', server });
     if (text !== null) events.push({ time, type: 'network', text, sides });

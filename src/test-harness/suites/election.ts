@@ -3,10 +3,10 @@ import { MS } from '../../sim/util/time.ts';
 import { ROUND_TRIP_MS, type TestCase } from './test-driver.ts';
 
 export const ELECTION_TESTS: readonly TestCase[] = [
-  { name: 'initial election', sizes: [3, 5], script: () => undefined },
+  { name: 'initial election', clusterSizes: [3, 5], script: () => undefined },
   {
     name: 'election after the leader is isolated',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       const leader = driver.awaitLeader();
       driver.wait(100);
@@ -15,7 +15,7 @@ export const ELECTION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'no leader without a majority',
-    sizes: [4, 5],
+    clusterSizes: [4, 5],
     script: (driver) => {
       driver.partition(1, 2);
       driver.setNetwork({ duplication: 100 });
@@ -25,7 +25,7 @@ export const ELECTION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'simultaneous candidates',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       for (let round = 0; round < 4; round++) {
         driver.timeOut(...driver.others(...driver.leaders()).slice(0, 2));
@@ -35,7 +35,7 @@ export const ELECTION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'votes that arrive in a later term',
-    sizes: [3],
+    clusterSizes: [3],
     script: (driver) => {
       driver.execute('slowLink', { from: 2, to: 1, by: 100 * MS });
       driver.partition(3);
@@ -48,7 +48,7 @@ export const ELECTION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'a vote request that arrives after the election',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       const [winner, ...others] = driver.servers;
       const losers = others.slice(others.length / 2);
@@ -60,7 +60,7 @@ export const ELECTION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'elections with lost, duplicated and reordered messages',
-    sizes: [5, 3],
+    clusterSizes: [5, 3],
     script: (driver) => {
       driver.setNetwork({ loss: 15, duplication: 25, jitter: 50 });
       for (let round = 0; round < 12; round++) {

@@ -5,7 +5,7 @@ import { ROUND_TRIP_MS, type TestCase } from './test-driver.ts';
 export const PERSISTENCE_TESTS: readonly TestCase[] = [
   {
     name: 'servers restart during an election',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       driver.timeOut(1);
       driver.wait(ROUND_TRIP_MS / 2);
@@ -16,7 +16,7 @@ export const PERSISTENCE_TESTS: readonly TestCase[] = [
   },
   {
     name: 'all servers restart',
-    sizes: [3],
+    clusterSizes: [3],
     script: (driver) => {
       for (let round = 0; round < 2; round++) {
         driver.replicate(driver.awaitLeader(), 2);
@@ -28,7 +28,7 @@ export const PERSISTENCE_TESTS: readonly TestCase[] = [
   },
   {
     name: 'each leader crashes after a commit',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       for (let round = 0; round < 3; round++) {
         const leader = driver.awaitLeader();
@@ -41,7 +41,7 @@ export const PERSISTENCE_TESTS: readonly TestCase[] = [
   },
   {
     name: 'servers restart after their entries were replaced',
-    sizes: [5],
+    clusterSizes: [5],
     script: (driver) => {
       divergeLogs(driver);
       driver.restart(...driver.servers);
@@ -49,7 +49,7 @@ export const PERSISTENCE_TESTS: readonly TestCase[] = [
   },
   {
     name: 'Figure 8 with crashes',
-    sizes: [5],
+    clusterSizes: [5],
     script: (driver) => {
       let crashedServers: readonly number[] = [];
       playFigure8(driver, (leader) => {

@@ -10,42 +10,42 @@ const ACTION_COUNT = 36;
 
 export const RANDOM_TEST: TestCase = {
   name: 'random faults',
-  sizes: [3, 5, 3, 4, 3, 5],
+  clusterSizes: [3, 5, 3, 4, 3, 5],
   script: (driver) => {
-    const { random } = driver;
-    if (random(2) > 0)
+    const { random: randomUpTo } = driver;
+    if (randomUpTo(2) > 0)
       driver.setNetwork({
-        loss: random(1) * random(25),
-        duplication: random(1) * random(25),
-        jitter: 5 + random(1) * random(80),
+        loss: randomUpTo(1) * randomUpTo(25),
+        duplication: randomUpTo(1) * randomUpTo(25),
+        jitter: 5 + randomUpTo(1) * randomUpTo(80),
       });
     driver.campaign(driver.pickServer());
     for (let i = 0; i < ACTION_COUNT; i++) {
       actRandomly(driver);
       // The limit is drawn on a logarithmic scale, from 16 to 256 ms.
-      driver.wait(random(16 << random(4)));
+      driver.wait(randomUpTo(16 << randomUpTo(4)));
     }
   },
 };
 
 function actRandomly(driver: TestDriver): void {
-  const { random } = driver;
+  const { random: randomUpTo } = driver;
   const server = driver.pickServer();
   const leaders = driver.leaders();
-  const leader = leaders.length === 0 ? server : pickRandom(leaders, random);
-  const follower = pickRandom(driver.others(leader), random);
-  const request = (send: () => void) => () => (leaders.length === 0 ? driver.campaign(server) : send());
-  const write = request(() => driver.write(leader, 1 + random(1)));
+  const leader = leaders.length === 0 ? server : pickRandom(leaders, randomUpTo);
+  const follower = pickRandom(driver.others(leader), randomUpTo);
+  const sendOrElectLeader = (send: () => void) => () => (leaders.length === 0 ? driver.campaign(server) : send());
+  const write = sendOrElectLeader(() => driver.write(leader, 1 + randomUpTo(1)));
   const heal = () => driver.heal();
   const campaign = () => driver.campaign(follower);
-  const link = random(1) === 0 ? { from: leader, to: follower } : { from: follower, to: leader };
+  const link = randomUpTo(1) === 0 ? { from: leader, to: follower } : { from: follower, to: leader };
   // An action that is listed more than once is more likely.
   const actions = [
     write,
     write,
     write,
     write,
-    request(() => driver.read(leader)),
+    sendOrElectLeader(() => driver.read(leader)),
     heal,
     heal,
     campaign,
@@ -55,7 +55,7 @@ function actRandomly(driver: TestDriver): void {
     () => driver.partition(leader, follower),
     () => driver.partition(follower),
     () => driver.execute('cutOneWay', link),
-    () => driver.execute('slowLink', { ...link, by: (20 + random(400)) * MS }),
+    () => driver.execute('slowLink', { ...link, by: (20 + randomUpTo(400)) * MS }),
     () => driver.restart(server),
     () => driver.restart(leader),
     () => driver.crash(leader),
@@ -63,5 +63,5 @@ function actRandomly(driver: TestDriver): void {
       for (const id of driver.servers) driver.execute('restart', { server: id, lose: 'none' });
     },
   ];
-  pickRandom(actions, random)();
+  pickRandom(actions, randomUpTo)();
 }

@@ -41,7 +41,7 @@ export function playFigure8(driver: TestDriver, remove: (leader: ServerId) => vo
 export const REPLICATION_TESTS: readonly TestCase[] = [
   {
     name: 'basic agreement',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       for (let round = 0; round < 3; round++) {
         driver.replicate(driver.awaitLeader());
@@ -51,7 +51,7 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'a follower catches up',
-    sizes: [3],
+    clusterSizes: [3],
     script: (driver) => {
       const leader = driver.awaitLeader();
       const [follower, laggard] = driver.others(leader);
@@ -65,7 +65,7 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'only the deposed leader can win the next election',
-    sizes: [3],
+    clusterSizes: [3],
     script: (driver) => {
       const leader = driver.awaitLeader();
       const [follower, laggard] = driver.others(leader);
@@ -79,7 +79,7 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'no commit without a majority',
-    sizes: [4, 5],
+    clusterSizes: [4, 5],
     script: (driver) => {
       const leader = driver.awaitLeader();
       driver.replicate(leader);
@@ -89,11 +89,11 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
       driver.wait(200);
     },
   },
-  { name: 'conflicting entries are replaced', sizes: [5], script: divergeLogs },
+  { name: 'conflicting entries are replaced', clusterSizes: [5], script: divergeLogs },
   {
     // A leader that goes back a whole term and limits its requests then resends entries that end before the conflict.
     name: 'a conflict after many matching entries',
-    sizes: [3],
+    clusterSizes: [3],
     script: (driver) => {
       const oldLeader = driver.awaitLeader();
       const others = driver.others(oldLeader);
@@ -110,7 +110,7 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'a longer log from an older term loses the election',
-    sizes: [3],
+    clusterSizes: [3],
     script: (driver) => {
       const oldLeader = driver.awaitLeader();
       const others = driver.others(oldLeader);
@@ -126,12 +126,12 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'an entry from an earlier term (Figure 8)',
-    sizes: [5],
+    clusterSizes: [5],
     script: (driver) => playFigure8(driver, (leader) => driver.partition(leader)),
   },
   {
     name: 'a leader is elected again and gets replies from its earlier term',
-    sizes: [5],
+    clusterSizes: [5],
     script: (driver) => {
       const leader = driver.awaitLeader();
       const [slowFollower, follower, rival] = driver.others(leader) as [ServerId, ServerId, ServerId];
@@ -155,7 +155,7 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   {
     name: 'concurrent requests with lost, duplicated and reordered messages',
-    sizes: [3, 5],
+    clusterSizes: [3, 5],
     script: (driver) => {
       driver.awaitLeader();
       driver.setNetwork({ loss: 15, duplication: 15, jitter: 90 });

@@ -3,6 +3,7 @@
  * shrunk without the test's code. A test only causes faults and never asserts anything: a correct implementation may elect
  * other leaders than the test aims for.
  */
+import { NOBODY } from '../../raft/core/types.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { type CommandFunction, nodeOf } from '../../sim/index.ts';
 import { createRandomSource, pickRandom, type RandomSource } from '../../sim/random-runs/random-source.ts';
@@ -11,13 +12,18 @@ import type { Simulation } from '../simulation/simulation.ts';
 
 export interface TestCase {
   readonly name: string;
-  /** The cluster sizes, which successive seeds use in turn. */
-  readonly sizes: readonly number[];
+  /** Successive seeds use these in turn. */
+  readonly clusterSizes: readonly number[];
   readonly script: (driver: TestDriver) => void;
 }
 
 /** Long enough for a request and its reply. */
 export const ROUND_TRIP_MS = 25;
+
+const MAX_ELECTION_ATTEMPTS = 3;
+/** Long enough for a leader that replicates only with its heartbeats. */
+const REPLICATION_TIME_MS = 100;
+const PER_MILLE_PER_PERCENT = 10;
 
 export class TestDriver {
   readonly servers: readonly ServerId[];
@@ -53,11 +59,11 @@ export class TestDriver {
       .map(({ id }) => id);
   }
 
-  /** Makes the server time out until it is leader, but at most three times. */
+  /** Makes the server time out until it is leader or has used up its attempts. */
   campaign(server: ServerId): void {
     const { world } = this.#simulation;
     const isLeader = () => this.leaders().includes(server);
-    for (let attempt = 0; attempt < 3 && !isLeader(); attempt++) {
+    for (let attempt = 0; attempt < MAX_ELECTION_ATTEMPTS && !isLeader(); attempt++) {
       this.timeOut(server);
       this.#simulation.runUntil(world.now + ROUND_TRIP_MS * MS, isLeader);
     }
@@ -86,10 +92,11 @@ export class TestDriver {
 
   /** Sets the rates in percent, and the jitter in milliseconds. */
   setNetwork(settings: { readonly loss?: number; readonly duplication?: number; readonly jitter?: number }): void {
-    // `dial` is the stored name for a setting. Rates are stored in thousandths.
+    // `dial` is the stored name for a setting.
     for (const dial of ['loss', 'duplication', 'jitter'] as const) {
       const value = settings[dial];
-      if (value !== undefined) this.execute('setDial', { dial, value: value * (dial === 'jitter' ? MS : 10) });
+      if (value !== undefined)
+        this.execute('setDial', { dial, value: value * (dial === 'jitter' ? MS : PER_MILLE_PER_PERCENT) });
     }
   }
 
@@ -115,10 +122,9 @@ export class TestDriver {
     this.execute('read', { key: 'x', way: 'log', target });
   }
 
-  /** Writes, and waits long enough for a leader that replicates only with its heartbeats. */
   replicate(leader: ServerId, count = 1): void {
     this.write(leader, count);
-    this.wait(100);
+    this.wait(REPLICATION_TIME_MS);
   }
 
   /**
@@ -129,7 +135,7 @@ export class TestDriver {
     const simulation = this.#simulation;
     simulation.afterEvent = () => {
       const { server, sentMessageCount } = simulation.world.currentEvent;
-      if (server === 0 || sentMessageCount === 0 || !simulation.servers.get(server).hasUnsavedChanges) return;
+      if (server === NOBODY || sentMessageCount === 0 || !simulation.servers.get(server).hasUnsavedChanges) return;
       simulation.afterEvent = null;
       this.restart(server);
     };

@@ -28,7 +28,7 @@ export function createGradingService(): RpcCall<GradingApi, GradingErrorKind> {
     gradeRun: ({ task, run, moment }) => toGrade(taskOf(task), evaluate(taskOf(task), inputAtMoment({ run, moment }))),
     startMeetsGoals({ task }) {
       const prepared = taskOf(task);
-      return prepared.kind === 'run' && prepared.openGoals.length === 0;
+      return prepared.kind === 'run' && prepared.initiallyUnmetGoals.length === 0;
     },
   });
 }

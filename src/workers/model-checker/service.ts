@@ -5,7 +5,7 @@ import {
   getRuleNecessity,
   startModelCheck,
   playSteps,
-  walkSteps,
+  followChosenSteps,
   listNextOutcomes,
 } from '../../model-checker/index.ts';
 import type { ModelCheckQuery } from '../../model-checker/types.ts';
@@ -84,7 +84,7 @@ export function createModelCheckerService(environment: SearchEnvironment): RpcCa
         witness,
         reachesGoal,
         possibleSteps: nextSteps,
-      } = unwrap(walkSteps(searchWorld, question, bounds, priorSteps)).walk;
+      } = unwrap(followChosenSteps(searchWorld, question, bounds, priorSteps)).walk;
       return { run: buildRunDiagram(world, witness), violatesProperty: reachesGoal, nextSteps };
     },
   });

@@ -1,6 +1,7 @@
 /** `check`: runs scenarios and checks them against their expectations. */
 import type { ReplayInput } from '../../../grading/replay/input.ts';
 import { playInput } from '../../../grading/replay/playback.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { readWholeSource } from '../../input.ts';
 import { readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
@@ -78,7 +79,7 @@ export async function checkCommand(args: readonly string[], terminal: Terminal):
       throw new UsageError(`--${option} requires --${required} with ${purpose}.`);
   }
   if (values['expect'] !== undefined) return gradeCommand(parsed, values['expect'], terminal);
-  let exitCode = 0;
+  let exitCode: number = EXIT_CODES.success;
   for (const [i, name] of names.entries()) {
     terminal.progress(`Checking ${i + 1} of ${names.length}: ${name}`);
     exitCode = Math.max(exitCode, await checkScenario(name, terminal));

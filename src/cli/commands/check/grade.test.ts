@@ -178,8 +178,8 @@ test('the students’ copy of every built-in scenario has the same start and goa
     const student = await openAsStudent(result.assignment);
     if (student.kind !== 'run') throw new Error('This is a run.');
     const startOf = (task: typeof student) => {
-      const { openingWorld, statedFields } = prepareRunTask(task);
-      return [assignmentId(task), statedFields, openingWorld && stateHash(openingWorld)];
+      const { openingWorld, fieldsSetByTask } = prepareRunTask(task);
+      return [assignmentId(task), fieldsSetByTask, openingWorld && stateHash(openingWorld)];
     };
     expect(startOf(student), name).toEqual(startOf(result.assignment));
     expect(student.text, name).not.toMatch(/"(ask|teacher|correction|headline)"/);

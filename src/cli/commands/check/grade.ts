@@ -10,6 +10,7 @@ import { gradeSubmission } from '../../../grading/submission-grader.ts';
 import { NO_LINK_IN_FILE } from '../../../grading/submissions/finder.ts';
 import { studentLabel } from '../../../grading/students.ts';
 import type { FoundSubmission, GradeRow } from '../../../grading/types.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { readSource, readTextFile, resolveUserPath, statUserPath } from '../../input.ts';
 import { type ParsedArguments, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
@@ -18,7 +19,11 @@ import { startResourceGuard } from './resource-guard.ts';
 import { formatFailure, printRunResult, printUnreadable } from './run-result.ts';
 import { collectSubmissions } from './submissions.ts';
 
-const EXIT_CODES: Readonly<Record<GradeRow['status'], number>> = { passed: 0, failed: 1, unreadable: 2 };
+const EXIT_CODE_BY_STATUS: Readonly<Record<GradeRow['status'], number>> = {
+  passed: EXIT_CODES.success,
+  failed: EXIT_CODES.failure,
+  unreadable: EXIT_CODES.invalidInput,
+};
 const MAX_NAME_WIDTH = 32;
 const NO_RUN_IN_FILE = 'The file does not contain a link to a run.';
 
@@ -54,7 +59,7 @@ export async function gradeCommand(args: ParsedArguments, taskName: string, term
   const report = createReport(rows);
   printReport(report, terminal);
   if (csvName !== undefined) saveGrades(csvName, report, exporter, terminal);
-  return rows.reduce((code, { status }) => Math.max(code, EXIT_CODES[status]), 0);
+  return rows.reduce((code, { status }) => Math.max(code, EXIT_CODE_BY_STATUS[status]), 0);
 }
 
 /** The task can also be a built-in scenario. Throws `UsageError`. */
@@ -79,12 +84,12 @@ async function checkRuns(
   taskName: string,
   terminal: Terminal,
 ): Promise<number> {
-  let exitCode = 0;
+  let exitCode: number = EXIT_CODES.success;
   for (const [i, submission] of runs.entries()) {
     const { source } = submission;
     const label = `Checking ${i + 1} of ${runs.length}: ${source}`;
     const { row, outcome } = await gradeWithProgress(task, submission, label, terminal);
-    exitCode = Math.max(exitCode, EXIT_CODES[row.status]);
+    exitCode = Math.max(exitCode, EXIT_CODE_BY_STATUS[row.status]);
     if ('problems' in outcome)
       printUnreadable(source, row.reason === NO_LINK_IN_FILE ? [NO_RUN_IN_FILE] : outcome.problems, terminal);
     if ('history' in outcome) {

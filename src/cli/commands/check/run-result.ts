@@ -4,13 +4,14 @@ import type { ReplayInput } from '../../../grading/replay/input.ts';
 import type { PlayedInput } from '../../../grading/replay/playback.ts';
 import type { TaskFailure } from '../../../grading/run-task/task.ts';
 import { checkClients, VERDICT_LABELS } from '../../client-report.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { stateHashText } from '../../summary.ts';
 import type { Terminal } from '../../terminal.ts';
 
-export function printUnreadable(name: string, problems: readonly string[], terminal: Terminal): 2 {
+export function printUnreadable(name: string, problems: readonly string[], terminal: Terminal): number {
   terminal.err(`UNREADABLE ${name}`);
   for (const line of problems) terminal.err(`  ${line}`);
-  return 2;
+  return EXIT_CODES.invalidInput;
 }
 
 /** `taskLines` are the formatted failures of a homework task, or null if there is no task. */
@@ -19,20 +20,20 @@ export function printRunResult(
   { input, history, failures, notice }: PlayedInput & { readonly input: ReplayInput },
   taskLines: readonly string[] | null,
   terminal: Terminal,
-): 0 | 1 {
+): number {
   const text = input.kind === 'scenario' ? input.text : '';
   const failureLines = [...failures.map((failure) => formatFailure(name, text, failure)), ...(taskLines ?? [])];
   const lines = [...failureLines, notice].filter((line) => line !== '').map((line) => `  ${line}`);
   if (failureLines.length > 0) {
     for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
-    return 1;
+    return EXIT_CODES.failure;
   }
   const verdict = taskLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
   const clients = checkClients(history.end);
   const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
   const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
   for (const line of [result, ...lines]) terminal.out(line);
-  return 0;
+  return EXIT_CODES.success;
 }
 
 const expectsSomething = (input: ReplayInput): boolean =>

@@ -205,8 +205,12 @@ describe('changes during the run', () => {
     [{ dials: { latency: 5 } }, { do: 'changeSetting', setting: 'latency', value: 9 }],
     [{ configurationAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
     [{ membersAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
-  ])('forbids changing %j, whether the task uses the standard or the former name', (statedFields, step) =>
-    expectFailure({ cluster: statedFields }, { cluster: statedFields, steps: [step] }, 'which the task does not allow'),
+  ])('forbids changing %j, whether the task uses the standard or the former name', (fieldsSetByTask, step) =>
+    expectFailure(
+      { cluster: fieldsSetByTask },
+      { cluster: fieldsSetByTask, steps: [step] },
+      'which the task does not allow',
+    ),
   );
 
   test('forbids changing a setting that an opening step sets', () => {

@@ -37,7 +37,7 @@ function expandDirectory(name: string): string[] {
   throw new UnreadableInputError(`The directory ${name} has no files. Subdirectories are not searched.`);
 }
 
-async function openInput(name: string, otherBytes: number): Promise<LogInput> {
+async function openInput(name: string, sizeOfOtherFiles: number): Promise<LogInput> {
   const path = resolveUserPath(name);
   const stats = statOf(name);
   if (stats === undefined && name !== '-') throw new UnreadableInputError(`File not found: “${name}”.`);
@@ -47,7 +47,7 @@ async function openInput(name: string, otherBytes: number): Promise<LogInput> {
     return { name, size, read: async (start, end) => readRange(name, path, start, Math.min(end, size)) };
   }
   try {
-    return await inputFromStream(name, name === '-' ? process.stdin : createReadStream(path), otherBytes);
+    return await inputFromStream(name, name === '-' ? process.stdin : createReadStream(path), sizeOfOtherFiles);
   } catch (error) {
     throw error instanceof UnreadableInputError ? error : readError(name, error);
   }

@@ -3,6 +3,7 @@ import { STATE_LINE_EXAMPLE, STATE_LINE_SNIPPETS } from '../../../content/your-r
 import { unknownNameMessage } from '../../../formats/scenario/values/suggestions.ts';
 import { MAX_INPUT_BYTES, UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
 import { formatList } from '../../../sim/util/english.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { DEFAULT_PAGE_URL, readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 import { isEmpty, reportFiles } from './report-files.ts';
@@ -61,7 +62,7 @@ async function analyzeAndReport(args: readonly string[], terminal: Terminal): Pr
   if (values['snippet'] !== undefined) {
     if (names.length > 0) throw new UsageError('--snippet only prints code, so it cannot be combined with files.');
     for (const line of snippetLines(values['snippet'])) terminal.out(line);
-    return 0;
+    return EXIT_CODES.success;
   }
   if (names.length === 0) throw new UsageError('The log command requires at least one file, or - for standard input.');
   const analysis = await reportFiles(names, terminal, {
@@ -72,8 +73,8 @@ async function analyzeAndReport(args: readonly string[], terminal: Terminal): Pr
   });
   const isUnknownFormat = isEmpty(analysis) && !analysis.hasInvalidHistory && analysis.unsupportedSystems.length === 0;
   if (isUnknownFormat) for (const line of explainStateLines()) terminal.err(line);
-  if (countViolatedRuns(analysis) > 0) return 1;
-  return isEmpty(analysis) || analysis.hasInvalidHistory ? 2 : 0;
+  if (countViolatedRuns(analysis) > 0) return EXIT_CODES.failure;
+  return isEmpty(analysis) || analysis.hasInvalidHistory ? EXIT_CODES.invalidInput : EXIT_CODES.success;
 }
 
 const explainStateLines = (): string[] => [

@@ -1,6 +1,7 @@
 /** What the text report and the JSON report have in common. */
 import type { LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { LinePosition } from '../../../log-analysis/observation.ts';
+import { WHOLE_FILE } from '../../../log-analysis/observation.ts';
 
 export interface ReportContext {
   readonly analysis: LogAnalysis;
@@ -10,6 +11,6 @@ export interface ReportContext {
   print(line: string): void;
 }
 
-/** Formats a position as `file:line`, which editors turn into a link. Line 0 stands for the whole file. */
+/** Formats a position as `file:line`, which editors turn into a link. */
 export const cite = ({ files }: LogAnalysis, { file, line }: LinePosition): string =>
-  line === 0 ? files[file]!.name : `${files[file]!.name}:${line}`;
+  line === WHOLE_FILE ? files[file]!.name : `${files[file]!.name}:${line}`;

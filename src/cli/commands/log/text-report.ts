@@ -94,7 +94,8 @@ function printStateProblems({ analysis, print, showsAll }: ReportContext): void 
   const lines = [...problems.values()].slice(0, showsAll ? Infinity : MAX_STATE_PROBLEMS);
   print('STATE PROBLEM: Part of the servers’ state was not printed correctly, so it was not checked');
   for (const line of lines) print(line);
-  if (lines.length < problems.size) print(`  Use --all for ${countLabel(problems.size - lines.length, 'more problem')}.`);
+  if (lines.length < problems.size)
+    print(`  Use --all for ${countLabel(problems.size - lines.length, 'more problem')}.`);
   print('');
 }
 

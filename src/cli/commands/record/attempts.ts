@@ -17,6 +17,7 @@ export interface AttemptOptions {
   readonly outPath: string;
 }
 
+/** The recorder starts its lines with the record separator, a control character that a lab doesn't print. */
 const RECORDER_LINE_START = '\u001eRAFT {';
 const BLOCKED_EVENT = /"event":"blocked","text":"(.*)"\}$/;
 const BATCH_LENGTH = 65_536;

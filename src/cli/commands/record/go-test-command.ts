@@ -9,7 +9,7 @@ export interface GoTestCommand {
   readonly flags: readonly string[];
 }
 
-/** Every other flag takes the next argument as its value, unless it contains `=`. */
+/** Any flag of `go test` that isn't listed here takes the next argument as its value, unless it contains `=`. */
 const FLAGS_WITHOUT_VALUE = /^(?:a|asan|benchmem|cover|failfast|fullpath|msan|race|short|trimpath|work|x)$/;
 /** The recorder needs plain, verbose output. */
 const REPLACED_FLAGS = /^(?:json|v)$/;

@@ -24,7 +24,7 @@ export const unknownEditionError = (reason: string): UsageError =>
   ]);
 
 /** The first version with `-overlay` is 1.16. */
-const MIN_GO_VERSION = 16;
+const MIN_GO_MINOR_VERSION = 16;
 
 function runGo(go: string, args: readonly string[]): string {
   const { error, status, stdout, stderr } = spawnSync(go, args, { cwd: resolveUserPath('.'), encoding: 'utf8' });
@@ -63,8 +63,8 @@ function listPackages({ go, packageName }: GoTestCommand): GoPackage[] {
 
 export function findLab(command: GoTestCommand): Lab {
   const [version, minor] = /go1\.(\d+)/.exec(runGo(command.go, ['version'])) ?? [];
-  if (Number(minor) < MIN_GO_VERSION)
-    throw new UsageError(`Recording needs Go 1.${MIN_GO_VERSION} or later, but this is ${version}.`);
+  if (Number(minor) < MIN_GO_MINOR_VERSION)
+    throw new UsageError(`Recording needs Go 1.${MIN_GO_MINOR_VERSION} or later, but this is ${version}.`);
 
   const packages = listPackages(command);
   const filesOf = (wanted: RegExp): GoFile[] =>

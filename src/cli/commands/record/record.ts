@@ -5,6 +5,7 @@ import { dirname, join, relative } from 'node:path';
 import type { LogAnalysis } from '../../../log-analysis/analysis.ts';
 import { UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
 import { errorLine } from '../../escape-controls.mjs';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { resolveUserPath, statUserPath } from '../../input.ts';
 import { DEFAULT_PAGE_URL, readNumber, readOptions, UsageError } from '../../options.ts';
 import { ownCommand, ownSiteUrl } from '../../own-command.ts';
@@ -25,7 +26,6 @@ const RECORDING_NAME = 'recording.log.gz';
 const MAX_REPEATS = 100_000;
 const MAX_JOBS = 200;
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-const INTERRUPTED = 130;
 
 export const recordHelp = `Run the tests of a Raft lab, record what the servers do, and explain a failure.
 
@@ -54,7 +54,7 @@ Exit codes:
   0     The tests passed, and no violation was found
   1     A test failed, or a safety property or a rule is violated
   2     The tests could not be built or recorded
-  ${INTERRUPTED}   Stopped with Ctrl+C`;
+  ${EXIT_CODES.interrupted}   Stopped with Ctrl+C`;
 
 const shownPath = (path: string): string => relative(resolveUserPath('.'), path);
 
@@ -86,7 +86,7 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
     terminal.progress('Building the tests');
     await requireBuild(run, overlayFlags, shownPath(statePath));
     terminal.progress('');
-    if (run.stop.aborted) return INTERRUPTED;
+    if (run.stop.aborted) return EXIT_CODES.interrupted;
     const options: AttemptOptions = { count, jobs, outPath };
     hasPassed = await recordAttempts({ ...run, args: [...overlayFlags, '-v', ...run.args] }, options, terminal);
   } finally {
@@ -97,8 +97,8 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
   terminal.out('');
   const pageUrl = values['page'] ?? ownSiteUrl() ?? DEFAULT_PAGE_URL;
   const hasViolation = await explainRecording(shownPath(outPath), { pageUrl, showsAll: flags.has('all') }, terminal);
-  if (interruption.signal.aborted) return INTERRUPTED;
-  return hasPassed && !hasViolation ? 0 : 1;
+  if (interruption.signal.aborted) return EXIT_CODES.interrupted;
+  return hasPassed && !hasViolation ? EXIT_CODES.success : EXIT_CODES.failure;
 }
 
 /** Prints the report, and returns whether it has a violation. */

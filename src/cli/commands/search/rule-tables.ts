@@ -48,7 +48,6 @@ export async function* printRuleTables(context: SearchContext): AsyncGenerator<s
       progress: { result, stateCount },
       seconds,
     } = await searchToEnd(worldAfterLastCommand(run), query, bounds, context);
-    // The witness is the shortest run that violates the property.
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(
       rule,

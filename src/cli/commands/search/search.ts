@@ -16,6 +16,7 @@ import { definitionFor, resultText, queryText, statesText } from '../../../model
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
 import { namedViolationSentence, toArray, type World } from '../../../sim/index.ts';
 import { plural } from '../../../sim/util/english.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import {
   UsageError,
   type ParsedArguments,
@@ -122,6 +123,8 @@ const flagFor = (bound: keyof ModelCheckBounds): string => (bound === 'messagesI
 /** `--flights` is the former name of `--in-flight`. */
 const withStandardFlag = (arg: string): string => arg.replace(/^--flights(?==|$)/, '--in-flight');
 
+const LARGEST_STATE_LIMIT = 1e9;
+
 const OPTIONS = [
   'can',
   'cannot',
@@ -174,17 +177,16 @@ async function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, con
   );
   if (name === 'all') {
     for await (const line of printRuleTables(context)) terminal.out(line);
-    return 0;
+    return EXIT_CODES.success;
   }
   const [rule, ...extraRules] = readRules('--rule', name);
   if (rule === undefined || extraRules.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
-  // `necessity` is the evidence that the rule is needed: a search to run, or else an example to refer to.
   const necessity = getRuleNecessity(rule);
   const { requirementName: shortName, rule: id, label } = disabledRuleText(rule);
   terminal.out(`The ${shortName} (${id}) is disabled. ${label}.`);
   if (necessity.kind !== 'search') {
     terminal.out(`${necessity.reason} For an example, see ${describeEvidence(necessity)}.`);
-    return 0;
+    return EXIT_CODES.success;
   }
   terminal.out(`Starting state: ${necessity.startDescription}.`);
   const { run, query, bounds } = necessity.problem;
@@ -199,7 +201,7 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, context: Searc
   const reasons = impossibleReasons(logs);
   if (reasons.length > 0) {
     for (const line of ['Raft cannot produce these logs.', ...reasons]) terminal.out(line);
-    return 1;
+    return EXIT_CODES.failure;
   }
   // This search starts from empty logs, and its goal is to reach the given ones.
   const { run, query, bounds } = problemForLogs(logs);
@@ -228,7 +230,8 @@ async function runModelCheck(
 ): Promise<number> {
   const { terminal } = context;
   const bounds = { ...defaultBounds, ...readBounds(values) };
-  const maxStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
+  const maxStates =
+    values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, LARGEST_STATE_LIMIT);
   const { query, notes, progress, assumptions, seconds } = await searchToEnd(
     world,
     requestedQuery,
@@ -248,8 +251,8 @@ async function runModelCheck(
       terminal.out('This search delivered one message at a time. To include delayed messages, add --in-flight 1.');
   }
   terminal.out(`Explored ${statesText(stateCount)} in ${seconds.toFixed(1)} s.`);
-  if (result?.kind === 'unfinished') return 3;
-  return (result?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
+  if (result?.kind === 'unfinished') return EXIT_CODES.inconclusive;
+  return (result?.kind === 'found') === (values['cannot'] === undefined) ? EXIT_CODES.success : EXIT_CODES.failure;
 }
 
 function readBounds(values: ParsedArguments['values']): Partial<ModelCheckBounds> {

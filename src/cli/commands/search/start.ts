@@ -19,7 +19,7 @@ import { logsError, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
 
 export async function readSearchStart(
-  { positionals: names, values: { at, logs, servers, unsafe } }: ParsedArguments,
+  { positionals: names, values: { at, logs, servers, unsafe: rulesToDisable } }: ParsedArguments,
   terminal: Terminal,
 ): Promise<World> {
   if ([...names, logs, servers].filter((start) => start !== undefined).length !== 1) {
@@ -31,8 +31,7 @@ export async function readSearchStart(
   if (name === undefined && at !== undefined)
     throw new UsageError('--at can be used only with a file, a link or a scenario name.');
   const world = name === undefined ? worldFromLogs(logs, servers, terminal) : await worldAtMoment(name, at, terminal);
-  // `--unsafe` lists the rules to turn off.
-  for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
+  for (const rule of rulesToDisable === undefined ? [] : readRules('--unsafe', rulesToDisable)) {
     const rejection = world.disabledRules.includes(rule)
       ? null
       : executeCommand(world, 'setRule', { rule, state: 'off' }).rejection;

@@ -1,10 +1,12 @@
 /** `swarm`: checks random runs with random faults, and prints a link to each failure. */
 import { CLIENT_MUTANTS } from '../../../raft/mutants/clients.ts';
+import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { type ClientRunOptions, RETRY_POLICIES, SAFE_READ_MODES } from '../../../sim/random-runs/client-runs.ts';
 import { READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
 import { pluralize } from '../../../sim/util/english.ts';
 import { defaultRun, parseRun } from '../../../sim/index.ts';
 import type { RandomRunOptions } from '../../../sim/random-runs/fault-runs.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { optionsFlagHelp } from '../../option-help.ts';
 import {
   UsageError,
@@ -49,7 +51,7 @@ Options:
   --minutes <n>         Stop after this many minutes instead of after 1000 seeds
   --only <kind>         Simulate only this kind of run, for every seed: basic or combined
   --servers <n>         Set the cluster size, from 1 to 51 (default: random, from 1 to 7)
-${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (default: random for each run).')}
+${optionsFlagHelp('Turn on these protocol options and turn off all others (default: random for each run).')}
   --unsafe <list>       Disable these rules, to see whether the random runs then fail
   --reads <list>        Choose from the read modes "any", "leader", "log", "readIndex",
                         "lease" and "follower". Use "safe" for all modes except
@@ -75,8 +77,10 @@ Exit codes:
   141   The reader of standard error closed the pipe before there was a result`;
 
 const MAX_FAILURES = 5;
-/** A shell reports this code for a program that a closed pipe has ended. */
-const CLOSED_PIPE_EXIT_CODE = 141;
+const DEFAULT_SEED_COUNT = 1000;
+const MAX_MINUTES = 100_000;
+const SEEDS_PER_PROGRESS_REPORT = 10;
+
 const MILLISECONDS_PER_MINUTE = 60_000;
 
 export async function swarmCommand(
@@ -96,13 +100,16 @@ export async function swarmCommand(
   );
   if (names.length > 0)
     throw new UsageError(`Unexpected argument “${names[0]}”. Run “raftarium swarm --help” to see the options.`);
-  const minutes = values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, 100_000);
+  const minutes =
+    values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, MAX_MINUTES);
   const [firstSeed, lastSeed] =
     values['seeds'] === undefined
-      ? [1, minutes === Infinity ? 1000 : LAST_SEED]
+      ? [1, minutes === Infinity ? DEFAULT_SEED_COUNT : LAST_SEED]
       : readRange('--seeds', values['seeds'], LAST_SEED);
   const options: RandomRunOptions = {
-    ...(values['servers'] === undefined ? {} : { servers: readNumber('--servers', values['servers'], 1, 51) }),
+    ...(values['servers'] === undefined
+      ? {}
+      : { servers: readNumber('--servers', values['servers'], 1, MAX_SERVER_ID) }),
     ...(values['options'] === undefined ? {} : { enabledOptions: readProtocolOptions('--options', values['options']) }),
     ...(values['unsafe'] === undefined ? {} : { extraDisabledRules: readDisabledRules(values['unsafe']) }),
   };
@@ -125,17 +132,17 @@ export async function swarmCommand(
     if (failures === MAX_FAILURES || performance.now() - startTime > minutes * MILLISECONDS_PER_MINUTE) break;
     // A swarm can run for hours, and nobody would see its further failures.
     if (terminal.isErrClosed?.() === true && result.seed < lastSeed) {
-      if (failures === 0) return CLOSED_PIPE_EXIT_CODE;
+      if (failures === 0) return EXIT_CODES.closedPipe;
       break;
     }
-    if (result.seed % 10 === 0)
+    if (result.seed % SEEDS_PER_PROGRESS_REPORT === 0)
       terminal.progress(progressText(result.seed - firstSeed + 1, lastSeed - firstSeed + 1, minutes, startTime));
   }
   terminal.progress('');
   terminal.out(
     `Simulated ${pluralize(runs, 'random run', 'random runs')} (${events} events in total): ${failures === 0 ? 'no failures' : pluralize(failures, 'failure', 'failures')}.`,
   );
-  return failures === 0 ? 0 : 1;
+  return failures === 0 ? EXIT_CODES.success : EXIT_CODES.failure;
 }
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
@@ -156,9 +163,9 @@ function progressText(seeds: number, totalSeeds: number, minutes: number, startT
 
 /** Parses `--unsafe`, and rejects rules that cannot be disabled together. */
 function readDisabledRules(text: string) {
-  const unsafe = readRules('--unsafe', text);
+  const disabledRules = readRules('--unsafe', text);
   const run = defaultRun(1);
-  const parsed = parseRun({ ...run, options: { ...run.options, unsafe } });
+  const parsed = parseRun({ ...run, options: { ...run.options, unsafe: disabledRules } });
   if (!parsed.ok) throw new UsageError(`--unsafe: ${parsed.problem}`);
-  return unsafe;
+  return disabledRules;
 }

@@ -8,6 +8,7 @@ import {
   type SuiteOptions,
   type TestFailure,
 } from '../../../test-harness/index.ts';
+import { EXIT_CODES } from '../../exit-codes.ts';
 import { resolveUserPath } from '../../input.ts';
 import {
   DEFAULT_PAGE_URL,
@@ -21,7 +22,7 @@ import {
 } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 import { describeFailure, describeProcess, traceFailure } from './failure-report.ts';
-import { ProcessCluster, STARTUP_TIMEOUTS } from './processes/process-cluster.ts';
+import { ProcessCluster, STARTUP_TIMEOUT_FACTOR } from './processes/process-cluster.ts';
 import { readRecordingHeader, requireReplaceable, saveRecording } from './recording-files.ts';
 import { writeStarter } from './starter-files.ts';
 
@@ -46,7 +47,7 @@ Options:
   --seeds <from-to>      Use this range of seeds in the random suite
   --replay <file>        Run only the faults of this recording, to test a fix
   --out <file>           Name the recording (default: ${FAILURE_FILE}) or the starter
-  --timeout <time>       Wait this long for an answer (default: ${DEFAULT_TIMEOUT}), and ${STARTUP_TIMEOUTS} times as long
+  --timeout <time>       Wait this long for an answer (default: ${DEFAULT_TIMEOUT}), and ${STARTUP_TIMEOUT_FACTOR} times as long
                          for the first answer of a process
   --verbose              Print the inputs, outputs and standard error of a failed run
   --json                 Print the result as JSON
@@ -73,7 +74,7 @@ export async function testCommand(args: readonly string[], terminal: Terminal): 
     if (command.length > 0)
       throw new UsageError('--starter only writes a file. Test the program with a second command.');
     writeStarter(values['starter'], values['out'], terminal);
-    return 0;
+    return EXIT_CODES.success;
   }
   if (args.includes('--') && args.length - args.indexOf('--') - 1 < command.length)
     throw new UsageError(`Unexpected argument “${command[0]}” before “--”.`);
@@ -110,7 +111,7 @@ export async function testCommand(args: readonly string[], terminal: Terminal): 
     if (flags.has('json')) terminal.out(JSON.stringify({ passed: passedTests, failure: failureJson }));
     else if (failure === null)
       terminal.out(replayedHeader === null ? describeSuccess(passedTests) : 'The recorded run now passes.');
-    return failure === null ? 0 : 1;
+    return failure === null ? EXIT_CODES.success : EXIT_CODES.failure;
   } finally {
     cluster.close();
   }

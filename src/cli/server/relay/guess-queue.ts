@@ -11,21 +11,21 @@ const GUESS_INTERVAL_MS = 200;
 type Attempt = () => boolean;
 
 export class GuessQueue {
-  readonly #lines = new Map<string, { wrongGuesses: number; readonly attempts: Set<Attempt> }>();
+  readonly #queues = new Map<string, { wrongGuesses: number; readonly attempts: Set<Attempt> }>();
   readonly #timer = setInterval(() => {
-    for (const [address, line] of this.#lines) {
-      line.wrongGuesses--;
+    for (const [address, queue] of this.#queues) {
+      queue.wrongGuesses--;
       this.#serve(address);
     }
   }, GUESS_INTERVAL_MS).unref();
 
   /** Returns a function that cancels the attempt. */
   add(address: string, attempt: Attempt): () => void {
-    const line = this.#lines.get(address) ?? { wrongGuesses: 0, attempts: new Set() };
-    this.#lines.set(address, line);
-    line.attempts.add(attempt);
+    const queue = this.#queues.get(address) ?? { wrongGuesses: 0, attempts: new Set() };
+    this.#queues.set(address, queue);
+    queue.attempts.add(attempt);
     this.#serve(address);
-    return () => line.attempts.delete(attempt);
+    return () => queue.attempts.delete(attempt);
   }
 
   close(): void {
@@ -33,12 +33,12 @@ export class GuessQueue {
   }
 
   #serve(address: string): void {
-    const line = this.#lines.get(address)!;
-    for (const attempt of line.attempts) {
-      if (line.wrongGuesses >= FREE_GUESSES) return;
-      line.attempts.delete(attempt);
-      if (!attempt()) line.wrongGuesses++;
+    const queue = this.#queues.get(address)!;
+    for (const attempt of queue.attempts) {
+      if (queue.wrongGuesses >= FREE_GUESSES) return;
+      queue.attempts.delete(attempt);
+      if (!attempt()) queue.wrongGuesses++;
     }
-    if (line.wrongGuesses === 0) this.#lines.delete(address);
+    if (queue.wrongGuesses === 0) this.#queues.delete(address);
   }
 }

@@ -4,6 +4,8 @@ import { createHash, randomInt, timingSafeEqual } from 'node:crypto';
 /** These characters can't be mistaken for each other. */
 const KEY_CHARACTERS = 'abcdefghjkmnpqrstuvwxyz23456789';
 const CODES_PER_ROOM = 10;
+const LOWEST_CODE = 100_000;
+const CODE_COUNT = 900_000;
 
 const hash = (text: string): Buffer => createHash('sha256').update(text).digest();
 const idFrom = (text: string): string => hash(text).toString('base64url', 0, 16);
@@ -24,4 +26,6 @@ export const participantIdOf = (roomId: string, secret: string): string => idFro
 
 /** The six-digit codes that a room may use. It needs more than one only if another room has the first. */
 export const codesOf = (roomId: string): string[] =>
-  Array.from({ length: CODES_PER_ROOM }, (_, i) => String(100_000 + (hash(`${roomId} ${i}`).readUInt32BE() % 900_000)));
+  Array.from({ length: CODES_PER_ROOM }, (_, i) =>
+    String(LOWEST_CODE + (hash(`${roomId} ${i}`).readUInt32BE() % CODE_COUNT)),
+  );

@@ -30,17 +30,17 @@ export class Peer<Outgoing extends { readonly type: string }> {
 
   /** Passes on each message, and disconnects a client that sends too many. */
   listen({ perSecond, burst }: RateLimit, onMessage: (text: string) => void): void {
-    let allowance = burst;
+    let remainingMessages = burst;
     let countedAt = performance.now();
-    const count = (): void => {
+    const countMessage = (): void => {
       const now = performance.now();
-      allowance = Math.min(burst, allowance + ((now - countedAt) * perSecond) / 1000) - 1;
+      remainingMessages = Math.min(burst, remainingMessages + ((now - countedAt) * perSecond) / 1000) - 1;
       countedAt = now;
-      if (allowance < 0) this.disconnect();
+      if (remainingMessages < 0) this.disconnect();
     };
-    this.#socket.on('ping', count).on('pong', count);
+    this.#socket.on('ping', countMessage).on('pong', countMessage);
     this.#socket.on('message', (data: Buffer) => {
-      count();
+      countMessage();
       if (this.isOpen) onMessage(data.toString());
     });
   }

@@ -20,7 +20,7 @@ const FIRST_MESSAGE_TIMEOUT_MS = 10_000;
 
 type AnyPeer = Peer<ToInstructor | ToStudent>;
 
-interface Role<Incoming> {
+interface ClientKind<Incoming> {
   readonly schema: GenericSchema<unknown, Incoming>;
   readonly maxMessageBytes: number;
   readonly rateLimit: RateLimit;
@@ -103,14 +103,14 @@ interface Endpoint {
   accept(peer: AnyPeer, isCompatible: boolean): void;
 }
 
-function createEndpoint<Incoming extends { readonly type: string }>(role: Role<Incoming>): Endpoint {
+function createEndpoint<Incoming extends { readonly type: string }>(clientKind: ClientKind<Incoming>): Endpoint {
   const waitingByAddress = new Map<string, Set<AnyPeer>>();
 
   function startWaiting(peer: AnyPeer): void {
     const waiting = waitingByAddress.get(peer.address) ?? new Set();
     const [oldest = peer] = waiting;
     waitingByAddress.set(peer.address, waiting.add(peer));
-    if (waiting.size <= role.maxWaiting) return;
+    if (waiting.size <= clientKind.maxWaiting) return;
     stopWaiting(oldest);
     oldest.disconnect();
   }
@@ -132,20 +132,20 @@ function createEndpoint<Incoming extends { readonly type: string }>(role: Role<I
     let handle: ((message: Incoming) => void) | undefined = (firstMessage) => {
       clearTimeout(timeout);
       handle = undefined;
-      role.admit(peer, firstMessage, (handleInRoom) => {
+      clientKind.admit(peer, firstMessage, (handleInRoom) => {
         stopWaiting(peer);
         handle = handleInRoom;
       });
     };
-    peer.listen(role.rateLimit, (text) => {
-      const message = parseMessage(role.schema, text);
+    peer.listen(clientKind.rateLimit, (text) => {
+      const message = parseMessage(clientKind.schema, text);
       if (message?.type === 'ping') peer.send({ type: 'ping' });
       else if (message) handle?.(message);
     });
   }
 
   return {
-    sockets: new WebSocketServer({ noServer: true, clientTracking: false, maxPayload: role.maxMessageBytes }),
+    sockets: new WebSocketServer({ noServer: true, clientTracking: false, maxPayload: clientKind.maxMessageBytes }),
     accept,
   };
 }

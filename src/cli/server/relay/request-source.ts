@@ -1,6 +1,10 @@
 /** Where a request comes from. */
 import type { IncomingHttpHeaders } from 'node:http';
 
+/** An IPv6 address has eight groups of 16 bits, and the first four name its /64 network. */
+const IPV6_GROUPS = 8;
+const IPV6_NETWORK_GROUPS = 4;
+
 /** Whether the request is from the relay's own page. Only browsers send an origin, and only they need this check. */
 export function isSameOrigin({ origin, host }: IncomingHttpHeaders): boolean {
   if (origin === undefined) return true;
@@ -20,6 +24,6 @@ export function clientAddress(socketAddress: string, forwardedFor: string | unde
   const address = forwardedFor?.split(',').at(-1)?.trim() || socketAddress;
   if (address.includes('.')) return address.replace(/^::ffff:/, '');
   const [head = [], tail = []] = address.split('::').map((part) => part.split(':').filter(Boolean));
-  const zeros = Array.from({ length: 8 - head.length - tail.length }, () => '0');
-  return [...head, ...zeros, ...tail].slice(0, 4).join(':');
+  const zeros = Array.from({ length: IPV6_GROUPS - head.length - tail.length }, () => '0');
+  return [...head, ...zeros, ...tail].slice(0, IPV6_NETWORK_GROUPS).join(':');
 }

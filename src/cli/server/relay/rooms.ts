@@ -35,10 +35,10 @@ export class Rooms {
   host(peer: Instructor, message: HostMessage, onAdmitted: OnAdmitted<FromInstructor>): void {
     const id = roomIdOf(message.secret);
     const attempt = (): boolean => {
-      const isRight = isSameKey(message.key, this.#options.key);
-      if (isRight) this.#admitInstructor(peer, id, message, onAdmitted);
+      const isCorrect = isSameKey(message.key, this.#options.key);
+      if (isCorrect) this.#admitInstructor(peer, id, message, onAdmitted);
       else peer.closeWith({ type: 'closed', reason: 'wrong-key' });
-      return isRight;
+      return isCorrect;
     };
     // The owner of a running poll has already shown the key, so other people's guesses never delay the owner.
     if (this.#rooms.has(id)) attempt();

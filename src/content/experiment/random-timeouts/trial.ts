@@ -4,6 +4,7 @@
  * received the new leader's first heartbeat.
  */
 import { recordScenario, writeScenario } from '../../../formats/scenario/index.ts';
+import { type ServerId, NOBODY } from '../../../raft/core/types.ts';
 import {
   advanceTo,
   createWorld,
@@ -17,6 +18,7 @@ import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import type { TrialScenario } from '../types.ts';
+import { MIN_TIMEOUT_MS } from './settings.ts';
 import type { TimeoutRangeSetting } from './settings.ts';
 import { trialText } from './text.ts';
 
@@ -51,13 +53,13 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
         latency: 300,
         jitter: 300,
         diskLatency: 5 * MS,
-        electionTimeoutMin: 150 * MS,
+        electionTimeoutMin: MIN_TIMEOUT_MS * MS,
         electionTimeoutMax: maxTimeout,
         heartbeatInterval: HEARTBEAT_INTERVAL,
         timerJitter,
       },
     },
-    initial: LOGS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log })),
+    initial: LOGS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: NOBODY, log })),
     // S1 times out at time 0, after the boot event of each server.
     commands: [{ at: 0, after: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
   };
@@ -109,13 +111,13 @@ function worldBeforeCrash(setting: TimeoutRangeSetting, seed: number): World {
  * hasn't happened by `deadline`.
  */
 function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
-  let leader = 0;
+  let leader: ServerId = NOBODY;
   let term = 0;
   let followerCount = 0;
   while (true) {
     const event = processNextEvent(world)!;
     if (world.now > deadline) return false;
-    // `before` and `after` are the states of the server at which the event happened.
+    // Only an event that happened at a server has that server's state.
     if (event.after === null) continue;
     if (becomesLeader(event)) {
       leader = event.server;
@@ -130,8 +132,8 @@ const becomesLeader = ({ before, after }: SimEvent): boolean =>
   after!.volatile.role.name === 'leader' && before!.volatile.role.name !== 'leader';
 
 /** Whether the event makes a server recognize this leader in this term for the first time. */
-const startsFollowing = ({ before, after }: SimEvent, leader: number, term: number): boolean =>
-  leader !== 0 &&
+const startsFollowing = ({ before, after }: SimEvent, leader: ServerId, term: number): boolean =>
+  leader !== NOBODY &&
   after!.volatile.leaderId === leader &&
   after!.persistent.currentTerm === term &&
   (before!.volatile.leaderId !== leader || before!.persistent.currentTerm !== term);

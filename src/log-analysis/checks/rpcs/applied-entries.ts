@@ -4,7 +4,7 @@ import type { ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
 import { commandIn } from '../../observed-log.ts';
 import type { RpcContext } from './rpc-context.ts';
 
-interface Progress {
+interface ApplyProgress {
   /** The last applied entry, or the start. */
   readonly position: number;
   readonly index: Index | null;
@@ -12,8 +12,11 @@ interface Progress {
   readonly snapshots: { readonly index: Index; readonly position: number }[];
 }
 
-/** Returns the position of the entry that the tester has called out of order, which shows that it took the snapshot. */
-function findRejectedEntry({ test, observations }: ObservedRun): number {
+/**
+ * Returns the position of the applied entry that the lab's test reports as out of order, or -1. Such a report proves
+ * that the service accepted the snapshot before it.
+ */
+function findEntryReportedOutOfOrder({ test, observations }: ObservedRun): number {
   const [, server, index] = /server (\d+) apply out of order.* (\d+)$/m.exec(test?.message.join('\n') ?? '') ?? [];
   return observations.findLastIndex(
     (line) => line.server === server && line.event?.type === 'apply' && line.event.index === Number(index),
@@ -27,9 +30,9 @@ function areNoOps(log: ObservedLog | undefined, start: Index, end: Index): boole
 }
 
 export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, report }: RpcContext): void {
-  const progressByServer = new Map<ServerKey, Progress>();
+  const progressByServer = new Map<ServerKey, ApplyProgress>();
   const firstApplications = new Map<Index, { position: number; command: string }>();
-  const rejectedPosition = findRejectedEntry(run);
+  const outOfOrderPosition = findEntryReportedOutOfOrder(run);
   forEachLine(({ server, event }, position) => {
     if (event?.type === 'start' || !progressByServer.has(server))
       progressByServer.set(server, { position, index: null, snapshots: [] });
@@ -60,7 +63,7 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
     const previous = last.index ?? startIndex;
     const snapshots = last.snapshots.map((snapshot) => snapshot.index);
     const snapshot = last.snapshots.at(-1);
-    if (snapshot !== undefined && snapshot.index !== index - 1 && position === rejectedPosition)
+    if (snapshot !== undefined && snapshot.index !== index - 1 && position === outOfOrderPosition)
       return report({
         check: 'applyInOrder',
         isProven: true,

@@ -14,13 +14,16 @@ interface Wait {
   readonly rejected: ObservedRpc | null;
 }
 
-const MIN_PLAIN_WAITS = 15;
+/** An estimate of the election timeout needs this many waits in which the server rejected no RequestVote. */
+const MIN_UNDISTURBED_WAITS = 15;
 const MIN_SUSPICIOUS_WAITS = 3;
-/** In milliseconds. A timer can expire while a request is being handled, and no timeout is as short as a heartbeat. */
-const TIMER_RACE = 5;
-const MAX_HEARTBEAT_INTERVAL = 120;
-/** A ticker that sleeps for a whole timeout and then looks back can take twice as long without any reset. */
-const MARGIN = 2.1;
+const MIN_SHARE_OF_SHORT_WAITS = 1 / 3;
+/** A timer can expire while a request is being handled, so a wait this short proves nothing. */
+const TIMER_RACE_MS = 5;
+/** No election timeout is as short as a heartbeat interval. */
+const MAX_HEARTBEAT_INTERVAL_MS = 120;
+/** An implementation that sleeps for a whole timeout, and only then checks its timer, can wait twice as long. */
+const MAX_WAIT_IN_TIMEOUTS = 2.1;
 /** The longest plain waits may include a pause of the whole machine, so this quantile stands for the timeout. */
 const TIMEOUT_QUANTILE = 0.95;
 
@@ -57,9 +60,9 @@ export function checkElectionTimer(context: RpcContext): void {
 function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonly Wait[]): void {
   const afterAppend = waits.filter(({ request }) => request?.kind === 'AppendEntries');
   const ownTimeouts = waits.flatMap(({ request, duration }) => (request?.kind === 'AppendEntries' ? [] : duration));
-  const limit = ownTimeouts.reduce((shortest, duration) => Math.min(shortest, duration / 2), MAX_HEARTBEAT_INTERVAL);
-  const short = afterAppend.filter(({ duration }) => duration > TIMER_RACE && duration < limit);
-  if (short.length < MIN_SUSPICIOUS_WAITS || short.length * 3 < afterAppend.length) return;
+  const limit = ownTimeouts.reduce((shortest, duration) => Math.min(shortest, duration / 2), MAX_HEARTBEAT_INTERVAL_MS);
+  const short = afterAppend.filter(({ duration }) => duration > TIMER_RACE_MS && duration < limit);
+  if (short.length < MIN_SUSPICIOUS_WAITS || short.length < afterAppend.length * MIN_SHARE_OF_SHORT_WAITS) return;
   const { start, end, duration, request } = short[0]!;
   report({
     check: 'electionTimerResets',
@@ -80,16 +83,18 @@ function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonl
 
 /** The waits in which nothing was rejected show how long the timeout can be. */
 function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: readonly Wait[]): void {
-  const plain = waits.flatMap(({ rejected, duration }) => (rejected === null ? [duration] : [])).sort((a, b) => a - b);
-  if (plain.length < MIN_PLAIN_WAITS) return;
-  const timeout = plain[Math.floor(plain.length * TIMEOUT_QUANTILE)]!;
-  const limit = timeout * MARGIN;
+  const undisturbed = waits
+    .flatMap(({ rejected, duration }) => (rejected === null ? [duration] : []))
+    .sort((a, b) => a - b);
+  if (undisturbed.length < MIN_UNDISTURBED_WAITS) return;
+  const timeout = undisturbed[Math.floor(undisturbed.length * TIMEOUT_QUANTILE)]!;
+  const limit = timeout * MAX_WAIT_IN_TIMEOUTS;
   // Such a wait is too long, but fits a timer that started at the rejection.
   const long = waits.filter(({ rejected, duration, end }) => {
     const sinceRejection = rejected === null ? 0 : timeAt(end) - timeAt(rejected.repliedAt!);
-    return duration > limit && sinceRejection >= plain[0]! && sinceRejection <= limit;
+    return duration > limit && sinceRejection >= undisturbed[0]! && sinceRejection <= limit;
   });
-  if (long.length < MIN_SUSPICIOUS_WAITS + plain.filter((duration) => duration > limit).length) return;
+  if (long.length < MIN_SUSPICIOUS_WAITS + undisturbed.filter((duration) => duration > limit).length) return;
   const { start, end, duration, request, rejected } = long.reduce((longest, wait) =>
     wait.duration > longest.duration ? wait : longest,
   );

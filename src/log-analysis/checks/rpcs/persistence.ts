@@ -19,8 +19,8 @@ interface Save {
 /** Returns a server's saves from the last one before `start` up to `end`. */
 type SaveFinder = (server: ServerKey, start: number, end: number) => readonly Save[];
 
-/** A leader may save just after it has unlocked its mutex. This is in milliseconds. */
-const SAVE_DELAY = 20;
+/** A leader may save just after it has unlocked its mutex. */
+const SAVE_DELAY_MS = 20;
 
 export function checkPersistence(context: RpcContext, commits: readonly Commit[]): void {
   const savesByServer = new Map(context.run.servers.map(({ key }): [ServerKey, Save[]] => [key, []]));
@@ -33,7 +33,7 @@ export function checkPersistence(context: RpcContext, commits: readonly Commit[]
     return saves.slice(Math.max(0, countBefore(start) - 1), countBefore(end));
   };
   checkRestarts(context, findSaves);
-  // The first parts of a lab come before persistence.
+  // The early parts of a lab don't require persistence yet, so a run without any save is not checked.
   if ([...savesByServer.values()].every((saves) => saves.length === 0)) return;
   for (const rpc of context.rpcs)
     if (rpc.isAccepted === true) checkReply(context, rpc, findSaves(rpc.to, rpc.receivedAt!, rpc.repliedAt!));
@@ -113,7 +113,7 @@ function checkCommit(context: RpcContext, { leader, holders }: Commit, findSaves
   const { server, term = 0, commitIndex = 0, log, position } = leader;
   if (holders.length !== majority) return;
   let end = position;
-  while (end < context.run.observations.length && timeAt(end) <= timeAt(position) + SAVE_DELAY) end++;
+  while (end < context.run.observations.length && timeAt(end) <= timeAt(position) + SAVE_DELAY_MS) end++;
   if (findSaves(server, position, end).some((save) => containsEntry(context, server, save, log!, commitIndex))) return;
   report({
     check: 'persistBeforeReply',
@@ -148,14 +148,14 @@ function checkRestarts(context: RpcContext, findSaves: SaveFinder): void {
     report({
       check: 'restoreAfterRestart',
       isProven: true,
-      headline: `${nameOf(server)} restarted without ${loss.what}`,
+      headline: `${nameOf(server)} restarted without ${loss.lostState}`,
       servers: [server],
       term: old.term ?? 0,
       evidence: [
         ...(save
           ? citeSave(context, save, loss.field === 'log' ? 'log' : 'vote')
           : [cite(old.position, `is in term ${old.term}, and has never saved`, ['term'])]),
-        cite(restored.position, `restarts ${loss.how}`, [loss.field]),
+        cite(restored.position, `restarts ${loss.restoredAs}`, [loss.field]),
       ],
       advice:
         save === undefined
@@ -169,13 +169,13 @@ const FIELD_NAMES = { term: 'currentTerm', votedFor: 'votedFor', log: 'the log' 
 
 interface Loss {
   readonly field: keyof typeof FIELD_NAMES;
-  readonly what: string;
-  readonly how: string;
+  readonly lostState: string;
+  readonly restoredAs: string;
 }
 
 const findUnsavedState = (old: ServerState, { term = 0 }: ServerState): Loss | null =>
   term < (old.term ?? 0) && old.role !== 'candidate'
-    ? { field: 'term', what: 'its term, because it had never saved', how: `in term ${term}` }
+    ? { field: 'term', lostState: 'its term, because it had never saved', restoredAs: `in term ${term}` }
     : null;
 
 function findUnrestoredState(
@@ -186,7 +186,8 @@ function findUnrestoredState(
 ): Loss | null {
   const { term, votedFor, log } = restored;
   if (saved === undefined || term === undefined) return null;
-  if (term < saved.term) return { field: 'term', what: `the term that it had saved`, how: `in term ${term}` };
+  if (term < saved.term)
+    return { field: 'term', lostState: `the term that it had saved`, restoredAs: `in term ${term}` };
   // A handler that was running during the crash can still save a later state, but then the term or the log is newer.
   if (term > saved.term) return null;
   const [end, savedEnd] = [log && endOf(log), saved.logEnd];
@@ -200,13 +201,13 @@ function findUnrestoredState(
   )
     return {
       field: 'log',
-      what: 'the log that it had saved',
-      how: `with a log that ends at index ${lastIndexOf(log)}`,
+      lostState: 'the log that it had saved',
+      restoredAs: `with a log that ends at index ${lastIndexOf(log)}`,
     };
   if (typeof saved.votedFor !== 'string' || votedFor === undefined || votedFor === saved.votedFor) return null;
   return {
     field: 'votedFor',
-    what: 'the vote that it had saved',
-    how: votedFor === null ? 'with no vote' : `with a vote for ${nameOf(votedFor)}`,
+    lostState: 'the vote that it had saved',
+    restoredAs: votedFor === null ? 'with no vote' : `with a vote for ${nameOf(votedFor)}`,
   };
 }

@@ -1,4 +1,7 @@
-/** What the checks of a run with RPCs get in addition. Its lines are in the order in which things happened. */
+/**
+ * The context for checking a run that shows its RPCs. The lines of such a run are in the order in which things
+ * happened.
+ */
 import { addToGroup } from '../../../linearizability/collections.ts';
 import { majorityOf } from '../../../raft/core/configuration.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';

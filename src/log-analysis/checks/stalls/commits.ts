@@ -3,7 +3,7 @@ import { formatList } from '../../../sim/util/english.ts';
 import { commandIn, lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
-import { type Ending, PATIENCE, secondsText, type Stall } from './ending.ts';
+import { type Ending, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 export const findLaggingCommit = (ending: Ending, leader: ServerState): Stall | undefined =>
   checkLeader(ending, leader) ?? checkFollowers(ending, leader);
@@ -23,7 +23,7 @@ function checkLeader(
       rpc.isAccepted === true &&
       rpc.returnedAt !== null &&
       coveredIndexOf(rpc) >= index;
-    if (isAcknowledgment && timeSince(rpc.returnedAt) >= PATIENCE && !acknowledgments.has(rpc.to))
+    if (isAcknowledgment && timeSince(rpc.returnedAt) >= MIN_STALL_MS && !acknowledgments.has(rpc.to))
       acknowledgments.set(rpc.to, rpc);
   }
   if (index > lastIndexOf(log) || acknowledgments.size + 1 < majority) return undefined;
@@ -84,15 +84,15 @@ function checkFollowers(ending: Ending, { server, term = 0, commitIndex = 0 }: S
         rpc.isAccepted === true &&
         rpc.sentAt > (commit?.position ?? Infinity),
     );
-    if (accepted.length === 0 || timeSince(accepted[0]!.repliedAt!) < PATIENCE) continue;
+    if (accepted.length === 0 || timeSince(accepted[0]!.repliedAt!) < MIN_STALL_MS) continue;
     const last = accepted.at(-1)!;
-    const wasTold = (last.leaderCommit ?? index) >= index;
+    const wasSentCommitIndex = (last.leaderCommit ?? index) >= index;
     return {
       id: 'commitIndexStuck',
       headline: `${nameOf(follower)}’s commitIndex stays at ${own.commitIndex}, although the leader’s is ${commitIndex}`,
       servers: [follower],
       evidence: [citeRequest(last), cite(own.position, `has commitIndex ${own.commitIndex}`, ['commitIndex'])],
-      reason: wasTold
+      reason: wasSentCommitIndex
         ? `${nameOf(follower)} accepts AppendEntries without using leaderCommit.`
         : `${nameOf(server)} sends leaderCommit ${last.leaderCommit}.`,
       advice: 'Put commitIndex in every AppendEntries, and use it on the follower even if the request has no entries.',
@@ -125,7 +125,7 @@ export function findUnappliedEntry(ending: Ending): Stall | undefined {
       commit === undefined ||
       log === undefined ||
       commandIn(log, index) === '' ||
-      endTime - timeAt(commit.position) < PATIENCE
+      endTime - timeAt(commit.position) < MIN_STALL_MS
     )
       continue;
     return {

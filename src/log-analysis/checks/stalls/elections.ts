@@ -5,10 +5,15 @@ import { endOf } from '../../observed-log.ts';
 import { type ObservedRpc, requestNameOf } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { isMoreUpToDate } from '../log-comparison.ts';
-import { type Ending, type Explanation, PATIENCE, secondsText, type Stall } from './ending.ts';
+import { type Ending, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 /** A correct cluster can lose a leader or two to dropped heartbeats. */
 const MIN_LOST_LEADERS = 3;
+const TIME_TO_COUNT_A_VOTE_MS = 50;
+/** Outdated logs explain the failed elections if they caused more than this share of the rejections. */
+const MIN_SHARE_OF_OUTDATED_LOGS = 1 / 3;
+/** The example is among the shortest waits for a heartbeat, but is not the extreme. */
+const EXAMPLE_QUANTILE = 0.25;
 
 export function findMissingLeader(ending: Ending): Stall | undefined {
   const { run, rpcs, connected, lastFault, states, timeSince, nameOf } = ending;
@@ -17,7 +22,7 @@ export function findMissingLeader(ending: Ending): Stall | undefined {
       role !== undefined && connected.includes(server) && states.before(server, position)?.role === 'leader',
   );
   const start = Math.max(lastFault, lastStepDown);
-  if (connected.length === 0 || timeSince(start) < PATIENCE) return undefined;
+  if (connected.length === 0 || timeSince(start) < MIN_STALL_MS) return undefined;
   const requests = rpcs.filter(
     ({ kind, from, sentAt }) => kind === 'RequestVote' && sentAt > start && connected.includes(from),
   );
@@ -73,7 +78,7 @@ function explainUncountedVotes(ending: Ending, requests: readonly ObservedRpc[])
       if (isAccepted !== true || returnedAt === null) return false;
       const next = states.after(from, returnedAt);
       const remainingTime = (next === undefined ? endTime : timeAt(next.position)) - timeAt(returnedAt);
-      return states.before(from, returnedAt + 1)?.term === term && remainingTime > PATIENCE / 20;
+      return states.before(from, returnedAt + 1)?.term === term && remainingTime > TIME_TO_COUNT_A_VOTE_MS;
     });
     const voteCount = new Set(votes.map(({ to }) => to)).size + 1;
     if (voteCount < majority) continue;
@@ -153,7 +158,7 @@ function explainRejections(ending: Ending, requests: readonly ObservedRpc[]): Ex
         'Reset votedFor whenever the term increases, and grant the vote if the candidate’s log is at least as up to date, which includes an equal log.',
     };
   }
-  if (outdated.length > split.length && outdated.length * 3 > reachable.length) {
+  if (outdated.length > split.length && outdated.length > reachable.length * MIN_SHARE_OF_OUTDATED_LOGS) {
     const rpc = outdated.at(-1)!;
     return {
       reason: `In ${electionCount}, ${outdated.length} of ${pluralize(reachable.length, 'request', 'requests')} came from a candidate with a less up-to-date log than the voter’s. The servers with newer logs, such as ${nameOf(rpc.to)}, possibly time out too rarely.`,
@@ -195,35 +200,39 @@ export function findUnstableLeader(ending: Ending): Stall | undefined {
 
   const cases = timeouts.map(({ term, win, timeout }) => {
     const [leader, follower] = [win, timeout].map((position) => run.observations[position]!.server);
-    const heard = rpcs.findLast(
+    const lastRequest = rpcs.findLast(
       (rpc) =>
         rpc.kind !== 'RequestVote' &&
         rpc.term === term &&
         rpc.to === follower &&
         (rpc.receivedAt ?? Infinity) < timeout,
     );
-    const lastContact = heard?.receivedAt ?? win;
+    const lastContact = lastRequest?.receivedAt ?? win;
     return {
       leader: leader!,
       follower: follower!,
-      heard,
+      lastRequest,
       lastContact,
       timeout,
-      silence: timeAt(timeout) - timeAt(lastContact),
+      timeSinceContact: timeAt(timeout) - timeAt(lastContact),
     };
   });
-  const { leader, follower, heard, lastContact, timeout, silence } = cases.toSorted((a, b) => a.silence - b.silence)[
-    Math.floor(cases.length / 4)
-  ]!;
+  const { leader, follower, lastRequest, lastContact, timeout, timeSinceContact } = cases.toSorted(
+    (a, b) => a.timeSinceContact - b.timeSinceContact,
+  )[Math.floor(cases.length * EXAMPLE_QUANTILE)]!;
   return {
     id: 'unstableLeader',
     headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSince(0))}, although no server crashed and the network did not change`,
     servers: connected,
     evidence: [
-      cite(lastContact, heard ? `receives ${requestNameOf(heard)} from ${nameOf(leader)}` : 'becomes leader', []),
-      cite(timeout, `becomes a candidate ${Math.round(silence)} ms later`, ['term', 'role']),
+      cite(
+        lastContact,
+        lastRequest ? `receives ${requestNameOf(lastRequest)} from ${nameOf(leader)}` : 'becomes leader',
+        [],
+      ),
+      cite(timeout, `becomes a candidate ${Math.round(timeSinceContact)} ms later`, ['term', 'role']),
     ],
-    reason: `For example, ${nameOf(follower)} timed out ${Math.round(silence)} ms after ${heard ? 'it had last heard from the leader' : 'the election, without having heard from the leader'}.`,
+    reason: `For example, ${nameOf(follower)} timed out ${Math.round(timeSinceContact)} ms after ${lastRequest ? 'it had last heard from the leader' : 'the election, without having heard from the leader'}.`,
     advice:
       'If that is less than your election timeout, reset the timer on every AppendEntries from the current leader, even a rejected one. Otherwise, send heartbeats immediately after the election and then regularly, without waiting for replies.',
   };

@@ -6,7 +6,7 @@ import type { Evidence } from '../types.ts';
 import type { StallId } from './definitions.ts';
 
 /** Even on a lab's unreliable network, a working cluster makes some progress in this time. */
-export const PATIENCE = 1000;
+export const MIN_STALL_MS = 1000;
 
 export interface Ending extends RpcContext {
   /** The position of the last crash, restart or change of the network. */

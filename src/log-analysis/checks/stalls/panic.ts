@@ -1,3 +1,4 @@
+/** Explains a test that ended with a Go panic. */
 import { lastIndexOf } from '../../observed-log.ts';
 import { requestNameOf } from '../../observed-rpc.ts';
 import type { RpcContext } from '../rpcs/rpc-context.ts';

@@ -5,7 +5,7 @@ import { lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { hasEntry } from '../rpcs/rpc-context.ts';
-import { type Ending, type Explanation, PATIENCE, secondsText, type Stall } from './ending.ts';
+import { type Ending, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 const MIN_REJECTIONS = 8;
 
@@ -20,20 +20,20 @@ export function findEndlessRejections(ending: Ending): Stall | undefined {
       return handled.slice(handled.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1);
     })
     .toSorted((a, b) => b.length - a.length);
-  if (rejections.length < MIN_REJECTIONS || timeSince(rejections[0]!.sentAt) < PATIENCE) return undefined;
+  if (rejections.length < MIN_REJECTIONS || timeSince(rejections[0]!.sentAt) < MIN_STALL_MS) return undefined;
 
-  const [ofTerm = []] = [...new Set(rejections.map(({ term }) => term))]
+  const [rejectionsInOneTerm = []] = [...new Set(rejections.map(({ term }) => term))]
     .map((term) => rejections.filter((rpc) => rpc.term === term))
     .toSorted((a, b) => b.length - a.length);
   // If leaders come and go, none of them has had the time to repair the log.
-  if (ofTerm.length < MIN_REJECTIONS) return undefined;
-  const [first, last] = [ofTerm[0]!, ofTerm.at(-1)!];
+  if (rejectionsInOneTerm.length < MIN_REJECTIONS) return undefined;
+  const [first, last] = [rejectionsInOneTerm[0]!, rejectionsInOneTerm.at(-1)!];
   return {
     id: 'followerStaysBehind',
     headline: `${nameOf(first.to)} rejected the last ${rejections.length} AppendEntries, for ${secondsText(timeSince(rejections[0]!.sentAt))}`,
     servers: [first.from, first.to],
     evidence: [...new Set([first, last])].map(citeRequest).concat(cite(last.repliedAt!, 'rejects the request', [])),
-    ...explainRejections(ending, ofTerm),
+    ...explainRejections(ending, rejectionsInOneTerm),
   };
 }
 
@@ -96,18 +96,18 @@ function checkFollower(ending: Ending, { server, term = 0, log }: ServerState, f
     .during(server, leaders.find(term, server)! + 1, run.observations.length)
     .find((state) => state.log !== undefined && lastIndexOf(state.log) >= index);
   // Some leaders send entries from earlier terms only along with a new one.
-  const isWanted = termIn(log, lastIndexOf(log)) === term;
-  if (source === undefined || !isWanted || timeSince(source.position) < PATIENCE) return undefined;
+  const endsInOwnTerm = termIn(log, lastIndexOf(log)) === term;
+  if (source === undefined || !endsInOwnTerm || timeSince(source.position) < MIN_STALL_MS) return undefined;
 
   const requests = sentIn(server, term).filter(
     ({ kind, to, sentAt }) =>
       kind !== 'RequestVote' && to === follower && sentAt > Math.max(source.position, ending.lastFault),
   );
-  const offer = requests.findLast(
+  const requestWithEntry = requests.findLast(
     (rpc) =>
       rpc.repliedAt !== null && coveredIndexOf(rpc) >= index && (rpc.kind !== 'AppendEntries' || rpc.logIndex! < index),
   );
-  const last = offer ?? requests.at(-1);
+  const last = requestWithEntry ?? requests.at(-1);
   return {
     id: 'followerStaysBehind',
     headline: `${nameOf(follower)} still lacks entry ${index} after ${secondsText(timeSince(source.position))}`,
@@ -116,27 +116,27 @@ function checkFollower(ending: Ending, { server, term = 0, log }: ServerState, f
       cite(source.position, `is leader and has entry ${index}`, ['role', 'log']),
       ...(last ? [citeRequest(last)] : []),
     ],
-    ...explainNeglect(ending, requests, offer, index),
+    ...explainNeglect(ending, requests, requestWithEntry, index),
   };
 }
 
 function explainNeglect(
   { timeSince, nameOf }: Ending,
   requests: readonly ObservedRpc[],
-  offer: ObservedRpc | undefined,
+  requestWithEntry: ObservedRpc | undefined,
   index: number,
 ): Omit<Explanation, 'evidence'> {
   const last = requests.at(-1);
-  if (last === undefined || timeSince(last.sentAt) > PATIENCE)
+  if (last === undefined || timeSince(last.sentAt) > MIN_STALL_MS)
     return {
       reason: `The leader has sent it nothing ${last === undefined ? 'since then' : `for ${secondsText(timeSince(last.sentAt))}`}.`,
       advice:
         'Keep sending to every follower without waiting for earlier calls. A call to a disconnected server can take seconds to fail.',
     };
-  if (offer !== undefined)
+  if (requestWithEntry !== undefined)
     return {
-      reason: `${nameOf(offer.to)} received the entry in ${offer.kind}, and ${offer.isAccepted === false ? 'rejected the request' : 'did not keep it'}.`,
-      advice: `Check how the ${offer.kind} handler changes the log.`,
+      reason: `${nameOf(requestWithEntry.to)} received the entry in ${requestWithEntry.kind}, and ${requestWithEntry.isAccepted === false ? 'rejected the request' : 'did not keep it'}.`,
+      advice: `Check how the ${requestWithEntry.kind} handler changes the log.`,
     };
   return {
     reason: `Of the leader’s ${pluralize(requests.length, 'request', 'requests')} since then, none that arrived had entry ${index} or a snapshot of it.`,

@@ -1,6 +1,7 @@
+/** Finds a server that is running but no longer handles requests, which usually means a deadlock. */
 import type { ServerKey } from '../../observation.ts';
 import { requestNameOf } from '../../observed-rpc.ts';
-import { type Ending, PATIENCE, secondsText, type Stall } from './ending.ts';
+import { type Ending, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 const ADVICE =
   'Unlock the mutex on every path. Never hold it while you send on applyCh, wait for an RPC, sleep, or call a method that locks it.';
@@ -26,7 +27,7 @@ function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, serve
   const [first] = pending;
   const waitingTime = first === undefined ? 0 : endTime - timeAt(first.receivedAt!);
   const event = blocked > lastActivity ? run.observations[blocked]!.event : undefined;
-  if (event === undefined && waitingTime < 2 * PATIENCE) return undefined;
+  if (event === undefined && waitingTime < 2 * MIN_STALL_MS) return undefined;
   return {
     id: 'serverStopsResponding',
     headline: `${nameOf(server)} has stopped responding, possibly because of a deadlock`,

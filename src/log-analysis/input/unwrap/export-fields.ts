@@ -6,7 +6,7 @@ import { findTimestamp, unixTimeToMillis } from '../timestamps.ts';
 export interface WrappedText {
   readonly text: string;
   /** The time at which the message was collected, not yet parsed. */
-  readonly stamp: string;
+  readonly collectionTime: string;
   readonly source: string;
   readonly stream: string;
 }
@@ -16,7 +16,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Matched against a field's path in lowercase, without underscores, hyphens and spaces. */
 const FIELD_NAMES = {
   message: /(?:^|\.)(?:@?message|textpayload|raw|log|line|content|body|original)$/,
-  /** Its neighbors belong to the message too. */
+  /** The message of a structured log record, whose other fields are part of the line too. */
   structuredMessage: /(?:^|\.)msg$/,
   time: /(?:^|\.)(?:@?timestamp|realtimetimestamp|time|date|datetime|timegenerated|ts|tsns)(?:\(\w+\))?$/,
   pod: /(?:^|\.)(?:kubernetes|k8s|kube)?pod(?:\.?name)?$/,
@@ -79,10 +79,10 @@ function toText(value: unknown): string | null {
 /** "Mar 9, 2026 @ 08:00:00.000", or "March 9th 2026, 08:00:00.000" in older versions. */
 const KIBANA_TIME = /^([A-Z][a-z]{2})[a-z]{0,6} (\d\d?)(?:,|st|nd|rd|th) (\d{4})(?: @|,) (.+)/;
 
-export function parseStamp(stamp: string): number | null {
-  if (/^\d{10,19}(?:\.\d+)?$/.test(stamp)) return unixTimeToMillis(Number(stamp));
-  const [, month, day, year, time] = KIBANA_TIME.exec(stamp) ?? [];
-  if (time === undefined) return findTimestamp(stamp);
+export function parseCollectionTime(collectionTime: string): number | null {
+  if (/^\d{10,19}(?:\.\d+)?$/.test(collectionTime)) return unixTimeToMillis(Number(collectionTime));
+  const [, month, day, year, time] = KIBANA_TIME.exec(collectionTime) ?? [];
+  if (time === undefined) return findTimestamp(collectionTime);
   return Date.parse(`${month} ${day}, ${year} UTC`) + (findTimestamp(time) ?? NaN) || null;
 }
 
@@ -138,7 +138,7 @@ export function createExportReader(): ExportReader {
           if (found[role]?.parent === message.payload && !found[role].key.includes('.')) found[role] = undefined;
       }
       const { source, stream } = nameSource(found);
-      return { text: message.text, stamp: found.time?.value ?? '', source, stream };
+      return { text: message.text, collectionTime: found.time?.value ?? '', source, stream };
     },
   };
 }

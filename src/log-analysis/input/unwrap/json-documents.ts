@@ -14,6 +14,8 @@ const DOCUMENT_START = /^[ \t]*(?:\{[ \t]*(?:"|$)|\[[ \t]*(?:[[{]|$))/;
 /** A command or a code fence can come before the document. */
 const MAX_START_LINE = 5;
 const SAMPLE_MESSAGES = 50;
+const MAX_FIELD_NAME_LENGTH = 50;
+const NOT_IN_RECORD = -1;
 const SAMPLE_LENGTH = 2 ** 16;
 
 const [LINE_FEED, QUOTE, BACKSLASH] = [10, 34, 92];
@@ -42,12 +44,14 @@ function findDepthsOfRecords(text: string): number[] {
     else if (character === '"') {
       const start = i;
       i = skipString(text, start, endOfLine(text, start));
-      const role = roleOfField(text.slice(start + 1, Math.min(i, start + 50)));
+      const role = roleOfField(text.slice(start + 1, Math.min(i, start + MAX_FIELD_NAME_LENGTH)));
       if (role !== 'message' && role !== 'structuredMessage') continue;
       const isJournalMessage = text.startsWith('"MESSAGE"', start);
-      if (isJournalMessage || /^ ?: ?"/.test(text.slice(i + 1, i + 5))) depths.push(open.lastIndexOf('[') + 1);
+      if (isJournalMessage || /^ ?: ?"/.test(text.slice(i + 1, i + 1 + ' : "'.length)))
+        depths.push(open.lastIndexOf('[') + 1);
       // CloudWatch Logs Insights has a list of fields for each record.
-      else if (/"field": ?$/.test(text.slice(Math.max(0, start - 9), start))) depths.push(open.lastIndexOf('['));
+      else if (/"field": ?$/.test(text.slice(Math.max(0, start - '"field": '.length), start)))
+        depths.push(open.lastIndexOf('['));
     }
   }
   return depths;
@@ -61,6 +65,7 @@ export function findJsonDocument(head: string): JsonDocument | null {
   }
   const sample = head.slice(start, start + SAMPLE_LENGTH);
   const depths = findDepthsOfRecords(sample).sort((a, b) => a - b);
+  // The median, so that a few unusual records don't decide.
   const recordDepth = depths[(depths.length - 1) >> 1] ?? -1;
   if (recordDepth < 0 || (recordDepth === 0 && !/^\s*\{[ \t]*\n/.test(sample))) return null;
   const { records } = createJsonSplitter({ recordDepth, countsRecords: false })(
@@ -86,7 +91,7 @@ export const createJsonSplitter =
   ({ recordDepth, countsRecords }: JsonDocument): RecordSplitter =>
   (text, { line, depth }, isLast) => {
     const records: FileRecord[] = [];
-    let [recordStart, recordLine] = [-1, line];
+    let [recordStart, recordLine] = [NOT_IN_RECORD, line];
     /** Returns the line after the record. */
     const addIncompleteRecord = (record: string, firstLine: number): number => {
       const parts = record.split('\n');
@@ -99,13 +104,13 @@ export const createJsonSplitter =
         lineEnd = endOfLine(text, i);
         const lineText = text.slice(i, lineEnd);
         if (isOtherLine(lineText, depth, recordDepth)) {
-          if (recordStart >= 0) line = addIncompleteRecord(text.slice(recordStart, i - 1), recordLine);
-          recordStart = -1;
+          if (recordStart !== NOT_IN_RECORD) line = addIncompleteRecord(text.slice(recordStart, i - 1), recordLine);
+          recordStart = NOT_IN_RECORD;
           records.push({ line: countsRecords ? line++ : line, text: lineText });
           i = lineEnd - 1;
           continue;
         }
-        const isInIncompleteRecord = depth > recordDepth && recordStart < 0;
+        const isInIncompleteRecord = depth > recordDepth && recordStart === NOT_IN_RECORD;
         if (isInIncompleteRecord && !countsRecords) records.push({ line, text: lineText });
       }
       if (code === LINE_FEED) {
@@ -113,17 +118,17 @@ export const createJsonSplitter =
       } else if (code === QUOTE) {
         const opening = i;
         i = skipString(text, opening, lineEnd);
-        if (i === text.length && recordStart < 0 && !isLast && i - opening < MAX_RECORD_LENGTH)
+        if (i === text.length && recordStart === NOT_IN_RECORD && !isLast && i - opening < MAX_RECORD_LENGTH)
           return { records, state: { rest: text.slice(opening), line, depth } };
       } else if ((code | BRACE_BIT) === OPENING_BRACE) {
         if (depth++ === recordDepth) [recordStart, recordLine] = [i, line];
       } else if ((code | BRACE_BIT) === CLOSING_BRACE && depth > 0 && --depth === recordDepth) {
-        if (recordStart >= 0) records.push({ line: recordLine, text: text.slice(recordStart, i + 1) });
+        if (recordStart !== NOT_IN_RECORD) records.push({ line: recordLine, text: text.slice(recordStart, i + 1) });
         if (countsRecords) line++;
-        recordStart = -1;
+        recordStart = NOT_IN_RECORD;
       }
     }
-    if (recordStart >= 0) {
+    if (recordStart !== NOT_IN_RECORD) {
       const rest = text.slice(recordStart);
       if (!isLast && rest.length < MAX_RECORD_LENGTH)
         return { records, state: { rest, line: recordLine, depth: recordDepth } };

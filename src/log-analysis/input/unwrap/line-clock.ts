@@ -1,6 +1,6 @@
 /** Finds the time of each line, and completes it from the neighboring lines. */
 import { findTimestamp, hasFullDate, unixTimeToMillis } from '../timestamps.ts';
-import { parseStamp, type WrappedText } from './export-fields.ts';
+import { parseCollectionTime, type WrappedText } from './export-fields.ts';
 
 const DAY = 86_400_000;
 const TIME_ZONE_STEP = 15 * 60_000;
@@ -8,21 +8,23 @@ const MAX_ZONE_DIFFERENCE = 26 * 3_600_000;
 /** If no line has a year, only a step this short over New Year starts another year. */
 const MAX_NEW_YEAR_STEP = 60 * DAY;
 
-const EARLY_TIME = /^[^{]{0,32}?\d\d:\d\d:\d\d/;
-const EARLY_TIME_LENGTH = 64;
-/** A later time is part of the message. */
+const HALF_A_YEAR = 183 * DAY;
+
+const TIME_AT_LINE_START = /^[^{]{0,32}?\d\d:\d\d:\d\d/;
+const LINE_START_LENGTH = 64;
+/** The text before a line's first field. A time after that is part of the message. */
 const BEFORE_FIELDS = /^[^{="]{0,200}/;
 const TIME_FIELD =
   /"(?:ts|time|@?timestamp)": ?(?:(\d{10}[\d.]{0,20}|1\.\d+e\+?0?9)|"([^"]{8,40})")|(?:^| )(?:ts|time)="?(\d[^"=]{7,40})/;
 
 /** Returns the time that the program itself printed. */
-export function findOwnTime({ text, stamp }: WrappedText): number | null {
-  const early = EARLY_TIME.test(text) ? findTimestamp(text.slice(0, EARLY_TIME_LENGTH)) : null;
-  if (early !== null && hasFullDate(early)) return early;
+export function findOwnTime({ text, collectionTime }: WrappedText): number | null {
+  const timeAtStart = TIME_AT_LINE_START.test(text) ? findTimestamp(text.slice(0, LINE_START_LENGTH)) : null;
+  if (timeAtStart !== null && hasFullDate(timeAtStart)) return timeAtStart;
   const field = TIME_FIELD.exec(text);
-  if (field?.[1] !== undefined) return unixTimeToMillis(Number(field[1])) || early;
-  const time = field === null ? early : (findTimestamp(field[2] ?? field[3]!) ?? early);
-  return time ?? (stamp === '' ? findTimestamp(BEFORE_FIELDS.exec(text)![0]) : null);
+  if (field?.[1] !== undefined) return unixTimeToMillis(Number(field[1])) || timeAtStart;
+  const time = field === null ? timeAtStart : (findTimestamp(field[2] ?? field[3]!) ?? timeAtStart);
+  return time ?? (collectionTime === '' ? findTimestamp(BEFORE_FIELDS.exec(text)![0]) : null);
 }
 
 /** Gives a time the date or the year that it lacks. */
@@ -31,7 +33,7 @@ function completeTime(time: number, neighbor: number | null): number {
   if (time < DAY) return time + Math.round((neighbor - time) / DAY) * DAY;
   const year = new Date(neighbor).getUTCFullYear();
   const sameYear = new Date(time).setUTCFullYear(year);
-  if (Math.abs(sameYear - neighbor) < 183 * DAY) return sameYear;
+  if (Math.abs(sameYear - neighbor) < HALF_A_YEAR) return sameYear;
   const otherYear = new Date(time).setUTCFullYear(year + Math.sign(neighbor - sameYear));
   return hasFullDate(neighbor) || Math.abs(otherYear - neighbor) < MAX_NEW_YEAR_STEP ? otherYear : sameYear;
 }
@@ -45,9 +47,9 @@ export class LineClock {
 
   read(line: WrappedText): number | null {
     const own = findOwnTime(line);
-    const stamp = line.stamp === '' ? null : parseStamp(line.stamp);
-    if (stamp === null) return own === null ? null : this.#advanceTo(completeTime(own, this.neighbor));
-    const collected = completeTime(stamp, own !== null && hasFullDate(own) ? own : this.neighbor);
+    const collectionTime = line.collectionTime === '' ? null : parseCollectionTime(line.collectionTime);
+    if (collectionTime === null) return own === null ? null : this.#advanceTo(completeTime(own, this.neighbor));
+    const collected = completeTime(collectionTime, own !== null && hasFullDate(own) ? own : this.neighbor);
     if (own === null) return this.#advanceTo(collected + (this.#zoneOffsets.get(withoutPid(line.source)) ?? 0));
     const time = completeTime(own, collected);
     if (Math.abs(time - collected) > MAX_ZONE_DIFFERENCE) return time;

@@ -6,7 +6,7 @@ import type { WrappedText } from './export-fields.ts';
 export interface OutputRecord {
   /** It ends with a line feed, unless the line continues in the next record. */
   readonly text: string;
-  readonly stamp: string;
+  readonly collectionTime: string;
   /** The stream or the Go package that printed the text. */
   readonly writer: string;
   readonly goTest?: string;
@@ -18,20 +18,25 @@ const KUBERNETES_PREFIX = /^(\d{4}-\S{15,35}) (stdout|stderr) ([PF]) /;
 const DOCKER_FIELDS: readonly string[] = ['log', 'stream', 'time', 'attrs'];
 
 export function readOutputRecord(line: string): OutputRecord | null {
+  // Two cheap tests come before the pattern: the line starts with a year, and its second word with the s of "stdout".
   if (line[0] === '2') {
     const prefix = line[line.indexOf(' ') + 1] === 's' ? KUBERNETES_PREFIX.exec(line) : null;
     if (prefix === null) return null;
     const text = line.slice(prefix[0].length) + (prefix[3] === 'F' ? '\n' : '');
-    return { text, stamp: prefix[1]!, writer: prefix[2]! };
+    return { text, collectionTime: prefix[1]!, writer: prefix[2]! };
   }
   if (line[0] !== '{' || !JSON_WRAPPER.test(line)) return null;
   const record = (parseJson(line) ?? {}) as Readonly<Record<string, unknown>>;
   const { log, stream, time, Output: output, Package: goPackage, Test: goTest } = record;
   // A record with further fields comes from a log collector, and those fields may be all that tells servers apart.
   if (typeof log === 'string' && Object.keys(record).every((name) => DOCKER_FIELDS.includes(name)))
-    return { text: typeof stream === 'string' ? log : `${log}\n`, stamp: textOf(time), writer: textOf(stream) };
+    return {
+      text: typeof stream === 'string' ? log : `${log}\n`,
+      collectionTime: textOf(time),
+      writer: textOf(stream),
+    };
   if (typeof output !== 'string') return null;
-  return { text: output, stamp: '', writer: textOf(goPackage), goTest: textOf(goTest) };
+  return { text: output, collectionTime: '', writer: textOf(goPackage), goTest: textOf(goTest) };
 }
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
@@ -45,19 +50,23 @@ export interface OutputJoiner {
 
 /** Passes on the output when a line is complete. A line that spans several records has the number of the first. */
 export function createOutputJoiner(onOutput: (output: WrappedText, line: number) => void): OutputJoiner {
-  let pending: { text: string; readonly outer: WrappedText; readonly stamp: string; readonly line: number } | null =
-    null;
+  let pending: {
+    text: string;
+    readonly outer: WrappedText;
+    readonly collectionTime: string;
+    readonly line: number;
+  } | null = null;
   let lastWriter: string | null = null;
   let lastGoTest = '';
   const flush = (): void => {
     if (pending === null) return;
-    const { text, outer, stamp, line } = pending;
+    const { text, outer, collectionTime, line } = pending;
     pending = null;
-    onOutput({ text, stamp, source: outer.source, stream: outer.stream }, line);
+    onOutput({ text, collectionTime, source: outer.source, stream: outer.stream }, line);
   };
   return {
     flush,
-    add({ text, stamp, writer, goTest }, outer, line) {
+    add({ text, collectionTime, writer, goTest }, outer, line) {
       if (lastWriter !== null && writer !== lastWriter) {
         flush();
         // Go tests several packages at the same time. A marker keeps their clusters from being read as one.
@@ -70,7 +79,7 @@ export function createOutputJoiner(onOutput: (output: WrappedText, line: number)
       } else if (pending !== null && pending.outer.source !== outer.source) flush();
       lastWriter = writer;
       lastGoTest = goTest ?? '';
-      pending ??= { text: '', outer, stamp: stamp || outer.stamp, line };
+      pending ??= { text: '', outer, collectionTime: collectionTime || outer.collectionTime, line };
       pending.text += text;
       if (text.endsWith('\n') || pending.text.length > MAX_LINE_BYTES) flush();
     },

@@ -18,7 +18,7 @@ const UPTIME = String.raw`\[ *\d+\.\d+(?: < *\d+\.\d+[ *]>| {16})?\]`;
 const NAME = String.raw`[\w.@/-]+`;
 const LEVEL = String.raw`\[[A-Z]{3,5}\]`;
 /** How the lines of the programs begin. */
-const OWN_START = String.raw`(?:raft ?|\[|time="?)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|[IWEF]\d{4,6} \d\d:|\{"(?:level"|@|log")|${LEVEL} `;
+const PROGRAM_LINE_START = String.raw`(?:raft ?|\[|time="?)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|[IWEF]\d{4,6} \d\d:|\{"(?:level"|@|log")|${LEVEL} `;
 
 /** The most common lines that have no prefix, or none left. */
 const HAS_NO_PREFIX = new RegExp(
@@ -39,17 +39,17 @@ const PREFIXES: readonly (readonly [pattern: string, read: (first: string, secon
   // Docker Compose and Procfile runners
   [
     String.raw`(?:(\d\d:\d\d:\d\d) +)?(?!(?:${LEVELS.toUpperCase()}) )([A-Za-z][\w.@-]+) +\|(?: |$)`,
-    (stamp, source) => ({ stamp, source }),
+    (collectionTime, source) => ({ collectionTime, source }),
   ],
   // journald and syslog
   [
     String.raw`(?:<\d+>)?(${SYSLOG_TIME}|${RFC_3339}|${WEEKDAY_TIME}|(?:[A-Z][a-z]{2} )?${DATE_AND_TIME}|${UPTIME}|\d{10}\.\d+) ((?:${NAME} )?${NAME}\[\d+\]):(?: |$)`,
-    (stamp, source) => ({ stamp, source }),
+    (collectionTime, source) => ({ collectionTime, source }),
   ],
   // The same without a process id, which ordinary words can resemble
   [
     String.raw`(?:<\d+>)?(${SYSLOG_TIME}|[\d-]{10}T${TIME}${ZONE}) (?!(?:[A-Z]+|${LEVELS}) )(${NAME} (?!panic:|raft:)${NAME}):(?: |$)`,
-    (stamp, source) => ({ stamp, source }),
+    (collectionTime, source) => ({ collectionTime, source }),
   ],
   // `kubectl logs --prefix`
   [String.raw`\[pod/([^\]/]{1,253})/?([^\]]{0,63})\](?: |$)`, (source, stream) => ({ source, stream })],
@@ -60,20 +60,20 @@ const PREFIXES: readonly (readonly [pattern: string, read: (first: string, secon
   ],
   // `--timestamps` of kubectl and Docker, `aws logs tail`, logcli and Grafana
   [
-    String.raw`(?:\d{13}\t)?(${RFC_3339}(?=[ \t]|$)|(?:${DATE_AND_TIME}|${SYSLOG_TIME})(?=\t| +(?:${NAME}:? +)?(?:${OWN_START})))[ \t]?`,
-    (stamp) => ({ stamp }),
+    String.raw`(?:\d{13}\t)?(${RFC_3339}(?=[ \t]|$)|(?:${DATE_AND_TIME}|${SYSLOG_TIME})(?=\t| +(?:${NAME}:? +)?(?:${PROGRAM_LINE_START})))[ \t]?`,
+    (collectionTime) => ({ collectionTime }),
   ],
   // A table that was copied from a log service without its header
   [
     String.raw`\|\s+(${SYSLOG_TIME}|${RFC_3339}|${DATE_AND_TIME})\s+\|((?: +${NAME} +\|){0,3}) ?`,
-    (stamp, cells) => ({ stamp, source: cells.split(/[ |]+/).filter(isName).join(' ') }),
+    (collectionTime, cells) => ({ collectionTime, source: cells.split(/[ |]+/).filter(isName).join(' ') }),
   ],
   // `cat -n`, but not the process number of a Jepsen log
   [String.raw`(?<= )\d{1,5}\t(?!:)|\d{6,9}\t`, () => ({})],
   // `grep -n`
   [String.raw`(?!\d\d:\d\d:\d\d(?![:\d])|\d{4}-\d\d-\d\d)[1-9]\d{0,8}[:-]`, () => ({})],
   // A quote in Markdown, an uptime or a stream. pytest marks code like a quote, but with more spaces.
-  [String.raw`>(?: ?(?! )| +(?=${OWN_START}))|${UPTIME} |std(?:out|err):? `, () => ({})],
+  [String.raw`>(?: ?(?! )| +(?=${PROGRAM_LINE_START}))|${UPTIME} |std(?:out|err):? `, () => ({})],
 ];
 
 const PATTERNS: readonly RegExp[] = PREFIXES.map(([pattern]) => new RegExp(`^ *(?:${pattern})`));
@@ -84,12 +84,13 @@ const LABELS = /^\{((?:\w+="[^"]*"(?:, )?)*)\}(?: |$)/;
 /** Any few words before the start of a program's line, such as the pod and the container from stern. */
 const WORD = String.raw`[\w[(/][\w.@/$[\]()-]*(?::\d+)?:?`;
 const NAMES = new RegExp(
-  String.raw`^ *((?:${WORD}[ \t]+){0,3}?${WORD})(?:[ \t]+[|-])?(?:[ \t]|(?<=:))(?=[ \t]*(?:${OWN_START}))|^([a-z][\w.]*[-/][\w./-]+(?: [a-z][\w-]*)?) (?=RAFT \{)`,
+  String.raw`^ *((?:${WORD}[ \t]+){0,3}?${WORD})(?:[ \t]+[|-])?(?:[ \t]|(?<=:))(?=[ \t]*(?:${PROGRAM_LINE_START}))|^([a-z][\w.]*[-/][\w./-]+(?: [a-z][\w-]*)?) (?=RAFT \{)`,
 );
 /** One process can have several of these, such as `[store]` and `[raft]`. */
 const GO_LOGGER_NAME = /^\[[a-z]+\] ?\d{4}\//;
 const SOURCE_CODE = /\.(?:go|py|rs|java):/;
 const MAX_KNOWN_NAMES = 200;
+const MAX_WORDS_IN_NAME = 3;
 
 /** Returns the line without its first prefix, or null if it has none. */
 export type PrefixReader = (text: string) => WrappedText | null;
@@ -104,7 +105,7 @@ export function createPrefixReader(exports: ExportReader): PrefixReader {
   function readKnownComposePrefix(text: string): WrappedText | null {
     const end = sourcesByComposePrefix.size === 0 ? -1 : text.indexOf('|');
     const source = end < 0 ? undefined : sourcesByComposePrefix.get(text.slice(0, end + 2));
-    return source === undefined ? null : { text: text.slice(end + 2), stamp: '', source, stream: '' };
+    return source === undefined ? null : { text: text.slice(end + 2), collectionTime: '', source, stream: '' };
   }
 
   function readNames(text: string): WrappedText | null {
@@ -116,16 +117,16 @@ export function createPrefixReader(exports: ExportReader): PrefixReader {
     const source = names.map((name) => name.replace(/^[[(](.*)[\])]:?$|:$/, '$1')).join(' ');
     if (names.length === words.length && sourcesByPrefix.size < MAX_KNOWN_NAMES && /[\d-]/.test(source))
       sourcesByPrefix.set(words.join(' '), source);
-    return { text: text.slice(match[0].length), stamp: '', source, stream: '' };
+    return { text: text.slice(match[0].length), collectionTime: '', source, stream: '' };
   }
 
   function readKnownNames(text: string): WrappedText | null {
     if (sourcesByPrefix.size === 0) return null;
-    for (let words = 0, end = 0; words < 3 && end < text.length; words++) {
+    for (let words = 0, end = 0; words < MAX_WORDS_IN_NAME && end < text.length; words++) {
       end = text.indexOf(' ', end + 1);
       if (end < 0) end = text.length;
       const source = sourcesByPrefix.get(text.slice(0, end));
-      if (source !== undefined) return { text: text.slice(end + 1), stamp: '', source, stream: '' };
+      if (source !== undefined) return { text: text.slice(end + 1), collectionTime: '', source, stream: '' };
     }
     return null;
   }
@@ -134,7 +135,7 @@ export function createPrefixReader(exports: ExportReader): PrefixReader {
     const match = LABELS.exec(text);
     if (match === null) return null;
     const labels = Array.from(match[1]!.matchAll(/(\w+)="([^"]*)"/g), ([, name, value]) => [name!, value] as const);
-    return { text: text.slice(match[0].length), stamp: '', ...exports.findSource(Object.fromEntries(labels)) };
+    return { text: text.slice(match[0].length), collectionTime: '', ...exports.findSource(Object.fromEntries(labels)) };
   }
 
   return (text) => {
@@ -145,10 +146,10 @@ export function createPrefixReader(exports: ExportReader): PrefixReader {
     for (let i = 0; i < PATTERNS.length; i++) {
       const match = PATTERNS[i]!.exec(text);
       if (match === null) continue;
-      const { stamp = '', source = '', stream = '' } = PREFIXES[i]![1](match[1] ?? '', match[2] ?? '');
-      if (stamp === '' && match[0].endsWith('| ') && sourcesByComposePrefix.size < MAX_KNOWN_NAMES)
+      const { collectionTime = '', source = '', stream = '' } = PREFIXES[i]![1](match[1] ?? '', match[2] ?? '');
+      if (collectionTime === '' && match[0].endsWith('| ') && sourcesByComposePrefix.size < MAX_KNOWN_NAMES)
         sourcesByComposePrefix.set(match[0], source);
-      return { text: text.slice(match[0].length), stamp, source, stream };
+      return { text: text.slice(match[0].length), collectionTime, source, stream };
     }
     return readNames(text);
   };

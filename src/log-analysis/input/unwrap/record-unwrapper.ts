@@ -1,4 +1,7 @@
-/** Peels the layers off a record until only the lines that the program printed are left. */
+/**
+ * Removes the prefixes and the JSON that tools have wrapped around a record, until only the program's own lines are
+ * left.
+ */
 import { parseJson, parseObjectIn, stringifyJson } from '../json.ts';
 import { removeTerminalCodes } from '../terminal-codes.ts';
 import { createExportReader, joinNames, type WrappedText } from './export-fields.ts';
@@ -45,12 +48,12 @@ export interface Unwrapping {
 
 const nest = (outer: WrappedText, inner: WrappedText): WrappedText => ({
   text: inner.text,
-  stamp: outer.stamp || inner.stamp,
+  collectionTime: outer.collectionTime || inner.collectionTime,
   source: outer.source === inner.source ? outer.source : joinNames(outer.source, inner.source),
   stream: joinNames(outer.stream, inner.stream),
 });
 
-const bare = (text: string): WrappedText => ({ text, stamp: '', source: '', stream: '' });
+const withoutWrapping = (text: string): WrappedText => ({ text, collectionTime: '', source: '', stream: '' });
 
 const cleanUp = (text: string): string => removeTerminalCodes(text).trimEnd();
 
@@ -62,18 +65,18 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
 
   /** Returns null unless the file's layout makes the record an export. */
   function readExport({ text, cells }: FileRecord): WrappedText | null {
-    if (cells !== undefined) return exports.read(toRowFields(table!, cells), true) ?? bare(text);
+    if (cells !== undefined) return exports.read(toRowFields(table!, cells), true) ?? withoutWrapping(text);
     if (!isJsonDocument || (text[0] !== '{' && text[0] !== '[')) return null;
     const record = parseJson(text);
-    if (record === null) return text.includes('\n') ? bare(text) : null;
-    return exports.read(record, false) ?? bare(stringifyJson(record) ?? text);
+    if (record === null) return text.includes('\n') ? withoutWrapping(text) : null;
+    return exports.read(record, false) ?? withoutWrapping(stringifyJson(record) ?? text);
   }
 
   function readJsonLine(text: string): WrappedText | null {
     const first = text[0] === ' ' ? text.trimStart()[0] : text[0];
     if (first === '"') {
       const value = parseJson(JSON_STRING.exec(text)?.[1] ?? 'null');
-      return typeof value === 'string' ? bare(value) : null;
+      return typeof value === 'string' ? withoutWrapping(value) : null;
     }
     if (first !== '{' || !mayBeCollected(text)) return null;
     return exports.read(parseObjectIn(text), false);
@@ -84,10 +87,10 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
 
     /** A message can have several lines and color codes. */
     function addMessage(message: WrappedText, line: number, layers: number, isJoined: boolean): void {
-      const { stamp, source, stream } = message;
+      const { collectionTime, source, stream } = message;
       const whole = cleanUp(message.text);
       for (const text of whole.includes('\n') ? whole.split(/\r?\n/) : [whole])
-        addLine({ text, stamp, source, stream }, line, layers, isJoined);
+        addLine({ text, collectionTime, source, stream }, line, layers, isJoined);
     }
 
     function addLine(outer: WrappedText, line: number, layers: number, isJoined: boolean): void {
@@ -112,7 +115,7 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
       flush: joiner.flush,
       add(record) {
         const message = readExport(record);
-        if (message === null) addLine(bare(record.text), record.line, 0, false);
+        if (message === null) addLine(withoutWrapping(record.text), record.line, 0, false);
         else addMessage(message, record.line, 1, false);
       },
     };

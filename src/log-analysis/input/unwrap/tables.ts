@@ -26,7 +26,7 @@ const MAX_HEADER_LINE = 5;
 const COLUMN_NAME = /^(?:[@_a-z][\w@. ()/-]{0,100})?$/i;
 const SAMPLE_ROWS = 50;
 /** A time or a name has none of these, but the beginning of a program's line does. */
-const LINE_SIGN = /\[[A-Z]{3,8}\] |[A-Za-z]: | \| |RAFT \{/;
+const LOOKS_LIKE_LOG_LINE = /\[[A-Z]{3,8}\] |[A-Za-z]: | \| |RAFT \{/;
 
 /** Returns the position of the quote that ends a cell, or -1 if the text ends first. */
 function findClosingQuote(text: string, opening: number): number {
@@ -81,7 +81,7 @@ function unquote(cell: string): string {
 function isRow({ delimiter, columns, messageColumn, mayBeginWithMessage }: Table, cells: readonly string[]): boolean {
   const extra = cells.length - columns.length;
   if (extra < 0 || (extra > 0 && messageColumn < 0)) return false;
-  if (!mayBeginWithMessage && !isQuoted(cells[0]!) && LINE_SIGN.test(cells[0]!)) return false;
+  if (!mayBeginWithMessage && !isQuoted(cells[0]!) && LOOKS_LIKE_LOG_LINE.test(cells[0]!)) return false;
   if (delimiter !== ',') return true;
   for (let i = 0; i < cells.length; i++) {
     const isInMessage = i >= messageColumn && i <= messageColumn + extra;

@@ -4,11 +4,12 @@
  */
 import type { InputNote, LogLine } from '../../observation.ts';
 import { copyText } from '../../copy-text.ts';
+import { WHOLE_FILE } from '../../observation.ts';
 import { type LogFile, MAX_LINE_BYTES } from '../log-file.ts';
 import { hasFullDate } from '../timestamps.ts';
 import { isNewestFirst } from './direction.ts';
 import type { WrappedText } from './export-fields.ts';
-import { type Layout, removeMargins } from './layout.ts';
+import { type Layout, removeLinePrefixes } from './layout.ts';
 import { LineClock } from './line-clock.ts';
 import { createUnwrapping, type Unwrapping } from './record-unwrapper.ts';
 import { type FileRecord, type SplitState, START_OF_FILE } from './records.ts';
@@ -53,7 +54,7 @@ export class UnwrappedFile {
     this.#index = index;
     this.#layout = layout;
     this.#unwrapping = createUnwrapping(layout);
-    if (layout.note !== undefined) this.#addNote(0, layout.note);
+    if (layout.note !== undefined) this.#addNote(WHOLE_FILE, layout.note);
   }
 
   /** `index` is the position of the file in the list of input files. */
@@ -113,10 +114,14 @@ export class UnwrappedFile {
   }
 
   async #readSlice(slice: number): Promise<Slice> {
-    const { margins, split, isJsonDocument = false } = this.#layout;
+    const { linePrefixes, split, isJsonDocument = false } = this.#layout;
     const { start, state: before } = this.#positions[slice]!;
     const { text, next, isTruncated } = await this.#file.readSlice(start, isJsonDocument);
-    const { records, state } = split(before.rest + removeMargins(text, margins), before, next >= this.#file.size);
+    const { records, state } = split(
+      before.rest + removeLinePrefixes(text, linePrefixes),
+      before,
+      next >= this.#file.size,
+    );
     if (slice === this.#positions.length - 1) {
       this.#positions.push({ start: next, state: { ...state, rest: copyText(state.rest) } });
       if (isTruncated) this.#addNote(before.line, NOTES.truncated);
@@ -137,7 +142,7 @@ export class UnwrappedFile {
   async #learnOrderAndYear(): Promise<void> {
     const lines = this.#unwrap((await this.#readSlice(0)).records.slice(0, SAMPLE_RECORDS));
     this.isNewestFirst = isNewestFirst(lines);
-    if (this.isNewestFirst) this.#addNote(0, NOTES.newestFirst);
+    if (this.isNewestFirst) this.#addNote(WHOLE_FILE, NOTES.newestFirst);
     this.clock.learnFrom(lines);
     const lacksYear = (): boolean => this.clock.neighbor !== null && !hasFullDate(this.clock.neighbor);
     for (let slice = 0, searched = 0; lacksYear() && this.#hasSlice(slice) && searched < MAX_SEARCHED_SLICES; slice++) {

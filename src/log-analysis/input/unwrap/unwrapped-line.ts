@@ -2,10 +2,12 @@ import type { LogLine } from '../../observation.ts';
 import type { WrappedText } from './export-fields.ts';
 import type { LineClock } from './line-clock.ts';
 
-/** Most lines are not about Raft, so a line's time is parsed only when a reader asks for it. */
+/**
+ * A line of a log without its wrapping. Most lines are not about Raft, so the time is parsed only when a reader asks.
+ */
 export class UnwrappedLine implements LogLine {
   readonly text: string;
-  readonly stamp: string;
+  readonly collectionTime: string;
   readonly source: string;
   readonly stream: string;
   readonly file: number;
@@ -13,9 +15,9 @@ export class UnwrappedLine implements LogLine {
   readonly #clock: LineClock;
   #time: number | null | undefined;
 
-  constructor({ text, stamp, source, stream }: WrappedText, file: number, line: number, clock: LineClock) {
+  constructor({ text, collectionTime, source, stream }: WrappedText, file: number, line: number, clock: LineClock) {
     this.text = text;
-    this.stamp = stamp;
+    this.collectionTime = collectionTime;
     this.source = source;
     this.stream = stream;
     this.file = file;

@@ -3,6 +3,7 @@ import { type FileRecord, MAX_RECORD_LENGTH, type RecordSplitter, splitLines } f
 
 const MIN_WIDTH = 60;
 const MAX_WIDTH = 500;
+const MAX_SHARE_OF_LONGER_ROWS = 0.25;
 /** Copying drops the spaces at the end of a row. */
 const MAX_DROPPED_SPACES = 2;
 const SHAPE_LENGTH = 8;
@@ -36,7 +37,7 @@ export function findWrapping(rows: readonly string[]): Wrapping | null {
   let longerRows = 0;
   for (const [width, count] of [...counts].sort(([a], [b]) => b - a)) {
     if (width < MIN_WIDTH) break;
-    if (width <= MAX_WIDTH && count >= 2 && longerRows * 4 <= count) {
+    if (width <= MAX_WIDTH && count >= 2 && longerRows <= count * MAX_SHARE_OF_LONGER_ROWS) {
       const starts = rows.filter((_, i) => i === 0 || !isFull(rows[i - 1]!, width));
       const wrapping = { width, startShapes: new Set(starts.map(shapeOf)) };
       // Whole JSON objects often have equal lengths.

@@ -8,6 +8,8 @@ type Content = Pick<ObservedMessage, 'type' | 'fields'>;
 /** The id is assigned when the messages of a run are paired. */
 export type UnpairedMessage = Omit<ObservedMessage, 'id'> & { id: number };
 
+const UNASSIGNED_ID = -1;
+
 function describeContent({ type, term, index, logTerm, entries, commit, reject }: TraceMessage): Content {
   const content = (name: string, fields: Record<string, number | boolean>): Content => ({
     type: name,
@@ -39,7 +41,7 @@ export function createMessageConverter(): (message: TraceMessage) => UnpairedMes
   return (message) => {
     const { type, term, index, logTerm, entries, commit, reject, from, to } = message;
     const key = `${type} ${term} ${index} ${logTerm} ${entries} ${commit} ${reject === true}`;
-    return { id: -1, from, to, ...getOrCreate(contents, key, () => describeContent(message)) };
+    return { id: UNASSIGNED_ID, from, to, ...getOrCreate(contents, key, () => describeContent(message)) };
   };
 }
 

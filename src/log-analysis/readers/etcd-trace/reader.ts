@@ -4,7 +4,14 @@ import type { FormatReader, InputNote, LogEnd, ObservedEvent, ServerKey } from '
 import type { EtcdEntry, ServerLog } from '../etcd/entry.ts';
 import { splitIntoRuns } from '../etcd/runs.ts';
 import { createMessageConverter, pairMessages } from './messages.ts';
-import { isTraceId, parseTraceEvent, TRACE_ROLES, type TraceEvent, type TraceMessage } from './trace-event.ts';
+import {
+  NO_SERVER_ID,
+  isTraceId,
+  parseTraceEvent,
+  TRACE_ROLES,
+  type TraceEvent,
+  type TraceMessage,
+} from './trace-event.ts';
 
 interface TracedServer extends ServerLog {
   previous: TraceEvent | null;
@@ -91,7 +98,7 @@ const createTracedServer = (server: ServerKey): TracedServer => ({
   voters: '',
 });
 
-const votedFor = ({ state }: TraceEvent): ServerKey | null => (state.vote === '0' ? null : state.vote);
+const votedFor = ({ state }: TraceEvent): ServerKey | null => (state.vote === NO_SERVER_ID ? null : state.vote);
 
 const hasChanged = (event: TraceEvent, previous: TraceEvent | null): boolean =>
   event.role !== previous?.role ||

@@ -18,7 +18,6 @@ export interface TraceMessage {
 
 export interface TraceEvent {
   readonly name: string;
-  /** The server's id in decimal. "0" means no server. */
   readonly nid: string;
   readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
   readonly role: string;
@@ -34,6 +33,8 @@ export const TRACE_ROLES: ReadonlyMap<string, RoleName> = new Map([
   ['StateCandidate', 'candidate'],
   ['StateLeader', 'leader'],
 ]);
+
+export const NO_SERVER_ID = '0';
 
 export const isTraceId = (value: unknown): value is string => typeof value === 'string' && /^\d{1,20}$/.test(value);
 

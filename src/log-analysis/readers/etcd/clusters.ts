@@ -1,6 +1,7 @@
 /**
- * Decides which incarnations belong to the same cluster. A rebuilt cluster has the same ids as the old one, and clocks
- * can be skewed, so the main evidence is whether the logs agree on leaders and votes.
+ * Decides which incarnations (the periods in which a server keeps its data directory) belong to the same cluster. A
+ * rebuilt cluster has the same ids as the old one, and clocks can be skewed, so the main evidence is whether the logs
+ * agree on leaders and votes.
  */
 import type { ServerKey } from '../../observation.ts';
 import { compareResults, type ElectionResults, mergeResults } from './election-results.ts';
@@ -58,7 +59,7 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
   // Logs that contradict each other show a violation only if they surely come from the same cluster.
   const rebuilds = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
   for (const pair of pairs) {
-    const coversEveryRebuild = pair.isAligned && pair.a.siblingCount > rebuilds;
+    const coversEveryRebuild = pair.isAligned && pair.a.incarnationCount > rebuilds;
     if (coversEveryRebuild)
       mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y) && isSameClusterDespiteConflict(pair, x, y));
   }
@@ -85,11 +86,11 @@ const agree = (x: Cluster, y: Cluster): boolean => compareResults(x.elections, y
 
 /** Returns Infinity if lines are missing, because then the other servers' logs can hide rebuilds too. */
 const countRebuilds = (incarnations: readonly Incarnation[]): number =>
-  incarnations.some(({ isUnexplained }) => isUnexplained)
+  incarnations.some(({ followsGap }) => followsGap)
     ? Infinity
     : incarnations.filter(({ ordinal, hasRejoined }) => ordinal > 0 && !hasRejoined).length;
 
-const isExcerpt = ({ isBootstrap, siblingCount }: Incarnation): boolean => !isBootstrap && siblingCount === 1;
+const isExcerpt = ({ isBootstrap, incarnationCount }: Incarnation): boolean => !isBootstrap && incarnationCount === 1;
 
 /** Overlapping times are not enough between files, because a time zone can shift one cluster onto its rebuild. */
 function isSameClusterDespiteConflict({ a, b, gap }: Pair, x: Cluster, y: Cluster): boolean {
@@ -103,13 +104,14 @@ function isSameClusterDespiteConflict({ a, b, gap }: Pair, x: Cluster, y: Cluste
 /** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */
 function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, after: Cluster): boolean {
   const restarted = after.members.filter(({ server }) => before.servers.has(server));
-  if (restarted.some(({ isUnexplained, isRestored }) => isUnexplained || isRestored)) return false;
+  if (restarted.some(({ followsGap, isRestored }) => followsGap || isRestored)) return false;
   const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
   if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agree(before, after)) return true;
   if (earlier.span === null || later.span === null) return false;
   const [stopTime, startTime] = [earlier.span[1], later.span[0]];
   const survivors = [...before.members, ...after.members].filter(
-    ({ siblingCount, span }) => siblingCount === 1 && span !== null && span[0] <= stopTime && span[1] >= startTime,
+    ({ incarnationCount, span }) =>
+      incarnationCount === 1 && span !== null && span[0] <= stopTime && span[1] >= startTime,
   );
   return survivors.length > restarted.length;
 }
@@ -144,7 +146,7 @@ function createPair(a: Incarnation, b: Incarnation): Pair {
   return {
     a,
     b,
-    isAligned: a.siblingCount === b.siblingCount && a.ordinal === b.ordinal,
+    isAligned: a.incarnationCount === b.incarnationCount && a.ordinal === b.ordinal,
     gap: a.span && b.span && Math.max(0, a.span[0] - b.span[1], b.span[0] - a.span[1]),
     agreements: conflicts === 0 ? agreements : 0,
   };

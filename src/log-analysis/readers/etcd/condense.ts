@@ -14,7 +14,7 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
   return condenser.result;
 }
 
-const onlyHintsOf = ({ server, file, line, time, peer, name, isOtherProcess }: EtcdEntry): EtcdEntry => ({
+const withoutObservation = ({ server, file, line, time, peer, name, isOtherProcess }: EtcdEntry): EtcdEntry => ({
   server,
   file,
   line,
@@ -55,7 +55,7 @@ class Condenser {
     }
     // A starting server becomes a follower before it logs its start, so any other term shows that it survived.
     if (this.#panic !== undefined && entry.term !== undefined && entry.role !== 'follower') {
-      this.result[this.#panic] = onlyHintsOf(this.result[this.#panic]!);
+      this.result[this.#panic] = withoutObservation(this.result[this.#panic]!);
       this.#panic = undefined;
     }
     if (isObservation(entry) && !isFromOtherThread(entry)) this.#recent.push(this.result.length);
@@ -68,7 +68,7 @@ class Condenser {
 
   #retractPrevious(): void {
     const position = this.#recent.pop()!;
-    this.result[position] = onlyHintsOf(this.result[position]!);
+    this.result[position] = withoutObservation(this.result[position]!);
   }
 
   #interpret(entry: EtcdEntry, event: ObservedEvent): EtcdEntry {
@@ -87,10 +87,10 @@ class Condenser {
         return this.#interpretLostLeader(entry, event.leader);
       case 'higherTerm':
         // Every election raises the followers' terms, which their next lines show.
-        return this.#role === undefined || this.#role === 'leader' ? entry : onlyHintsOf(entry);
+        return this.#role === undefined || this.#role === 'leader' ? entry : withoutObservation(entry);
       case 'voteRequested':
         // Only an excerpt that begins during a campaign lacks the line about its start.
-        return this.#role === undefined && previous === undefined ? entry : onlyHintsOf(entry);
+        return this.#role === undefined && previous === undefined ? entry : withoutObservation(entry);
       case 'transferStarted':
         return this.#interpretTransfer(entry, event.isOver === true);
       case 'configuration':
@@ -111,16 +111,16 @@ class Condenser {
 
   #interpretComplaint(entry: EtcdEntry, event: ObservedEvent): EtcdEntry {
     const unlessRepeated = (detail: string, kept = entry): EtcdEntry =>
-      this.#repeats.accepts(`${event.type} ${detail}`, entry.time) ? kept : onlyHintsOf(entry);
+      this.#repeats.accepts(`${event.type} ${detail}`, entry.time) ? kept : withoutObservation(entry);
     switch (event.type) {
       case 'contactLost':
         // A peer also becomes inactive when the server closes the connection.
         if (this.#isStopping || (event.error === undefined && this.#closedPeers.delete(event.peer)))
-          return onlyHintsOf(entry);
+          return withoutObservation(entry);
         this.#unreachablePeers.add(event.peer);
         return unlessRepeated(`${event.peer} ${event.error}`);
       case 'contactRestored':
-        if (!this.#unreachablePeers.delete(event.peer)) return onlyHintsOf(entry);
+        if (!this.#unreachablePeers.delete(event.peer)) return withoutObservation(entry);
         this.#repeats.clear();
         return entry;
       case 'removed':
@@ -164,7 +164,7 @@ class Condenser {
 
   #interpretTimeout(entry: EtcdEntry): EtcdEntry {
     // Since etcd 3.5, TimeoutNow also logs "starting a new election".
-    if (this.#previous?.event?.type === 'transferReceived') return onlyHintsOf(entry);
+    if (this.#previous?.event?.type === 'transferReceived') return withoutObservation(entry);
     const lastLeader = this.#leader;
     this.#leader = undefined;
     this.#timeout = this.result.length;
@@ -176,16 +176,16 @@ class Condenser {
     const previous = this.#previous;
     const isRepeated = previous?.event?.type === 'transferStarted' && !isOver;
     if (entry.term === undefined)
-      return isRepeated || (this.#role ?? 'leader') !== 'leader' ? onlyHintsOf(entry) : entry;
+      return isRepeated || (this.#role ?? 'leader') !== 'leader' ? withoutObservation(entry) : entry;
     if (isRepeated && previous.term === undefined) this.#retractPrevious();
     return entry;
   }
 
   /** The line adds something only if an excerpt begins while that server leads. */
   #interpretLostLeader(entry: EtcdEntry, leader: ServerKey): EtcdEntry {
-    if (leader === this.#lastNamedLeader) return onlyHintsOf(entry);
+    if (leader === this.#lastNamedLeader) return withoutObservation(entry);
     if (this.#timeout === undefined || leader === entry.server) return entry;
     this.result[this.#timeout] = { ...this.result[this.#timeout]!, event: { type: 'timeout', lastLeader: leader } };
-    return onlyHintsOf(entry);
+    return withoutObservation(entry);
   }
 }

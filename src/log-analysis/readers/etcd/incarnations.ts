@@ -12,14 +12,14 @@ export interface Incarnation {
   readonly entries: readonly EtcdEntry[];
   /** The position among the server's incarnations, and their number. */
   readonly ordinal: number;
-  readonly siblingCount: number;
+  readonly incarnationCount: number;
   readonly clusterId: string | null;
   /** Whether the server founded a cluster, instead of joining one or continuing from its disk. */
   readonly isBootstrap: boolean;
   /** Whether the server started from a snapshot that an operator restored. */
   readonly isRestored: boolean;
   /** Whether the lines don't follow from the previous ones, because a restart is missing or two processes share an id. */
-  readonly isUnexplained: boolean;
+  readonly followsGap: boolean;
   /** Whether the server found a cluster that had continued from the server's previous incarnation. */
   readonly hasRejoined: boolean;
   /** The times of the first and the last entry with a term, or null without a clock. */
@@ -35,28 +35,29 @@ const BOOTSTRAP_TERM = 1;
 
 interface Segment {
   readonly entries: EtcdEntry[];
-  readonly isUnexplained: boolean;
+  readonly followsGap: boolean;
   clusterId: string | null;
   /** The latest term, and the latest term that had a leader or was read from disk. */
   term: Term;
-  settledTerm: Term;
+  lastSavedTerm: Term;
 }
 
 /** Adds the position of each line whose term was truncated to `truncatedLines`, and leaves the line out. */
 export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines: LinePosition[]): Incarnation[] {
   const segments: Segment[] = [];
-  const begin = (isUnexplained: boolean): Segment => {
-    segments.push({ entries: [], isUnexplained, clusterId: null, term: 0, settledTerm: 0 });
+  const begin = (followsGap: boolean): Segment => {
+    segments.push({ entries: [], followsGap, clusterId: null, term: 0, lastSavedTerm: 0 });
     return segments.at(-1)!;
   };
   let segment = begin(false);
   let previous: EtcdEntry | undefined;
   const isFiltered = !entries.some(({ role }) => role === 'follower' || role === 'candidate');
   /** The position of the next entry that has a term. */
-  let upcoming = 0;
+  let nextWithTerm = 0;
   entries.forEach((entry, position) => {
-    while (upcoming <= position || (upcoming < entries.length && entries[upcoming]!.term === undefined)) upcoming++;
-    const nextTerm = entries[upcoming]?.term;
+    while (nextWithTerm <= position || (nextWithTerm < entries.length && entries[nextWithTerm]!.term === undefined))
+      nextWithTerm++;
+    const nextTerm = entries[nextWithTerm]?.term;
     const { term, event, clusterId } = entry;
     if (entry.isOtherProcess === true) segment = begin(true);
     if (event?.type === 'start') {
@@ -68,7 +69,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines:
       }
       segment.clusterId = clusterId ?? segment.clusterId;
       segment.term = startTerm;
-      segment.settledTerm = Math.max(segment.settledTerm, term ?? 0);
+      segment.lastSavedTerm = Math.max(segment.lastSavedTerm, term ?? 0);
     } else if (term !== undefined && term < segment.term) {
       const isOutlier = (nextTerm ?? Infinity) >= segment.term;
       const expected = [segment.term, segment.term + 1, nextTerm];
@@ -83,7 +84,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines:
     if (term === undefined) return;
     previous = entry;
     segment.term = Math.max(segment.term, term);
-    if (leaderIn(entry) !== null) segment.settledTerm = term;
+    if (leaderIn(entry) !== null) segment.lastSavedTerm = term;
   });
   return segments.map((_, ordinal) => summarize(segments, ordinal));
 }
@@ -92,7 +93,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines:
 function isNewDataDirectory(segment: Segment, startTerm: Term, clusterId: string | undefined): boolean {
   if (clusterId !== undefined && segment.clusterId !== null && !isSameCluster(clusterId, segment.clusterId))
     return true;
-  return startTerm < segment.settledTerm || (startTerm === 0 && segment.term > 0);
+  return startTerm < segment.lastSavedTerm || (startTerm === 0 && segment.term > 0);
 }
 
 /** A cluster id at the end of a line may be truncated. */
@@ -109,9 +110,9 @@ function takePreamble(entries: EtcdEntry[]): EtcdEntry[] {
 }
 
 function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
-  const { entries, clusterId, isUnexplained } = segments[ordinal]!;
+  const { entries, clusterId, followsGap } = segments[ordinal]!;
   const { server } = entries[0]!;
-  const oldTerm = segments[ordinal - 1]?.settledTerm ?? 0;
+  const oldTerm = segments[ordinal - 1]?.lastSavedTerm ?? 0;
   const elections: ElectionResults = new Map();
   let [start, end] = [Infinity, -Infinity];
   let [isForced, hasPanicked, hasRepeatedElection] = [false, false, false];
@@ -139,11 +140,11 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     server,
     entries,
     ordinal,
-    siblingCount: segments.length,
+    incarnationCount: segments.length,
     clusterId,
     isBootstrap,
     isRestored: isBootstrap && firstInTerm.event?.type === 'start',
-    isUnexplained,
+    followsGap,
     hasRejoined: hasPanicked || (firstLeaderTerm >= oldTerm && !hasRepeatedElection),
     span: start <= end ? [start, end] : null,
     elections,

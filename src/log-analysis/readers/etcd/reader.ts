@@ -23,7 +23,7 @@ interface Origin {
   /** Whether lines of different servers alternate, so that a line without an id could be from any of them. */
   isInterleaved: boolean;
   /** The lines without an id since the latest line with one. */
-  waiting: { readonly entry: Omit<EtcdEntry, 'server'>; readonly isPreamble: boolean }[];
+  linesWithoutId: { readonly entry: Omit<EtcdEntry, 'server'>; readonly precedesServerId: boolean }[];
   /** The entries whose server was inferred. */
   readonly inferred: EtcdEntry[];
 }
@@ -55,7 +55,7 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
       logs: new Set(),
       latest: null,
       isInterleaved: false,
-      waiting: [],
+      linesWithoutId: [],
       inferred: [],
     }));
   }
@@ -97,11 +97,11 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
       sections.addOtherLine(logLine);
       return false;
     }
-    const { server, facts, isPreamble = false, namesByUrl, idsByUrl } = message;
+    const { server, facts, precedesServerId = false, namesByUrl, idsByUrl } = message;
     for (const [url, name] of namesByUrl ?? []) state.namesByUrl.set(url, name);
     for (const [url, id] of idsByUrl ?? []) state.idsByUrl.set(url, id);
     const entry = { file, line, time: logLine.time, ...facts };
-    if (server === null) originOf(state, logLine).waiting.push({ entry, isPreamble });
+    if (server === null) originOf(state, logLine).linesWithoutId.push({ entry, precedesServerId });
     else add(state, logLine, '', { server, ...entry });
     state.isRecognized ||= message.isDistinctive === true;
     return state.isRecognized;
@@ -135,14 +135,14 @@ function createEntry({ server, facts }: RaftSentence, file: number, line: number
  */
 function switchServer(origin: Origin, next: ServerLog | null, isStart: boolean): void {
   const previous = origin.latest ?? next;
-  for (const { entry, isPreamble } of origin.waiting) {
-    const log = isPreamble ? next : previous === next || isStart ? previous : null;
+  for (const { entry, precedesServerId } of origin.linesWithoutId) {
+    const log = precedesServerId ? next : previous === next || isStart ? previous : null;
     if (log === null) continue;
     const inferred = { server: log.server, ...entry };
     log.entries.push(inferred);
     origin.inferred.push(inferred);
   }
-  origin.waiting.length = 0;
+  origin.linesWithoutId.length = 0;
   if (next === null || next === origin.latest) return;
   origin.isInterleaved ||= origin.logs.has(next) && !isStart;
   origin.logs.add(next);
@@ -157,12 +157,14 @@ function nameUnnamedServers(
   const hasIds = files.some(({ logs }) => logs.size > 0);
   const logs: ServerLog[] = [];
   const notes: InputNote[] = [];
-  for (const { name, waiting } of files.flatMap((file) => (file.logs.size === 0 ? [...file.origins.values()] : []))) {
-    const { file, line } = waiting[0]!.entry;
+  for (const { name, linesWithoutId } of files.flatMap((file) =>
+    file.logs.size === 0 ? [...file.origins.values()] : [],
+  )) {
+    const { file, line } = linesWithoutId[0]!.entry;
     const server = nameLogSource(fileNames[file]!, name).stem;
     const text = hasIds ? 'These lines don’t name their server, so they were skipped.' : explainSourceName(server);
     notes.push({ file, line, text, count: 1 });
-    if (!hasIds) logs.push({ server, group: '', entries: waiting.map(({ entry }) => ({ server, ...entry })) });
+    if (!hasIds) logs.push({ server, group: '', entries: linesWithoutId.map(({ entry }) => ({ server, ...entry })) });
   }
   return { logs, notes };
 }

@@ -36,7 +36,7 @@ export function splitIntoRuns(
       if (clusters.length > 1 && related.every(({ length }) => length === 1))
         notes.push(...noteAbout([clusters[1]![0]!.entries[0]!], SEPARATE_RUNS));
     }
-    const unexplained = histories.flat().flatMap(({ isUnexplained, entries }) => (isUnexplained ? [entries[0]!] : []));
+    const unexplained = histories.flat().flatMap(({ followsGap, entries }) => (followsGap ? [entries[0]!] : []));
     notes.push(
       ...noteAbout(
         unexplained,
@@ -92,15 +92,17 @@ function relateExcerpts(idsOf: ReadonlyMap<readonly Incarnation[], Set<string>>)
   const excerptsByFile = new Map<number, (readonly Incarnation[])[]>();
   for (const [history, ids] of idsOf) {
     // A filtered log may show nothing about membership. All such servers count as related, in any file.
-    if (ids.size === 1 && !anyEntry(history, (entry) => peersIn(entry).length > 0)) ids.add('');
+    if (ids.size === 1 && !anyEntry(history, (entry) => peersIn(entry).length > 0)) ids.add('unknown membership');
     if (!anyEntry(history, ({ event }) => event?.type === 'configuration'))
       addToGroup(excerptsByFile, history[0]!.entries[0]!.file, history);
   }
   for (const [file, excerpts] of excerptsByFile) {
-    const loners = excerpts.filter((history) => !anyEntry(history, ({ server, peer = server }) => peer !== server));
+    const withoutPeers = excerpts.filter(
+      (history) => !anyEntry(history, ({ server, peer = server }) => peer !== server),
+    );
     // Several servers that each count only their own vote are clusters of one.
-    const selfVoters = loners.filter((history) => anyEntry(history, ({ peer }) => peer !== undefined));
-    if (loners.length > 0 && selfVoters.length <= 1)
+    const selfVoters = withoutPeers.filter((history) => anyEntry(history, ({ peer }) => peer !== undefined));
+    if (withoutPeers.length > 0 && selfVoters.length <= 1)
       for (const history of excerpts) idsOf.get(history)!.add(`file ${file}`);
   }
 }

@@ -12,6 +12,7 @@ interface Part {
 }
 
 const DAY = 86_400_000;
+const HALF_A_YEAR = 180 * DAY;
 
 /** The files may be given in any order, and may overlap. */
 export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly EtcdEntry[] {
@@ -19,7 +20,7 @@ export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly Et
   // Times without a date start over at midnight, and times without a year start over in January.
   const canCompareTimes = parts.every(
     ({ firstTime }) =>
-      hasFullDate(firstTime) || (firstTime > DAY && Math.abs(firstTime - parts[0]!.firstTime) < 180 * DAY),
+      hasFullDate(firstTime) || (firstTime > DAY && Math.abs(firstTime - parts[0]!.firstTime) < HALF_A_YEAR),
   );
   parts.sort((a, b) =>
     canCompareTimes

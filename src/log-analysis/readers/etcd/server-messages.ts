@@ -9,7 +9,7 @@ export interface ServerMessage {
   readonly server: ServerKey | null;
   readonly facts: EtcdFacts;
   /** Whether the message comes before the first line that has the process's id. */
-  readonly isPreamble?: boolean;
+  readonly precedesServerId?: boolean;
   /** Whether the message is a complaint that only etcd prints, and so is worth reading without any line from the Raft library. */
   readonly isDistinctive?: boolean;
   /** Pairs of a peer URL and the name or the id of the member at that URL. */
@@ -135,11 +135,11 @@ const MESSAGES: readonly (readonly [opening: string, parse: MessageParser])[] = 
     'starting an etcd server',
     (text, intern) => ({
       facts: { name: memberName(text, intern) },
-      isPreamble: true,
+      precedesServerId: true,
       namesByUrl: parseInitialCluster(initialCluster(text, intern)),
     }),
   ],
-  [': name = ', matching(/= ([^\s"\\]{1,200})/, (name) => ({ facts: { name }, isPreamble: true }))],
+  [': name = ', matching(/= ([^\s"\\]{1,200})/, (name) => ({ facts: { name }, precedesServerId: true }))],
   [': initial cluster = ', matching(/= ([^\s"]{1,2000})/, (list) => ({ namesByUrl: parseInitialCluster(list) }))],
   [
     String.raw`published (?:\{Name|local member)|failed to publish local member`,

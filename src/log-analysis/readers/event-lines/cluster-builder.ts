@@ -132,6 +132,7 @@ export class ClusterBuilder {
     fields: ObservedMessage['fields'],
   ): void {
     const { from, to } = rpc;
+    // A request has an even id, and its reply has the next one.
     const request = { id: 2 * this.#calls.length, from, to, type, fields, loss: this.#findObstacle(from, to) };
     const sentAt = observe(source, { type: 'messages', received: null, sent: [request] });
     const call = { rpc, request, stages: { sentAt } };

@@ -7,7 +7,8 @@ import type { Cluster } from './cluster-builder.ts';
 
 /** Logs and applied entries need no conversion, unless there is a snapshot: both count from 1 in every lab. */
 export function convertIndexes(clusters: readonly Cluster[]): void {
-  // A later request can have a prevLogIndex of -1 because of a bug in backtracking.
+  // If indexes start at 0, the first request with entries has a prevLogIndex of -1. Only the first one counts, because
+  // a bug in backtracking can cause a -1 later.
   const firstWithEntries = clusters.flatMap(
     ({ rpcs }) => rpcs.find(({ entries }) => (entries?.[0]?.term ?? 0) > 0) ?? [],
   )[0];

@@ -32,6 +32,10 @@ const NOTES = {
     'The "log" of this state line was ignored. It must list terms, and "logKept" cannot exceed the previous log.',
 };
 
+/** Tells the kinds of line apart cheaply. A collision only costs time. */
+const hashOfKeyLengths = (keys: readonly string[]): number =>
+  keys.reduce((hash, key) => (hash * 31 + key.length) % 65_521, 0);
+
 /** One parsed line. */
 interface Line {
   readonly source: LineSource;
@@ -63,7 +67,7 @@ export function createEventLineReader(): FormatReader {
     keys.map((key, i) => [intern(key), toText(values[i], key)]);
 
   function readFields(object: PrintedObject): Fields | null {
-    const kind = object.keys.reduce((hash, key) => (hash * 31 + key.length) % 65_521, 0);
+    const kind = hashOfKeyLengths(object.keys);
     if (!fieldReaders.has(kind)) fieldReaders.set(kind, createFieldReader());
     return fieldReaders.get(kind)!(object);
   }

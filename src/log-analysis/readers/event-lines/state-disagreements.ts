@@ -25,13 +25,13 @@ interface Tally {
  * its commitIndex. So for these, most comparisons must disagree. Otherwise one is enough.
  */
 const COMPARISONS = {
-  term: { field: 'term', needsMajority: true },
-  role: { field: 'role', needsMajority: true },
-  vote: { field: 'votedFor', needsMajority: true },
-  log: { field: 'log', needsMajority: false },
-  compactedLog: { field: 'log', needsMajority: true },
-  lowCommitIndex: { field: 'commitIndex', needsMajority: false },
-  highCommitIndex: { field: 'commitIndex', needsMajority: true },
+  term: { field: 'term', mustMostlyDisagree: true },
+  role: { field: 'role', mustMostlyDisagree: true },
+  vote: { field: 'votedFor', mustMostlyDisagree: true },
+  log: { field: 'log', mustMostlyDisagree: false },
+  compactedLog: { field: 'log', mustMostlyDisagree: true },
+  lowCommitIndex: { field: 'commitIndex', mustMostlyDisagree: false },
+  highCommitIndex: { field: 'commitIndex', mustMostlyDisagree: true },
 } as const;
 
 /** `problem` continues a sentence about the server. */
@@ -69,7 +69,7 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
     }
   }
   const disagreements = [...tallies].flatMap(([comparison, { agreements, count, first }]) =>
-    first !== undefined && (!COMPARISONS[comparison].needsMajority || agreements * 2 < count) ? [first] : [],
+    first !== undefined && (!COMPARISONS[comparison].mustMostlyDisagree || agreements * 2 < count) ? [first] : [],
   );
   return disagreements.filter((found) => found === disagreements.find(({ field }) => field === found.field));
 }

@@ -1,4 +1,6 @@
-/** Removes the parts of the printed state that the RPCs contradict, so that no check accuses the Raft because of them. */
+/**
+ * Removes the parts of the printed state that the RPCs contradict, so that no check blames the implementation for them.
+ */
 import type { Observation, ObservedRun, ServerKey } from '../../observation.ts';
 import type { ObservedRpc } from '../../observed-rpc.ts';
 import type { Cluster } from './cluster-builder.ts';

@@ -1,6 +1,7 @@
 /**
- * Tells a rebuilt cluster from its predecessor, which has the same names and addresses. The library logs no cluster id, so
- * this uses empty starts, terms that begin again, server ids and times. In doubt, it separates.
+ * Divides the logs into generations: a cluster, and each cluster that was rebuilt with the same names and addresses.
+ * The library logs no cluster id, so this uses empty starts, terms that begin again, server ids and times. If the
+ * evidence is unclear, it assumes a new generation.
  */
 import { firstWhere } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
@@ -9,24 +10,27 @@ import { isUuid } from './identities.ts';
 import { campaignTermIn, type Incarnation } from './incarnations.ts';
 import { needsNoState } from './statements.ts';
 
-/** Consecutive incarnations of one server that use the same disk. */
-export interface Span {
+/** The consecutive processes (incarnations) of one server that use the same disk. */
+export interface DiskLifetime {
   readonly server: ServerKey;
   readonly incarnations: Incarnation[];
-  readonly previous: Span | null;
+  readonly previous: DiskLifetime | null;
   /** Whether it shows that its server is in a new cluster now. An empty start can also be a replaced disk. */
   isInNewCluster: boolean;
 }
 
 const MINUTE = 60_000;
 /** The servers of a new cluster start within this time of each other. */
-const NEARBY = 10 * MINUTE;
+const MAX_STARTUP_SPREAD = 10 * MINUTE;
 
-const startOf = ({ incarnations }: Span): number => incarnations[0]!.start;
-const endOf = ({ incarnations }: Span): number => incarnations.at(-1)!.end;
+/** Sorts a server directly after the founder of its cluster. */
+const JUST_AFTER = 0.001;
 
-const rebuildTimesOf = (spans: readonly Span[]): number[] =>
-  spans.filter(({ isInNewCluster }) => isInNewCluster).map(startOf);
+const startOf = ({ incarnations }: DiskLifetime): number => incarnations[0]!.start;
+const endOf = ({ incarnations }: DiskLifetime): number => incarnations.at(-1)!.end;
+
+const rebuildTimesOf = (lifetimes: readonly DiskLifetime[]): number[] =>
+  lifetimes.filter(({ isInNewCluster }) => isInNewCluster).map(startOf);
 
 function campaignsBefore(incarnations: readonly Incarnation[], time: number): boolean {
   return incarnations.some(({ events }) =>
@@ -51,26 +55,27 @@ function orderIncarnations(incarnations: readonly Incarnation[]): Incarnation[] 
         const lastTime = earlier.events.at(-1)!.time!;
         earlier.events = earlier.events.concat(incarnation.events.filter(({ time }) => time! > lastTime));
         earlier.end = Math.max(earlier.end, incarnation.end);
-        earlier.nextTerm = Math.max(earlier.nextTerm, incarnation.nextTerm);
+        earlier.lowestNextTerm = Math.max(earlier.lowestNextTerm, incarnation.lowestNextTerm);
       } else latest = incarnation;
       return !isCopy;
     });
 }
 
-function divideIntoSpans(server: ServerKey, incarnations: readonly Incarnation[]): Span[] {
-  const spans: Span[] = [];
-  let nextTerm = 0;
+function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnation[]): DiskLifetime[] {
+  const lifetimes: DiskLifetime[] = [];
+  let lowestNextTerm = 0;
   let nextTermBefore = 0;
   let hasState = false;
   for (const incarnation of orderIncarnations(incarnations)) {
-    let span = spans.at(-1);
-    if (!span || (incarnation.isEmpty && hasState) || incarnation.firstTerm < nextTerm) {
-      spans.push((span = { server, incarnations: [], previous: span ?? null, isInNewCluster: false }));
-      [nextTermBefore, nextTerm, hasState] = [nextTerm, 0, false];
+    let lifetime = lifetimes.at(-1);
+    if (!lifetime || (incarnation.isEmpty && hasState) || incarnation.firstTerm < lowestNextTerm) {
+      lifetimes.push((lifetime = { server, incarnations: [], previous: lifetime ?? null, isInNewCluster: false }));
+      [nextTermBefore, lowestNextTerm, hasState] = [lowestNextTerm, 0, false];
     }
-    span.incarnations.push(incarnation);
-    span.isInNewCluster ||= span.previous !== null && (incarnation.isFounder || incarnation.firstTerm < nextTermBefore);
-    nextTerm = Math.max(nextTerm, incarnation.nextTerm);
+    lifetime.incarnations.push(incarnation);
+    lifetime.isInNewCluster ||=
+      lifetime.previous !== null && (incarnation.isFounder || incarnation.firstTerm < nextTermBefore);
+    lowestNextTerm = Math.max(lowestNextTerm, incarnation.lowestNextTerm);
     // A server can restart many times while it waits for its first peers.
     hasState ||=
       !incarnation.isEmpty ||
@@ -80,14 +85,14 @@ function divideIntoSpans(server: ServerKey, incarnations: readonly Incarnation[]
       ) ||
       incarnation.addedServers.size > 1;
   }
-  return spans;
+  return lifetimes;
 }
 
 /** Divides the log of a server that shows no new start of its own at the times when other servers founded a cluster. */
-function divideAtRebuilds(span: Span, rebuildTimes: readonly number[]): Span[] {
-  const spans: Span[] = [];
+function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[]): DiskLifetime[] {
+  const lifetimes: DiskLifetime[] = [];
   let next = 0;
-  for (const incarnation of span.incarnations) {
+  for (const incarnation of lifetime.incarnations) {
     const startsAfter = (rebuildTime: number): boolean =>
       incarnation.start >= rebuildTime ||
       (incarnation.boot !== null &&
@@ -96,129 +101,134 @@ function divideAtRebuilds(span: Span, rebuildTimes: readonly number[]): Span[] {
         !campaignsBefore([incarnation], rebuildTime));
     const passed = next;
     while (next < rebuildTimes.length && startsAfter(rebuildTimes[next]!)) next++;
-    if (spans.length === 0 || next > passed) spans.push({ ...span, incarnations: [], previous: spans.at(-1) ?? null });
-    spans.at(-1)!.incarnations.push(incarnation);
+    if (lifetimes.length === 0 || next > passed)
+      lifetimes.push({ ...lifetime, incarnations: [], previous: lifetimes.at(-1) ?? null });
+    lifetimes.at(-1)!.incarnations.push(incarnation);
   }
-  return spans;
+  return lifetimes;
 }
 
 /**
- * Orders the spans so that the founder of each cluster comes before the servers that join it. Spans in different lists are
- * known to be in different clusters.
+ * Orders the lifetimes so that the founder of each cluster comes before the servers that join it. Lifetimes in
+ * different lists are known to be in different clusters.
  */
-function orderSpans(chains: readonly (readonly Span[])[]): Span[][] {
-  const longest = chains.reduce((a, b) => (b.length > a.length ? b : a));
-  const isRebuild = (_: Span, index: number): boolean =>
-    index === 0 || chains.some((chain) => chain[index]!.isInNewCluster);
+function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[]): DiskLifetime[][] {
+  const longest = lifetimesByServer.reduce((a, b) => (b.length > a.length ? b : a));
+  const isRebuild = (_: DiskLifetime, index: number): boolean =>
+    index === 0 || lifetimesByServer.some((ofServer) => ofServer[index]!.isInNewCluster);
   // If every server's log covers every cluster, counting is more reliable than their clocks.
-  if (chains.every(({ length }) => length === longest.length) && longest.every(isRebuild)) {
+  if (lifetimesByServer.every(({ length }) => length === longest.length) && longest.every(isRebuild)) {
     return longest.map((_, index) =>
-      chains
-        .map((chain) => chain[index]!)
+      lifetimesByServer
+        .map((ofServer) => ofServer[index]!)
         .sort((a, b) => Number(b.isInNewCluster) - Number(a.isInNewCluster) || startOf(a) - startOf(b)),
     );
   }
-  const rebuildTimes = chains.map(rebuildTimesOf).reduce((a, b) => (b.length > a.length ? b : a));
-  const spans = chains
-    .flatMap((chain) => (chain.length === 1 ? divideAtRebuilds(chain[0]!, rebuildTimes) : chain))
+  const rebuildTimes = lifetimesByServer.map(rebuildTimesOf).reduce((a, b) => (b.length > a.length ? b : a));
+  const lifetimes = lifetimesByServer
+    .flatMap((ofServer) => (ofServer.length === 1 ? divideAtRebuilds(ofServer[0]!, rebuildTimes) : ofServer))
     .sort((a, b) => startOf(a) - startOf(b));
-  const ranks = new Map<Span, number>();
+  const sortKeys = new Map<DiskLifetime, number>();
   let rebuildTime = Infinity;
-  for (const span of spans.toReversed()) {
-    if (span.isInNewCluster) rebuildTime = startOf(span);
-    const isNew = span.previous !== null || span.incarnations[0]!.isEmpty;
+  for (const lifetime of lifetimes.toReversed()) {
+    if (lifetime.isInNewCluster) rebuildTime = startOf(lifetime);
+    const isNew = lifetime.previous !== null || lifetime.incarnations[0]!.isEmpty;
     const waitsForFounder =
-      !span.isInNewCluster &&
+      !lifetime.isInNewCluster &&
       isNew &&
-      rebuildTime - startOf(span) < NEARBY &&
-      endOf(span) > rebuildTime &&
-      !campaignsBefore(span.incarnations, rebuildTime);
-    ranks.set(span, waitsForFounder ? rebuildTime + 0.001 : startOf(span));
+      rebuildTime - startOf(lifetime) < MAX_STARTUP_SPREAD &&
+      endOf(lifetime) > rebuildTime &&
+      !campaignsBefore(lifetime.incarnations, rebuildTime);
+    sortKeys.set(lifetime, waitsForFounder ? rebuildTime + JUST_AFTER : startOf(lifetime));
   }
-  return [spans.sort((a, b) => ranks.get(a)! - ranks.get(b)!)];
+  return [lifetimes.sort((a, b) => sortKeys.get(a)! - sortKeys.get(b)!)];
 }
 
-/** A win of a term, or a vote in it. Two claims with one key are a violation, or are from different clusters. */
-interface Claim {
+/** A win of a term, or a vote in it. Two facts with one key are a violation, or are from different clusters. */
+interface ElectionFact {
   readonly key: Term | string;
-  readonly span: Span;
+  readonly lifetime: DiskLifetime;
   readonly time: number;
 }
 
 interface Generation {
-  readonly spans: Span[];
+  readonly lifetimes: DiskLifetime[];
   readonly servers: Set<ServerKey>;
   readonly uuids: Set<string>;
-  readonly claims: Map<Claim['key'], Claim>;
+  readonly facts: Map<ElectionFact['key'], ElectionFact>;
 }
 
-function claimsOf(span: Span): Claim[] {
-  const claims: Claim[] = [];
+function electionFactsOf(lifetime: DiskLifetime): ElectionFact[] {
+  const facts: ElectionFact[] = [];
   let term: Term | null = null;
-  for (const { events } of span.incarnations) {
+  for (const { events } of lifetime.incarnations) {
     for (const { statement, time } of events) {
       term = campaignTermIn(statement) ?? term;
       const isWin = statement.type === 'electionWon' || statement.type === 'leader';
       const key = statement.type === 'vote' ? `${term} ${statement.peer}` : isWin ? term : null;
-      if (key !== null && key !== claims.at(-1)?.key) claims.push({ key, span, time: time ?? NaN });
+      if (key !== null && key !== facts.at(-1)?.key) facts.push({ key, lifetime, time: time ?? NaN });
     }
   }
-  return claims;
+  return facts;
 }
 
 /** An excerpt of an incident may begin this many milliseconds after the first of two conflicting lines. */
 const MAX_EXCERPT_DELAY = 20_000;
 
-/** Whether the cluster may have been rebuilt between two claims. `rebuildTimes` are the times when a server certainly joined a new cluster. */
-function mayBeRebuiltBetween(a: Claim, b: Claim, rebuildTimes: readonly number[]): boolean {
+/**
+ * Whether the cluster may have been rebuilt between two facts. `rebuildTimes` are the times when a server certainly
+ * joined a new cluster.
+ */
+function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: readonly number[]): boolean {
   // Recovering two servers from peers.json divides a cluster, whenever it is done.
-  if ([a, b].every(({ span }) => span.incarnations.some(({ isForced }) => isForced))) return false;
+  if ([a, b].every(({ lifetime }) => lifetime.incarnations.some(({ isForced }) => isForced))) return false;
   const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];
   const nextRebuild =
     rebuildTimes[firstWhere(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;
-  const { isEmpty, isFounder, boot } = later.span.incarnations[0]!;
+  const { isEmpty, isFounder, boot } = later.lifetime.incarnations[0]!;
   const isNew = isEmpty || (isFounder && boot !== null);
-  return nextRebuild <= later.time || startOf(later.span) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY);
+  return nextRebuild <= later.time || startOf(later.lifetime) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY);
 }
 
-/** A span is only compared with this many of the latest clusters. */
+/** A lifetime is only compared with this many of the latest clusters. */
 const MAX_OPEN_GENERATIONS = 8;
 
-/** Adds each span to the latest cluster that it doesn't contradict. */
-function assignSpans(spans: readonly Span[]): Span[][] {
-  const rebuildTimes = rebuildTimesOf(spans).sort((a, b) => a - b);
+/** Adds each lifetime to the latest cluster that it doesn't contradict. */
+function assignToGenerations(lifetimes: readonly DiskLifetime[]): DiskLifetime[][] {
+  const rebuildTimes = rebuildTimesOf(lifetimes).sort((a, b) => a - b);
   const generations: Generation[] = [];
-  const positions = new Map<Span | null, number>();
-  for (const span of spans) {
-    const claims = claimsOf(span);
+  const positions = new Map<DiskLifetime | null, number>();
+  for (const lifetime of lifetimes) {
+    const facts = electionFactsOf(lifetime);
     const uuids = [
-      ...new Set(span.incarnations.flatMap(({ id, addressById }) => [id ?? '', ...addressById.keys()])),
+      ...new Set(lifetime.incarnations.flatMap(({ id, addressById }) => [id ?? '', ...addressById.keys()])),
     ].filter(isUuid);
     const fits = (generation: Generation): boolean =>
-      !(span.isInNewCluster && generation.servers.has(span.server)) &&
+      !(lifetime.isInNewCluster && generation.servers.has(lifetime.server)) &&
       !(uuids.length > 1 && generation.uuids.size > 1 && !uuids.some((id) => generation.uuids.has(id))) &&
-      !claims.some(
-        (claim) =>
-          generation.claims.has(claim.key) &&
-          mayBeRebuiltBetween(generation.claims.get(claim.key)!, claim, rebuildTimes),
+      !facts.some(
+        (fact) =>
+          generation.facts.has(fact.key) && mayBeRebuiltBetween(generation.facts.get(fact.key)!, fact, rebuildTimes),
       );
-    const oldest = Math.max(positions.get(span.previous) ?? 0, generations.length - MAX_OPEN_GENERATIONS);
+    const oldest = Math.max(positions.get(lifetime.previous) ?? 0, generations.length - MAX_OPEN_GENERATIONS);
     let position = generations.length - 1;
     while (position >= oldest && !fits(generations[position]!)) position--;
     if (position < oldest)
-      position = generations.push({ spans: [], servers: new Set(), uuids: new Set(), claims: new Map() }) - 1;
+      position = generations.push({ lifetimes: [], servers: new Set(), uuids: new Set(), facts: new Map() }) - 1;
     const generation = generations[position]!;
-    positions.set(span, position);
-    generation.spans.push(span);
-    generation.servers.add(span.server);
+    positions.set(lifetime, position);
+    generation.lifetimes.push(lifetime);
+    generation.servers.add(lifetime.server);
     for (const id of uuids) generation.uuids.add(id);
-    for (const claim of claims) generation.claims.set(claim.key, claim);
+    for (const fact of facts) generation.facts.set(fact.key, fact);
   }
-  return generations.map((generation) => generation.spans);
+  return generations.map((generation) => generation.lifetimes);
 }
 
-/** Returns the spans of each cluster, with each server's spans in order. */
-export const divideIntoGenerations = (incarnationsByServer: ReadonlyMap<ServerKey, readonly Incarnation[]>): Span[][] =>
-  orderSpans(
-    Array.from(incarnationsByServer, ([server, incarnations]) => divideIntoSpans(server, incarnations)),
-  ).flatMap(assignSpans);
+/** Returns the lifetimes of each cluster, with each server's lifetimes in order. */
+export const divideIntoGenerations = (
+  incarnationsByServer: ReadonlyMap<ServerKey, readonly Incarnation[]>,
+): DiskLifetime[][] =>
+  orderLifetimes(
+    Array.from(incarnationsByServer, ([server, incarnations]) => divideIntoLifetimes(server, incarnations)),
+  ).flatMap(assignToGenerations);

@@ -1,4 +1,7 @@
-/** Works out which server wrote each incarnation, and which server an id or an address refers to. */
+/**
+ * Works out which server wrote each incarnation (the lines of one process), and which server an id or an address refers
+ * to.
+ */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { ServerKey } from '../../observation.ts';
 import { nameLogSource, type SourceName } from '../source-names.ts';
@@ -56,9 +59,9 @@ export function findOwnAddress({
   boot,
   addedServers,
   firstGossipName,
-  isPartial,
+  isFromMixedLog,
 }: Incarnation): string | null {
-  if (address !== null || boot === null || isPartial) return address;
+  if (address !== null || boot === null || isFromMixedLog) return address;
   const [first] = addedServers;
   return first && `${firstGossipName}.`.startsWith(`${first[1].name}.`) ? first[0] : null;
 }
@@ -92,6 +95,7 @@ export interface Writer {
   readonly isIdentified: boolean;
 }
 
+/** Leaves out times in whole seconds, because different servers can share those by chance. */
 const campaignTimesOf = ({ events }: Incarnation): number[] =>
   events.flatMap(({ statement: { type }, time }) =>
     (type === 'candidate' || type === 'electionWon') && time !== null && time % 1000 !== 0 ? [time] : [],
@@ -166,7 +170,7 @@ export const isOwnPeer = (incarnation: Incarnation, key: ServerKey, directory: D
  * A leader names an unreachable peer by its id in one message, and by its address in another. If no line pairs them, one
  * peer would count twice, so this keeps only the kind that names more peers.
  */
-export function removeSecondNames(incarnation: Incarnation, directory: Directory): void {
+export function removeDuplicatePeerNames(incarnation: Incarnation, directory: Directory): void {
   const [ids, addresses] = [new Set<string>(), new Set<string>()];
   for (const { statement } of incarnation.events)
     if (statement.type === 'contactLost' && !directory.isPaired(statement.peer))

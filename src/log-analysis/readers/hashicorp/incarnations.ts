@@ -1,27 +1,27 @@
-/** Divides a source into incarnations. An incarnation is the part of one process's log that the source has. */
+/** Divides a log into incarnations. An incarnation is the lines of one process, from its start to its end. */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import {
-  type Entry,
+  type SourceLine,
   isLeaseCheck,
   needsNoState,
   type RaftEvent,
   type ServerReference,
   type Source,
-  type Statement,
+  type ParsedLine,
 } from './statements.ts';
 
 export interface Incarnation {
   readonly source: Source;
-  events: Entry<RaftEvent>[];
+  events: SourceLine<RaftEvent>[];
   /** The first line of the process's start, if the source has one. */
-  boot: Entry | null;
+  boot: SourceLine | null;
   /** Whether it started without Raft state, with a configuration from peers.json, or as a founder of a cluster. */
   isEmpty: boolean;
   isForced: boolean;
   isFounder: boolean;
   /** Whether its lines were picked out of a log in which servers cannot be told apart by their prefixes. */
-  isPartial: boolean;
+  isFromMixedLog: boolean;
   /** Whether the time went back before it, so that it may be from another file that was appended. */
   readonly followsGap: boolean;
   /** What the incarnation says about itself. */
@@ -35,7 +35,7 @@ export interface Incarnation {
   /** The lowest term for which it campaigned. */
   firstTerm: Term;
   /** A later campaign of the same server is for this term or a higher one. */
-  nextTerm: Term;
+  lowestNextTerm: Term;
   /** In milliseconds, or NaN if the lines have no times. */
   start: number;
   end: number;
@@ -46,13 +46,15 @@ const MAX_TIME_DISORDER = 2000;
 
 /** The first election is in term 2, because the initial configuration has term 1. */
 const FIRST_ELECTION_TERM = 2;
+/** The number of later lines in which to look for the next campaign's term. */
+const TRUNCATION_LOOKAHEAD = 50;
 
-const ownAddressIn = (statement: Statement): string | null =>
+const ownAddressIn = (statement: ParsedLine): string | null =>
   statement.type === 'follower' || statement.type === 'candidate' || statement.type === 'leader'
     ? statement.address
     : null;
 
-export const campaignTermIn = (statement: Statement): Term | null =>
+export const campaignTermIn = (statement: ParsedLine): Term | null =>
   statement.type === 'candidate' ||
   statement.type === 'electionWon' ||
   statement.type === 'vote' ||
@@ -60,12 +62,12 @@ export const campaignTermIn = (statement: Statement): Term | null =>
     ? statement.term
     : null;
 
-const isStart = ({ type }: Statement): boolean => type === 'boot' || type === 'start';
+const isStart = ({ type }: ParsedLine): boolean => type === 'boot' || type === 'start';
 
 const goesBack = (time: number | null, latest: number): boolean => time !== null && time < latest - MAX_TIME_DISORDER;
 
 /** Whether the writer's address changes without a restart or a jump back in time in between. */
-function hasInterleavedServers(entries: readonly Entry[]): boolean {
+function hasInterleavedServers(entries: readonly SourceLine[]): boolean {
   let address: string | null = null;
   let latest = NaN;
   for (const { statement, time } of entries) {
@@ -79,7 +81,7 @@ function hasInterleavedServers(entries: readonly Entry[]): boolean {
 }
 
 /** The library prints each of these lines directly before one that has the writer's address. */
-const NEXT_LINE: Readonly<Partial<Record<Statement['type'], Statement['type']>>> = {
+const NEXT_LINE: Readonly<Partial<Record<ParsedLine['type'], ParsedLine['type']>>> = {
   start: 'follower',
   quorumLost: 'follower',
   timeout: 'candidate',
@@ -87,9 +89,9 @@ const NEXT_LINE: Readonly<Partial<Record<Statement['type'], Statement['type']>>>
 };
 
 /** Keeps only the lines whose writer is certain. The names of the servers apply to all writers. */
-function separateServers(entries: readonly Entry[]): Entry[][] {
-  const byAddress = new Map<string, Entry[]>();
-  const names = new Map<string, Entry>();
+function separateServers(entries: readonly SourceLine[]): SourceLine[][] {
+  const byAddress = new Map<string, SourceLine[]>();
+  const names = new Map<string, SourceLine>();
   entries.forEach((entry, index) => {
     if (entry.statement.type === 'serverAdded') names.set(entry.statement.address, entry);
     const address = ownAddressIn(entry.statement);
@@ -105,7 +107,7 @@ function separateServers(entries: readonly Entry[]): Entry[][] {
   });
 }
 
-function createIncarnation(source: Source, isPartial: boolean, followsGap: boolean): Incarnation {
+function createIncarnation(source: Source, isFromMixedLog: boolean, followsGap: boolean): Incarnation {
   return {
     source,
     events: [],
@@ -113,7 +115,7 @@ function createIncarnation(source: Source, isPartial: boolean, followsGap: boole
     isEmpty: false,
     isForced: false,
     isFounder: false,
-    isPartial,
+    isFromMixedLog,
     followsGap,
     id: null,
     address: null,
@@ -123,13 +125,13 @@ function createIncarnation(source: Source, isPartial: boolean, followsGap: boole
     addedServers: new Map(),
     peers: new Set(),
     firstTerm: Infinity,
-    nextTerm: 0,
+    lowestNextTerm: 0,
     start: NaN,
     end: NaN,
   };
 }
 
-function addEntry(incarnation: Incarnation, entry: Entry): void {
+function addEntry(incarnation: Incarnation, entry: SourceLine): void {
   const { statement, time } = entry;
   if (time !== null) {
     if (Number.isNaN(incarnation.start)) incarnation.start = time;
@@ -161,11 +163,11 @@ function addEntry(incarnation: Incarnation, entry: Entry): void {
     case 'usesPreVote':
       return;
     default:
-      addEvent(incarnation, entry as Entry<RaftEvent>);
+      addEvent(incarnation, entry as SourceLine<RaftEvent>);
   }
 }
 
-function addEvent(incarnation: Incarnation, entry: Entry<RaftEvent>): void {
+function addEvent(incarnation: Incarnation, entry: SourceLine<RaftEvent>): void {
   const { statement } = entry;
   incarnation.events.push(entry);
   incarnation.address = ownAddressIn(statement) ?? incarnation.address;
@@ -176,35 +178,39 @@ function addEvent(incarnation: Incarnation, entry: Entry<RaftEvent>): void {
   const term = campaignTermIn(statement);
   if (term === null) return;
   incarnation.firstTerm = Math.min(incarnation.firstTerm, term);
-  incarnation.nextTerm = Math.max(incarnation.nextTerm, statement.type === 'electionWon' ? term + 1 : term);
+  incarnation.lowestNextTerm = Math.max(incarnation.lowestNextTerm, statement.type === 'electionWon' ? term + 1 : term);
   incarnation.isFounder ||= term <= FIRST_ELECTION_TERM;
 }
 
 /** Whether a candidate's term is the first digits of a longer one, because the line was truncated. */
-function isTruncated(entries: readonly Entry[], index: number, nextTerm: Term): boolean {
+function isTruncated(entries: readonly SourceLine[], index: number, lowestNextTerm: Term): boolean {
   const { statement } = entries[index]!;
   if (statement.type !== 'candidate' || statement.term === null) return false;
-  if (String(statement.term).length >= String(nextTerm).length) return false;
+  if (String(statement.term).length >= String(lowestNextTerm).length) return false;
   const later = entries
-    .slice(index + 1, index + 50)
+    .slice(index + 1, index + TRUNCATION_LOOKAHEAD)
     .map((entry) => campaignTermIn(entry.statement))
     .find((term) => term !== null);
-  return (later ?? nextTerm) >= nextTerm;
+  return (later ?? lowestNextTerm) >= lowestNextTerm;
 }
 
 /** Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign. */
-const showsState = ({ isEmpty, nextTerm, events }: Incarnation): boolean =>
-  nextTerm > 0 || (!isEmpty && events.some(({ statement }) => !needsNoState(statement)));
+const showsState = ({ isEmpty, lowestNextTerm, events }: Incarnation): boolean =>
+  lowestNextTerm > 0 || (!isEmpty && events.some(({ statement }) => !needsNoState(statement)));
 
-const isNotFailedVoteRequest = ({ statement }: Entry): boolean =>
+const isNotFailedVoteRequest = ({ statement }: SourceLine): boolean =>
   statement.type !== 'contactLost' || statement.source !== 'campaign';
 
-function divideIntoIncarnations(source: Source, entries: readonly Entry[], isPartial: boolean): Incarnation[] {
-  const incarnations = [createIncarnation(source, isPartial, false)];
+function divideIntoIncarnations(
+  source: Source,
+  entries: readonly SourceLine[],
+  isFromMixedLog: boolean,
+): Incarnation[] {
+  const incarnations = [createIncarnation(source, isFromMixedLog, false)];
   entries.forEach((entry, index) => {
     let incarnation = incarnations.at(-1)!;
     const { statement, time } = entry;
-    if (isTruncated(entries, index, incarnation.nextTerm)) return;
+    if (isTruncated(entries, index, incarnation.lowestNextTerm)) return;
     const followsGap = goesBack(time, incarnation.end);
     // The library never lowers a term, so the start of another process is missing before a campaign for a lower one.
     const lastEvent =
@@ -213,14 +219,14 @@ function divideIntoIncarnations(source: Source, entries: readonly Entry[], isPar
       statement.type !== 'candidate' &&
       (lastEvent === 'candidate' || lastEvent === 'vote' || lastEvent === 'preVoteWon');
     const hasLowerTerm =
-      (campaignTermIn(statement) ?? Infinity) < incarnation.nextTerm &&
+      (campaignTermIn(statement) ?? Infinity) < incarnation.lowestNextTerm &&
       !(continuesCampaign && !(time! - incarnation.end > MAX_TIME_DISORDER));
     const isEmpty = statement.type === 'bootstrap' || (statement.type === 'logMismatch' && statement.isEmpty);
     const hasLostState = isEmpty && showsState(incarnation);
     if (followsGap || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {
       // A banner has no time, so it belongs to the lines after it.
       if (incarnation.events.length > 0 || incarnation.boot === null)
-        incarnations.push((incarnation = createIncarnation(source, isPartial, followsGap)));
+        incarnations.push((incarnation = createIncarnation(source, isFromMixedLog, followsGap)));
     }
     addEntry(incarnation, entry);
   });
@@ -233,8 +239,8 @@ export function findIncarnations(source: Source): Incarnation[] {
 }
 
 /** Only a leader checks its lease, so such a line after a line about another role is from another server, or follows a gap. */
-export function removeMisplacedLines(incarnation: Incarnation): Entry[] {
-  const misplaced = new Set<Entry>();
+export function removeMisplacedLines(incarnation: Incarnation): SourceLine[] {
+  const misplaced = new Set<SourceLine>();
   let isLeader: boolean | null = null;
   for (const entry of incarnation.events) {
     const { type } = entry.statement;

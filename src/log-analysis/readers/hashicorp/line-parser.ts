@@ -3,7 +3,7 @@ import { parseObjectIn } from '../../input/json.ts';
 import type { Interner } from '../interner.ts';
 import { MESSAGES, toFields } from './messages.ts';
 import { parseSentence, REQUIRED_ENDINGS, SENTENCE_STARTS } from './sentences.ts';
-import type { Statement } from './statements.ts';
+import type { ParsedLine } from './statements.ts';
 
 /** These can be anywhere in a message. */
 const NO_LEADER = 'No cluster leader';
@@ -50,7 +50,7 @@ function formatJsonValue(value: unknown): string {
 
 type JsonRecord = Readonly<Record<string, unknown>>;
 
-function parseJsonLine(text: string, start: string): Statement | null {
+function parseJsonLine(text: string, start: string): ParsedLine | null {
   const record = parseObjectIn(text);
   if (record === null) return null;
   const message = formatJsonValue(record['@message'] ?? record['msg']);
@@ -63,11 +63,12 @@ function parseJsonLine(text: string, start: string): Statement | null {
 /** A message follows the logger's name or the level, which can be a sign as in Redis. Only Consul's banner has neither. */
 const BEFORE_MESSAGE = /(?:\w:|[A-Z]\]|\d [*#]) {1,3}$/;
 
+const BEFORE_MESSAGE_LENGTH = 5;
 /** An export can have a message without its logger's name, and no other program prints a message this long by chance. */
 const MIN_UNMISTAKABLE_LENGTH = 40;
 const UNTIL_CLOSING_QUOTE = /^(?:[^"\\]|\\.)*/;
 
-function parseTextLine(text: string, start: string, position: number): Statement | null {
+function parseTextLine(text: string, start: string, position: number): ParsedLine | null {
   const prefix = text.slice(0, position);
   const end = text.slice(position + start.length, position + MAX_MESSAGE_LENGTH).trimEnd();
   const parse = MESSAGES.get(start);
@@ -80,7 +81,7 @@ function parseTextLine(text: string, start: string, position: number): Statement
   const statement =
     parse && isWholeMessage ? parse(toFields((name) => readTextField(rest, name))) : parseSentence(start, rest);
   const isLogged =
-    BEFORE_MESSAGE.test(prefix.slice(-5)) ||
+    BEFORE_MESSAGE.test(prefix.slice(-BEFORE_MESSAGE_LENGTH)) ||
     (prefix === '' && start.length >= MIN_UNMISTAKABLE_LENGTH) ||
     (statement?.type === 'boot' && !parse);
   return isLogged ? statement : null;
@@ -96,7 +97,7 @@ function internStrings(value: object, intern: Interner): void {
   }
 }
 
-export function parseLine(text: string, intern: Interner): Statement | null {
+export function parseLine(text: string, intern: Interner): ParsedLine | null {
   const match = MESSAGE_START.exec(text);
   // A Consul client also logs new leaders, but it is not a Raft server.
   if (match === null || text.includes('agent.client')) return null;

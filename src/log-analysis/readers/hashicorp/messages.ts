@@ -1,7 +1,7 @@
 /** The messages of hashicorp/raft, Consul, Nomad and Vault whose values are in named fields. */
 import type { RejectionReason } from '../../observation.ts';
 import { classifyError } from '../connection-errors.ts';
-import type { Member, Statement } from './statements.ts';
+import type { Member, ParsedLine } from './statements.ts';
 
 /** Returns a field's value, or null if it is missing or empty. Some fields have another name in other versions. */
 type Fields = (name: string, otherName?: string) => string | null;
@@ -12,7 +12,7 @@ export const toFields =
     read(name) || (otherName !== undefined && read(otherName)) || null;
 
 /** Returns null if a field that the real message always has is missing, as in a truncated line. */
-type MessageParser = (field: Fields) => Statement | null;
+type MessageParser = (field: Fields) => ParsedLine | null;
 
 export function toCount(text: string | null | undefined): number | null {
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : null;
@@ -50,7 +50,7 @@ const parseReplicating: MessageParser = (field) => {
 };
 
 const parseContactLost =
-  (source: Extract<Statement, { type: 'contactLost' }>['source']): MessageParser =>
+  (source: Extract<ParsedLine, { type: 'contactLost' }>['source']): MessageParser =>
   (field) => {
     const peer = parsePeer(field('server-id', 'target') ?? field('peer'));
     const detail = field('error', 'time');
@@ -64,7 +64,7 @@ const parseNewerTerm: MessageParser = (field) => ({
 });
 
 const parseTransfer =
-  (stage: Extract<Statement, { type: 'transfer' }>['stage']): MessageParser =>
+  (stage: Extract<ParsedLine, { type: 'transfer' }>['stage']): MessageParser =>
   (field) => ({
     type: 'transfer',
     stage,
@@ -72,11 +72,11 @@ const parseTransfer =
   });
 
 const always =
-  (statement: Statement): MessageParser =>
+  (statement: ParsedLine): MessageParser =>
   () =>
     statement;
 
-export function parseServer(description: string | null): Statement | null {
+export function parseServer(description: string | null): ParsedLine | null {
   const [, name, address] = /^(\S+) \(Addr: (?:tcp\/)?([^\s)]+)\)/.exec(description ?? '') ?? [];
   return name === undefined ? null : { type: 'serverAdded', name, region: '', address: address! };
 }
@@ -132,7 +132,7 @@ export const MESSAGES = new Map<string, MessageParser>([
     (field) =>
       field('tally') === null
         ? null
-        : { type: 'electionWon', term: toCount(field('term')), isAlone: field('tally') === '1' },
+        : { type: 'electionWon', term: toCount(field('term')), isOnlyVoter: field('tally') === '1' },
   ],
   [
     'pre-vote successful, starting election',

@@ -3,18 +3,18 @@ import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import type { Observation, ObservedEvent, ObservedRun, ServerKey } from '../../observation.ts';
 import { RepeatFilter } from '../repeat-filter.ts';
-import type { Span } from './generations.ts';
+import type { DiskLifetime } from './generations.ts';
 import type { Directory } from './identities.ts';
 import type { Incarnation } from './incarnations.ts';
-import type { Entry, Member, RaftEvent, ServerReference } from './statements.ts';
+import type { SourceLine, Member, RaftEvent, ServerReference } from './statements.ts';
 
 export interface ClusterContext {
   readonly directory: Directory;
   /** Whether any server uses pre-vote, so that a candidate's term may only be proposed. */
   readonly usesPreVote: boolean;
-  /** Such a writer may have another key in other servers' lines, where it would look like a leader without a log. */
+  /** The servers whose logs don't say who wrote them. Other logs may call one by another key, as if it had no log. */
   readonly unidentifiedWriters: ReadonlySet<ServerKey>;
-  readonly hasOneWriter: boolean;
+  readonly hasOneLog: boolean;
 }
 
 type Facts = Pick<Observation, 'term' | 'role' | 'mayBeUnsaved' | 'event'>;
@@ -29,7 +29,7 @@ const SHORTEST_ELECTION_TIMEOUT = 1000;
 const LONGEST_HEARTBEAT_TIMEOUT = 30_000;
 
 /** Consul announces a new leader by gossip, which a server can receive long after that leader is gone. */
-function isOutdatedGossip(events: readonly Entry<RaftEvent>[], index: number): boolean {
+function isOutdatedGossip(events: readonly SourceLine<RaftEvent>[], index: number): boolean {
   const deadline = (events[index]!.time ?? Infinity) + LONGEST_HEARTBEAT_TIMEOUT;
   for (let next = index + 1; next < events.length && (events[next]!.time ?? 0) <= deadline; next++) {
     const { statement } = events[next]!;
@@ -41,7 +41,7 @@ function isOutdatedGossip(events: readonly Entry<RaftEvent>[], index: number): b
 }
 
 /** Returns null if the lines of the campaign that begins at `index` don't show whether it had a pre-vote. */
-function startsWithPreVote(events: readonly Entry<RaftEvent>[], index: number): boolean | null {
+function startsWithPreVote(events: readonly SourceLine<RaftEvent>[], index: number): boolean | null {
   for (let next = index + 1; next < events.length; next++) {
     const { type } = events[next]!.statement;
     if (type === 'preVoteWon') return true;
@@ -155,7 +155,10 @@ class ServerObserver {
       }
       case 'electionWon':
         // In a mixed log, the line may be another server's.
-        this.addWin(entry, incarnation.isPartial && statement.term !== this.campaign?.term ? null : statement.term);
+        this.addWin(
+          entry,
+          incarnation.isFromMixedLog && statement.term !== this.campaign?.term ? null : statement.term,
+        );
         this.state = 'won';
         return;
       case 'leader':
@@ -191,18 +194,18 @@ class ServerObserver {
   }
 
   /** Gossip has only the leader's name, which in an excerpt may be that of a server that is known by its address. */
-  private observeGossip(entry: Entry, name: string): void {
-    const { directory, hasOneWriter } = this.run.context;
+  private observeGossip(entry: SourceLine, name: string): void {
+    const { directory, hasOneLog } = this.run.context;
     const isAlias = !directory.knowsName(name);
     if (this.awaitsOwnGossip || this.isLeading === true) this.possibleOwnNames.add(name);
     this.awaitsOwnGossip = false;
-    if (isAlias && (!hasOneWriter || this.possibleOwnNames.has(name))) return;
+    if (isAlias && (!hasOneLog || this.possibleOwnNames.has(name))) return;
     const event = this.toLeaderKnown(name);
     if (event !== undefined) this.add(entry, { event: { ...event, isAlias } });
   }
 
   /** Keeps the lines that help to explain a missing or lost leader. */
-  private observeHealth(incarnation: Incarnation, entry: Entry<RaftEvent>): void {
+  private observeHealth(incarnation: Incarnation, entry: SourceLine<RaftEvent>): void {
     const { run, server } = this;
     const { statement } = entry;
     switch (statement.type) {
@@ -269,7 +272,7 @@ class ServerObserver {
     }
   }
 
-  private add({ file, line, time }: Entry, { term, role, mayBeUnsaved, event }: Facts): void {
+  private add({ file, line, time }: SourceLine, { term, role, mayBeUnsaved, event }: Facts): void {
     this.awaitsOwnGossip ||= role === 'leader';
     this.showsRole ||= role !== undefined;
     if (role === 'leader' || event?.type === 'leading') this.isLeading = true;
@@ -278,11 +281,11 @@ class ServerObserver {
     this.run.observations.push({ file, line, server: this.server, time, term, role, mayBeUnsaved, event });
   }
 
-  private addLeading(entry: Entry): void {
+  private addLeading(entry: SourceLine): void {
     if (this.isLeading !== true) this.add(entry, { event: { type: 'leading' } });
   }
 
-  private addOnce(entry: Entry, detail: string, event: ObservedEvent): void {
+  private addOnce(entry: SourceLine, detail: string, event: ObservedEvent): void {
     if (this.repeats.accepts(`${event.type} ${detail}`, entry.time)) this.add(entry, { event });
   }
 
@@ -300,9 +303,10 @@ class ServerObserver {
     return { milliseconds: time - start, isExact: time % 1000 !== 0 || start % 1000 !== 0 };
   }
 
-  private addWin(entry: Entry, loggedTerm: Term | null): void {
+  private addWin(entry: SourceLine, loggedTerm: Term | null): void {
     const elapsed = this.timeSinceCampaign(entry.time);
-    const isRecent = elapsed === null || elapsed.milliseconds <= (elapsed.isExact ? this.shortestTimeout : 1000);
+    const isRecent =
+      elapsed === null || elapsed.milliseconds <= (elapsed.isExact ? this.shortestTimeout : SHORTEST_ELECTION_TIMEOUT);
     const term = loggedTerm ?? (isRecent ? this.campaign?.term : undefined);
     // Without a term, only a change of role shows that this is another leadership.
     if (this.state !== 'other' && term === undefined) this.add(entry, { role: 'candidate' });
@@ -311,7 +315,7 @@ class ServerObserver {
     this.add(entry, { role: 'leader', term });
   }
 
-  private addConfiguration(incarnation: Incarnation, entry: Entry, members: readonly Member[]): void {
+  private addConfiguration(incarnation: Incarnation, entry: SourceLine, members: readonly Member[]): void {
     if (members.length === 0) return;
     const keysOf = (isVoter: boolean): ServerKey[] =>
       members
@@ -339,9 +343,9 @@ function withdrawContestedTerms({ observations, uncertainWins }: RunBuilder): vo
   }
 }
 
-export function buildRun(spans: readonly Span[], context: ClusterContext): ObservedRun {
+export function buildRun(lifetimes: readonly DiskLifetime[], context: ClusterContext): ObservedRun {
   const builder = new RunBuilder(context);
-  for (const { server, incarnations } of spans) {
+  for (const { server, incarnations } of lifetimes) {
     builder.servers.add(server);
     const observer = new ServerObserver(builder, server);
     for (const incarnation of incarnations) observer.observeIncarnation(incarnation);

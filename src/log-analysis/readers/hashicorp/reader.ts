@@ -8,15 +8,15 @@ import { createInterner } from '../interner.ts';
 import { PastedSections } from '../pasted-sections.ts';
 import { explainSourceName } from '../source-names.ts';
 import { divideIntoGenerations } from './generations.ts';
-import { createDirectory, findOwnAddress, identifyWriters, isOwnPeer, removeSecondNames } from './identities.ts';
+import { createDirectory, findOwnAddress, identifyWriters, isOwnPeer, removeDuplicatePeerNames } from './identities.ts';
 import { parseLine } from './line-parser.ts';
 import { findIncarnations, type Incarnation, removeMisplacedLines } from './incarnations.ts';
 import { buildRun } from './observations.ts';
 import { groupRelatedIncarnations, separateFolders } from './related-servers.ts';
-import type { Source, Statement } from './statements.ts';
+import type { Source, ParsedLine } from './statements.ts';
 
 /** Other programs can print the remaining messages too, so a source counts only if it has one of these. */
-const DISTINCTIVE: readonly Statement['type'][] = [
+const DISTINCTIVE: readonly ParsedLine['type'][] = [
   'start',
   'follower',
   'candidate',
@@ -62,19 +62,19 @@ function readCluster(
       );
       continue;
     }
-    if (incarnation.isPartial)
+    if (incarnation.isFromMixedLog)
       note(
         incarnation,
         'Several servers wrote to this log without a prefix, so only the lines that name their server were read.',
       );
     if (!isIdentified) note(incarnation, explainSourceName(key));
-    removeSecondNames(incarnation, directory);
+    removeDuplicatePeerNames(incarnation, directory);
     if (!isIdentified) unidentifiedWriters.add(key);
     addToGroup(incarnationsByServer, key, incarnation);
   }
   if (incarnationsByServer.size === 0) return [];
-  return divideIntoGenerations(incarnationsByServer).map((spans) =>
-    buildRun(spans, { directory, usesPreVote, unidentifiedWriters, hasOneWriter: incarnationsByServer.size === 1 }),
+  return divideIntoGenerations(incarnationsByServer).map((lifetimes) =>
+    buildRun(lifetimes, { directory, usesPreVote, unidentifiedWriters, hasOneLog: incarnationsByServer.size === 1 }),
   );
 }
 

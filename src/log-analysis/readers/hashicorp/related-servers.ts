@@ -3,11 +3,11 @@ import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts
 import { nameSource } from './identities.ts';
 import type { Incarnation } from './incarnations.ts';
 
-/** Fragments that are further apart than this many milliseconds are not assumed to be from one cluster. */
-const MAX_FRAGMENT_GAP = 3_600_000;
+/** An excerpt that names no other server doesn't belong to a cluster that is more than this many milliseconds away. */
+const MAX_EXCERPT_GAP = 3_600_000;
 
 function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): string[] {
-  const { id, address, peers, addressById, addedServers, isPartial } = incarnation;
+  const { id, address, peers, addressById, addedServers, isFromMixedLog } = incarnation;
   const added = [...addedServers];
   // Nomad also announces the servers of other regions, which are other clusters.
   const isOneRegion = added.every(([, { region }]) => region === added[0]![1].region);
@@ -18,11 +18,11 @@ function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): s
     ...[...addressById].flat(),
     ...(isOneRegion ? addedServers.keys() : []),
     // An incarnation that names no server, not even itself, belongs to the rest of its log.
-    ...(isPartial ? [] : [`${folder} ${stem} ${address ?? ''}`]),
+    ...(isFromMixedLog ? [] : [`${folder} ${stem} ${address ?? ''}`]),
   ];
 }
 
-function connect(incarnations: readonly Incarnation[], fileNames: readonly string[]): Incarnation[][] {
+function groupByMentions(incarnations: readonly Incarnation[], fileNames: readonly string[]): Incarnation[][] {
   const parents = incarnations.map((_, index) => index);
   function rootOf(index: number): number {
     let root = index;
@@ -46,9 +46,9 @@ function connect(incarnations: readonly Incarnation[], fileNames: readonly strin
   return [...groups.values()];
 }
 
-const hasWin = (incarnations: readonly Incarnation[], isAlone: boolean): boolean =>
+const hasWin = (incarnations: readonly Incarnation[], { isOnlyVoter }: { isOnlyVoter: boolean }): boolean =>
   incarnations.some(({ events }) =>
-    events.some(({ statement }) => statement.type === 'electionWon' && statement.isAlone === isAlone),
+    events.some(({ statement }) => statement.type === 'electionWon' && statement.isOnlyVoter === isOnlyVoter),
   );
 
 /** Whether the incarnations show who else is in their cluster, or that nobody else is. */
@@ -56,7 +56,7 @@ const showsMembers = (incarnations: readonly Incarnation[]): boolean =>
   incarnations.some(
     ({ peers, addressById, addedServers }) => peers.size + addressById.size > 0 || addedServers.size > 1,
   ) ||
-  (!hasWin(incarnations, false) && hasWin(incarnations, true));
+  (!hasWin(incarnations, { isOnlyVoter: false }) && hasWin(incarnations, { isOnlyVoter: true }));
 
 const startOf = (incarnations: readonly Incarnation[]): number =>
   incarnations.reduce((time, { start }) => Math.min(time, start), Infinity);
@@ -68,18 +68,17 @@ export function groupRelatedIncarnations(
   incarnations: readonly Incarnation[],
   fileNames: readonly string[],
 ): Incarnation[][] {
-  const groups = connect(incarnations, fileNames);
+  const groups = groupByMentions(incarnations, fileNames);
   const clusters = groups.filter(showsMembers);
-  const fragments = groups.filter((group) => !showsMembers(group));
+  const excerpts = groups.filter((group) => !showsMembers(group));
   // Excerpts that mention no other server were presumably given together because they belong together.
-  const main = clusters.length === 1 ? clusters[0]! : fragments.shift();
+  const main = clusters.length === 1 ? clusters[0]! : excerpts.shift();
   if (main === undefined) return clusters;
   if (clusters.length !== 1) clusters.push(main);
   const [start, end] = [startOf(main), endOf(main)];
-  for (const fragment of fragments) {
-    if (startOf(fragment) > end + MAX_FRAGMENT_GAP || endOf(fragment) < start - MAX_FRAGMENT_GAP)
-      clusters.push(fragment);
-    else for (const incarnation of fragment) main.push(incarnation);
+  for (const excerpt of excerpts) {
+    if (startOf(excerpt) > end + MAX_EXCERPT_GAP || endOf(excerpt) < start - MAX_EXCERPT_GAP) clusters.push(excerpt);
+    else for (const incarnation of excerpt) main.push(incarnation);
   }
   return clusters;
 }
@@ -100,6 +99,6 @@ export function separateFolders(incarnations: Incarnation[], fileNames: readonly
       .filter((incarnation) => incarnation.address === address)
       .sort((a, b) => a.start - b.start)
       .some((incarnation, index, all) => index > 0 && incarnation.start < all[index - 1]!.end);
-  const hasTwins = [...foldersByAddress].some(([address, folders]) => folders.size > 1 && overlaps(address));
-  return hasTwins ? [...byFolder.values()] : [incarnations];
+  const hasOneAddressTwice = [...foldersByAddress].some(([address, folders]) => folders.size > 1 && overlaps(address));
+  return hasOneAddressTwice ? [...byFolder.values()] : [incarnations];
 }

@@ -19,7 +19,7 @@ export type RaftEvent =
   | { readonly type: 'candidate'; readonly address: string | null; readonly term: Term | null }
   | { readonly type: 'leader'; readonly address: string | null }
   | { readonly type: 'preVoteWon'; readonly term: Term }
-  | { readonly type: 'electionWon'; readonly term: Term | null; readonly isAlone: boolean }
+  | { readonly type: 'electionWon'; readonly term: Term | null; readonly isOnlyVoter: boolean }
   | { readonly type: 'vote'; readonly peer: ServerReference; readonly term: Term; readonly isFirst: boolean }
   | {
       readonly type: 'voteRejected';
@@ -83,19 +83,19 @@ export type Hint =
 export const needsNoState = ({ type }: RaftEvent): boolean =>
   ['follower', 'cannotCampaign', 'connectionRejected', 'noLeader', 'logMismatch'].includes(type);
 
-export type Statement = RaftEvent | Hint;
+export type ParsedLine = RaftEvent | Hint;
 
-export interface Entry<Content extends Statement = Statement> extends LinePosition {
+export interface SourceLine<Content extends ParsedLine = ParsedLine> extends LinePosition {
   readonly time: number | null;
   readonly statement: Content;
 }
 
-export const isLeaseCheck = ({ statement }: Entry): boolean =>
+export const isLeaseCheck = ({ statement }: SourceLine): boolean =>
   statement.type === 'contactLost' && statement.source === 'leaseCheck';
 
 /** The lines that one file has with one origin in their prefix, such as a container's name. */
 export interface Source {
   readonly file: number;
   readonly origin: string;
-  readonly entries: Entry[];
+  readonly entries: SourceLine[];
 }

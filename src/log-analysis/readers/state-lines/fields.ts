@@ -95,21 +95,25 @@ const ROLE_PATTERNS: readonly (readonly [RegExp, RoleName])[] = [
   [/(?:^|state_?|role_?|[.:])leader(?:_?state|_?role|: .*>)?$|^l$/i, 'leader'],
 ];
 
+const MAX_ROLE_LENGTH = 100;
+
 export function toRole(value: PrintedValue | undefined): RoleName | undefined {
   if (value === 'follower') return 'follower';
   if (typeof value !== 'string') return undefined;
-  const name = value.trim().slice(0, 100);
+  const name = value.trim().slice(0, MAX_ROLE_LENGTH);
   return ROLE_PATTERNS.find(([pattern]) => pattern.test(name))?.[1];
 }
 
-/** Numbers from here on are Unix times, whose magnitude gives their unit. */
+/** A Unix time in seconds is at least this large (July 2017). */
 const FIRST_UNIX_TIME = 1.5e9;
+const FIRST_TIME_IN_MICROSECONDS = 1e14;
 
 export function toTime(value: PrintedValue | undefined): number | null {
   if (typeof value === 'string') return /^\d+(?:\.\d+)?$/.test(value) ? toTime(Number(value)) : findTimestamp(value);
   if (typeof value !== 'number' || !Number.isFinite(value)) return null;
   // A large integer can also be the milliseconds since a machine started, so it doesn't count as seconds.
-  const isUnixTime = value >= 1e14 || (value >= FIRST_UNIX_TIME && value < 2 * FIRST_UNIX_TIME && value % 1 !== 0);
+  const isUnixTime =
+    value >= FIRST_TIME_IN_MICROSECONDS || (value >= FIRST_UNIX_TIME && value < 2 * FIRST_UNIX_TIME && value % 1 !== 0);
   return isUnixTime ? unixTimeToMillis(value) : value;
 }
 

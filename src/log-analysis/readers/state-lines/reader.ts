@@ -83,8 +83,8 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     source.markers.push({ ...marker, name, position: source.lines.length });
   }
 
-  /** Returns the reason if the line can't be used. `gap` is the text since an earlier state in the same line, if any. */
-  function addState(fields: Fields, logLine: LogLine, gap: string | null): string | null {
+  /** Returns the reason if the line can't be used. */
+  function addState(fields: Fields, logLine: LogLine, textSincePreviousState: string | null): string | null {
     const { file, line } = logLine;
     const server = toServerKey(fields.server);
     const term = toInteger(fields.term);
@@ -96,7 +96,8 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     if (name === null && parallelTests.size > 1) return NOTES.parallelTests;
 
     const { sources, lastLogs } = linesNamed(name, file);
-    const time = toTime(fields.time) ?? (gap === null ? logLine.time : findTimestamp(gap));
+    const time =
+      toTime(fields.time) ?? (textSincePreviousState === null ? logLine.time : findTimestamp(textSincePreviousState));
     const votedFor = toServerKey(fields.votedFor);
     const commitIndex = toInteger(fields.commitIndex);
     const lastApplied = toInteger(fields.lastApplied);
@@ -133,8 +134,8 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
       if (!isCertain && !/["']/.test(text.slice(start, start + 3))) continue;
       const parsed = parsePrintedObject(text, start);
       const fields = parsed && readFields(parsed.object);
-      const gap = end === 0 ? null : text.slice(end, match.index);
-      const problem = fields === null ? NOTES.malformed : addState(fields, logLine, gap);
+      const textSincePreviousState = end === 0 ? null : text.slice(end, match.index);
+      const problem = fields === null ? NOTES.malformed : addState(fields, logLine, textSincePreviousState);
       if (problem !== null && !isCertain && fields?.role === undefined) continue;
       if (problem !== null) addNote(problem, logLine.file, logLine.line);
       hasStateLine = true;

@@ -26,6 +26,8 @@ const STATES_PER_PREFETCH = 32;
 const STATES_PER_BATCH = 4000;
 /** Small batches at the start keep a short search from expanding many states that it doesn't need. */
 const MIN_STATES_PER_BATCH = 100;
+/** A batch grows to this fraction of the states that came before it. */
+const BATCH_GROWTH = 1 / 16;
 
 export class BreadthFirstSearch {
   /** All runs with up to this many steps have been checked. */
@@ -67,7 +69,11 @@ export class BreadthFirstSearch {
   takeBatch(maxStates = Infinity): Batch | null {
     const start = this.takenCount;
     if (this.outcome !== null || start === this.depthEnd) return null;
-    const size = Math.min(maxStates, STATES_PER_BATCH, Math.max(MIN_STATES_PER_BATCH, start >> 4));
+    const size = Math.min(
+      maxStates,
+      STATES_PER_BATCH,
+      Math.max(MIN_STATES_PER_BATCH, Math.floor(start * BATCH_GROWTH)),
+    );
     this.takenCount = Math.min(start + size, this.depthEnd);
     return this.tree.toBatch(start, this.takenCount, this.depth);
   }

@@ -35,7 +35,7 @@ export function createAnswerActions(
       if (openLesson.isFromScenario || !grade) return;
       progress.recordAnswer({
         question: `${openLesson.lesson.id}/${step.id}`,
-        right: grade.right,
+        right: grade.isCorrect,
         given: answerText(step.question.prompt, answer),
         misconception: grade.wrongAnswerFeedback?.misconception ?? '',
       });

@@ -305,9 +305,8 @@ export function createLessonPlayer({
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
-    // `proof` marks the event that proves an answer. It defaults to where the question's playback ends.
-    const { proof, decidingMarker } = step.question;
-    const marker = (which === 'wrong' ? lesson.grade?.wrongAnswerFeedback?.proof : proof) ?? decidingMarker;
+    const { proofMarker, decidingMarker } = step.question;
+    const marker = (which === 'wrong' ? lesson.grade?.wrongAnswerFeedback?.proofMarker : proofMarker) ?? decidingMarker;
     void driver.locateMarker(marker).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });

@@ -77,7 +77,7 @@ test('a question holds the run until it is answered, and a wrong observation cau
     phase: 'explaining',
     observationAnswers: [wrongObservationOption(question), correctObservationOption(question)],
   });
-  expect(state().lesson!.grade).toMatchObject({ right: false });
+  expect(state().lesson!.grade).toMatchObject({ isCorrect: false });
   expect(state().lesson!.grade!.wrongAnswerFeedback!.misconception).not.toBe('');
 
   await actions.showDecidingEvent('right');

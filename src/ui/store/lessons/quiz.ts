@@ -40,7 +40,7 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
     answerQuiz({ item, variantIndex, variant }: DueQuizItem, option: number): void {
       const chosenOption = variant.answers[option];
       if (chosenOption === undefined) return;
-      const { right: isCorrect, wrongAnswerFeedback: feedback } = gradeOption(chosenOption);
+      const { isCorrect, wrongAnswerFeedback: feedback } = gradeOption(chosenOption);
       const answerText = optionText(chosenOption);
       const misconception = feedback?.misconception ?? '';
       progress.recordAnswer({
@@ -56,9 +56,9 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const { QUIZ, PROOF_CAPTIONS } = await import('../../../content/index.ts');
       const item = QUIZ.find((candidate) => candidate.id === id);
       if (item === undefined) return notices.show('problem', lessonText.unknownQuizItem(id));
-      const { run, at } = item.proof;
+      const { run, marker } = item.proof;
       const lessonRun = await loadLessonRun(run, scenarios);
-      const moment = lessonRun?.momentOf(at);
+      const moment = lessonRun?.momentOf(marker);
       if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.exampleRunUnavailable);
       // Open a library scenario with its notes, which give more context.
       const storedRun = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.storedRun;

@@ -52,8 +52,12 @@ export function createSyllabus({ store, notices, progress }: Dependencies) {
 const COLUMNS = ['when', 'question', 'given', 'right', 'misconception'] as const;
 
 function formatResultsCsv(answers: readonly GivenAnswer[]): string {
-  const rows = answers.map(({ when, question, given, right, misconception }) =>
-    [when, question, given, right ? 'yes' : 'no', misconception],
-  );
+  const rows = answers.map(({ when, question, given, right, misconception }) => [
+    when,
+    question,
+    given,
+    right ? 'yes' : 'no',
+    misconception,
+  ]);
   return formatCsv([COLUMNS, ...rows]);
 }

@@ -72,7 +72,7 @@ function Outcome({ openLesson: { position, grade }, question }: AnsweredProps) {
         {correctAnswer}
       </>
     );
-  const isCorrect = grade?.right ?? false;
+  const isCorrect = grade?.isCorrect ?? false;
   return (
     <>
       <h3 className={styles.question}>{isCorrect ? questionText.correct : questionText.incorrect}</h3>

@@ -89,7 +89,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
               <DisabledRuleChip />
             </p>
             <RuleCard />
-            {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
+            {showsClaims && step.modelCheckerClaims?.[0] && <StepClaims ids={step.modelCheckerClaims} />}
             <LessonDetails />
           </Phase>
         </div>

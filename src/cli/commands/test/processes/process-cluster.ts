@@ -16,8 +16,8 @@ export interface ProcessOptions {
   readonly onWait: (server: ServerId) => void;
 }
 
-/** A process gets this many timeouts for its first answer, because a command such as `go run` compiles first. */
-export const STARTUP_TIMEOUTS = 4;
+/** A process gets this many times as long for its first answer, because a command such as `go run` compiles first. */
+export const STARTUP_TIMEOUT_FACTOR = 4;
 
 const MAX_KEPT_STDERR_LENGTH = 64_000;
 const MAX_SHOWN_STDERR_LINES = 30;
@@ -43,7 +43,7 @@ export class ProcessCluster implements LockstepCluster {
 
   exchange(server: ServerId, input: LockstepInput): LockstepOutput {
     const { onWait, timeoutMs: usualTimeoutMs } = this.#options;
-    const timeoutMs = usualTimeoutMs * (this.#stderr.has(server) ? 1 : STARTUP_TIMEOUTS);
+    const timeoutMs = usualTimeoutMs * (this.#stderr.has(server) ? 1 : STARTUP_TIMEOUT_FACTOR);
     if (input.type === 'start') {
       this.#servers = input.servers;
       this.#stderr.set(server, '');

@@ -1,7 +1,3 @@
-/**
- * Markers are the labels of steps in the scenario. `claims` lists the model checker's claims that support a step's
- * text.
- */
 import type { Lesson } from '../../types.ts';
 
 export const checkQuorumLesson: Lesson = {
@@ -80,7 +76,7 @@ export const checkQuorumLesson: Lesson = {
           focus: { views: ['cluster', 'acknowledgments'] },
         },
       },
-      claims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
+      modelCheckerClaims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'next-write',

@@ -1,8 +1,3 @@
-/**
- * A step begins at `startMarker`, and `decidingMarker` is the event that settles its question. A marker is `start`,
- * `end` or the label of a scenario step. `claims` names the model checker claims that back a step's general statements.
- * In a condition, `server: 0` matches any server.
- */
 import type { Lesson } from '../../types.ts';
 
 export const leadershipTransfer: Lesson = {
@@ -85,7 +80,7 @@ export const leadershipTransfer: Lesson = {
           },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'short-gap',

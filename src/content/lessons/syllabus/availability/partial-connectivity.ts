@@ -1,9 +1,5 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Markers are the labels of steps in a scenario file. `claims` lists the model checker claims that support a step's
- * general statements, and is empty if the step describes only this run.
- */
 export const partialConnectivity: Lesson = {
   id: 'half-of-the-links',
   topic: 'availability',
@@ -32,7 +28,7 @@ export const partialConnectivity: Lesson = {
           'The leader, S3, can still reach a majority, so x=1 is committed. S4 can reach only S2, and S5 can reach only S3.',
         focus: { views: ['cluster', 'logs'] },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'term-2',
@@ -86,7 +82,7 @@ export const partialConnectivity: Lesson = {
           },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'next-leader',
@@ -217,7 +213,7 @@ export const partialConnectivity: Lesson = {
           focus: { views: ['votes'], elections: [{ candidate: 1 }] },
         },
       },
-      claims: ['commits-with-a-majority'],
+      modelCheckerClaims: ['commits-with-a-majority'],
     },
     {
       id: 'stuck',

@@ -1,10 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
- * `s5-misses`, S5 is missing a committed write. `claims` lists the model checker claims that back a step's general
- * statements.
- */
+/** At `s5-misses`, S5 is missing a committed write. */
 export const preVoteRejoin: Lesson = {
   id: 'back-with-term-17',
   topic: 'availability',
@@ -116,7 +112,7 @@ export const preVoteRejoin: Lesson = {
           },
         },
       },
-      claims: ['terms-only-grow'],
+      modelCheckerClaims: ['terms-only-grow'],
     },
     {
       id: 'who-can-win',
@@ -179,7 +175,7 @@ export const preVoteRejoin: Lesson = {
       },
       speakerNotes:
         'S5 cannot win an election, but it still deposed a healthy leader. Ask a student to explain why in one sentence.',
-      claims: ['no-vote-for-outdated-log'],
+      modelCheckerClaims: ['no-vote-for-outdated-log'],
     },
     {
       id: 'prevote',
@@ -244,7 +240,7 @@ export const preVoteRejoin: Lesson = {
           since: 'cut-off',
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'side-by-side',

@@ -1,7 +1,3 @@
-/**
- * Markers, such as `startMarker`, are labels of events in the lesson's scenarios. `proof` is the marker of the event
- * that proves an explanation. `claims` lists the ids of the model checker claims that back a step's general statements.
- */
 import type { Lesson } from '../../types.ts';
 
 export const followerReads: Lesson = {
@@ -36,7 +32,7 @@ export const followerReads: Lesson = {
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex'] },
         since: 'reads-2',
       },
-      claims: ['followers-learn-of-commits'],
+      modelCheckerClaims: ['followers-learn-of-commits'],
       question: {
         text: 'Which servers would return 1 for a read of x right now? Select all that apply.',
         prompt: {
@@ -48,7 +44,7 @@ export const followerReads: Lesson = {
               answer: 3,
               misconception: 'A follower applies an entry as soon as it stores the entry.',
               because: 'S2 had stored x=2, but it had not yet learned that the entry is committed.',
-              proof: 'reads-2',
+              proofMarker: 'reads-2',
             },
           ],
           defaultFeedback: {

@@ -1,8 +1,4 @@
-/**
- * A step begins at `startMarker`, and `decidingMarker` is the event that settles its question. A marker is `start`,
- * `end` or the label of a scenario step. In released ids, `parted` means partitioned, and `loyalty` means leader
- * stickiness, which `disloyal` lacks.
- */
+/** In released ids, `parted` means partitioned, and `loyalty` means leader stickiness, which `disloyal` lacks. */
 import type { Lesson } from '../../types.ts';
 
 export const leases: Lesson = {

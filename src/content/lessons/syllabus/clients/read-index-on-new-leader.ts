@@ -1,7 +1,3 @@
-/**
- * Markers are the labels of steps in the scenario. `claims` lists the model checker's claims that support a step's
- * text.
- */
 import type { Lesson } from '../../types.ts';
 
 export const readIndexOnNewLeader: Lesson = {
@@ -45,7 +41,7 @@ export const readIndexOnNewLeader: Lesson = {
         caption: 'In this run, S2 does not wait for a commit in its own term. C1 now reads x from S2.',
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex'] },
       },
-      claims: ['latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['latest-leader-has-committed-entries'],
       question: {
         text: 'Which entry’s index becomes the readIndex? Click it in S2’s log.',
         prompt: {
@@ -95,7 +91,7 @@ export const readIndexOnNewLeader: Lesson = {
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex', 'pendingReads'] },
         since: 'held',
       },
-      claims: ['earlier-entries-commit-indirectly'],
+      modelCheckerClaims: ['earlier-entries-commit-indirectly'],
       question: {
         text: 'What is the last entry that a majority must store before the read can proceed? Click it in S2’s log.',
         prompt: {

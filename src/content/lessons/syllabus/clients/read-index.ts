@@ -1,9 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
- * `noted`, S1 has recorded the readIndex.
- */
+/** At `noted`, S1 has recorded the readIndex. */
 export const readIndexLesson: Lesson = {
   id: 'ask-a-majority',
   topic: 'clients',

@@ -1,6 +1,5 @@
 /**
- * Markers are the labels of steps in the scenario. `again` is the retry, `once` and `twice` say how often the command
- * was executed, and `refused` is the rejected retry.
+ * `again` is the retry, `once` and `twice` say how often the command was executed, and `refused` is the rejected retry.
  */
 import type { Lesson } from '../../types.ts';
 

@@ -1,9 +1,5 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const staleRead: Lesson = {
   id: 'stale-read',
   topic: 'clients',
@@ -129,7 +125,7 @@ export const staleRead: Lesson = {
         caption: 'The write x=2 has completed on S3. Leaders serve reads without contacting other servers.',
         focus: { views: ['logs'], servers: [1, 3], clients: [1], fields: ['commitIndex'] },
       },
-      claims: ['two-leaders-in-different-terms'],
+      modelCheckerClaims: ['two-leaders-in-different-terms'],
       question: {
         text: 'Which value will C1 get if it now reads x from S1?',
         prompt: {

@@ -1,9 +1,5 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const leaderIsolated: Lesson = {
   id: 'leader-isolated',
   topic: 'elections',
@@ -94,7 +90,7 @@ export const leaderIsolated: Lesson = {
           },
         },
       },
-      claims: ['commits-with-a-majority', 'commit-index-grows'],
+      modelCheckerClaims: ['commits-with-a-majority', 'commit-index-grows'],
     },
     {
       id: 's2-leads',
@@ -109,7 +105,7 @@ export const leaderIsolated: Lesson = {
       },
       speakerNotes:
         'Two servers are now labeled as leaders. Ask whether this is a bug. Raft allows two leaders as long as their terms differ.',
-      claims: ['two-leaders-in-different-terms'],
+      modelCheckerClaims: ['two-leaders-in-different-terms'],
     },
     {
       id: 'both-sides',
@@ -194,7 +190,7 @@ export const leaderIsolated: Lesson = {
         },
       },
       speakerNotes: 'Have students compare their predictions in pairs before you reveal the answer.',
-      claims: ['leaders-only-append', 'terms-grow-along-a-log', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['leaders-only-append', 'terms-grow-along-a-log', 'removes-only-by-replacing'],
     },
     {
       id: 'clients',
@@ -207,7 +203,7 @@ export const leaderIsolated: Lesson = {
         focus: { views: ['cluster'], servers: [1], clients: [1], messages: [{ type: 'ClientResponse', from: 1 }] },
         since: 's1-follows',
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',
@@ -218,7 +214,7 @@ export const leaderIsolated: Lesson = {
         focus: { views: ['logs'] },
         since: 'both-sides',
       },
-      claims: ['committed-entries-never-conflict'],
+      modelCheckerClaims: ['committed-entries-never-conflict'],
     },
   ],
   quizItemIds: ['q13'],

@@ -1,8 +1,3 @@
-/**
- * A step begins at `startMarker`, and `decidingMarker` is the event that settles its question. A marker is `start`,
- * `end` or the label of a scenario step. `claims` names the model checker claims that back a step's general statements.
- * `proof` is the marker of the event that backs an explanation.
- */
 import type { Lesson } from '../../types.ts';
 import countingVotesScenario from './counting-votes.json?raw';
 
@@ -80,7 +75,7 @@ export const normalElection: Lesson = {
           caption: 'S4 picked the shortest timeout, and it needs no permission to start an election.',
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'asks-all',
@@ -110,7 +105,7 @@ export const normalElection: Lesson = {
       },
       speakerNotes:
         'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up-to-date as its own.',
-      claims: ['one-vote-per-term'],
+      modelCheckerClaims: ['one-vote-per-term'],
     },
     {
       id: 'which-vote',
@@ -131,7 +126,7 @@ export const normalElection: Lesson = {
               'A candidate does not win at the moment when it has three of the five votes, including its own.',
             because:
               'A majority of five is three. S4 votes for itself, then receives a second vote from S5 and a third from S2.',
-            proof: 'third-vote',
+            proofMarker: 'third-vote',
           },
         },
         hint: 'A majority of five is three, and S4 has already voted for itself.',
@@ -153,7 +148,7 @@ export const normalElection: Lesson = {
         },
       },
       speakerNotes: 'Before anyone explains, ask for a show of hands for each of the four replies.',
-      claims: ['majority-stays-available'],
+      modelCheckerClaims: ['majority-stays-available'],
     },
     {
       id: 'late-votes',
@@ -190,7 +185,7 @@ export const normalElection: Lesson = {
               detail: 'Every timer expires in that time.',
               misconception: 'Election timers expire even while heartbeats are arriving.',
               because: 'A follower resets its election timer every time it receives a heartbeat from S4.',
-              proof: 'heartbeat',
+              proofMarker: 'heartbeat',
             },
             {
               text: 'Two',
@@ -212,7 +207,7 @@ export const normalElection: Lesson = {
         },
         because:
           'S4’s heartbeats reset each follower’s election timer before it expires, so the cluster stays in term 1.',
-        proof: 'heartbeat',
+        proofMarker: 'heartbeat',
         answerSlide: {
           headline: 'Heartbeats keep the followers from timing out',
           caption: 'Each heartbeat resets a follower’s election timer.',

@@ -1,7 +1,3 @@
-/**
- * Markers, such as `startMarker`, are labels of events in the lesson's scenarios. `proof` is the marker of the event
- * that proves an explanation. `claims` lists the ids of the model checker claims that back a step's general statements.
- */
 import type { Lesson } from '../../types.ts';
 import equalTimeouts from './equal-timeouts.json?raw';
 import randomTimeoutsBreakATieScenario from './random-timeouts-break-a-tie.json?raw';
@@ -101,7 +97,7 @@ export const randomTimeouts: Lesson = {
           focus: { views: ['cluster'] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'how-long',
@@ -123,7 +119,7 @@ export const randomTimeouts: Lesson = {
               misconception: 'A candidate withdraws its vote for itself to support another candidate.',
               because:
                 'Each candidate has already voted for itself in term 2, and a vote is final for its term, so every vote request is denied (§5.2).',
-              proof: 'refused',
+              proofMarker: 'refused',
             },
             {
               text: 'In term 3',
@@ -131,7 +127,7 @@ export const randomTimeouts: Lesson = {
               misconception: 'After a split vote, one server times out first even if the timeouts are equal.',
               because:
                 'The four election timers were reset at the same instant again, so term 3 starts exactly as term 2 did.',
-              proof: 'term-3',
+              proofMarker: 'term-3',
             },
             {
               text: 'Not with equal timeouts',
@@ -167,7 +163,7 @@ export const randomTimeouts: Lesson = {
         },
       },
       speakerNotes: 'Pause here, and ask students what they would change before the next step reveals the fix.',
-      claims: ['one-vote-per-term', 'majority-stays-available'],
+      modelCheckerClaims: ['one-vote-per-term', 'majority-stays-available'],
     },
     {
       id: 'try',

@@ -1,10 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
- * `nearly`, the next election timer is about to expire. `proof` marks the event that disproves a wrong answer. `claims`
- * lists the model checker claims that back a step's general statements.
- */
+/** At `nearly`, the next election timer is about to expire. */
 export const splitVote: Lesson = {
   id: 'split-vote',
   topic: 'elections',
@@ -39,7 +35,7 @@ export const splitVote: Lesson = {
         caption: 'S1’s RequestVote reaches S2 first, and S3’s reaches S4 first. Each server has one vote per term.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', only: 'delivered' }], fields: ['votedFor'] },
       },
-      claims: ['one-vote-per-term'],
+      modelCheckerClaims: ['one-vote-per-term'],
     },
     {
       id: 'who-leads-term-1',
@@ -66,7 +62,7 @@ export const splitVote: Lesson = {
               misconception: 'A server can change its vote within a term.',
               because:
                 'S4 denied its vote to S1, and S2 denied its vote to S3, because a vote is final for its term (§5.2).',
-              proof: 's4-refuses',
+              proofMarker: 's4-refuses',
             },
             {
               text: 'No server',
@@ -104,7 +100,7 @@ export const splitVote: Lesson = {
       },
       speakerNotes:
         'If students answer that both candidates win, show why a candidate needs more than half of the votes.',
-      claims: ['a-tie-has-no-leader', 'half-is-not-a-majority', 'one-vote-per-term'],
+      modelCheckerClaims: ['a-tie-has-no-leader', 'half-is-not-a-majority', 'one-vote-per-term'],
     },
     {
       id: 'still-candidates',
@@ -167,7 +163,7 @@ export const splitVote: Lesson = {
           focus: { views: ['votes'] },
         },
       },
-      claims: ['a-later-term-ends-a-tie'],
+      modelCheckerClaims: ['a-later-term-ends-a-tie'],
     },
     {
       id: 'summary',
@@ -179,7 +175,7 @@ export const splitVote: Lesson = {
         focus: { views: ['timeline'] },
         since: 'start',
       },
-      claims: ['a-tie-has-no-leader'],
+      modelCheckerClaims: ['a-tie-has-no-leader'],
     },
   ],
   quizItemIds: ['q02'],

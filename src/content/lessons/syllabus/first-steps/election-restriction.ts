@@ -1,7 +1,3 @@
-/**
- * Markers are the labels of steps in the scenario. `claims` lists the model checker's claims that support a step's
- * text.
- */
 import type { Lesson } from '../../types.ts';
 import longerLogLosesScenario from './longer-log-loses.json?raw';
 import electionRestrictionScenario from './election-restriction.json?raw';
@@ -18,7 +14,11 @@ export const electionRestriction: Lesson = {
     'Draw five servers on the board and circle two majorities: the servers that stored x=1 and the servers that ' +
     'vote for a candidate. Ask students to find a server that is in both groups. Allow eight minutes. Next: ' +
     'Recovering from failures.',
-  runs: { main: { text: electionRestrictionScenario }, longerLog: { text: longerLogLosesScenario }, oldLeader: { scenario: 'deposed-leader-commits' } },
+  runs: {
+    main: { text: electionRestrictionScenario },
+    longerLog: { text: longerLogLosesScenario },
+    oldLeader: { scenario: 'deposed-leader-commits' },
+  },
   steps: [
     {
       id: 'committed',
@@ -115,7 +115,7 @@ export const electionRestriction: Lesson = {
       },
       speakerNotes:
         'Expect most of the class to choose S2, S3 and S4, since votes are first come, first served. Explain that a voter also checks the candidate’s log.',
-      claims: ['no-vote-for-outdated-log'],
+      modelCheckerClaims: ['no-vote-for-outdated-log'],
     },
     {
       id: 'not-enough',
@@ -199,7 +199,7 @@ export const electionRestriction: Lesson = {
           },
         },
       },
-      claims: ['no-vote-for-outdated-log', 'one-vote-per-term'],
+      modelCheckerClaims: ['no-vote-for-outdated-log', 'one-vote-per-term'],
     },
     {
       id: 's2-leads',
@@ -227,7 +227,7 @@ export const electionRestriction: Lesson = {
           ],
         },
       },
-      claims: ['committed-entries-never-conflict', 'latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['committed-entries-never-conflict', 'latest-leader-has-committed-entries'],
     },
     {
       id: 'two-majorities',
@@ -243,7 +243,7 @@ export const electionRestriction: Lesson = {
       },
       speakerNotes:
         'The lessons on safety show the one case in which an entry that is stored on a majority is not yet committed.',
-      claims: ['latest-leader-has-committed-entries', 'no-vote-for-outdated-log'],
+      modelCheckerClaims: ['latest-leader-has-committed-entries', 'no-vote-for-outdated-log'],
     },
     {
       id: 'longer-log',
@@ -311,7 +311,7 @@ export const electionRestriction: Lesson = {
           },
         },
       },
-      claims: ['no-vote-for-outdated-log'],
+      modelCheckerClaims: ['no-vote-for-outdated-log'],
     },
     {
       id: 'up-to-date',
@@ -343,7 +343,7 @@ export const electionRestriction: Lesson = {
           'S2 stored x=1 and won term 2. S3, still in term 1, then accepted x=1 from S1. That commit is safe, because a server in both majorities had x=1 when it voted.',
         focus: { views: ['replicas', 'votes'], entries: [{ server: 1, index: 1 }], elections: [{ candidate: 2 }] },
       },
-      claims: ['a-deposed-leader-can-commit', 'latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['a-deposed-leader-can-commit', 'latest-leader-has-committed-entries'],
     },
   ],
   quizItemIds: ['q45'],

@@ -1,7 +1,3 @@
-/**
- * Markers are the labels of steps in the scenario. `proof` is the marker of the event that shows why an answer is right
- * or wrong. `claims` lists the model checker's claims that support a step's text.
- */
 import type { Lesson } from '../../types.ts';
 import failureRecoveryScenario from './failure-recovery.json?raw';
 
@@ -53,13 +49,13 @@ export const failureRecovery: Lesson = {
               text: 'S1 transfers its leadership',
               misconception: 'A crashed leader can still choose the next leader.',
               because: 'A crashed server sends no messages. S4 started the election on its own.',
-              proof: 'first-candidate',
+              proofMarker: 'first-candidate',
             },
             {
               text: 'A client reports the failure',
               misconception: 'An election starts when a client gets no response.',
               because: 'S4 started an election even though no client had sent a request since the crash.',
-              proof: 'first-candidate',
+              proofMarker: 'first-candidate',
             },
             {
               text: 'An operator chooses a leader',
@@ -79,7 +75,7 @@ export const failureRecovery: Lesson = {
         },
         because:
           'S4 received no more heartbeats, so its election timer expired. S4 then sent RequestVote to the other servers and won the election for term 2 (§5.2).',
-        proof: 'first-candidate',
+        proofMarker: 'first-candidate',
         answerSlide: {
           headline: 'A follower times out and wins an election',
           caption: 'No more heartbeats arrived, so S4’s election timer expired. S4 then won the election for term 2.',
@@ -88,7 +84,7 @@ export const failureRecovery: Lesson = {
         },
       },
       speakerNotes: 'Point to the clock and ask how long the cluster was without a leader.',
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'writes-again',
@@ -127,13 +123,13 @@ export const failureRecovery: Lesson = {
               answer: 1,
               misconception: 'A leader that restarts becomes the leader again.',
               because: 'S1 was the leader of term 1, but S4 has since won term 2. Every server restarts as a follower.',
-              proof: 'back',
+              proofMarker: 'back',
             },
             {
               answer: [1, 4],
               misconception: 'The old leader and the new leader share the role until one of them gives up.',
               because: 'A server does not remember its role after a crash, so S1 restarts as a follower.',
-              proof: 'back',
+              proofMarker: 'back',
             },
           ],
           defaultFeedback: {
@@ -217,7 +213,7 @@ export const failureRecovery: Lesson = {
       },
       speakerNotes:
         'Remind the class that a duplicate AppendEntries does no harm, as the lesson “The replicated log” showed.',
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'all-agree',

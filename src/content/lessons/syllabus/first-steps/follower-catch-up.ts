@@ -1,11 +1,7 @@
 import type { Lesson } from '../../types.ts';
 import followerCatchUpScenario from './follower-catch-up.json?raw';
 
-/**
- * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
- * step relies on. `proof` is the marker of the event that proves an answer right or wrong. In ids and markers, `level`
- * means up to date, and `refused` means that S5 rejected AppendEntries.
- */
+/** In ids and markers, `level` means up to date, and `refused` means that S5 rejected AppendEntries. */
 export const followerCatchUp: Lesson = {
   id: 'catching-up',
   topic: 'first-steps',
@@ -114,7 +110,7 @@ export const followerCatchUp: Lesson = {
         },
       },
       speakerNotes: 'Point out that the leader keeps a separate nextIndex for each follower.',
-      claims: ['only-leaders-change-logs'],
+      modelCheckerClaims: ['only-leaders-change-logs'],
     },
     {
       id: 'what-is-known',
@@ -175,7 +171,7 @@ export const followerCatchUp: Lesson = {
               answer: '1 1 1 1 2',
               misconception: 'Every AppendEntries message carries all the entries that the follower is missing.',
               because: 'This message carries only entry 5. Entry 4 arrives in S2’s next message.',
-              proof: 'level-again',
+              proofMarker: 'level-again',
             },
           ],
           defaultFeedback: {
@@ -202,7 +198,7 @@ export const followerCatchUp: Lesson = {
         },
       },
       speakerNotes: 'Mention that the Log Matching property depends on the consistency check (rule AE-2).',
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'one-step-back',

@@ -1,7 +1,3 @@
-/**
- * Markers are the labels of steps in the scenario. `proof` is the marker of the event that shows why an answer is right
- * or wrong. `claims` lists the model checker's claims that support a step's text.
- */
 import type { Lesson } from '../../types.ts';
 import crashesInFiveServersScenario from './crashes-in-five-servers.json?raw';
 import overlappingMajorities from './overlapping-majorities.json?raw';
@@ -62,14 +58,14 @@ export const majorities: Lesson = {
               misconception: 'A majority of the servers that are up is enough.',
               because:
                 'After the first follower replied, S1 knew of two copies of x=2 and did not advance commitIndex.',
-              proof: 'first-answer-2',
+              proofMarker: 'first-answer-2',
             },
             {
               answer: [1, 3],
               misconception: 'A majority of the servers that are up is enough.',
               because:
                 'After the first follower replied, S1 knew of two copies of x=2 and did not advance commitIndex.',
-              proof: 'first-answer-2',
+              proofMarker: 'first-answer-2',
             },
             {
               answer: [2, 3],
@@ -106,7 +102,7 @@ export const majorities: Lesson = {
           focus: { views: ['replicas'], entries: [{ server: 1, index: 2 }] },
         },
       },
-      claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
+      modelCheckerClaims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'two-survived',
@@ -122,7 +118,7 @@ export const majorities: Lesson = {
         },
       },
       startMarker: 'done-2',
-      claims: ['majority-stays-available'],
+      modelCheckerClaims: ['majority-stays-available'],
     },
     {
       id: 'three-down',
@@ -144,7 +140,7 @@ export const majorities: Lesson = {
               misconception: 'A majority means more than half of the servers that are up.',
               because:
                 'S2 has stored x=3, but the entry is not committed, because two servers out of five are not a majority.',
-              proof: 'two-copies',
+              proofMarker: 'two-copies',
             },
             { text: 'It is stored but not committed', right: true },
             {
@@ -172,7 +168,7 @@ export const majorities: Lesson = {
         },
         because:
           'A majority is three of the five servers, no matter how many are up. S1 keeps waiting for a third copy of x=3, so the client gets no response yet.',
-        proof: 'two-copies',
+        proofMarker: 'two-copies',
         answerSlide: {
           headline: 'Two of five servers are not a majority',
           caption: 'A majority is three servers, no matter how many are up. S1 keeps waiting for a third copy.',
@@ -181,7 +177,7 @@ export const majorities: Lesson = {
       },
       speakerNotes:
         'Expect most students to say that x=3 is committed once S2 stores it. Ask what would happen if S3, S4 and S5 were still running but disconnected from S1 and S2.',
-      claims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
+      modelCheckerClaims: ['commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'third-copy',

@@ -1,10 +1,6 @@
 import type { Lesson } from '../../types.ts';
 import twoCandidatesScenario from './two-candidates.json?raw';
 
-/**
- * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const oneLeaderPerTerm: Lesson = {
   id: 'one-leader-per-term',
   topic: 'first-steps',
@@ -42,7 +38,7 @@ export const oneLeaderPerTerm: Lesson = {
       },
       startMarker: 'two-candidates',
       speakerNotes: 'Point out that a server’s term only increases. S1 and S5 have each gone from term 0 to term 1.',
-      claims: ['terms-only-grow'],
+      modelCheckerClaims: ['terms-only-grow'],
     },
     {
       id: 's3-is-asked-twice',
@@ -83,7 +79,7 @@ export const oneLeaderPerTerm: Lesson = {
               detail: 'S3 compares them first.',
               misconception: 'Voters compare the candidates with each other.',
               because: 'S3 voted for S5 immediately, before it knew that S1 was a candidate.',
-              proof: 's3-votes',
+              proofMarker: 's3-votes',
             },
           ],
         },
@@ -105,7 +101,7 @@ export const oneLeaderPerTerm: Lesson = {
           },
         },
       },
-      claims: ['one-vote-per-term', 'one-leader-per-term'],
+      modelCheckerClaims: ['one-vote-per-term', 'one-leader-per-term'],
     },
     {
       id: 'who-leads',
@@ -133,7 +129,7 @@ export const oneLeaderPerTerm: Lesson = {
               answer: 1,
               misconception: 'The first candidate always wins.',
               because: 'S1 became a candidate first, but it has only two of the five votes, which is not a majority.',
-              proof: 'two-votes-each',
+              proofMarker: 'two-votes-each',
             },
             {
               answer: [1, 5],
@@ -168,7 +164,7 @@ export const oneLeaderPerTerm: Lesson = {
       },
       speakerNotes:
         'Draw five servers on the board and circle two groups of three. The groups always overlap, and a server that is in both groups has only one vote.',
-      claims: ['one-leader-per-term'],
+      modelCheckerClaims: ['one-leader-per-term'],
     },
     {
       id: 'all-follow',
@@ -239,7 +235,7 @@ export const oneLeaderPerTerm: Lesson = {
           },
         },
       },
-      claims: ['one-leader-per-term', 'terms-only-grow'],
+      modelCheckerClaims: ['one-leader-per-term', 'terms-only-grow'],
     },
     {
       id: 'new-votes',

@@ -1,10 +1,6 @@
 import type { Lesson } from '../../types.ts';
 import orderingTwoWritesScenario from './ordering-two-writes.json?raw';
 
-/**
- * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const replicatedLog: Lesson = {
   id: 'an-ordered-log',
   topic: 'first-steps',
@@ -54,7 +50,7 @@ export const replicatedLog: Lesson = {
               misconception: 'Writes are ordered by the time they were sent.',
               because:
                 'x=2 arrived first, so S1 put it at index 1. A request does not include the time at which it was sent.',
-              proof: 'x2-arrives',
+              proofMarker: 'x2-arrives',
             },
             { text: 'x=2 first on every server', detail: 'It reaches S1 first.', right: true },
             {
@@ -72,7 +68,7 @@ export const replicatedLog: Lesson = {
         },
         because:
           'S1 assigned index 1 to x=2 because x=2 arrived first. S1 then sent the entries to S2 and S3 in AppendEntries messages, which tell a follower where each entry belongs (§5.3).',
-        proof: 'x2-arrives',
+        proofMarker: 'x2-arrives',
         answerSlide: {
           headline: 'The leader’s log decides the order',
           caption:
@@ -88,7 +84,7 @@ export const replicatedLog: Lesson = {
         },
       },
       speakerNotes: 'Emphasize that the leader’s log is the only thing that determines the order of the two writes.',
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'one-value',
@@ -198,7 +194,7 @@ export const replicatedLog: Lesson = {
           },
         },
       },
-      claims: ['removes-only-by-replacing'],
+      modelCheckerClaims: ['removes-only-by-replacing'],
     },
     {
       id: 'one-order',
@@ -213,7 +209,7 @@ export const replicatedLog: Lesson = {
       },
       speakerNotes:
         'Make sure that students can explain the term “replicated state machine”. The next lesson shows how the leader is chosen.',
-      claims: ['committed-entries-never-conflict'],
+      modelCheckerClaims: ['committed-entries-never-conflict'],
     },
   ],
   quizItemIds: ['q43'],

@@ -27,7 +27,7 @@ export const tour: Lesson = {
         because:
           'One server’s election timer expired, and a majority of the servers voted for that server. A crown marks the leader. The number on each server is its current term, a counter that increases with each new election.',
       },
-      claims: ['terms-only-grow'],
+      modelCheckerClaims: ['terms-only-grow'],
     },
     {
       id: 'crash',

@@ -1,10 +1,7 @@
 import type { Lesson } from '../../types.ts';
 import unreachableLeaderScenario from './unreachable-leader.json?raw';
 
-/**
- * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
- * general statements. At `whole-again`, the partition has healed.
- */
+/** At `whole-again`, the partition has healed. */
 export const unreachableLeader: Lesson = {
   id: 'losing-a-leader',
   topic: 'first-steps',
@@ -93,7 +90,7 @@ export const unreachableLeader: Lesson = {
           focus: { views: ['cluster'], fields: ['electionTimer'], messages: [{ type: 'AppendEntries', from: 1 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'first-timeout',
@@ -179,7 +176,7 @@ export const unreachableLeader: Lesson = {
       },
       speakerNotes:
         'The cluster now has two leaders, but in different terms. Ask whether this is split brain. It would be split brain if the two leaders could get different entries committed at the same index.',
-      claims: [
+      modelCheckerClaims: [
         'commits-with-a-majority',
         'stale-leader-cannot-commit-new-entries',
         'two-leaders-in-different-terms',
@@ -271,7 +268,7 @@ export const unreachableLeader: Lesson = {
       },
       speakerNotes:
         'S1 tells the client that the outcome of x=8 is unknown. The client was never told that x=8 succeeded.',
-      claims: ['stale-requests-change-nothing', 'committed-entries-never-conflict'],
+      modelCheckerClaims: ['stale-requests-change-nothing', 'committed-entries-never-conflict'],
     },
     {
       id: 'at-most-one',
@@ -284,7 +281,7 @@ export const unreachableLeader: Lesson = {
         since: 'cut',
       },
       startMarker: 'whole-again',
-      claims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],
+      modelCheckerClaims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],
     },
   ],
   quizItemIds: ['q13'],

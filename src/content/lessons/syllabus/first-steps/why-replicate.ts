@@ -2,10 +2,6 @@ import type { Lesson } from '../../types.ts';
 import oneServer from './one-server.json?raw';
 import threeReplicasScenario from './three-replicas.json?raw';
 
-/**
- * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const whyReplicate: Lesson = {
   id: 'several-copies',
   topic: 'first-steps',
@@ -79,7 +75,7 @@ export const whyReplicate: Lesson = {
               detail: 'The crash erased x=5.',
               misconception: 'A crash erases the data on the server’s disk.',
               because: 'Data on disk survives a crash. When S1 restarts, x=5 is still in its log.',
-              proof: 'restarted',
+              proofMarker: 'restarted',
             },
           ],
         },
@@ -101,7 +97,7 @@ export const whyReplicate: Lesson = {
       },
       speakerNotes:
         'Ask the class which is worse: losing the data or losing access to the service. In this run the data survives, but the service is unavailable.',
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'back',
@@ -118,7 +114,7 @@ export const whyReplicate: Lesson = {
         },
         since: 'restarted',
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'three-servers',
@@ -193,7 +189,7 @@ export const whyReplicate: Lesson = {
           },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'one-is-lost',
@@ -240,7 +236,7 @@ export const whyReplicate: Lesson = {
           'Getting servers to agree despite failures is called consensus. Raft is a consensus algorithm, and the § numbers refer to the paper that introduced it.',
         focus: { views: ['logs'], entries: [{ index: 1 }, { index: 2 }] },
       },
-      claims: ['committed-entries-never-conflict'],
+      modelCheckerClaims: ['committed-entries-never-conflict'],
     },
     {
       id: 'server-failures',

@@ -1,10 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
- * step relies on. The scenario `added-behind` skips the catch-up phase, and the marker `four` is where the cluster has
- * four voters.
- */
+/** The scenario `added-behind` skips the catch-up phase, and the marker `four` is where the cluster has four voters. */
 export const addingAServer: Lesson = {
   id: 'a-new-server',
   topic: 'membership',
@@ -134,7 +130,7 @@ export const addingAServer: Lesson = {
           caption: 'A log has no gaps, so S4 needed all 11 entries. The cluster was unavailable until then.',
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'learner',

@@ -72,7 +72,7 @@ export const consecutiveChanges: Lesson = {
           focus: { views: ['replicas', 'votes'], entries: [{ server: 1, index: 4 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'the-rule',

@@ -70,8 +70,7 @@ export const disjointMajorities: Lesson = {
           focus: { views: ['votes'] },
         },
       },
-      // `claims` lists the model checker claims that support a step's general statements. This step makes none.
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 's4-asks',
@@ -123,7 +122,7 @@ export const disjointMajorities: Lesson = {
           caption: 'S1 and S5 had not voted in term 2. With its own vote, S4 has three of five.',
         },
       },
-      claims: ['one-vote-per-term'],
+      modelCheckerClaims: ['one-vote-per-term'],
     },
     {
       id: 'nobody-in-both',

@@ -1,9 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
- * general statements. At the marker `both`, the leader has appended C_old,new.
- */
+/** At the marker `both`, the leader has appended C_old,new. */
 export const jointConsensus: Lesson = {
   id: 'both-must-agree',
   topic: 'membership',
@@ -80,7 +77,7 @@ export const jointConsensus: Lesson = {
           focus: { views: ['replicas'], entries: [{ index: 2 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'not-a-member',
@@ -125,7 +122,7 @@ export const jointConsensus: Lesson = {
           focus: { views: ['replicas'], entries: [{ index: 3 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'leader-crashes',
@@ -167,7 +164,7 @@ export const jointConsensus: Lesson = {
           focus: { views: ['votes'], elections: [{ candidate: 2, term: 2 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'finishes',
@@ -229,7 +226,7 @@ export const jointConsensus: Lesson = {
           caption: 'S1 deleted its conflicting entry 2, so it uses C_old, which is {S1, S2, S3}, again.',
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',

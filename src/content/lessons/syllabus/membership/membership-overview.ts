@@ -79,8 +79,7 @@ export const membershipOverview: Lesson = {
           'S1 crashed before it had replicated C_old,new. The new leader, S2, never received that entry, so it still uses the old configuration.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }], fields: ['configuration'] },
       },
-      // This step is only about the run shown, so it makes no general claim for the model checker to verify.
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'crash-between',

@@ -1,9 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * A marker is the label of a step in the lesson's scenario. `claims` lists the model checker claims that back a step's
- * general statements. At `restless`, the removed server keeps starting elections.
- */
+/** At `restless`, the removed server keeps starting elections. */
 export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
   topic: 'membership',
@@ -68,7 +65,7 @@ export const removingTheLeader: Lesson = {
           focus: { views: ['replicas'], entries: [{ index: 2 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'too-early',
@@ -173,7 +170,7 @@ export const removingTheLeader: Lesson = {
           'S1 cannot win, because its log is missing a committed entry. But each of its higher terms forces the current leader to step down.',
         focus: { views: ['timeline'], servers: [1, 2] },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'ignored',

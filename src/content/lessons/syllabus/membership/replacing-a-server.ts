@@ -1,10 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. In
- * `oldName`, a server with an empty disk reuses its old ID. `claims` lists the model checker claims that back a step's
- * general statements.
- */
+/** In `oldName`, a server with an empty disk reuses its old ID. */
 export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
   topic: 'membership',
@@ -134,7 +130,7 @@ export const replacingAServer: Lesson = {
           focus: { views: ['votes'] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'right-order',

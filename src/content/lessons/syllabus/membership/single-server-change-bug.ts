@@ -1,7 +1,3 @@
-/**
- * Markers, such as `startMarker`, are labels of events in the lesson's scenarios. `claims` lists the ids of the model
- * checker claims that back a step's general statements.
- */
 import type { Lesson } from '../../types.ts';
 
 export const singleServerChangeBug: Lesson = {
@@ -156,7 +152,7 @@ export const singleServerChangeBug: Lesson = {
           caption: 'The write is lost, although its client received a success response.',
         },
       },
-      claims: ['latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['latest-leader-has-committed-entries'],
     },
     {
       id: 'cure',
@@ -208,7 +204,7 @@ export const singleServerChangeBug: Lesson = {
           focus: { views: ['logs', 'replicas'], entries: [{ server: 2, index: 2 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'refused',
@@ -226,7 +222,7 @@ export const singleServerChangeBug: Lesson = {
           ],
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',
@@ -237,7 +233,7 @@ export const singleServerChangeBug: Lesson = {
           'A majority of the original configuration stored S2’s no-op. Those servers deny their votes to S1, so S1 cannot win with its own configuration.',
         focus: { views: ['replicas', 'votes'], entries: [{ server: 2, index: 2 }] },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
   ],
   quizItemIds: ['q19'],

@@ -1,8 +1,3 @@
-/**
- * A step begins at `startMarker`, and `decidingMarker` is the event that settles its question. A marker is `start`,
- * `end` or the label of a scenario step. `claims` names the model checker claims that back a step's general statements.
- * `proof` is the marker of the event that backs an explanation.
- */
 import type { Lesson } from '../../types.ts';
 
 export const deposedLeader: Lesson = {
@@ -73,7 +68,7 @@ export const deposedLeader: Lesson = {
               misconception: 'A new leader might be missing an entry that was committed in an earlier term.',
               because:
                 'S2 stored x=1 before it was elected, and a leader never deletes or overwrites entries in its own log.',
-              proof: 'two-copies',
+              proofMarker: 'two-copies',
             },
             {
               text: 'It is committed and is never overwritten',
@@ -100,7 +95,7 @@ export const deposedLeader: Lesson = {
         },
       },
       speakerNotes: 'Give students two minutes to discuss the question with a neighbor before you reveal the answer.',
-      claims: ['a-deposed-leader-can-commit', 'latest-leader-has-committed-entries', 'leaders-only-append'],
+      modelCheckerClaims: ['a-deposed-leader-can-commit', 'latest-leader-has-committed-entries', 'leaders-only-append'],
     },
     {
       id: 'why-safe',
@@ -111,7 +106,7 @@ export const deposedLeader: Lesson = {
           'S2 is in the majority that stored x=1 and in the majority that elected it. This overlap is the reason for Leader Completeness.',
         focus: { views: ['replicas', 'votes'], entries: [{ server: 1, index: 1 }], elections: [{ candidate: 2 }] },
       },
-      claims: ['latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['latest-leader-has-committed-entries'],
     },
     {
       id: 'takes-y',
@@ -181,7 +176,7 @@ export const deposedLeader: Lesson = {
           },
         },
       },
-      claims: ['stale-leader-cannot-commit-new-entries', 'stale-requests-change-nothing'],
+      modelCheckerClaims: ['stale-leader-cannot-commit-new-entries', 'stale-requests-change-nothing'],
     },
     {
       id: 's1-steps-down',
@@ -255,7 +250,7 @@ export const deposedLeader: Lesson = {
           focus: { views: ['logs'], servers: [2, 3], messages: [{ type: 'AppendEntries', from: 2, to: 3 }] },
         },
       },
-      claims: ['committed-entries-never-conflict', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['committed-entries-never-conflict', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',
@@ -268,7 +263,7 @@ export const deposedLeader: Lesson = {
         focus: { views: ['logs'], entries: [{ index: 1 }] },
         since: 'takes-z',
       },
-      claims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
+      modelCheckerClaims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },
   ],
   quizItemIds: ['q12', 'q24'],

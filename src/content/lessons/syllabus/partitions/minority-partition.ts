@@ -1,11 +1,7 @@
 import type { Lesson } from '../../types.ts';
 import partitionRun from './minority-partition.json?raw';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. At
- * `s1-takes` and `s3-takes`, that leader has appended a client's write. `claims` lists the model checker claims that
- * back a step's general statements.
- */
+/** At `s1-takes` and `s3-takes`, that leader has appended a client's write. */
 export const minorityPartition: Lesson = {
   id: 'minority-partition',
   topic: 'partitions',
@@ -100,7 +96,7 @@ export const minorityPartition: Lesson = {
         },
         because:
           'S3, S4 and S5 form a majority, so any of them could win. In this run, S3 won term 2 with three of the five votes, and none of its RequestVote RPCs reached S1.',
-        proof: 's5-votes',
+        proofMarker: 's5-votes',
         answerSlide: {
           headline: 'The side with a majority can elect a leader',
           caption: 'S3, S4 and S5 are three of the five servers. In this run, S3 wins.',
@@ -108,7 +104,7 @@ export const minorityPartition: Lesson = {
         },
       },
       speakerNotes: 'Ask for a show of hands on whether S1 is still a leader. Expect most students to say no.',
-      claims: ['majority-stays-available'],
+      modelCheckerClaims: ['majority-stays-available'],
     },
     {
       id: 'two-leaders',
@@ -120,7 +116,7 @@ export const minorityPartition: Lesson = {
         focus: { views: ['cluster'] },
         since: 's3-leads',
       },
-      claims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
+      modelCheckerClaims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
     },
     {
       id: 'who-commits',
@@ -182,7 +178,11 @@ export const minorityPartition: Lesson = {
           },
         },
       },
-      claims: ['stale-leader-cannot-commit-new-entries', 'commits-with-a-majority', 'followers-learn-of-commits'],
+      modelCheckerClaims: [
+        'stale-leader-cannot-commit-new-entries',
+        'commits-with-a-majority',
+        'followers-learn-of-commits',
+      ],
     },
     {
       id: 'healed',
@@ -230,7 +230,7 @@ export const minorityPartition: Lesson = {
       },
       speakerNotes:
         'Point out that this AppendEntries is the first message from term 2 to reach S1. Until now, S1 had no way of knowing that it had been replaced.',
-      claims: ['stale-requests-change-nothing'],
+      modelCheckerClaims: ['stale-requests-change-nothing'],
     },
     {
       id: 'clients',
@@ -243,7 +243,7 @@ export const minorityPartition: Lesson = {
         focus: { views: ['cluster'], servers: [1, 3], clients: [1], messages: [{ type: 'ClientResponse' }] },
         since: 's1-follows',
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',
@@ -255,7 +255,7 @@ export const minorityPartition: Lesson = {
         focus: { views: ['logs'] },
         since: 's3-commits',
       },
-      claims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
+      modelCheckerClaims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
     },
   ],
   quizItemIds: ['q13'],

@@ -3,10 +3,6 @@ import type { Lesson } from '../../types.ts';
 
 const SECOND_WRITE_REPLICAS: Focus = { views: ['replicas'], entries: [{ index: 2 }] };
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const clusterSizes: Lesson = {
   id: 'sizes',
   topic: 'persistence',
@@ -95,7 +91,7 @@ export const clusterSizes: Lesson = {
           focus: SECOND_WRITE_REPLICAS,
         },
       },
-      claims: ['half-is-not-a-majority', 'commits-with-a-majority', 'leader-stays-until-higher-term'],
+      modelCheckerClaims: ['half-is-not-a-majority', 'commits-with-a-majority', 'leader-stays-until-higher-term'],
     },
     {
       id: 'two-stop',
@@ -167,7 +163,7 @@ export const clusterSizes: Lesson = {
           focus: { views: ['votes'] },
         },
       },
-      claims: ['majority-stays-available'],
+      modelCheckerClaims: ['majority-stays-available'],
     },
     {
       id: 'three-write',
@@ -178,7 +174,7 @@ export const clusterSizes: Lesson = {
         caption: 'The two remaining servers store the entry. The client notices only a short delay.',
         focus: SECOND_WRITE_REPLICAS,
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'four',
@@ -246,7 +242,7 @@ export const clusterSizes: Lesson = {
           focus: SECOND_WRITE_REPLICAS,
         },
       },
-      claims: ['half-is-not-a-majority'],
+      modelCheckerClaims: ['half-is-not-a-majority'],
     },
     {
       id: 'no-winner',
@@ -261,7 +257,7 @@ export const clusterSizes: Lesson = {
       },
       speakerNotes:
         'Point out that the fourth server makes the majority larger without letting the cluster tolerate more failures. With one server down, split votes are also more common in a four-server cluster than in a three-server cluster.',
-      claims: ['half-is-not-a-majority'],
+      modelCheckerClaims: ['half-is-not-a-majority'],
     },
     {
       id: 'summary',

@@ -3,10 +3,6 @@ import type { Lesson } from '../../types.ts';
 
 const RESTART_FOCUS: Focus = { views: ['logs'], fields: ['commitIndex', 'stateMachine'] };
 
-/**
- * A marker is the label of a step in the lesson's scenario. `proof` is the marker of the event that proves an answer.
- * `claims` lists the model checker claims that back a step's general statements.
- */
 export const commitIndexAndRestarts: Lesson = {
   id: 'commit-index',
   topic: 'persistence',
@@ -101,7 +97,7 @@ export const commitIndexAndRestarts: Lesson = {
           },
         },
       },
-      claims: ['commit-index-grows'],
+      modelCheckerClaims: ['commit-index-grows'],
     },
     {
       id: 'all-know',
@@ -160,7 +156,7 @@ export const commitIndexAndRestarts: Lesson = {
         },
         because:
           'The servers reload their logs from disk, but commitIndex is volatile state, which means that a crash erases it. Each server restarts with a commitIndex of 0 and has to rebuild its state machine from the log.',
-        proof: 's1-restarts',
+        proofMarker: 's1-restarts',
         answerSlide: {
           headline: 'The logs survive, but commitIndex restarts at 0',
           caption: 'commitIndex and the state machine are volatile, so a crash erases them.',
@@ -170,7 +166,7 @@ export const commitIndexAndRestarts: Lesson = {
       },
       speakerNotes:
         'Ask the class for the current value of x. No server can answer yet, because no server knows which entries are committed.',
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'which-entry',
@@ -211,7 +207,7 @@ export const commitIndexAndRestarts: Lesson = {
           focus: { ...RESTART_FOCUS, entries: [{ index: 3 }] },
         },
       },
-      claims: [
+      modelCheckerClaims: [
         'commits-need-current-term-entry',
         'earlier-entries-commit-indirectly',
         'restarted-servers-wait-for-a-new-entry',
@@ -227,7 +223,7 @@ export const commitIndexAndRestarts: Lesson = {
           'Once an entry from the new leader’s term is committed, the leader passes its commitIndex to the followers. Each server then rebuilds its state machine.',
         focus: RESTART_FOCUS,
       },
-      claims: ['restarted-servers-wait-for-a-new-entry'],
+      modelCheckerClaims: ['restarted-servers-wait-for-a-new-entry'],
     },
   ],
   quizItemIds: ['q10'],

@@ -3,11 +3,7 @@ import type { Lesson } from '../../types.ts';
 
 const STATE_ON_DISK: Focus = { views: ['state'], fields: ['votedFor', 'disk'] };
 
-/**
- * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
- * step relies on. `proof` is the marker of the event that proves an answer right or wrong. The “promises” in the
- * lesson's id are a server's vote and its acknowledgments.
- */
+/** The “promises” in the lesson's id are a server's vote and its acknowledgments. */
 export const persistentState: Lesson = {
   id: 'lost-promises',
   topic: 'persistence',
@@ -56,7 +52,7 @@ export const persistentState: Lesson = {
               misconception: 'A server can tell from its term and its log that it has already voted.',
               because:
                 'The only record of S2’s vote was votedFor. Neither currentTerm nor the log shows that S2 has voted.',
-              proof: 'second-vote',
+              proofMarker: 'second-vote',
             },
             {
               answer: 3,
@@ -89,7 +85,7 @@ export const persistentState: Lesson = {
       },
       speakerNotes:
         'In earlier lessons, having two leaders was not a bug because their terms differed. Point out that these two leaders share the same term.',
-      claims: ['leader-stays-until-higher-term'],
+      modelCheckerClaims: ['leader-stays-until-higher-term'],
     },
     {
       id: 'two-values',
@@ -147,7 +143,7 @@ export const persistentState: Lesson = {
               detail: 'S1 will resend it to S2.',
               misconception: 'The leader always restores a lost entry in time.',
               because: 'S2 can vote without waiting to hear from S1, so S3’s RequestVote can reach S2 first.',
-              proof: 's2-votes',
+              proofMarker: 's2-votes',
             },
             {
               text: 'Yes',
@@ -174,7 +170,7 @@ export const persistentState: Lesson = {
         },
         because:
           'The election restriction (§5.4.1, rule RV-3) compares the candidate’s log only with the voter’s own log. S2 has lost x=1, so it votes for S3, and S3 becomes the leader of term 2 without the committed entry.',
-        proof: 's2-votes',
+        proofMarker: 's2-votes',
         answerSlide: {
           headline: 'S3 is elected without the committed entry',
           caption: 'S2’s log is now as empty as S3’s, so the election restriction lets S2 vote for S3.',
@@ -183,7 +179,7 @@ export const persistentState: Lesson = {
       },
       speakerNotes:
         'Point out that S1 relied on S2 to keep the entry once S2 had acknowledged it. The faulty disk broke that guarantee.',
-      claims: ['two-leaders-in-different-terms'],
+      modelCheckerClaims: ['two-leaders-in-different-terms'],
     },
     {
       id: 'what-is-removed',
@@ -227,7 +223,7 @@ export const persistentState: Lesson = {
           focus: { views: ['logs'], fields: ['stateMachine'], entries: [{ server: 1, index: 1 }] },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',

@@ -1,7 +1,4 @@
-/**
- * Markers are the labels of steps in the scenario. Those such as `a-repaired` use the letters of Figure 7, whose
- * followers (a) to (f) are S2 to S7. `claims` lists the model checker's claims that support a step's text.
- */
+/** Markers such as `a-repaired` use the letters of Figure 7, whose followers (a) to (f) are S2 to S7. */
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
@@ -184,7 +181,7 @@ export const fastLogBacktracking: Lesson = {
           caption: 'S7 rejects one RPC for term 3 and one for term 2. It then replaces everything after index 3.',
         },
       },
-      claims: ['conflict-deletes-later-entries'],
+      modelCheckerClaims: ['conflict-deletes-later-entries'],
     },
     {
       id: 'who-removes',
@@ -242,7 +239,7 @@ export const fastLogBacktracking: Lesson = {
           caption: 'S4 and S5 delete their entry 11 and everything after it, and then append the leader’s entry.',
         },
       },
-      claims: ['conflict-deletes-later-entries', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['conflict-deletes-later-entries', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',
@@ -259,7 +256,7 @@ export const fastLogBacktracking: Lesson = {
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', only: 'entries', fields: ['prevLogIndex'] }] },
         since: 'elected',
       },
-      claims: ['leaders-only-append'],
+      modelCheckerClaims: ['leaders-only-append'],
     },
   ],
   quizItemIds: ['q07', 'q11'],

@@ -16,11 +16,7 @@ const repairOf = (...followers: number[]): Focus => ({
   messages: [{ type: 'AppendEntries', fields: ['prevLogIndex', 'prevLogTerm'] }],
 });
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. The
- * letters in markers such as `a-repaired` refer to logs (a) to (f) of the figure. `claims` lists the model checker
- * claims that back a step's general statements.
- */
+/** The letters in markers such as `a-repaired` refer to logs (a) to (f) of the figure. */
 export const figure7: Lesson = {
   id: 'figure-7',
   topic: 'replication',
@@ -48,7 +44,7 @@ export const figure7: Lesson = {
         introduces: ['Figure 7'],
         focus: { views: ['logs'] },
       },
-      claims: ['figure-7-can-happen'],
+      modelCheckerClaims: ['figure-7-can-happen'],
     },
     {
       id: 'who-votes',
@@ -116,7 +112,7 @@ export const figure7: Lesson = {
         },
       },
       speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up-to-date than S1’s.',
-      claims: ['no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
+      modelCheckerClaims: ['no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {
       id: 'one-refusal',
@@ -190,7 +186,7 @@ export const figure7: Lesson = {
             'The check fails for prevLogIndex 10 down to 5. It succeeds at index 4, where both logs have term 4.',
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'one-too-many',
@@ -242,7 +238,7 @@ export const figure7: Lesson = {
           caption: 'Entry 10 matches, so the check succeeds. The heartbeat has no entry that conflicts with entry 11.',
         },
       },
-      claims: ['follower-can-have-extra-entries', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['follower-can-have-extra-entries', 'removes-only-by-replacing'],
     },
     {
       id: 'wrong-ones',
@@ -283,7 +279,7 @@ export const figure7: Lesson = {
         focus: NEW_ENTRY,
         since: 'f-repaired',
       },
-      claims: ['conflict-deletes-later-entries'],
+      modelCheckerClaims: ['conflict-deletes-later-entries'],
     },
   ],
   quizItemIds: ['q06', 'q07', 'q11'],

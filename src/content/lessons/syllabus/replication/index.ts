@@ -6,4 +6,10 @@ import { fastLogBacktracking } from './fast-log-backtracking.ts';
 import { logReplication } from './log-replication.ts';
 import { slowFollower } from './slow-follower.ts';
 
-export const replication: readonly Lesson[] = [logReplication, slowFollower, leaderCrashes, figure7, fastLogBacktracking];
+export const replication: readonly Lesson[] = [
+  logReplication,
+  slowFollower,
+  leaderCrashes,
+  figure7,
+  fastLogBacktracking,
+];

@@ -1,7 +1,3 @@
-/**
- * Markers, such as `startMarker`, are labels of events in the lesson's scenarios. `proof` is the marker of the event
- * that proves an explanation. `claims` lists the ids of the model checker claims that back a step's general statements.
- */
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
@@ -56,7 +52,7 @@ export const leaderCrashes: Lesson = {
         caption: 'The write x=1 now exists only on S1’s disk, and the client has received no response.',
         focus: IN_FLIGHT,
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'back-again',
@@ -109,7 +105,7 @@ export const leaderCrashes: Lesson = {
           caption: 'The two entries have the same index but different terms, so S1 deletes x=1 and stores y=2.',
         },
       },
-      claims: ['uncommitted-write-can-be-overwritten'],
+      modelCheckerClaims: ['uncommitted-write-can-be-overwritten'],
     },
     {
       id: 'second-ending',
@@ -151,7 +147,7 @@ export const leaderCrashes: Lesson = {
               misconception: 'Entries from an earlier term can never be committed.',
               because:
                 'An entry from an earlier term is committed indirectly, when a later entry from the leader’s current term is committed.',
-              proof: 'both-committed',
+              proofMarker: 'both-committed',
             },
           ],
         },
@@ -173,7 +169,7 @@ export const leaderCrashes: Lesson = {
       },
       speakerNotes:
         'Collect guesses about the reason for this rule, but leave the explanation for the lesson on Figure 8.',
-      claims: ['commits-need-current-term-entry', 'earlier-entries-commit-indirectly'],
+      modelCheckerClaims: ['commits-need-current-term-entry', 'earlier-entries-commit-indirectly'],
     },
     {
       id: 'both-committed',
@@ -186,7 +182,7 @@ export const leaderCrashes: Lesson = {
         focus: { ...replication(2, 3, 4), fields: ['commitIndex'] },
         since: 'on-majority',
       },
-      claims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
+      modelCheckerClaims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
     },
     {
       id: 'third-ending',
@@ -253,7 +249,7 @@ export const leaderCrashes: Lesson = {
           caption: 'A heartbeat has no entries that could conflict with x=1.',
         },
       },
-      claims: ['only-leaders-change-logs', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['only-leaders-change-logs', 'removes-only-by-replacing'],
     },
     {
       id: 'removed',
@@ -266,7 +262,7 @@ export const leaderCrashes: Lesson = {
         focus: replication(3, 2),
         since: 'heartbeat',
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'told',
@@ -285,7 +281,7 @@ export const leaderCrashes: Lesson = {
           caption: 'The write x=1 is committed. Its client gets no response either.',
         },
       },
-      claims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
+      modelCheckerClaims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     },
   ],
   quizItemIds: ['q14'],

@@ -70,15 +70,14 @@ export const logReplication: Lesson = {
               answer: 1,
               misconception: 'An entry is committed as soon as the leader has stored it.',
               because: 'If S1 had the only copy of x=1, the write could be lost when S1 crashed.',
-              // `proof` is the label of the scenario step that disproves this answer.
-              proof: 'two-copies',
+              proofMarker: 'two-copies',
             },
             {
               answer: 2,
               misconception: 'One copy in addition to the leader’s is enough.',
               because:
                 'With two copies, entry 1 was not committed, because S3, S4 and S5 could still have elected a leader that did not have x=1.',
-              proof: 'two-copies',
+              proofMarker: 'two-copies',
             },
             {
               answer: 4,
@@ -112,8 +111,7 @@ export const logReplication: Lesson = {
       },
       speakerNotes:
         'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. If only two servers have x=1, the entry could be lost when S1 crashes.',
-      // The model checker claims that support the step's general statements. An empty list means that it makes none.
-      claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
+      modelCheckerClaims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'who-applied',
@@ -161,7 +159,7 @@ export const logReplication: Lesson = {
           since: 'appended',
         },
       },
-      claims: ['followers-learn-of-commits'],
+      modelCheckerClaims: ['followers-learn-of-commits'],
     },
     {
       id: 'still-unknown',
@@ -174,7 +172,7 @@ export const logReplication: Lesson = {
         focus: APPLIED,
         since: 'answered',
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'what-tells-them',
@@ -219,7 +217,7 @@ export const logReplication: Lesson = {
             'Every AppendEntries carries the leader’s commitIndex, so the followers advance their own and apply x=1.',
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',
@@ -233,7 +231,7 @@ export const logReplication: Lesson = {
         focus: APPLIED,
         since: 'appended',
       },
-      claims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
+      modelCheckerClaims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
     },
   ],
   quizItemIds: ['q04'],

@@ -8,10 +8,6 @@ const CATCH_UP: Focus = {
   messages: [{ type: 'AppendEntries', to: 5, only: 'delivered', fields: ['entries'] }],
 };
 
-/**
- * Markers are the labels of steps in a scenario file. `claims` lists the model checker claims that support a step's
- * general statements, and is empty if the step describes only this run.
- */
 export const slowFollower: Lesson = {
   id: 'slow-follower',
   topic: 'replication',
@@ -84,7 +80,7 @@ export const slowFollower: Lesson = {
           focus: { ...CLUSTER, servers: [1, 2, 4], messages: [{ type: 'AppendEntriesResponse', only: 'delivered' }] },
         },
       },
-      claims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
+      modelCheckerClaims: ['commits-with-a-majority', 'commit-needs-only-a-majority'],
     },
     {
       id: 'five-writes',
@@ -144,7 +140,7 @@ export const slowFollower: Lesson = {
           focus: CATCH_UP,
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',
@@ -156,7 +152,7 @@ export const slowFollower: Lesson = {
         focus: { views: ['timeline'], servers: [1, 5], fields: ['commitIndex'] },
         since: 's1-leads',
       },
-      claims: ['commit-needs-only-a-majority'],
+      modelCheckerClaims: ['commit-needs-only-a-majority'],
     },
   ],
   quizItemIds: [],

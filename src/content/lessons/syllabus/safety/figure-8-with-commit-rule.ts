@@ -1,9 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. The
- * step `e` is stage (e) of the figure. `claims` lists the model checker claims that back a step's general statements.
- */
+/** The step `e` is stage (e) of the figure. */
 export const figure8WithCommitRule: Lesson = {
   id: 'figure-8-rule',
   topic: 'safety',
@@ -129,7 +126,7 @@ export const figure8WithCommitRule: Lesson = {
           focus: { views: ['replicas'], entries: [{ server: 1, index: 2 }] },
         },
       },
-      claims: ['commits-need-current-term-entry', 'leaders-only-append'],
+      modelCheckerClaims: ['commits-need-current-term-entry', 'leaders-only-append'],
     },
     {
       id: 'harmless',
@@ -141,7 +138,7 @@ export const figure8WithCommitRule: Lesson = {
           'S1 crashes. S5 restarts and wins term 5, because its last term is later. S2 replaces its conflicting entry 2, which is safe because x=A was never committed.',
         focus: { views: ['logs'], fields: ['stateMachine'], entries: [{ server: 2, index: 2 }] },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'side-by-side',
@@ -227,7 +224,7 @@ export const figure8WithCommitRule: Lesson = {
           focus: { views: ['logs'], entries: [{ index: 3 }], fields: ['commitIndex', 'stateMachine'] },
         },
       },
-      claims: ['earlier-entries-commit-indirectly'],
+      modelCheckerClaims: ['earlier-entries-commit-indirectly'],
     },
     {
       id: 's5-tries',
@@ -284,7 +281,7 @@ export const figure8WithCommitRule: Lesson = {
           },
         },
       },
-      claims: ['no-vote-for-outdated-log', 'current-term-entry-protects-earlier-ones'],
+      modelCheckerClaims: ['no-vote-for-outdated-log', 'current-term-entry-protects-earlier-ones'],
     },
     {
       id: 'summary',
@@ -300,7 +297,7 @@ export const figure8WithCommitRule: Lesson = {
         introduces: ['no-op entry'],
         focus: { views: ['logs'], fields: ['commitIndex'] },
       },
-      claims: ['earlier-entries-commit-indirectly'],
+      modelCheckerClaims: ['earlier-entries-commit-indirectly'],
     },
   ],
   quizItemIds: ['q04', 'q05'],

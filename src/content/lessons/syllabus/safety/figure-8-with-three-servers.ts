@@ -109,8 +109,7 @@ export const figure8WithThreeServers: Lesson = {
           },
         },
       },
-      // The model checker claims that support the step's general statements. An empty list means that it makes none.
-      claims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
+      modelCheckerClaims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {
       id: 'fourth-election',
@@ -164,7 +163,7 @@ export const figure8WithThreeServers: Lesson = {
           },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'fewest',
@@ -186,7 +185,7 @@ export const figure8WithThreeServers: Lesson = {
         },
         since: 'entry-1',
       },
-      claims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
+      modelCheckerClaims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },
     {
       id: 'four-copies',
@@ -259,7 +258,7 @@ export const figure8WithThreeServers: Lesson = {
           },
         },
       },
-      claims: ['entry-on-four-of-five-can-be-lost', 'voter-can-have-extra-entries'],
+      modelCheckerClaims: ['entry-on-four-of-five-can-be-lost', 'voter-can-have-extra-entries'],
     },
     {
       id: 'three-gone',
@@ -290,7 +289,7 @@ export const figure8WithThreeServers: Lesson = {
         focus: { views: ['replicas'], entries: [{ server: 1, index: 1 }] },
         since: 'four-copies',
       },
-      claims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
+      modelCheckerClaims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },
   ],
   quizItemIds: ['q05'],

@@ -1,9 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/**
- * A marker is the label of a step in the scenario. `claims` lists the statements, verified by the model checker, that a
- * step relies on. The steps `a` to `d` are the panels of the figure.
- */
+/** The steps `a` to `d` are the panels of the figure. */
 export const figure8: Lesson = {
   id: 'figure-8',
   topic: 'safety',
@@ -35,7 +32,7 @@ export const figure8: Lesson = {
           'It treats any entry on a majority as committed, even one from an earlier term. At the start, all five servers have entry 1.',
         focus: { views: ['logs'] },
       },
-      claims: ['commits-need-current-term-entry'],
+      modelCheckerClaims: ['commits-need-current-term-entry'],
     },
     {
       id: 'a',
@@ -144,7 +141,7 @@ export const figure8: Lesson = {
           caption: 'S1 counts three replicas and ignores that entry 2 is from an earlier term.',
         },
       },
-      claims: ['entry-on-four-of-five-can-be-lost'],
+      modelCheckerClaims: ['entry-on-four-of-five-can-be-lost'],
     },
     {
       id: 'who-can-overwrite',
@@ -216,7 +213,7 @@ export const figure8: Lesson = {
       speakerNotes:
         'This is the key step of the lesson. A voter compares the last entries of the two logs and does not ' +
         'consider which entries are committed.',
-      claims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
+      modelCheckerClaims: ['leaders-only-append', 'no-vote-for-outdated-log', 'voter-can-have-extra-entries'],
     },
     {
       id: 'd',
@@ -271,7 +268,7 @@ export const figure8: Lesson = {
           },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'lost',
@@ -286,7 +283,7 @@ export const figure8: Lesson = {
         focus: { views: ['logs'] },
         since: 's5-leads-again',
       },
-      claims: ['entry-on-four-of-five-can-be-lost'],
+      modelCheckerClaims: ['entry-on-four-of-five-can-be-lost'],
     },
   ],
   quizItemIds: ['q04', 'q05'],

@@ -34,7 +34,7 @@ export const logMatching: Lesson = {
         },
         since: 'second-stored',
       },
-      claims: ['same-entry-same-log'],
+      modelCheckerClaims: ['same-entry-same-log'],
     },
     {
       id: 'same-command',
@@ -48,7 +48,7 @@ export const logMatching: Lesson = {
         focus: { views: ['logs'], entries: [{ server: 1, index: 1 }] },
         since: 'first-entry',
       },
-      claims: ['one-leader-per-term', 'leaders-only-append'],
+      modelCheckerClaims: ['one-leader-per-term', 'leaders-only-append'],
     },
     {
       id: 'base-case',
@@ -60,7 +60,7 @@ export const logMatching: Lesson = {
           'The rest of the proof is by induction. Entry 1 has nothing before it, so every log that has this entry is identical through index 1.',
         focus: { views: ['logs'], entries: [{ index: 1 }] },
       },
-      claims: ['same-entry-same-log'],
+      modelCheckerClaims: ['same-entry-same-log'],
     },
     {
       id: 'inductive-step',
@@ -189,7 +189,7 @@ export const logMatching: Lesson = {
           },
         },
       },
-      claims: ['same-entry-same-log', 'follower-can-have-extra-entries'],
+      modelCheckerClaims: ['same-entry-same-log', 'follower-can-have-extra-entries'],
     },
     {
       id: 'shape-of-a-log',
@@ -202,7 +202,7 @@ export const logMatching: Lesson = {
         focus: { views: ['logs'] },
         since: 'end',
       },
-      claims: ['terms-grow-along-a-log'],
+      modelCheckerClaims: ['terms-grow-along-a-log'],
     },
   ],
   quizItemIds: ['q08', 'q46', 'q47'],

@@ -40,7 +40,7 @@ export const multiPaxos: Lesson = {
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
         since: 'second-stored',
       },
-      claims: ['no-vote-for-outdated-log', 'only-leaders-change-logs'],
+      modelCheckerClaims: ['no-vote-for-outdated-log', 'only-leaders-change-logs'],
     },
     {
       id: 'old-entries',

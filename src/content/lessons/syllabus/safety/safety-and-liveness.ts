@@ -28,7 +28,7 @@ export const safetyAndLiveness: Lesson = {
         introduces: ['split vote'],
         focus: { views: ['votes'], elections: [{ candidate: 1 }, { candidate: 3 }] },
       },
-      claims: ['a-tie-has-no-leader'],
+      modelCheckerClaims: ['a-tie-has-no-leader'],
     },
     {
       id: 'two-guarantees',
@@ -52,7 +52,7 @@ export const safetyAndLiveness: Lesson = {
         focus: { views: ['timeline'] },
         since: 'clock-runs',
       },
-      claims: ['a-later-term-ends-a-tie'],
+      modelCheckerClaims: ['a-later-term-ends-a-tie'],
     },
     {
       id: 'slow-network',
@@ -163,7 +163,7 @@ export const safetyAndLiveness: Lesson = {
           'A server that hangs or times out too often can stop progress. A server that votes twice in a term, or obeys a leader with a stale term, can violate safety.',
         focus: { views: ['cluster', 'logs'] },
       },
-      claims: ['majority-stays-available', 'committed-entries-never-conflict'],
+      modelCheckerClaims: ['majority-stays-available', 'committed-entries-never-conflict'],
     },
   ],
   quizItemIds: ['q02', 'q25', 'q44'],

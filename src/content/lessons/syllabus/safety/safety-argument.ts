@@ -27,7 +27,7 @@ export const safetyArgument: Lesson = {
         introduces: ['five safety properties'],
         focus: { argument: EMPTY_DIAGRAM, views: ['cluster'] },
       },
-      claims: ['one-leader-per-term', 'leaders-only-append', 'same-entry-same-log'],
+      modelCheckerClaims: ['one-leader-per-term', 'leaders-only-append', 'same-entry-same-log'],
     },
     {
       id: 'election-safety',
@@ -80,7 +80,7 @@ export const safetyArgument: Lesson = {
           },
         },
       },
-      claims: ['one-leader-per-term', 'one-vote-per-term'],
+      modelCheckerClaims: ['one-leader-per-term', 'one-vote-per-term'],
     },
     {
       id: 'append-only',
@@ -98,7 +98,7 @@ export const safetyArgument: Lesson = {
           entries: [{ server: 1, index: 1 }],
         },
       },
-      claims: ['leaders-only-append', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['leaders-only-append', 'removes-only-by-replacing'],
     },
     {
       id: 'log-matching',
@@ -114,7 +114,7 @@ export const safetyArgument: Lesson = {
           entries: [{ index: 1 }],
         },
       },
-      claims: ['same-entry-same-log'],
+      modelCheckerClaims: ['same-entry-same-log'],
     },
     {
       id: 'overlap',
@@ -132,7 +132,7 @@ export const safetyArgument: Lesson = {
           entries: [{ index: 1 }],
         },
       },
-      claims: ['latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['latest-leader-has-committed-entries'],
     },
     {
       id: 'voter',
@@ -147,7 +147,7 @@ export const safetyArgument: Lesson = {
           entries: [{ server: 3, index: 1 }],
         },
       },
-      claims: ['stale-requests-change-nothing', 'removes-only-by-replacing'],
+      modelCheckerClaims: ['stale-requests-change-nothing', 'removes-only-by-replacing'],
     },
     {
       id: 'same-last-term',
@@ -193,7 +193,7 @@ export const safetyArgument: Lesson = {
           },
         },
       },
-      claims: ['no-vote-for-outdated-log'],
+      modelCheckerClaims: ['no-vote-for-outdated-log'],
     },
     {
       id: 'later-last-term',
@@ -250,7 +250,7 @@ export const safetyArgument: Lesson = {
           },
         },
       },
-      claims: ['same-entry-same-log', 'latest-leader-has-committed-entries'],
+      modelCheckerClaims: ['same-entry-same-log', 'latest-leader-has-committed-entries'],
     },
     {
       id: 'commit-rule',
@@ -267,7 +267,7 @@ export const safetyArgument: Lesson = {
           entries: [{ server: 5, index: 1 }],
         },
       },
-      claims: ['commits-need-current-term-entry', 'current-term-entry-protects-earlier-ones'],
+      modelCheckerClaims: ['commits-need-current-term-entry', 'current-term-entry-protects-earlier-ones'],
     },
     {
       id: 'state-machine-safety',
@@ -285,7 +285,7 @@ export const safetyArgument: Lesson = {
         },
         since: 'applied',
       },
-      claims: ['applies-only-committed-entries', 'committed-entries-never-conflict'],
+      modelCheckerClaims: ['applies-only-committed-entries', 'committed-entries-never-conflict'],
     },
     {
       id: 'whole-argument',
@@ -298,7 +298,7 @@ export const safetyArgument: Lesson = {
           'The argument assumes that a server remembers its term, its vote and its log after a crash. It assumes nothing about timing.',
         focus: { argument: COMPLETE_DIAGRAM, views: ['replicas', 'votes'], entries: [{ index: 1 }] },
       },
-      claims: ['latest-leader-has-committed-entries', 'committed-entries-never-conflict'],
+      modelCheckerClaims: ['latest-leader-has-committed-entries', 'committed-entries-never-conflict'],
     },
   ],
   quizItemIds: ['q48', 'q49', 'q50', 'q51', 'q52'],

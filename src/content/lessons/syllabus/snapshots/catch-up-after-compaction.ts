@@ -8,10 +8,7 @@ const SNAPSHOT_TRANSFER: Focus = {
   messages: [{ type: 'InstallSnapshot', from: 1, to: 3 }],
 };
 
-/**
- * Step ids appear in links. A marker, such as `startMarker`, is the label of a step in the run's scenario file. A
- * `part` in an id is a snapshot chunk. `claims` lists the model checker claims that back a step's general statements.
- */
+/** A `part` in an id is a snapshot chunk. */
 export const catchUpAfterCompaction: Lesson = {
   id: 'entry-3-is-gone',
   topic: 'snapshots',
@@ -107,7 +104,7 @@ export const catchUpAfterCompaction: Lesson = {
           focus: SNAPSHOT_TRANSFER,
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'in-parts',
@@ -177,7 +174,7 @@ export const catchUpAfterCompaction: Lesson = {
           },
         },
       },
-      claims: [],
+      modelCheckerClaims: [],
     },
     {
       id: 'summary',

@@ -1,7 +1,4 @@
-/**
- * Markers are the labels of steps in the scenario. At `on-its-way` the snapshot is in flight, and at `left-aside` S3
- * has ignored the old snapshot.
- */
+/** At `on-its-way` the snapshot is in flight, and at `left-aside` S3 has ignored the old snapshot. */
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 

@@ -4,7 +4,6 @@ import type { Lesson } from '../../types.ts';
 const LOGS_AND_STATE: Focus = { views: ['logs'], fields: ['stateMachine'] };
 const LOGS_AND_LAST_APPLIED: Focus = { views: ['logs'], fields: ['lastApplied', 'stateMachine'] };
 
-/** A marker is the label of a step in the lesson's scenario. */
 export const takingASnapshot: Lesson = {
   id: 'what-may-go',
   topic: 'snapshots',

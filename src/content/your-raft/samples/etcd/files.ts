@@ -1,3 +1,4 @@
+/** The log files of one sample on the Your Raft page, by file name. */
 import infra1 from './infra1.log?raw';
 import infra2 from './infra2.log?raw';
 import infra3 from './infra3.log?raw';

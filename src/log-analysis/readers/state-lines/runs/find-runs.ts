@@ -64,11 +64,13 @@ function sharesServers(parts: readonly Part[]): boolean {
   return new Set(servers).size < servers.length;
 }
 
+const MAX_NUMBER_LENGTH = 20;
+
 /** Returns the whole file name if it doesn't contain the server's name or number exactly once. */
 function removeServerName(fileName: string, server: ServerKey): string {
   const name = fileName.toLowerCase();
   const baseStart = Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1;
-  const number = /\d{1,20}$/.exec(server.slice(-20))?.[0];
+  const number = /\d+$/.exec(server.slice(-MAX_NUMBER_LENGTH))?.[0];
   const pieces = name.slice(baseStart).split(number === undefined ? server : new RegExp(`(?<!\\d)${number}(?!\\d)`));
   return name.slice(0, baseStart) + (pieces.length === 2 ? pieces.join('*') : name.slice(baseStart));
 }

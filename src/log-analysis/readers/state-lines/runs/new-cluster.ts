@@ -47,7 +47,7 @@ export function startsNewCluster(
     let behavior = behaviors.get(line.server);
     const isNew = behavior === 'startsOver' || behavior === 'joins';
     const isPastStart = ordinaryLineCount > MAX_STARTUP_LINES;
-    // Such a sign belongs to a later event.
+    // A second restart, or one long after the start, is a separate event.
     if (sign === 'clear' && (isNew || isPastStart)) break;
     if (sign === null && line.term > 0) ordinaryLineCount++;
     if (sign !== null && !isNew && !(behavior === 'continues' && isPastStart)) {
@@ -71,11 +71,11 @@ export function startsNewCluster(
   if (startingOver === 0) return joining > 1 && hasJoinerCampaigned;
   if (startingOver > 1) return hasMoreThanChangedVotes && startingOver >= continuing;
   if (continuing > 0) return continuing < joining;
-  const goesOnAlone =
+  const campaignsAlone =
     beforeFirst !== undefined &&
     (first.role === 'candidate' || first.role === 'leader') &&
     ordinaryLineCount > MAX_STARTUP_LINES;
-  return firstSign === 'clear' || goesOnAlone || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
+  return firstSign === 'clear' || campaignsAlone || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
 }
 
 /** `line` and `old` are one server's lines after and before the start. `first` and `beforeFirst` are the first server's. */

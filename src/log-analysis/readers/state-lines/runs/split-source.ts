@@ -1,4 +1,4 @@
-/** Splits the state lines of one file into runs: at test markers, and where they leave room for it, at a new cluster. */
+/** Splits the state lines of one file into runs: at the markers of tests, and where the servers form a new cluster. */
 import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
 import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
@@ -35,7 +35,7 @@ interface OpenRun extends SourceRun, RunProgress {
  * - `oneCluster`: a test of the course lab, which never builds a second cluster.
  * - `oneTest`: any other test. It may build several clusters, for example one for each seed.
  */
-type Enclosure = 'oneCluster' | 'oneTest' | 'none';
+type TestScope = 'oneCluster' | 'oneTest' | 'none';
 
 const LATE_LINE_NOTE =
   'This state line seems to come from a server of an earlier test, so it was skipped. Don’t print after a server is killed.';
@@ -56,8 +56,14 @@ const openRun = (title: string | null, isAfterMarker: boolean): OpenRun => ({
   highestIndex: 0,
 });
 
-/** With `splitsAtEverySign`, the file is one of several, and the caller compares the result with the other files. */
-export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: boolean, addNote: AddNote): SourceRun[] {
+/**
+ * One of several files is split at every sign of a restart, and the caller compares the result with the other files.
+ */
+export function splitSource(
+  { lines, markers }: LineSource,
+  isOneOfSeveralFiles: boolean,
+  addNote: AddNote,
+): SourceRun[] {
   const runs: SourceRun[] = [];
   const lateLines = createLateLineFilter(lines);
   let run = openRun(null, false);
@@ -110,19 +116,19 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
   }
 
   /** The lab's tester starts a cluster before it prints the test's description. */
-  function enclosureBefore(next: TestMarker | undefined): Enclosure {
+  function scopeBefore(next: TestMarker | undefined): TestScope {
     if (next?.kind === 'description') return 'oneTest';
     if (isInLabTest) return 'oneCluster';
     return isInRunnerTest ? 'oneTest' : 'none';
   }
 
-  function isStartOfCluster(position: number, end: number, enclosure: Enclosure): boolean {
-    if (enclosure === 'oneCluster') return false;
+  function isStartOfCluster(position: number, end: number, scope: TestScope): boolean {
+    if (scope === 'oneCluster') return false;
     const line = lines[position]!;
     const earlier = run.lastLines.get(line.server);
     if (earlier === undefined) {
       const mayBeNewCluster =
-        enclosure === 'none' &&
+        scope === 'none' &&
         run.hasLeader &&
         isEarlyState(line) &&
         line.term < run.highestTerm &&
@@ -130,12 +136,12 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
     }
     const sign = findRestartSign(earlier, line);
-    if (sign === null || (enclosure === 'oneTest' && sign !== 'clear') || isBeforeLoading(earlier, lines, position))
+    if (sign === null || (scope === 'oneTest' && sign !== 'clear') || isBeforeLoading(earlier, lines, position))
       return false;
-    return splitsAtEverySign || startsNewCluster(run.lastLines, lines, position, end);
+    return isOneOfSeveralFiles || startsNewCluster(run.lastLines, lines, position, end);
   }
 
-  function readLines(start: number, end: number, enclosure: Enclosure): void {
+  function readLines(start: number, end: number, scope: TestScope): void {
     for (let position = start; position < end; position++) {
       const line = lines[position]!;
       if (run.hasEnded) {
@@ -143,13 +149,13 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
         if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true);
       }
       // One server's file doesn't show which terms the cluster has reached, so only a marker makes a line suspect there.
-      if ((!splitsAtEverySign || run.isAfterMarker) && lateLines.isLate(run, position, end)) {
+      if ((!isOneOfSeveralFiles || run.isAfterMarker) && lateLines.isLate(run, position, end)) {
         addNote(LATE_LINE_NOTE, line.file, line.line);
         continue;
       }
-      if (isStartOfCluster(position, end, enclosure)) {
-        if (run.title !== null && !splitsAtEverySign) addNote(RESTART_NOTE, line.file, line.line);
-        startRun(run.title, false, splitsAtEverySign ? undefined : line);
+      if (isStartOfCluster(position, end, scope)) {
+        if (run.title !== null && !isOneOfSeveralFiles) addNote(RESTART_NOTE, line.file, line.line);
+        startRun(run.title, false, isOneOfSeveralFiles ? undefined : line);
       }
       addLine(line);
     }
@@ -157,11 +163,11 @@ export function splitSource({ lines, markers }: LineSource, splitsAtEverySign: b
 
   let position = 0;
   for (const marker of markers) {
-    readLines(position, marker.position, enclosureBefore(marker));
+    readLines(position, marker.position, scopeBefore(marker));
     position = marker.position;
     applyMarker(marker);
   }
-  readLines(position, lines.length, enclosureBefore(undefined));
+  readLines(position, lines.length, scopeBefore(undefined));
   startRun(null, false);
   return runs;
 }

@@ -15,16 +15,16 @@ import { EMPTY_STATE_MACHINE } from '../../sim/state/state-machine.ts';
 import { emptyList } from '../../sim/util/append-only-list.ts';
 import { MAX_NEW_SERVERS } from '../model.ts';
 
-export type ProxyWorld = Omit<World, 'ghostState'> & { ghostState: GhostState | null };
+export type ReusableWorld = Omit<World, 'ghostState'> & { ghostState: GhostState | null };
 
-export function createProxyWorld(preparedWorld: World): ProxyWorld {
+export function createReusableWorld(preparedWorld: World): ReusableWorld {
   const world = forkWorld(preparedWorld);
   // Adds the servers that a membership change may need. Each copies the network links of S1.
   for (let i = 0; i < MAX_NEW_SERVERS; i++) addServerNode(world, 1);
   return world;
 }
 
-/** Loads these servers into the proxy world. The result is valid only until the proxy is used again. */
+/** Loads these servers into the reusable world. The result is valid only until that world is used again. */
 export function withServers(world: World, nodes: readonly ModelNode[]): World {
   return { ...world, nodes: nodes.map((node) => toWorldNode(world, node)) };
 }
@@ -39,7 +39,7 @@ function toWorldNode(world: World, { server, isDown, diskState }: ModelNode): Wo
 
 /** Replays a search event in the simulator. Afterward, `world` has the updated ghost state and any violations. */
 export function replayEvent(
-  world: ProxyWorld,
+  world: ReusableWorld,
   ghost: GhostState,
   event: ModelEvent,
   keepsAppliedEntries = false,

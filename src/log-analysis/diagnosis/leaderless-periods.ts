@@ -4,15 +4,19 @@ import { formatTimes, type Labeler, nameServers } from '../timeline/cluster-phra
 import { formatSpan } from '../timeline/time-spans.ts';
 import type { OrderedRun } from '../timeline/types.ts';
 import type { Problem } from './problems.ts';
-import type { Search, ServerView } from './server-views.ts';
+import type { LeaderlessPeriod, ServerView } from './server-views.ts';
 import type { Statement } from './types.ts';
 
-export type Searcher = ServerView & { readonly search: Search };
+export type LeaderlessServer = ServerView & { readonly leaderless: LeaderlessPeriod };
 
 const formatDate = (time: number): string => `${new Date(time).toISOString().slice(0, 19)}Z`;
 
-export function describeSearch(run: OrderedRun, { server, search }: Searcher, label: Labeler): Statement {
-  const { first, last, formerLeader, campaigns, firstCampaign, lastCampaign, mayBeOver } = search;
+export function describeLeaderlessPeriod(
+  run: OrderedRun,
+  { server, leaderless }: LeaderlessServer,
+  label: Labeler,
+): Statement {
+  const { first, last, formerLeader, campaigns, firstCampaign, lastCampaign, mayBeOver } = leaderless;
   const span = run.hasClock ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
   const actions = [
     formerLeader !== undefined && formerLeader !== server && `lost its leader (${label(formerLeader)})`,
@@ -29,12 +33,12 @@ export function describeSearch(run: OrderedRun, { server, search }: Searcher, la
 
 /** `logsReplies` says whether the log would have a line for each reply. */
 export function describeVotes(
-  { server, search, voters, replies }: Searcher,
+  { server, leaderless, voters, replies }: LeaderlessServer,
   problems: readonly Problem[],
   logsReplies: boolean,
   label: Labeler,
 ): string[] {
-  if (search.campaigns === 0) return [];
+  if (leaderless.campaigns === 0) return [];
   const sentences: string[] = [];
   // A follower of hashicorp/raft doesn't log changes, so a request to a stranger shows that its configuration has changed.
   const peers = problems.flatMap((problem) => (problem.servers.includes(server) ? problem.peers : []));
@@ -42,7 +46,7 @@ export function describeVotes(
     sentences.push(`A win needs ${majorityOf(voters)} of ${voters.length} votes in the last logged configuration.`);
   const supporters = [...replies].flatMap(([voter, rejection]) => (rejection === null ? [voter] : []));
   if (supporters.length > 0) sentences.push(`${nameServers(supporters, label)} granted a vote or a pre-vote.`);
-  if (logsReplies && replies.size === 0 && search.campaigns > 1)
+  if (logsReplies && replies.size === 0 && leaderless.campaigns > 1)
     sentences.push('The log shows no reply to the requests for votes.');
   return sentences;
 }
