@@ -1,6 +1,6 @@
 /** Parses and validates the arguments of a command. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
-import { isMutantId, MUTANT_IDS, type MutantId } from '../raft/mutants/index.ts';
+import { isDisabledRuleId, DISABLED_RULE_IDS, type DisabledRuleId } from '../raft/disabled-rules/index.ts';
 import { formatList } from '../sim/util/english.ts';
 import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, optionValuesOf, PRESETS } from '../sim/index.ts';
 import { isOptionId } from '../sim/settings/options.ts';
@@ -155,11 +155,11 @@ export function readProtocolOptions(option: string, text: string): readonly Opti
 }
 
 /** Parses a comma-separated list of rules to disable, by standard or former name. */
-export function readRules(option: string, text: string): readonly MutantId[] {
+export function readRules(option: string, text: string): readonly DisabledRuleId[] {
   const ids = text.split(',').map((name) => {
     const id = formerName(name) ?? name;
-    if (isMutantId(id)) return id;
-    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, MUTANT_IDS.map(standardName)));
+    if (isDisabledRuleId(id)) return id;
+    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, DISABLED_RULE_IDS.map(standardName)));
   });
   return [...new Set(ids)];
 }

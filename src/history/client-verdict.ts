@@ -1,5 +1,5 @@
 /** The types that report client operations and the result of the linearizability check to the UI. */
-import type { MutantId } from '../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../raft/disabled-rules/index.ts';
 import type { Index, ServerId } from '../raft/core/types.ts';
 import type { OperationOutcome } from '../sim/state/operation.ts';
 import type { ReadModeId } from '../sim/settings/read-modes.ts';
@@ -92,7 +92,7 @@ export type AnomalyCause = { readonly event: EventId; readonly at: Micros; reado
 /** The read mode, disabled rule, broken lease assumption or missing session that allowed the anomaly. */
 export type AnomalyReason =
   | { readonly kind: 'readMode'; readonly readMode: ReadModeId }
-  | { readonly kind: 'rule'; readonly rule: MutantId }
+  | { readonly kind: 'rule'; readonly rule: DisabledRuleId }
   /** `command` broke a timing assumption that the lease depends on. */
   | { readonly kind: 'lease'; readonly command: RunCommand | null }
   | { readonly kind: 'noSession' };

@@ -48,6 +48,6 @@ export type { TimelineMark, TrackSegment } from './record/timeline-record.ts';
 export { parseMoment } from './record/parse-moment.ts';
 export * from './branches/index.ts';
 export type * from './explain/types.ts';
-export type { EventRow, RuleReport } from './describe/types.ts';
+export type { EventRow, DescribedReport } from './describe/types.ts';
 // A choice is an event that the user can pick next under the manual clock.
 export { listChoices, type NextEventChoice } from './choices/choice-previews.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { standardName } from '../formats/former-names.ts';
 import { checkHistory } from '../linearizability/index.ts';
-import { MUTANT_IDS } from '../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS } from '../raft/disabled-rules/index.ts';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../sim/index.ts';
@@ -12,7 +12,7 @@ import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 const readFile = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test.each(MUTANT_IDS)('%s: the search or example shows why the rule is needed', (rule) => {
+test.each(DISABLED_RULE_IDS)('%s: the search or example shows why the rule is needed', (rule) => {
   const necessity = getRuleNecessity(rule);
   if (necessity.kind !== 'search') {
     const example =

@@ -6,7 +6,7 @@
 import { campaign, clientWrite } from './claims/claim.ts';
 import type { ScriptedStep } from './engine/scripted-steps.ts';
 import type { InitialCluster } from './engine/initial-cluster.ts';
-import type { MutantId } from '../raft/index.ts';
+import type { DisabledRuleId } from '../raft/index.ts';
 import { type CheckId, checkOf } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
 import { buildRun } from './problems.ts';
@@ -27,7 +27,7 @@ interface RuleStart extends Partial<InitialCluster> {
 }
 
 /** Entries are built lazily, because building a starting state may run the simulator. */
-type NecessityFactory = (rule: MutantId) => RuleNecessity;
+type NecessityFactory = (rule: DisabledRuleId) => RuleNecessity;
 
 /** `steps` is the length of the shortest violating run. `rule-necessity.test.ts` verifies it. */
 function violates(
@@ -76,7 +76,7 @@ const STALE_LEASE_READ =
  * Keyed by the id of the disabled rule, which describes the faulty behavior. The bounds are upper limits, and `changes`
  * counts membership changes.
  */
-const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
+const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   forgetsTerm: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   losesTail: violates('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
@@ -171,7 +171,7 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   ignoresTermOfReplies: notSearchable(
     'livenessOnly',
     'A stale leader ignores the higher term in replies, so it keeps acting as leader even though its RPCs are rejected.',
-    'raft/paper/mutants.test.ts',
+    'raft/paper/disabled-rules.test.ts',
   ),
   wantsLongerLog: notSearchable(
     'livenessOnly',
@@ -230,10 +230,10 @@ const NECESSITIES: Readonly<Record<MutantId, NecessityFactory>> = {
   ),
 };
 
-export const getRuleNecessity = (rule: MutantId): RuleNecessity => NECESSITIES[rule](rule);
+export const getRuleNecessity = (rule: DisabledRuleId): RuleNecessity => NECESSITIES[rule](rule);
 
 /** The levels of "Break it", from the easiest (four steps) to the hardest (Figure 8). */
-export const BREAK_IT_LEVELS: readonly MutantId[] = [
+export const BREAK_IT_LEVELS: readonly DisabledRuleId[] = [
   'votesTwice',
   'halfIsEnough',
   'forgetsVote',

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nextConfiguration } from './core/configuration.ts';
 import { committedIndex, voteResult } from './decisions.ts';
-import { rulesWith } from './mutants/index.ts';
-import { rules } from './core/rules.ts';
+import { overridesDisabling } from './disabled-rules/index.ts';
+import { NO_OVERRIDES } from './core/rules.ts';
 import type { Configuration, ServerId } from './core/types.ts';
+import { nextConfiguration } from './membership/changes.ts';
 
 const IDS = [1, 2, 3, 4, 5, 6];
 const someServers = fc.subarray(IDS, { minLength: 1 });
@@ -59,10 +59,10 @@ function hasDisjointMajorities(a: Configuration, b: Configuration): boolean {
 }
 
 /** Returns every configuration of the change from `from` to `to`, in order. */
-function transition(from: ServerId[], to: ServerId[], ruleTable = rules): Configuration[] {
+function transition(from: ServerId[], to: ServerId[], ruleOverrides = NO_OVERRIDES): Configuration[] {
   const targetConfiguration: Configuration = { voters: to, outgoing: [], learners: [] };
   const steps: Configuration[] = [{ voters: from, outgoing: [], learners: [] }];
-  do steps.push(nextConfiguration(steps.at(-1)!, targetConfiguration, ruleTable));
+  do steps.push(nextConfiguration(steps.at(-1)!, targetConfiguration, { ruleOverrides }));
   while (steps.at(-1)!.outgoing.length > 0);
   return steps;
 }
@@ -78,7 +78,7 @@ test('MC-1, JC-1, JC-2: any two majorities of consecutive configurations overlap
 });
 
 test('MC-1: a direct switch from three to five servers allows disjoint majorities (Figure 10)', () => {
-  const [before, after] = transition([1, 2, 3], [1, 2, 3, 4, 5], rulesWith(['switchesDirectly']));
+  const [before, after] = transition([1, 2, 3], [1, 2, 3, 4, 5], overridesDisabling(['switchesDirectly']));
   expect(hasDisjointMajorities(before!, after!)).toBe(true);
 });
 

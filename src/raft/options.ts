@@ -1,4 +1,4 @@
-import { rules } from './core/rules.ts';
+import { NO_OVERRIDES } from './core/rules.ts';
 import type { Options } from './core/types.ts';
 
 /**
@@ -11,6 +11,6 @@ export function defaultOptions(n: number): Options {
     noop: true,
     fastBacktrack: true,
     maxEntries: 64,
-    rules,
+    ruleOverrides: NO_OVERRIDES,
   };
 }

@@ -13,7 +13,7 @@ import { describe, expect, test } from 'vitest';
 import type { Log } from './core/log.ts';
 import { defaultOptions } from './options.ts';
 import { step } from './step.ts';
-import { appendEntriesResponse } from './core/messages.ts';
+import { appendEntriesSuccess } from './core/messages.ts';
 import { anyOptions, randomSteps, randomRun } from './testing/random-run.ts';
 import {
   preVoteInput,
@@ -36,10 +36,10 @@ test('a step is deterministic and never mutates earlier states', () => {
     fc.property(randomSteps, anyOptions, (steps, randomOptions) => {
       const cluster = randomRun(steps, 3, randomOptions);
       const originals = cluster.history.map(({ before, after }) => serialize({ before, after }));
-      cluster.history.forEach(({ before, input, after, fired }, i) => {
+      cluster.history.forEach(({ before, input, after, reports }, i) => {
         const replayedStep = step(before, input, cluster.options);
         expect(serialize(replayedStep.server)).toBe(serialize(after));
-        expect(replayedStep.fired).toEqual(fired);
+        expect(replayedStep.reports).toEqual(reports);
         expect(serialize({ before, after })).toBe(originals[i]);
       });
     }),
@@ -71,7 +71,7 @@ describe('an input that changes nothing returns the same server object', () => {
     [
       'the reply to a heartbeat',
       leader(options, { ...caughtUpState, matchIndex: { 2: 2, 3: 2 } }),
-      messageFrom(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
+      messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 2, matchIndex: 2 })),
     ],
     ['a heartbeat timeout', leader(options, { ...caughtUpState, matchIndex: { 2: 2, 3: 2 } }), HEARTBEAT_TIMEOUT],
     ['a heartbeat timeout at a follower', follower(caughtUpState), HEARTBEAT_TIMEOUT],
@@ -79,7 +79,7 @@ describe('an input that changes nothing returns the same server object', () => {
     [
       'an AppendEntries reply at a candidate',
       candidate(options),
-      messageFrom(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
+      messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 2, matchIndex: 2 })),
     ],
     [
       'a client request at a follower',
@@ -101,7 +101,7 @@ describe('an input that changes nothing returns the same server object', () => {
 test('steps with the same report share one report object', () => {
   const server = follower({ log: '1 1', commitIndex: 2, leaderId: 2 });
   const heartbeat = appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 });
-  expect(step(server, heartbeat, options).fired).toBe(step(server, heartbeat, options).fired);
+  expect(step(server, heartbeat, options).reports).toBe(step(server, heartbeat, options).reports);
 });
 
 test('unchanged parts of the state are shared with the previous state', () => {

@@ -6,7 +6,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaledCaseCount } from '../dev/testing/cases.ts';
-import { rulesWith, type MutantId } from './mutants/index.ts';
+import { type DisabledRuleId, overridesDisabling } from './disabled-rules/index.ts';
 import { Cluster } from './testing/cluster.ts';
 import { tryElect } from './testing/safety-counterexamples.ts';
 import type { RandomStep } from './testing/random-run.ts';
@@ -19,7 +19,7 @@ interface Variant {
   readonly noop: boolean;
   /** Whether a configuration takes effect when it is applied instead of when it is appended. */
   readonly membersAtApply?: boolean;
-  readonly disabledRules?: readonly MutantId[];
+  readonly disabledRules?: readonly DisabledRuleId[];
 }
 
 /** Skips the catch-up phase for new voters, because it affects only availability, not safety. */
@@ -28,8 +28,8 @@ function isSafe(
   voters: number,
   { noop, membersAtApply = false, disabledRules = [] }: Variant,
 ): boolean {
-  const rules = { ...rulesWith(disabledRules), mustCatchUp: () => false };
-  const options = { noop, membersAtApply, rules };
+  const ruleOverrides = overridesDisabling([...disabledRules, 'addsBehind']);
+  const options = { noop, membersAtApply, ruleOverrides };
   const cluster = new Cluster({ servers: voters, newServers: SERVERS - voters, options });
   for (const choice of choices) {
     performStep(cluster, choice);

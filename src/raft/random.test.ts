@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configurationOf, membersIn } from './core/configuration.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from './core/log.ts';
-import { rulesWith } from './mutants/index.ts';
+import { overridesDisabling } from './disabled-rules/index.ts';
 import { defaultOptions } from './options.ts';
 import type { Cluster } from './testing/cluster.ts';
 import { anyOptions, randomSteps, randomMembershipSteps, randomRun } from './testing/random-run.ts';
@@ -81,7 +81,7 @@ function regressions(before: Server, after: Server): string[] {
 test.each(['votesTwice', 'votesForAnyLog', 'appendsUnchecked', 'losesTail'] as const)(
   'random runs detect the disabled rule %s',
   (name) => {
-    const options = { rules: rulesWith([name]) };
+    const options = { ruleOverrides: overridesDisabling([name]) };
     const property = fc.property(
       randomSteps,
       (steps) => randomRun(steps, 3, options).safetyOracle.violations.size === 0,

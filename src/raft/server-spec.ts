@@ -10,7 +10,6 @@ import {
   createPreCandidateRole,
   createServerState,
   perServerArray,
-  createVolatileState,
 } from './core/state.ts';
 import {
   type Configuration,
@@ -22,6 +21,8 @@ import {
   type Server,
   type ServerId,
   type Term,
+  Vote,
+  NO_INDEX,
 } from './core/types.ts';
 
 /** A configuration in which `outgoing` and `learners` default to empty lists. */
@@ -67,30 +68,29 @@ export function serverFromSpec(spec: ServerSpec, options: Options): Server {
   const { commitIndex = serverLog.base.index } = spec;
   const bootedServer = bootServer(id, createPersistentState(currentTerm, votedFor, serverLog));
   const members = union(membersOf(bootedServer, options), [id]);
-  const volatile = createVolatileState(
+  const volatile = {
+    ...bootedServer.volatile,
     commitIndex,
-    spec.lastApplied ?? commitIndex,
+    lastApplied: spec.lastApplied ?? commitIndex,
     leaderId,
-    roleFromSpec(spec, lastIndex(serverLog), members),
-    bootedServer.volatile.writes,
-  );
+    role: roleFromSpec(spec, lastIndex(serverLog), members),
+  };
   return createServerState(id, bootedServer.persistent, volatile);
 }
 
 function roleFromSpec(spec: ServerSpec, lastLogIndex: Index, members: readonly ServerId[]): Role {
   const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = spec;
-  // By server id: 1 for a granted vote, and 0 for no reply.
-  const ballots = perServerArray(members, 0).map((zero, voter) => (votes.includes(voter) ? 1 : zero));
-  if (role === 'candidate') return createCandidateRole(ballots);
-  if (role === 'preCandidate') return createPreCandidateRole(ballots);
+  const serverIds = perServerArray(members, NOBODY).map((_, server) => server);
+  const voteSlots = serverIds.map((voter) => (votes.includes(voter) ? Vote.granted : Vote.none));
+  if (role === 'candidate') return createCandidateRole(voteSlots);
+  if (role === 'preCandidate') return createPreCandidateRole(voteSlots);
   if (role !== 'leader') return createFollowerRole(hearsLeader, null);
-  const matchSlots = perServerArray(members, 0).map(
-    (zero, server) => matchIndex[server] ?? (server === id ? lastLogIndex : zero),
-  );
+  const matchSlots = serverIds.map((server) => matchIndex[server] ?? (server === id ? lastLogIndex : NO_INDEX));
   const nextSlots = matchSlots.map(
-    (matchedIndex, server) => nextIndex[server] ?? (matchedIndex === 0 ? lastLogIndex : matchedIndex) + 1,
+    (match, server) => nextIndex[server] ?? (match === NO_INDEX ? lastLogIndex : match) + 1,
   );
-  return createLeaderRole(nextSlots, matchSlots, perServerArray(members, lastLogIndex), []);
+  const sentIndex = perServerArray(members, lastLogIndex);
+  return createLeaderRole({ nextIndex: nextSlots, matchIndex: matchSlots, sentIndex }, []);
 }
 
 /** Builds a log whose commands depend only on index and term, so that separately built logs satisfy Log Matching. */

@@ -2,13 +2,12 @@ import { expect, test } from 'vitest';
 import { defaultOptions } from './options.ts';
 import { step } from './step.ts';
 import type { Server } from './core/types.ts';
-import { appendEntriesResponse } from './core/messages.ts';
+import { appendEntriesSuccess } from './core/messages.ts';
 import { ELECTION_TIMEOUT, messageFrom, HEARTBEAT_TIMEOUT, leader } from './testing/servers.ts';
 
 const options = defaultOptions(3);
 
-// A successful reply in term 1 with matchIndex 1. The zeros are prevLogIndex, conflictTerm and conflictIndex.
-const ack = messageFrom(2, appendEntriesResponse(1, true, 1, 0, 0, 0));
+const ack = messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 0, matchIndex: 1 }));
 const command = { type: 'clientRequest', request: 1, command: { name: 'x' } } as const;
 
 // `extras` holds a leader's state for extensions, such as leadership transfer and membership changes.

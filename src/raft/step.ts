@@ -1,107 +1,105 @@
 /** The entry point of the protocol: passes each input to its handler. It contains no rule itself. */
-import { handleAppendEntriesRequest } from './replication/follower.ts';
-import { handleClientRequest } from './clients/requests.ts';
-import { compact } from './snapshots/compaction.ts';
-import { finishStep } from './core/durability.ts';
-import { handleRequestVoteResponse } from './elections/candidate.ts';
 import { handleReadIndexRequest, handleReadIndexResponse } from './clients/follower-reads.ts';
-import { handleInstallSnapshotRequest } from './snapshots/follower.ts';
-import { ignoresVoteRequest } from './roles/leader-stickiness.ts';
-import { changeMembership, continueMembershipChange } from './membership/changes.ts';
-import { handlePreVoteRequest, handlePreVoteResponse } from './elections/prevote.ts';
 import { continueReads } from './clients/read-index.ts';
 import { handleRead } from './clients/reads.ts';
-import { restart, start } from './persistence/recovery.ts';
-import { handleAppendEntriesResponse } from './replication/leader.ts';
-import { handleInstallSnapshotResponse } from './snapshots/leader.ts';
-import { updateTerm } from './roles/terms.ts';
-import { handleTimeout } from './timeouts.ts';
-import { handleTimeoutNowRequest, transferLeadership } from './elections/leadership-transfer.ts';
-import { type StepContext, createStepContext } from './core/step-context.ts';
+import { handleClientRequest } from './clients/requests.ts';
+import { finishStep } from './core/durability.ts';
 import type { Message } from './core/messages.ts';
-import type { Clock, Input, Options, Server, ServerId, Step } from './core/types.ts';
+import { createStepContext, type StepContext } from './core/step-context.ts';
+import { type Clock, type Input, NO_INDEX, type Options, type Server, type ServerId, type Step } from './core/types.ts';
+import { handleRequestVoteResponse } from './elections/candidate.ts';
+import { handleTimeoutNowRequest, transferLeadership } from './elections/leadership-transfer.ts';
+import { handlePreVoteRequest, handlePreVoteResponse } from './elections/prevote.ts';
 import { handleRequestVoteRequest } from './elections/voter.ts';
+import { changeMembership, continueMembershipChange } from './membership/changes.ts';
+import { restart, start } from './persistence/recovery.ts';
 import { handleWriteCompleted } from './persistence/write-completion.ts';
+import { handleAppendEntriesRequest } from './replication/follower.ts';
+import { handleAppendEntriesResponse } from './replication/leader.ts';
+import { ignoresVoteRequest } from './roles/leader-stickiness.ts';
+import { updateTerm } from './roles/terms.ts';
+import { compact } from './snapshots/compaction.ts';
+import { handleInstallSnapshotRequest } from './snapshots/follower.ts';
+import { handleInstallSnapshotResponse } from './snapshots/leader.ts';
+import { handleTimeout } from './timeouts.ts';
 
 /** Applies one input to one server. The function is pure: it is deterministic and never mutates its arguments. */
 export function step(server: Server, input: Input, options: Options, clock?: Clock): Step {
-  const context = createStepContext(server, clock);
+  const context = createStepContext(server, options, clock);
   switch (input.type) {
     case 'message':
-      receive(context, input.from, input.message, options);
+      receive(context, input.from, input.message);
       break;
     case 'timeout':
-      handleTimeout(context, input.timer, options);
+      handleTimeout(context, input.timer);
       break;
     case 'clientRequest':
-      handleClientRequest(context, input.request, input.command, options);
+      handleClientRequest(context, input.request, input.command);
       break;
     case 'read':
-      // `way` is the read mode, and `seen` is the highest log index that the client has seen.
-      handleRead(context, input.request, input.way, input.seen ?? 0, options);
+      handleRead(context, input.request, input.mode, input.lastSeenIndex ?? NO_INDEX);
       break;
     case 'compact':
-      compact(context, input.index, input.data, options);
+      compact(context, input.index, input.data);
       break;
     case 'transfer':
-      transferLeadership(context, input.to, options);
+      transferLeadership(context, input.to);
       break;
     case 'changeMembers':
-      changeMembership(context, input.voters, input.learners, options);
+      changeMembership(context, input.voters, input.learners);
       break;
     case 'written':
-      // `write` is the sequence number of the disk write that has completed.
-      handleWriteCompleted(context, input.write, input.lastIndex, options);
+      handleWriteCompleted(context, input.write, input.lastIndex);
       break;
     case 'start':
-      start(context, options);
+      start(context);
       break;
     case 'restart':
-      restart(context, options);
+      restart(context);
       break;
   }
-  if (context.server.volatile.role.name === 'leader') continueMembershipChange(context, options);
-  if (context.server.volatile.reads !== undefined) continueReads(context, options);
+  if (context.server.volatile.role.name === 'leader') continueMembershipChange(context);
+  if (context.server.volatile.reads !== undefined) continueReads(context);
   return finishStep(context);
 }
 
 /** Checks leader stickiness first, then the message's term (TM-1), and then calls the message's handler. */
-function receive(context: StepContext, from: ServerId, message: Message, options: Options): void {
-  if (options.stickiness === true && ignoresVoteRequest(context, message, options)) return;
-  updateTerm(context, message, options);
+function receive(context: StepContext, from: ServerId, message: Message): void {
+  if (context.options.stickiness === true && ignoresVoteRequest(context, message)) return;
+  updateTerm(context, message);
   switch (message.type) {
     case 'RequestVoteRequest':
-      handleRequestVoteRequest(context, from, message, options);
+      handleRequestVoteRequest(context, from, message);
       break;
     case 'RequestVoteResponse':
-      handleRequestVoteResponse(context, from, message, options);
+      handleRequestVoteResponse(context, from, message);
       break;
     case 'AppendEntriesRequest':
-      handleAppendEntriesRequest(context, from, message, options);
+      handleAppendEntriesRequest(context, from, message);
       break;
     case 'AppendEntriesResponse':
-      handleAppendEntriesResponse(context, from, message, options);
+      handleAppendEntriesResponse(context, from, message);
       break;
     case 'InstallSnapshotRequest':
-      handleInstallSnapshotRequest(context, from, message, options);
+      handleInstallSnapshotRequest(context, from, message);
       break;
     case 'InstallSnapshotResponse':
-      handleInstallSnapshotResponse(context, from, message, options);
+      handleInstallSnapshotResponse(context, from, message);
       break;
     case 'PreVoteRequest':
-      handlePreVoteRequest(context, from, message, options);
+      handlePreVoteRequest(context, from, message);
       break;
     case 'PreVoteResponse':
-      handlePreVoteResponse(context, from, message, options);
+      handlePreVoteResponse(context, from, message);
       break;
     case 'TimeoutNowRequest':
-      handleTimeoutNowRequest(context, message, options);
+      handleTimeoutNowRequest(context, message);
       break;
     case 'ReadIndexRequest':
-      handleReadIndexRequest(context, from, message, options);
+      handleReadIndexRequest(context, from, message);
       break;
     case 'ReadIndexResponse':
-      handleReadIndexResponse(context, message, options);
+      handleReadIndexResponse(context, message);
       break;
   }
 }

@@ -1,42 +1,55 @@
 /** Handles an expired timer according to the server's role. */
+import { reporterOf } from './core/reports.ts';
+import { activeRules } from './core/rules.ts';
+import type { StepContext } from './core/step-context.ts';
+import type { Leader, RoleName, TimerKind } from './core/types.ts';
+import { startElection } from './elections/candidate.ts';
+import { abortAnyTransfer } from './elections/leadership-transfer.ts';
+import { startPreVote } from './elections/prevote.ts';
 import { handleCatchUpTimeout } from './membership/catch-up.ts';
+import { sendHeartbeats } from './replication/leader.ts';
 import { checkQuorum } from './roles/check-quorum.ts';
 import { canCampaign } from './roles/election-timer.ts';
-import { campaign } from './elections/candidate.ts';
-import { rejectedReport } from './core/reports.ts';
-import { handleSilenceTimeout } from './roles/leader-stickiness.ts';
-import { preCampaign } from './elections/prevote.ts';
-import { sendHeartbeats } from './replication/leader.ts';
-import { leaderExtrasOf } from './core/state.ts';
-import { abortTransfer } from './elections/leadership-transfer.ts';
-import { addReport, type StepContext } from './core/step-context.ts';
-import { type Leader, NOBODY, type Options, type TimerKind } from './core/types.ts';
+import { handleLeaderContactTimeout } from './roles/leader-stickiness.ts';
 
-const CANNOT_CAMPAIGN = rejectedReport('LN-1', {});
+export const TIMEOUT_RULES = {
+  /**
+   * Followers: "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to
+   * candidate: convert to candidate" (EL-1). Candidates: "If election timeout elapses: start new election" (EL-4).
+   */
+  startsElection: (role: RoleName): boolean => role !== 'leader',
+};
 
-export function handleTimeout(context: StepContext, timer: TimerKind, options: Options): void {
+const reportCannotCampaign = reporterOf('LN-1', 'rejected');
+
+export function handleTimeout(context: StepContext, timer: TimerKind): void {
   const { role } = context.server.volatile;
   switch (timer) {
-    case 'heartbeat':
-      if (role.name === 'leader') sendHeartbeats(context, options);
-      break;
-    case 'silence':
-      // This timer lasts the minimum election timeout. It times a catch-up round, or a lack of contact with the leader.
-      if (role.name === 'leader') handleCatchUpTimeout(context, role, options);
-      else handleSilenceTimeout(context, options);
-      break;
     case 'election':
-      if (role.name === 'leader') handleLeaderElectionTimeout(context, role, options);
-      // `campaigns` is false for a leader. The `false` passed to `campaign` means no leadership transfer.
-      if (!options.rules.campaigns(role.name)) return;
-      if (!canCampaign(context.server, options)) addReport(context, CANNOT_CAMPAIGN);
-      else if (options.preVote === true) preCampaign(context, options);
-      else campaign(context, options, false);
+      handleElectionTimeout(context);
+      break;
+    case 'heartbeat':
+      if (role.name === 'leader') sendHeartbeats(context);
+      break;
+    case 'minElection':
+      if (role.name === 'leader') handleCatchUpTimeout(context, role);
+      else handleLeaderContactTimeout(context);
+      break;
   }
 }
 
+function handleElectionTimeout(context: StepContext): void {
+  const { options } = context;
+  const { role } = context.server.volatile;
+  if (role.name === 'leader') handleLeaderElectionTimeout(context, role);
+  if (!activeRules(TIMEOUT_RULES, options).startsElection(role.name)) return;
+  if (!canCampaign(context.server, options)) reportCannotCampaign(context);
+  else if (options.preVote === true) startPreVote(context);
+  else startElection(context, 'timeout');
+}
+
 /** A leader uses its election timer only to abort a leadership transfer and for CheckQuorum. */
-function handleLeaderElectionTimeout(context: StepContext, leader: Leader, options: Options): void {
-  const updatedLeader = leaderExtrasOf(leader).transferee === NOBODY ? leader : abortTransfer(context, leader);
-  if (options.checkQuorum === true) checkQuorum(context, updatedLeader, options);
+function handleLeaderElectionTimeout(context: StepContext, leader: Leader): void {
+  const updatedLeader = abortAnyTransfer(context, leader);
+  if (context.options.checkQuorum === true) checkQuorum(context, updatedLeader);
 }

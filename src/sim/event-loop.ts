@@ -16,8 +16,7 @@ import { nodeOf, type World } from './state/world.ts';
 const TIMER_BY_DUE_KIND = {
   [ScheduledKind.electionTimer]: 'election',
   [ScheduledKind.heartbeatTimer]: 'heartbeat',
-  // The 'silence' timer measures the minimum election timeout since a server last heard from a leader.
-  [ScheduledKind.minElectionTimer]: 'silence',
+  [ScheduledKind.minElectionTimer]: 'minElection',
 } as const;
 
 /** Returns the time of the next event or command, or Infinity if there is none. */

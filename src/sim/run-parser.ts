@@ -4,11 +4,11 @@ import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-
 import { parseCommand } from './commands/parse.ts';
 import {
   sortDisabledRules,
-  isMutantId,
-  MUTANT_IDS,
-  type MutantId,
+  isDisabledRuleId,
+  DISABLED_RULE_IDS,
+  type DisabledRuleId,
   conflictingDisabledRule,
-} from '../raft/mutants/index.ts';
+} from '../raft/disabled-rules/index.ts';
 import {
   type RunSettings,
   settingProblem,
@@ -108,12 +108,12 @@ function readOptions(raw: unknown): RunOptions {
   return disabledRules.length === 0 ? options : { ...options, unsafe: disabledRules };
 }
 
-function readDisabledRules(raw: unknown): readonly MutantId[] {
+function readDisabledRules(raw: unknown): readonly DisabledRuleId[] {
   if (!Array.isArray(raw)) throw new Problem('The option “unsafe” must be a list of rules to turn off.');
   const ids = raw.map((id: unknown) => {
-    if (isMutantId(id)) return id;
+    if (isDisabledRuleId(id)) return id;
     throw new Problem(
-      `The option “unsafe” lists an unknown rule, “${showValue(id)}”. Expected ${describeAllowed(id, MUTANT_IDS)}.`,
+      `The option “unsafe” lists an unknown rule, “${showValue(id)}”. Expected ${describeAllowed(id, DISABLED_RULE_IDS)}.`,
     );
   });
   for (const id of ids) {

@@ -1,8 +1,8 @@
 /** Creates the initial world of a run. */
 import { append, bootServer, defaultOptions, emptyLog, type Log, type Server } from '../raft/index.ts';
-import type { Rules } from '../raft/core/rules.ts';
+import type { RuleOverrides } from '../raft/core/rules.ts';
 import { type Configuration, NOBODY, type ServerId } from '../raft/core/types.ts';
-import { sortDisabledRules, type MutantId, rulesWith } from '../raft/mutants/index.ts';
+import { sortDisabledRules, type DisabledRuleId, overridesDisabling } from '../raft/disabled-rules/index.ts';
 import { createGhost } from './state/ghost.ts';
 import { checkStartingLogs } from './checks/monitor.ts';
 import { createClients } from './state/clients.ts';
@@ -19,7 +19,7 @@ import type { World } from './state/world.ts';
 
 export interface WorldOptions {
   /** Rules to turn off in addition to those in the run's options. Used by tests. */
-  readonly extraDisabledRules?: readonly MutantId[];
+  readonly extraDisabledRules?: readonly DisabledRuleId[];
   /** Set to false to skip the safety checks. */
   readonly runsSafetyChecks?: boolean;
 }
@@ -36,7 +36,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
   const disabledRules = sortDisabledRules([...(run.options.unsafe ?? []), ...extraDisabledRules]);
   const linkCount = (servers + 1) * (servers + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
-  const options = optionsOf(run.options, ids, rulesWith(disabledRules));
+  const options = optionsOf(run.options, ids, overridesDisabling(disabledRules));
   const world: World = {
     run,
     nextCommandIndex: 0,
@@ -78,10 +78,20 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
  */
 const OPTIONS_TEMPLATE: World['options'] = { ...defaultOptions(1), ...DEFAULT_OPTIONS };
 
-function optionsOf(runOptions: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
+function optionsOf(
+  runOptions: RunOptions,
+  voters: readonly ServerId[],
+  ruleOverrides: RuleOverrides,
+): World['options'] {
   // The maximum number of entries in an AppendEntries, and the number of chunks in a snapshot.
   const { maxEntries, snapshotParts } = runOptions;
-  const options = { ...OPTIONS_TEMPLATE, voters, maxEntries, rules, ...optionValuesOf({ options: runOptions }) };
+  const options = {
+    ...OPTIONS_TEMPLATE,
+    voters,
+    maxEntries,
+    ruleOverrides,
+    ...optionValuesOf({ options: runOptions }),
+  };
   return snapshotParts === undefined ? options : { ...options, snapshotParts };
 }
 

@@ -1,6 +1,6 @@
 /** Checks what the availability scenarios say about options, by replaying them with every combination and with other seeds. */
 import { describe, expect, test } from 'vitest';
-import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { advanceTo, createWorld, executeCommand, type OptionId, type World } from '../../sim/index.ts';
 import { runScenario } from '../../formats/scenario/runner/runner.ts';
 import { runSteps, parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
@@ -119,7 +119,7 @@ describe.each([
 });
 
 /** Returns the expectations that fail when these rules are turned off. */
-function failuresWithout(name: string, disabledRules: readonly MutantId[]): readonly ScenarioFailure[] {
+function failuresWithout(name: string, disabledRules: readonly DisabledRuleId[]): readonly ScenarioFailure[] {
   const file = fileOf(name);
   return runScenario(
     parseValidScenario(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: disabledRules } })),
@@ -127,7 +127,7 @@ function failuresWithout(name: string, disabledRules: readonly MutantId[]): read
 }
 
 /** The id of each rule that can be disabled, with a scenario whose expectations fail when that rule is disabled. */
-const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [
+const DETECTING_SCENARIOS: readonly (readonly [DisabledRuleId, string])[] = [
   // Each id names the bug that disabling the rule causes. This one installs an outdated snapshot.
   ['installsOlder', 'late-snapshot'],
   ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
@@ -154,6 +154,6 @@ test('the transfer target is ignored only with the disabled rule', () => {
 
 test('every rule beyond Figure 2 that can be disabled has a scenario', () => {
   // The rules for snapshots (SN), PreVote (PV), CheckQuorum (CQ) and leadership transfer (LT).
-  const extensionRules = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
+  const extensionRules = DISABLED_RULE_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(DISABLED_RULES[id].rule));
   expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual([...extensionRules].sort());
 });

@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
-import type { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
+import type { DISABLED_CLIENT_RULES } from '../../raft/disabled-rules/clients.ts';
 import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import { optionsRequiredBy, READ_MODES } from '../../sim/settings/read-modes.ts';
@@ -41,7 +41,7 @@ function worldAt(name: string, label: string): World {
 
 /** For each disabled client rule: the scenario that shows it, the anomaly, and the result of the last operation. */
 const ANOMALIES: Record<
-  keyof typeof CLIENT_MUTANTS,
+  keyof typeof DISABLED_CLIENT_RULES,
   { name: string; anomaly: string; resultWithRuleOff: string; resultWithRuleOn: string }
 > = {
   readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', resultWithRuleOff: '1', resultWithRuleOn: '2' },

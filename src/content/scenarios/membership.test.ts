@@ -7,7 +7,7 @@
  * disabled rules in `unsafe`.
  */
 import { describe, expect, test } from 'vitest';
-import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { toArray } from '../../sim/index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
@@ -18,7 +18,7 @@ interface ScenarioFile {
 }
 
 /** The properties that the scenario violates when exactly these rules are turned off. */
-function violatedProperties(name: string, disabledRules: readonly MutantId[]): readonly string[] {
+function violatedProperties(name: string, disabledRules: readonly DisabledRuleId[]): readonly string[] {
   const file = JSON.parse(findLibraryScenario(name)!.text) as ScenarioFile;
   const { history } = runScenarioWithHistory(
     parseValidScenario(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: disabledRules } })),
@@ -26,7 +26,7 @@ function violatedProperties(name: string, disabledRules: readonly MutantId[]): r
   return [...new Set(toArray(history.world.violations).map(({ check }) => check))];
 }
 
-describe.each<readonly [name: string, rule: MutantId, property: string]>([
+describe.each<readonly [name: string, rule: DisabledRuleId, property: string]>([
   ['figure-10', 'switchesDirectly', 'electionSafety'],
   ['figure-10', 'countsUnion', 'electionSafety'],
   ['figure-10', 'newMembersDecide', 'electionSafety'],
@@ -52,13 +52,13 @@ test('an entry that is applied after a membership change is attributed to the se
 });
 
 /** These disabled rules violate no safety property; they make the cluster unavailable. */
-test.each<readonly [name: string, rule: MutantId]>([
+test.each<readonly [name: string, rule: DisabledRuleId]>([
   ['remove-leader-too-early', 'resignsEarly'],
   ['added-behind', 'addsBehind'],
   ['three-in-a-row', 'addsBehind'],
 ])('%s meets its expectations only with the disabled rule %s', (name, rule) => {
   const file = JSON.parse(findLibraryScenario(name)!.text) as ScenarioFile;
-  const failures = (disabledRules: readonly MutantId[]) =>
+  const failures = (disabledRules: readonly DisabledRuleId[]) =>
     runScenarioWithHistory(
       parseValidScenario(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe: disabledRules } })),
     ).result.failures;
@@ -68,7 +68,7 @@ test.each<readonly [name: string, rule: MutantId]>([
 
 test('every membership rule that can be disabled has a scenario', () => {
   // The rules for membership changes (MC), joint consensus (JC) and learners (LN).
-  const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
+  const rules = DISABLED_RULE_IDS.filter((id) => /^(MC|JC|LN)-/.test(DISABLED_RULES[id].rule));
   const coveredRules = new Set(
     ['figure-10', 'second-change-too-early', 'bug-of-2015', 'removed-leader-counts'].flatMap((name) =>
       rules.filter((rule) => violatedProperties(name, [rule]).length > 0),

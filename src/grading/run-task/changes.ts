@@ -1,5 +1,5 @@
 /** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
-import { type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { optionsRequiredBy, readModeOf } from '../../sim/settings/read-modes.ts';
 import { eventById, type History } from '../../history/index.ts';
 import {
@@ -51,7 +51,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
 function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorld: World): string | null {
   switch (name) {
     case 'setRule':
-      return ruleChange(args['rule'] as MutantId, String(args['state']), task, taskWorld);
+      return ruleChange(args['rule'] as DisabledRuleId, String(args['state']), task, taskWorld);
     case 'restart':
       if (args['lose'] === 'none' || needsUnsafeAction(task, taskWorld)) return null;
       return `restarts S${String(args['server'])} without some of its persistent state`;
@@ -81,10 +81,10 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
 const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolean =>
   taskWorld.disabledRules.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
-function ruleChange(rule: MutantId, state: string, task: HomeworkTask, taskWorld: World): string | null {
+function ruleChange(rule: DisabledRuleId, state: string, task: HomeworkTask, taskWorld: World): string | null {
   const matchesTask = taskWorld.disabledRules.includes(rule) === (state === 'off');
   const isFreeChoice = !task.definesStart && needsUnsafeAction(task, taskWorld);
-  return matchesTask || isFreeChoice ? null : `turns ${state} the ${MUTANTS[rule].requirementName}`;
+  return matchesTask || isFreeChoice ? null : `turns ${state} the ${DISABLED_RULES[rule].requirementName}`;
 }
 
 function readChange(readMode: ReadModeId, { fieldsSetByTask }: HomeworkTask, { run, clients }: World): string | null {

@@ -4,7 +4,7 @@
  */
 import { statedCluster } from '../../formats/assignment/run-task.ts';
 import { standardName } from '../../formats/former-names.ts';
-import { MUTANT_IDS, MUTANTS } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { NOBODY } from '../../raft/core/types.ts';
 import { findCommand } from '../../sim/commands/index.ts';
 import { DEFAULT_READ_MODE } from '../../sim/settings/read-modes.ts';
@@ -106,9 +106,9 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: nu
       label: `the option “${label}”`,
       value: onOff(options[id] === true),
     })),
-    ...MUTANT_IDS.map((id) => ({
+    ...DISABLED_RULE_IDS.map((id) => ({
       path: ['unsafe'],
-      label: `the ${MUTANTS[id].requirementName}`,
+      label: `the ${DISABLED_RULES[id].requirementName}`,
       value: onOff(!disabledRules.includes(id)),
     })),
     ...SETTINGS.map((setting) => ({

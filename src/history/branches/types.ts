@@ -1,5 +1,5 @@
 /** The types that describe branches to the UI and to storage. */
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
 import type { Moment } from '../record/moment.ts';
@@ -11,7 +11,7 @@ export type BranchId = number;
 export const NO_BRANCH: BranchId = 0;
 
 /** A rule, option or read mode that a what-if replay can turn on. The three kinds of id never collide. */
-export type WhatIfSwitch = MutantId | OptionId | ReadModeId;
+export type WhatIfSwitch = DisabledRuleId | OptionId | ReadModeId;
 
 /** A summary of one branch: a run that shares everything before `fork` with its parent. */
 export interface BranchInfo {

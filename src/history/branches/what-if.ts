@@ -3,7 +3,7 @@
  * rule, option or read mode is called the switch. A command refers to a message by its id, which may belong to a
  * different message in the replay.
  */
-import { isMutantId } from '../../raft/mutants/index.ts';
+import { isDisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { commandDefinition } from '../../sim/index.ts';
 import { isReadModeId } from '../../sim/settings/read-modes.ts';
 import { catchUp } from '../record/catch-up.ts';
@@ -93,13 +93,13 @@ function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
 
 function isDisabledIn({ disabledRules, options, clients }: World, id: WhatIfSwitch): boolean {
   if (isReadModeId(id)) return clients.readMode !== id;
-  return isMutantId(id) ? disabledRules.includes(id) : options[id] !== true;
+  return isDisabledRuleId(id) ? disabledRules.includes(id) : options[id] !== true;
 }
 
 function commandThatEnables(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
   // The `way` argument is the read mode.
   if (isReadModeId(id)) return { name: 'setReads', args: { way: id } };
-  return isMutantId(id)
+  return isDisabledRuleId(id)
     ? { name: 'setRule', args: { rule: id, state: 'on' } }
     : { name: 'setOption', args: { option: id, state: 'on' } };
 }

@@ -16,6 +16,7 @@ import {
   type World,
 } from '../../sim/index.ts';
 import type { TimerKind } from '../../raft/core/types.ts';
+import { lastConfigurationEntry } from '../../raft/core/log.ts';
 import { toRunOptions } from '../../sim/settings/options.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
 
@@ -191,8 +192,7 @@ describe('availability extensions', () => {
     const world = worldWithLeader(['preVote']);
     expect(outcomesOf(fireTimer(world, 3))).toContain('startsPreVote');
     expect(outcomesOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
-    // The 'silence' timer measures the time since the server last heard from a leader.
-    expect(outcomesOf(fireTimer(world, 2, 'silence'))).toContain('losesLeaderContact');
+    expect(outcomesOf(fireTimer(world, 2, 'minElection'))).toContain('losesLeaderContact');
     fireTimer(world, 3);
     const grantingChoices = listChoices(world).filter(({ preview }) =>
       preview.outcomes.some(({ what }) => what === 'grantsPreVote'),
@@ -244,7 +244,7 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
   expect(world.nodes[1]!.hasBooted).toBe(true);
   const leaderRole = () => world.nodes[0]!.server.volatile.role;
   // No response has arrived since the catch-up round began, so the leader aborts the change.
-  fireTimer(world, 1, 'silence');
+  fireTimer(world, 1, 'minElection');
   expect(leaderRole()).toMatchObject({ name: 'leader', extras: { changes: [], catchUp: null } });
   expect(choiceKinds(world)).not.toContain('silence');
   advanceTo(world, world.now + MANUAL_STEP_TIME);
@@ -262,8 +262,9 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     executeCommand(world, 'deliver', { message: heldMessages.at(-1)!.id });
   }
-  // `log.change` is the latest configuration entry.
-  expect(world.nodes[0]!.server.persistent.log.change?.payload).toMatchObject({ configuration: { voters: [1, 2] } });
+  expect(lastConfigurationEntry(world.nodes[0]!.server.persistent.log)?.payload).toMatchObject({
+    configuration: { voters: [1, 2] },
+  });
 });
 
 test('transfers a snapshot chunk by chunk', () => {

@@ -3,7 +3,7 @@
  * event do not show. The features' rule readers recover the rest on demand.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { Fired } from '../../raft/core/reports.ts';
+import type { RuleReport } from '../../raft/core/reports.ts';
 import type { SimEvent } from '../../sim/state/types.ts';
 import { CHECK_QUORUM_READERS } from './availability/check-quorum.ts';
 import { STICKINESS_READERS } from './availability/leader-stickiness.ts';
@@ -25,7 +25,7 @@ import { COMMITMENT_READERS } from './replication/commitment.ts';
 import { FOLLOWER_READERS } from './replication/follower.ts';
 import { LEADER_READERS } from './replication/leader.ts';
 import { SNAPSHOT_READERS } from './snapshots/snapshots.ts';
-import type { RuleReport } from './types.ts';
+import type { DescribedReport } from './types.ts';
 
 /** Violated rules are listed in this order. */
 export const RULE_READERS: RuleReaders = {
@@ -49,7 +49,7 @@ export const RULE_READERS: RuleReaders = {
 };
 
 /** Returns the event's rule reports with their values, named as in Figure 2. Violated rules come first. */
-export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOutcome[]): readonly RuleReport[] {
+export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOutcome[]): readonly DescribedReport[] {
   const { firedRules, before, beforeCompaction, after, envelope, command, writtenIndex, options } = event;
   if (before === null || after === null || firedRules.length === 0) return firedRules;
   const context = {
@@ -73,7 +73,7 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
           (violatedRule) => violatedRule.rule === rule || RULE_READERS[violatedRule.rule]!.reportedAs === rule,
         ),
     )
-    .map((report): Fired => {
+    .map((report): RuleReport => {
       // A verdict says whether the rule took effect (`acted`) or rejected something (`refused`).
       const facts = RULE_READERS[report.rule]?.[report.verdict]?.(context, report.facts);
       return facts === undefined ? report : { ...report, facts: { ...report.facts, ...facts } };
@@ -85,11 +85,13 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
  * The rules that the server violated, whether or not it reported on them. A disabled rule counts as violated only if
  * the paper's rule would have decided the same event differently.
  */
-function violatedRulesIn(context: RuleContext): readonly RuleReport[] {
+function violatedRulesIn(context: RuleContext): readonly DescribedReport[] {
   return VIOLABLE_RULES.flatMap((rule) => {
     const report = reportOf(context, rule);
     const facts = RULE_READERS[rule]!.findViolation!(context, report?.facts ?? {});
-    return facts === undefined ? [] : [{ rule, verdict: report?.verdict ?? 'acted', facts, isViolated: true as const }];
+    return facts === undefined
+      ? []
+      : [{ rule, verdict: report?.verdict ?? 'tookEffect', facts, isViolated: true as const }];
   });
 }
 

@@ -44,8 +44,7 @@ function finishesWrite({ kind, writtenIndex, command, rejection }: SimEvent): bo
 
 function timerOutcomes(event: SimEvent, timer: TimerKind, before: Server): EventOutcome[] {
   if (timer === 'heartbeat') return heartbeatOutcomes(event);
-  // The 'silence' timer measures the time since the server last heard from a leader.
-  if (timer === 'silence') return leaderContactTimeoutOutcomes(event);
+  if (timer === 'minElection') return leaderContactTimeoutOutcomes(event);
   // A leader's election timer starts no election.
   if (before.volatile.role.name === 'leader') return [...transferTimeoutOutcomes(event), ...quorumCheckOutcomes(event)];
   return preVoteStartOutcomes(event) ?? electionTimeoutOutcomes(event);

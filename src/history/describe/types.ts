@@ -1,11 +1,11 @@
 /** The description of an event, as plain data. */
-import type { Fired } from '../../raft/core/reports.ts';
+import type { RuleReport } from '../../raft/core/reports.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, EventKind, MessageId, Micros } from '../../sim/state/types.ts';
 import type { EventOutcome } from './outcome.ts';
 
 /** A rule that fired in an event, as it is shown to the user. */
-export interface RuleReport extends Fired {
+export interface DescribedReport extends RuleReport {
   /**
    * Set if the rule is disabled and correct Raft would have decided differently. `facts`, the values that the rule
    * looked at, then show the difference.
@@ -30,5 +30,5 @@ export interface EventRow {
   /** What the server or client did in the event, such as granting a vote. */
   readonly outcomes: readonly EventOutcome[];
   /** The rules that fired in the event. */
-  readonly firedRules: readonly RuleReport[];
+  readonly firedRules: readonly DescribedReport[];
 }

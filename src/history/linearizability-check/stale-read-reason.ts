@@ -4,7 +4,7 @@
  */
 import { isLeaseRead } from '../../raft/clients/reads.ts';
 import type { Entry } from '../../raft/core/log.ts';
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { isLeaseRenewal } from '../../raft/replication/heartbeat-rounds.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { readModeOf } from '../../sim/settings/read-modes.ts';
@@ -94,5 +94,5 @@ const endsStickiness = ({ name, args }: RunCommand): boolean =>
 
 const worldAfterEvent = (history: History, { id, at }: SimEvent): World =>
   worldAt(history, { events: id + 1, now: at });
-const reasonIfRuleDisabled = ({ disabledRules }: World, rule: MutantId): AnomalyReason | null =>
+const reasonIfRuleDisabled = ({ disabledRules }: World, rule: DisabledRuleId): AnomalyReason | null =>
   disabledRules.includes(rule) ? { kind: 'rule', rule } : null;

@@ -149,7 +149,7 @@ describe('event queries in a long run', () => {
       const counts = countRuleFirings(history);
       expect(new Set(counts.map(({ rule }) => rule))).toEqual(new Set(fired.map(({ rule }) => rule)));
       for (const { rule, ...count } of counts) {
-        for (const verdict of ['acted', 'refused'] as const) {
+        for (const verdict of ['tookEffect', 'rejected'] as const) {
           const expectedItems = fired
             .filter((report) => report.rule === rule && report.verdict === verdict)
             .map(({ id }) => id);

@@ -10,13 +10,13 @@ import { talliedFirings } from '../record/tally.ts';
 /** The number of times that a rule took effect (`acted`) and rejected something (`refused`). */
 export interface RuleCount {
   readonly rule: RuleId;
-  readonly acted: number;
-  readonly refused: number;
+  readonly tookEffect: number;
+  readonly rejected: number;
 }
 
 export interface RuleFiringsQuery {
   readonly rule: RuleId;
-  readonly verdict: 'acted' | 'refused' | 'both';
+  readonly verdict: 'tookEffect' | 'rejected' | 'both';
   /** Only events older than this one. */
   readonly before: EventId;
   readonly limit: number;
@@ -28,33 +28,33 @@ export function countRuleFirings(history: History): RuleCount[] {
   const { world, tallies, ruleNumbers, segmentSize } = history;
   const segment = segmentOf(history, world.events);
   const tally = tallies[segment]!;
-  const counts = new Map<RuleId, { rule: RuleId; acted: number; refused: number }>();
+  const counts = new Map<RuleId, { rule: RuleId; tookEffect: number; rejected: number }>();
   const countFor = (rule: RuleId) => {
-    const count = counts.get(rule) ?? { rule, acted: 0, refused: 0 };
+    const count = counts.get(rule) ?? { rule, tookEffect: 0, rejected: 0 };
     counts.set(rule, count);
     return count;
   };
   for (const [rule, ruleNumber] of ruleNumbers) {
     const count = countFor(rule);
-    count.acted = talliedFirings(tally, ruleNumber, 'acted');
-    count.refused = talliedFirings(tally, ruleNumber, 'refused');
+    count.tookEffect = talliedFirings(tally, ruleNumber, 'tookEffect');
+    count.rejected = talliedFirings(tally, ruleNumber, 'rejected');
   }
   const untalliedCount = world.events % segmentSize;
   const events = untalliedCount === 0 ? [] : segmentEvents(history, segment);
   for (let i = 0; i < untalliedCount; i++)
     for (const { rule, verdict } of events[i]!.firedRules) countFor(rule)[verdict]++;
-  return [...counts.values()].filter(({ acted, refused }) => acted + refused > 0);
+  return [...counts.values()].filter(({ tookEffect, rejected }) => tookEffect + rejected > 0);
 }
 
 /** Returns the events in which a rule gave this verdict, newest first. */
 export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
   const { tallies, ruleNumbers } = history;
   const ruleNumber = ruleNumbers.get(rule);
-  const countUpTo = (boundary: number, kind: 'acted' | 'refused') =>
+  const countUpTo = (boundary: number, kind: 'tookEffect' | 'rejected') =>
     ruleNumber === undefined || (verdict !== 'both' && verdict !== kind)
       ? 0
       : talliedFirings(tallies[boundary]!, ruleNumber, kind);
-  const count = (boundary: number) => countUpTo(boundary, 'acted') + countUpTo(boundary, 'refused');
+  const count = (boundary: number) => countUpTo(boundary, 'tookEffect') + countUpTo(boundary, 'rejected');
   const matches = ({ firedRules }: SimEvent) =>
     firedRules.some((report) => report.rule === rule && (verdict === 'both' || report.verdict === verdict));
   return listRowsNewestFirst(

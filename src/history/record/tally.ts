@@ -47,7 +47,7 @@ export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbe
   // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
   for (let i = 0; i < firedRules.length; i++) {
     const { rule, verdict } = firedRules[i]!;
-    const position = 2 * (ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule)) + (verdict === 'acted' ? 0 : 1);
+    const position = 2 * (ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule)) + (verdict === 'tookEffect' ? 0 : 1);
     while (rules.length <= position) rules.push(0);
     rules[position]!++;
   }
@@ -79,5 +79,5 @@ export const talliedMarks = ({ servers }: Tally, server: ServerId): number =>
   servers[ROW_WIDTH * server + MARKS_COLUMN] ?? 0;
 
 /** Returns the cumulative count of this verdict for rule number `rule`. */
-export const talliedFirings = ({ rules }: Tally, rule: number, verdict: 'acted' | 'refused'): number =>
-  rules[2 * rule + (verdict === 'acted' ? 0 : 1)] ?? 0;
+export const talliedFirings = ({ rules }: Tally, rule: number, verdict: 'tookEffect' | 'rejected'): number =>
+  rules[2 * rule + (verdict === 'tookEffect' ? 0 : 1)] ?? 0;

@@ -1,6 +1,6 @@
 /** Records the changes that the timeline needs in order to draw a long run: server states, faults and partitions. */
-import { sameConfiguration } from '../../raft/core/log.ts';
-import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
+import { sameConfiguration, type Entry, lastConfigurationEntry } from '../../raft/core/log.ts';
+import type { Configuration, Index, RoleName, ServerId, Term, Server } from '../../raft/core/types.ts';
 import { currentConfiguration } from '../../sim/analysis/configuration.ts';
 import { isClientCommand } from '../../sim/commands/index.ts';
 import type { CommandArgs } from '../../sim/commands/params.ts';
@@ -157,9 +157,11 @@ function addNewServers(timeline: TimelineRecord, world: World, { at, id }: SimEv
  */
 function mayChangeConfiguration({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
   if (configurations.items.length > 1 && (marks & (EventMark.roleChange | EventMark.commit)) !== 0) return true;
-  // `log.change` is the latest configuration entry in the log.
-  return before?.persistent.log.change !== after?.persistent.log.change;
+  return configurationEntryOf(before) !== configurationEntryOf(after);
 }
+
+const configurationEntryOf = (server: Server | null): Entry | null | undefined =>
+  server === null ? undefined : lastConfigurationEntry(server.persistent.log);
 
 function addConfiguration({ configurations }: TimelineRecord, world: World, { at, id }: SimEvent): void {
   const configuration = currentConfiguration(world);
@@ -172,7 +174,7 @@ function addConfiguration({ configurations }: TimelineRecord, world: World, { at
 function compactedIndex({ before, after, firedRules }: SimEvent): Index {
   const snapshotBase = after?.persistent.log.base;
   if (snapshotBase === undefined || snapshotBase === before?.persistent.log.base) return 0;
-  return firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? snapshotBase.index : 0;
+  return firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'tookEffect') ? snapshotBase.index : 0;
 }
 
 /**

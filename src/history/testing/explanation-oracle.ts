@@ -2,6 +2,7 @@
  * Slow but simple reference implementations that inspect the whole world. Tests compare the UI and the explanations
  * with them.
  */
+import { appliedConfigurationIndex, lastConfigurationEntry } from '../../raft/core/log.ts';
 import type { Envelope, SimEvent, World } from '../../sim/index.ts';
 
 type Node = World['nodes'][number];
@@ -27,9 +28,10 @@ export const termOf = (node: Node): number => node.server.persistent.currentTerm
 /** Returns the configuration that a server uses: the latest in its log, or the latest applied if that option is on. */
 export function configurationAt(world: World, { server }: Node): Members {
   const { log } = server.persistent;
-  // `log.applied` is the index of the last applied configuration entry, which survives a restart.
   const lastEffectiveIndex =
-    world.options.membersAtApply === true ? Math.max(server.volatile.lastApplied, log.applied ?? 0) : Infinity;
+    world.options.membersAtApply === true
+      ? Math.max(server.volatile.lastApplied, appliedConfigurationIndex(log))
+      : Infinity;
   const changes = log.entries.slice(0, log.length).flatMap(({ index, payload }) => {
     return payload.kind === 'configuration' && index <= lastEffectiveIndex ? [payload.configuration] : [];
   });
@@ -60,9 +62,9 @@ export function isMajority(members: Members, ids: readonly number[]): boolean {
 export function clusterConfiguration(world: World): Members {
   const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
   if (leader !== undefined) return configurationAt(world, leader);
-  // `log.change` is the latest configuration entry in a log, and `log.base` describes its snapshot.
   const configurationEntryOf = ({ server: { persistent } }: Node) =>
-    persistent.log.change ?? (persistent.log.base.lastConfig ? persistent.log.base : { index: 0, term: 0 });
+    lastConfigurationEntry(persistent.log) ??
+    (persistent.log.base.lastConfig ? persistent.log.base : { index: 0, term: 0 });
   const [newestNode] = world.nodes.toSorted((a, b) => {
     return (
       configurationEntryOf(b).term - configurationEntryOf(a).term ||

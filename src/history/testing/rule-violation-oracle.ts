@@ -1,7 +1,8 @@
 /** Detects rule deviations the simple way, by repeating an event's step with no rule disabled. */
-import { lastIndex, type Log, rules, step } from '../../raft/index.ts';
+import { lastIndex, type Log, step } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
 import type { Effect, Input, Options, Server, Step } from '../../raft/core/types.ts';
+import { NO_OVERRIDES } from '../../raft/core/rules.ts';
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 
 /**
@@ -11,7 +12,7 @@ export function deviatesFromStandardRules(event: SimEvent): boolean | null {
   const input = inputOf(event);
   if (input === null || event.before === null || event.beforeCompaction !== null) return null;
   const actualSteps = repeatStep(event, input, event.options);
-  const standardSteps = repeatStep(event, input, { ...event.options, rules });
+  const standardSteps = repeatStep(event, input, { ...event.options, ruleOverrides: NO_OVERRIDES });
   return (
     !sameServer(actualSteps.at(-1)!.server, standardSteps.at(-1)!.server) ||
     serializeOutput(actualSteps) !== serializeOutput(standardSteps)

@@ -1,5 +1,5 @@
 /** Scripted runs in which clients get incorrect results. S1 is the first leader in each of them. */
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
 import type { SettingId } from '../../sim/settings/settings.ts';
 import { MS } from '../../sim/util/time.ts';
@@ -33,7 +33,7 @@ export const readX = (readMode: ReadModeId | 'usual', target: number): ScriptSte
   { key: 'x', way: readMode, target },
 ];
 export const changeSetting = (id: SettingId, value: number): ScriptStep => ['setDial', { dial: id, value }];
-export const disableRule = (rule: MutantId): ScriptStep => ['setRule', { rule, state: 'off' }];
+export const disableRule = (rule: DisabledRuleId): ScriptStep => ['setRule', { rule, state: 'off' }];
 export const ISOLATE_LEADER: ScriptStep = [
   'partition',
   {

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { readStateLines } from '../testing/read-state-lines.ts';
 import { printStateLines, simulateStates } from '../testing/simulated-state-lines.ts';
 import { checkRun } from './check-run.ts';
@@ -9,7 +9,7 @@ import type { LogCheckId } from './types.ts';
 const MAX_SEED = 40;
 
 // The other rules of Figure 2 rarely or never change the state in a way that a correct server could not.
-test.each<[MutantId, LogCheckId[]]>([
+test.each<[DisabledRuleId, LogCheckId[]]>([
   ['votesTwice', ['oneVotePerTerm', 'electionSafety', 'logMatching']],
   ['forgetsVote', ['oneVotePerTerm']],
   ['forgetsTerm', ['termNeverDecreases']],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, type ServerSpec, type MutantId, serverFromSpec } from '../../raft/index.ts';
+import { defaultOptions, type ServerSpec, type DisabledRuleId, serverFromSpec } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';
 import { createInitialCluster } from '../engine/initial-cluster.ts';
@@ -36,7 +36,7 @@ describe('invariant claims', { tags: ['slow'] }, () => {
    * names the bug that replaces the rule: for example, `comparesLength` compares logs only by length, and
    * `commitsByCount` commits entries from earlier terms by counting replicas.
    */
-  const VIOLATING_RULES: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, MutantId>>> = {
+  const VIOLATING_RULES: Readonly<Partial<Record<keyof typeof INVARIANT_CLAIMS, DisabledRuleId>>> = {
     'one-leader-per-term': 'votesTwice',
     'one-vote-per-term': 'forgetsVote',
     'terms-only-grow': 'forgetsTerm',

@@ -2,6 +2,8 @@
 import { configurationOf, allVotersIn, union } from '../../raft/core/configuration.ts';
 import { type Command, lastIndex, NOBODY, type Server, type ServerId } from '../../raft/index.ts';
 import { plannedConfiguration } from '../../raft/membership/changes.ts';
+import { isFollowerInContact } from '../../raft/core/state.ts';
+import { catchUpBlockerOf } from '../../raft/membership/catch-up.ts';
 import type { ServerChoice, MembershipChoice, TransferChoice } from './choice.ts';
 import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
@@ -35,10 +37,9 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   if (!isLeader || options.checkQuorum === true || role.extras.transferee !== NOBODY) {
     actions.push(action('timeout', { type: 'timeout', timer: 'election' }));
   }
-  // The `silence` timer runs while a leader waits for new servers to catch up (`isLevel` is false), and while a
-  // follower has recently heard from its leader.
-  if (isLeader ? role.extras.catchUp?.isLevel === false : role.name === 'follower' && role.hearsLeader === true) {
-    actions.push(action('minElectionTimeout', { type: 'timeout', timer: 'silence' }));
+  // This timer runs while a leader waits for new servers to catch up, and while a follower is in contact with a leader.
+  if (isLeader ? catchUpBlockerOf(role) !== null : isFollowerInContact(role)) {
+    actions.push(action('minElectionTimeout', { type: 'timeout', timer: 'minElection' }));
   }
   if (isLeader && lastIndex(log) < (bounds.maxLogLength ?? Infinity)) {
     const command = model.recordsEntryCreators ? { ...PLACEHOLDER_WRITE, createdBy: id } : PLACEHOLDER_WRITE;
@@ -47,7 +48,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   const { readMode = 'readIndex' } = model;
   if (bounds.reads && (isLeader || readMode === 'any' || (readMode === 'follower' && volatile.leaderId !== NOBODY))) {
     // `way` is the read mode. The model does not need request ids, so all of them are 0.
-    actions.push(action('read', { type: 'read', request: 0, way: readMode }, 'reads'));
+    actions.push(action('read', { type: 'read', request: 0, mode: readMode }, 'reads'));
   }
   if (bounds.snapshots && lastApplied > log.base.index && lastApplied <= lastIndex(log)) {
     const data = model.snapshotDataAt?.(log, lastApplied) ?? '';

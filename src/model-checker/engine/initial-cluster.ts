@@ -2,14 +2,14 @@
 import {
   bootServer,
   defaultOptions,
-  type MutantId,
+  type DisabledRuleId,
   NOBODY,
   type Options,
-  rulesWith,
   serverFromSpec,
   type Term,
   truncate,
 } from '../../raft/index.ts';
+import { overridesDisabling } from '../../raft/disabled-rules/index.ts';
 import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/options.ts';
 import { type CommitGhostState, NO_GHOST_STATE } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
@@ -26,7 +26,7 @@ export interface InitialCluster extends Partial<PaperOptionValues> {
   readonly currentTerms?: readonly Term[];
   /** The commitIndex of every server, capped at the length of its log. */
   readonly commitIndex?: number;
-  readonly disabledRules?: readonly MutantId[];
+  readonly disabledRules?: readonly DisabledRuleId[];
   /** Whether a new leader appends a no-op entry (EL-6). Unlike in the simulator, this is off by default. */
   readonly noop?: boolean;
   /** The maximum number of entries in one AppendEntries request. */
@@ -48,7 +48,7 @@ export function initialOptions({
     ...paperOptionsOf({ ...paperOptions, noop }),
     maxEntries,
     ...(snapshotParts && { snapshotParts }),
-    rules: rulesWith(disabledRules),
+    ruleOverrides: overridesDisabling(disabledRules),
   };
 }
 

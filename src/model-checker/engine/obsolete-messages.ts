@@ -3,15 +3,32 @@
  * immediately avoids most network states without losing any server state. The reasoning depends on the rules for terms
  * and votes, so no messages are dropped if one of those rules is disabled.
  */
-import { type Index, NOBODY, rules, type Server, type ServerId } from '../../raft/index.ts';
+import { type Options, type Index, NOBODY, type Server, type ServerId } from '../../raft/index.ts';
 import { NO_EXTRAS } from '../../raft/core/state.ts';
+import { lastConfigurationEntry } from '../../raft/core/log.ts';
+import { activeRules, NO_OVERRIDES } from '../../raft/core/rules.ts';
+import { Vote } from '../../raft/core/types.ts';
+import { CANDIDATE_RULES } from '../../raft/elections/candidate.ts';
+import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
+import { RECOVERY_RULES } from '../../raft/persistence/recovery.ts';
+import { APPEND_ENTRIES_RULES } from '../../raft/replication/follower.ts';
+import { REPLICATION_RULES } from '../../raft/replication/leader.ts';
+import { TERM_RULES } from '../../raft/roles/terms.ts';
 import type { ModelMessage } from './choice.ts';
 import type { RaftModel } from './types.ts';
 
 export type ObsoleteMessageTest = (modelMessage: ModelMessage, sender: Server, receiver: Server) => boolean;
 
 /** The rules for recovering after a crash, adopting terms, granting votes and rejecting stale messages. */
-const REQUIRED_RULES = ['recovered', 'adoptsTerm', 'staleVote', 'staleReply', 'mayVote', 'refusesOldLeader'] as const;
+const requiredRulesIn = (options: Pick<Options, 'ruleOverrides'>): readonly unknown[] => [
+  activeRules(RECOVERY_RULES, options).recoveredState,
+  activeRules(TERM_RULES, options).adoptsTerm,
+  activeRules(REQUEST_VOTE_RULES, options).mayVoteFor,
+  activeRules(CANDIDATE_RULES, options).isStaleResponse,
+  activeRules(APPEND_ENTRIES_RULES, options).isStaleRequest,
+  activeRules(REPLICATION_RULES, options).isStaleResponse,
+];
+const REQUIRED_RULES = requiredRulesIn({ ruleOverrides: NO_OVERRIDES });
 
 /** Returns null if all messages must be kept. */
 export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageTest | null {
@@ -19,7 +36,7 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
   if (
     !bounds.messagesInFlight ||
     observesDeliveries ||
-    REQUIRED_RULES.some((rule) => options.rules[rule] !== rules[rule])
+    requiredRulesIn(options).some((rule) => !REQUIRED_RULES.includes(rule))
   )
     return null;
   const terms = [
@@ -58,9 +75,8 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
   };
 }
 
-/** In `votes`, 1 means that the vote was granted. */
 const awaitsVote = ({ volatile: { role } }: Server, voter: ServerId): boolean =>
-  role.name === 'candidate' && role.votes[voter] !== 1;
+  role.name === 'candidate' && role.votes[voter] !== Vote.granted;
 
 /**
  * Whether the model uses only the protocol of Figure 2. With extensions, a reply affects more than nextIndex and
@@ -70,8 +86,7 @@ function isFigure2({ options, bounds, nodes }: RaftModel<unknown>): boolean {
   // `bounds.changes` is the number of membership changes that the search may make.
   if (options.checkQuorum || bounds.snapshots || bounds.changes || bounds.transfers || bounds.reads) return false;
   return nodes.every(({ server: { persistent, volatile } }) => {
-    // `extras` is the leader's state for extensions, and `log.change` is the latest configuration entry in the log.
     const hasExtraState = volatile.role.name === 'leader' && volatile.role.extras !== NO_EXTRAS;
-    return !hasExtraState && persistent.log.base.index === 0 && !persistent.log.change;
+    return !hasExtraState && persistent.log.base.index === 0 && lastConfigurationEntry(persistent.log) === null;
   });
 }

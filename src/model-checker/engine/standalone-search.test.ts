@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rules } from '../../raft/index.ts';
+import { NO_OVERRIDES } from '../../raft/core/rules.ts';
 import { exchangeRpc } from '../claims/claim.ts';
 import { BreadthFirstSearch } from './search/breadth-first-search.ts';
 import { Expander } from './search/expander.ts';
@@ -108,7 +108,7 @@ test('a search gives the same result in slices, and distinguishes reaching the s
 });
 
 test('a disabled rule lets the search find a violation that the correct rules prevent', () => {
-  expect(initialOptions(initialCluster).rules).toBe(rules);
+  expect(initialOptions(initialCluster).ruleOverrides).toBe(NO_OVERRIDES);
   const hasTwoLeadersInTerm = ({ after }: ModelStep<CommitGhostState>) =>
     after.servers.some(
       (server) => isLeading(server) && after.ghostState.leaderByTerm[server.persistent.currentTerm] !== server.id,

@@ -2,17 +2,12 @@
  * Clears the server fields that cannot affect a search, so that servers that differ only in those fields are one state.
  */
 import { lastIndex, NOBODY, type Role, type Server } from '../../raft/index.ts';
-import {
-  leaderExtrasOf,
-  createLeaderRole,
-  createServerState,
-  createVolatileState,
-  createWriteProgress,
-} from '../../raft/core/state.ts';
+import { leaderExtrasOf, createLeaderRole, createServerState, completedWrites } from '../../raft/core/state.ts';
+import { NO_WRITE, Vote } from '../../raft/core/types.ts';
 import type { RaftModel } from './types.ts';
 
 /** The disk write counters of a server that has not written anything. */
-const NO_WRITES = createWriteProgress(0, 0, 0, 0);
+const NO_WRITES = completedWrites(NO_WRITE);
 
 export function createStateReducer({
   options,
@@ -31,28 +26,23 @@ export function createStateReducer({
   function reducedRole({ persistent, volatile: { role } }: Server): Role {
     if (role.name === 'follower') return role;
     // A denied vote has the same effect as no reply (EL-3).
-    if (role.name !== 'leader') return { name: role.name, votes: role.votes.map((vote) => (vote === 1 ? 1 : 0)) };
+    if (role.name !== 'leader')
+      return { name: role.name, votes: role.votes.map((vote) => (vote === Vote.granted ? Vote.granted : Vote.none)) };
     const sentIndex = keepsSentIndex ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
     // `pending` holds the client requests that await a response, which matter only if the query observes clients.
-    return createLeaderRole(
-      role.nextIndex,
-      role.matchIndex,
-      sentIndex,
-      observesClientResponses ? role.pending : [],
-      leaderExtrasOf(role),
-    );
+    return createLeaderRole({ ...role, sentIndex }, observesClientResponses ? role.pending : [], leaderExtrasOf(role));
   }
 
   return (server) => {
     const { commitIndex, lastApplied, leaderId, reads } = server.volatile;
-    const volatile = createVolatileState(
+    const volatile = {
       commitIndex,
       lastApplied,
-      keepsLeaderId ? leaderId : NOBODY,
-      reducedRole(server),
-      NO_WRITES,
+      leaderId: keepsLeaderId ? leaderId : NOBODY,
+      role: reducedRole(server),
+      writes: NO_WRITES,
       reads,
-    );
+    };
     return createServerState(server.id, server.persistent, volatile);
   };
 }

@@ -3,7 +3,8 @@
  * differ only in that field count as one. Only this file knows which of their fields are server ids.
  */
 import { NOBODY } from '../../raft/core/types.ts';
-import type { Configuration, Entry, LeaderExtras, Log, Role, Sending } from '../../raft/index.ts';
+import type { Configuration, Entry, LeaderExtras, Log, Role, SnapshotTransfer } from '../../raft/index.ts';
+import { isFollowerInContact, partialSnapshotOf } from '../../raft/core/state.ts';
 import type { ModelMessage } from './choice.ts';
 import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
 import type { ModelNode } from './types.ts';
@@ -65,7 +66,8 @@ export function nodeShape({ server: { id, persistent, volatile }, isDown, diskSt
 
 function addRoleShape(shape: HashShape, role: Role): void {
   addValue(shape, role.name);
-  if (role.name === 'follower') addValue(shape, role.hearsLeader === true, ...Object.values(role.receiving ?? {}));
+  if (role.name === 'follower')
+    addValue(shape, isFollowerInContact(role), ...Object.values(partialSnapshotOf(role) ?? {}));
   else if (role.name !== 'leader') addPerServer(shape, role.votes);
   else {
     for (const valuesByServer of [role.nextIndex, role.matchIndex, role.sentIndex]) addPerServer(shape, valuesByServer);
@@ -94,7 +96,7 @@ function addLeaderExtrasShape(
   addValue(shape, ...Object.values(round));
 }
 
-const snapshotTransferShape = memoizeShape<Sending>((shape, { to, snapshot, offset, size }) => {
+const snapshotTransferShape = memoizeShape<SnapshotTransfer>((shape, { to, snapshot, offset, size }) => {
   addServers(shape, to);
   addValue(shape, offset, size);
   addLogBaseShape(shape, snapshot);

@@ -16,6 +16,7 @@ import {
 } from '../engine/shape.ts';
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
 import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
+import { lastConfigurationEntry } from '../../raft/core/log.ts';
 import { allTerms, type GhostState, type LeaderRecord } from '../../sim/state/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
 import type { AppendOnlyList } from '../../sim/util/append-only-list.ts';
@@ -127,8 +128,7 @@ function ghostUpdateKey(
     (startWorld.hasLostSafetyGuarantees && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!isNewAcknowledgment && !affectsChecks) return null;
   // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
-  // `log.change` is the latest configuration entry.
-  if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;
+  if (lastConfigurationEntry(after.persistent.log) !== null && (isLeading(before) || isLeading(after))) return id;
   return [
     after.id,
     input.type,

@@ -9,7 +9,7 @@ import { restart } from '../claims/claim.ts';
 import { successors } from '../engine/scripted-steps.ts';
 import { StateSpace } from '../engine/state-space.ts';
 import type { ModelStep } from '../engine/types.ts';
-import { MUTANT_IDS } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS } from '../../raft/disabled-rules/index.ts';
 import { simulateClientRun } from '../../sim/random-runs/client-runs.ts';
 import { CHECKS, createWorld, stateHash, processNextEvent, toArray, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
@@ -23,7 +23,7 @@ import { replayFromStart } from '../testing/queries.ts';
 
 function randomWorld(seed: number, random: RandomSource): World {
   // `random(n)` returns an integer from 0 to n, inclusive.
-  const disabledRules = seed % 2 === 0 ? [MUTANT_IDS[random(MUTANT_IDS.length - 1)]!] : [];
+  const disabledRules = seed % 2 === 0 ? [DISABLED_RULE_IDS[random(DISABLED_RULE_IDS.length - 1)]!] : [];
   const { run } = (seed % 5 === 0 ? simulateClientRun : simulateFaultRun)(seed, {
     steps: 12,
     servers: 1 + random(4),

@@ -131,7 +131,8 @@ function commandFor(
     case 'message':
       return messageMap.deliver({ from: input.from, to: server, message: input.message }, laterUses);
     case 'timeout': {
-      if (input.timer !== 'election') return applyManualCommand(world, input.timer, { server });
+      if (input.timer === 'heartbeat') return applyManualCommand(world, 'heartbeat', { server });
+      if (input.timer === 'minElection') return applyManualCommand(world, 'silence', { server });
       const checksQuorum = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
       return applyManualCommand(world, checksQuorum ? 'checkQuorum' : 'timeout', { server });
     }
@@ -141,7 +142,7 @@ function commandFor(
       // Use a new client, because monotonic reads would protect a client that has already seen a newer value (RI-6).
       return sendClientRequest('read', {
         key: PLACEHOLDER_WRITE.key,
-        way: input.way,
+        way: input.mode,
         client: Math.min(world.clients.all.length + 1, MAX_CLIENTS),
       });
     case 'transfer':

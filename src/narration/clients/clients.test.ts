@@ -1,7 +1,7 @@
 // The exact explanations for the standard examples of reads, leases and sessions. In a script, a bare number lets that
 // many milliseconds pass.
 import { describe, expect, test } from 'vitest';
-import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import { diffWorlds } from '../../history/branches/differences.ts';
 import { explain } from '../../history/explain/index.ts';
@@ -258,14 +258,13 @@ test('a restarted voter is described as waiting out a possible lease, although i
   expect(eventsOf(history)).toContain(
     'S2 ignores S3’s RequestVote: S2 must wait before voting, because a leader may still hold a lease that depends on S2.',
   );
-  // The `silence` timer measures the minimum election timeout.
-  expect(explainLastEvent(history, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
+  expect(explainLastEvent(history, ({ server, timer }) => server === 2 && timer === 'minElection')).toBe(
     'You restart S2: S2 will not vote until the minimum election timeout has passed.\nS2 is free to vote again.',
   );
 });
 
 describe('client rules that are turned off', () => {
-  const CASES: readonly (readonly [MutantId, readonly ScriptStep[], string])[] = [
+  const CASES: readonly (readonly [DisabledRuleId, readonly ScriptStep[], string])[] = [
     [
       'executesRepeats',
       [enableOption('sessions'), writeX('1', 1), 90],
@@ -297,13 +296,13 @@ describe('client rules that are turned off', () => {
   test('each have a test case', () => {
     // `box` is the rule's section in the catalog.
     expect(CASES.map(([id]) => id)).toEqual(
-      MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Clients and reads'),
+      DISABLED_RULE_IDS.filter((id) => RULES[DISABLED_RULES[id].rule].box === 'Clients and reads'),
     );
   });
 
   test.each(CASES)('%s is mentioned only when it is disabled', (id, steps, text) => {
     expect(eventsOf(scriptedHistory([disableRule(id), ...steps])).join(' ')).toContain(
-      `${text} The ${MUTANTS[id].requirementName} is turned off.`,
+      `${text} The ${DISABLED_RULES[id].requirementName} is turned off.`,
     );
     expect(eventsOf(scriptedHistory(steps)).join(' ')).not.toContain('is turned off');
   });

@@ -1,6 +1,6 @@
 /** Phrases that the text of several features shares. */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
-import { type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText, termRef, type TextPart } from './parts.ts';
 import { textFromFacts } from './rule-templates.ts';
@@ -21,7 +21,8 @@ export const serverOrItself = (me: ServerId, server: ServerId): TextPart =>
   me === server ? 'itself' : serverRef(server);
 
 /** The sentence that ends the text of a disabled rule: "The election restriction is turned off." */
-export const disabledRuleNote = (rule: MutantId): string => `The ${MUTANTS[rule].requirementName} is turned off.`;
+export const disabledRuleNote = (rule: DisabledRuleId): string =>
+  `The ${DISABLED_RULES[rule].requirementName} is turned off.`;
 
 export const OBSOLETE_RESPONSE_REASON = richText`The reply belongs to a request that is no longer pending.`;
 

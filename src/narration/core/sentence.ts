@@ -2,7 +2,7 @@
  * The description of one outcome (one thing that a server or client did in an event), as the Events list shows it.
  */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
-import type { RuleReport } from '../../history/describe/types.ts';
+import type { DescribedReport } from '../../history/describe/types.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
@@ -42,11 +42,11 @@ export const rejectionSentence = (rule: SentenceRule, headline: RichText, reason
 /** The event that an outcome belongs to. */
 export interface SentenceContext {
   /** The reports of the rules that were evaluated in the event. */
-  readonly fired: readonly RuleReport[];
+  readonly fired: readonly DescribedReport[];
   /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
   readonly isUserTriggered: boolean;
   /** Explains why a rule rejected the message from `sender`, using the text of the feature that owns the rule. */
-  readonly rejectionReasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
+  readonly rejectionReasonFor: (rejection: Pick<DescribedReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
 }
 
 /** One function for each kind of outcome; `me` is the server at which it happened. Headlines are in the present tense. */

@@ -1,5 +1,5 @@
 /** Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. */
-import type { RuleReport } from '../../history/describe/types.ts';
+import type { DescribedReport } from '../../history/describe/types.ts';
 import { serverRef, richText, termRef } from '../core/parts.ts';
 import { OBSOLETE_RESPONSE_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
@@ -45,8 +45,8 @@ export const TERM_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
-const isTermAdoption = ({ rule, verdict, isViolated: isRuleOff }: RuleReport): boolean =>
-  rule === 'TM-1' && verdict === 'acted' && !isRuleOff;
+const isTermAdoption = ({ rule, verdict, isViolated: isRuleOff }: DescribedReport): boolean =>
+  rule === 'TM-1' && verdict === 'tookEffect' && !isRuleOff;
 
 /** The text for each rule id. */
 export const TERM_RULE_TEXT: RuleNarrations = {

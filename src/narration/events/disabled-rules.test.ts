@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { rules } from '../../raft/core/rules.ts';
+import { NO_OVERRIDES } from '../../raft/core/rules.ts';
 import { RULES } from '../../raft/catalog/index.ts';
-import { MUTANT_IDS, MUTANTS, rulesWith } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES, overridesDisabling } from '../../raft/disabled-rules/index.ts';
 import { step } from '../../raft/step.ts';
 import type { Log } from '../../raft/core/log.ts';
 import type { Options, Step } from '../../raft/core/types.ts';
@@ -139,8 +139,8 @@ const RUNS = [...SAFETY_COUNTEREXAMPLES, ...EXTRA_RUNS];
 
 test('every disabled rule has a run, except fixed timeouts and the membership and client rules', () => {
   // A rule's `box` is the key of its group in the catalog.
-  const expectedRules = MUTANT_IDS.filter(
-    (id) => id !== 'fixedTimeouts' && !TESTED_SEPARATELY.has(RULES[MUTANTS[id].rule].box),
+  const expectedRules = DISABLED_RULE_IDS.filter(
+    (id) => id !== 'fixedTimeouts' && !TESTED_SEPARATELY.has(RULES[DISABLED_RULES[id].rule].box),
   );
   expect(RUNS.map(({ disabledRule }) => disabledRule).sort()).toEqual(expectedRules.sort());
 });
@@ -150,7 +150,7 @@ test('every disabled rule has a run, except fixed timeouts and the membership an
 const TESTED_SEPARATELY: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
 function describeClusterEvent(
-  { server, input, before, after, fired: ruleFirings }: ClusterEvent,
+  { server, input, before, after, reports: ruleFirings }: ClusterEvent,
   options: Options,
 ): EventRow {
   const event = {
@@ -190,7 +190,10 @@ const serializeStep = ({ server, effects }: Pick<Step, 'server' | 'effects'>): s
 test.each(RUNS)(
   '$disabledRule: every deviation from the published rule is described as one',
   ({ disabledRule, setup, run }) => {
-    const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
+    const cluster = new Cluster({
+      ...setup,
+      options: { ...setup.options, ruleOverrides: overridesDisabling([disabledRule]) },
+    });
     run(cluster);
     let deviationCount = 0;
     for (const clusterEvent of cluster.history) {
@@ -201,7 +204,7 @@ test.each(RUNS)(
         .filter((firing) => firing.isViolated)
         .map((firing) => plainText(ruleSentence(firing, row)));
       const actualStep = serializeStep(step(before, input, cluster.options));
-      const publishedStep = serializeStep(step(before, input, { ...cluster.options, rules }));
+      const publishedStep = serializeStep(step(before, input, { ...cluster.options, ruleOverrides: NO_OVERRIDES }));
       expect(disabledRuleTexts.length > 0, `${disabledRule} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
         actualStep !== publishedStep,
       );

@@ -1165,7 +1165,7 @@ describe('the text of an event', () => {
   test('an entry is said to need more replicas only if the commit rule (CM-1) reports that', () => {
     const outcome = { what: 'countsReplica', from: 2, index: 6, copies: 4, needed: 5 } as const;
     const facts = { index: 6, copies: 4, needed: 5 };
-    const sentence = sentenceOf({ ...eventRow([outcome]), firedRules: [{ rule: 'CM-1', verdict: 'refused', facts }] });
+    const sentence = sentenceOf({ ...eventRow([outcome]), firedRules: [{ rule: 'CM-1', verdict: 'rejected', facts }] });
     expect(plainText(spokenSentence(sentence))).toBe(
       'S3 cannot advance commitIndex to 6 yet: it counts 4 replicas of entry 6 but needs 5.',
     );
@@ -1190,7 +1190,7 @@ describe('the text of an event', () => {
 
   test('says so when a server adopts the term of a reply that it otherwise ignores', () => {
     const lateReply = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
-    const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts: {} }] as const;
+    const ruleFirings = [{ rule: 'TM-1', verdict: 'tookEffect', facts: {} }] as const;
     const [sentence] = sentencesOf({ ...eventRow([lateReply]), firedRules: ruleFirings });
     expect(plainText(sentence!.headline)).toBe('S3 adopts the term in S2’s reply but otherwise ignores it');
   });
@@ -1198,7 +1198,7 @@ describe('the text of an event', () => {
   test('a leader is not said to adopt a term if that rule is disabled', () => {
     const rejection = { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } } as const;
     const facts = { sender: 2, term: 7, currentTerm: 5 };
-    const ruleFirings = [{ rule: 'TM-1', verdict: 'acted', facts, isViolated: true }] as const;
+    const ruleFirings = [{ rule: 'TM-1', verdict: 'tookEffect', facts, isViolated: true }] as const;
     const sentence = sentenceOf({ ...eventRow([rejection]), firedRules: ruleFirings });
     expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
     expect(plainText(sentence.reason)).toMatch(/^S2’s reply carries term 7, but S3 stays in term 5\./);
@@ -1225,7 +1225,7 @@ describe('the text of an event', () => {
   test('cites fast log backtracking (LR-6) when the leader skipped a whole term', () => {
     const event = {
       ...eventRow([{ what: 'lowersNextIndex', follower: 5, nextIndex: 2, previousNextIndex: 6 }]),
-      firedRules: [{ rule: 'LR-6', verdict: 'acted', facts: {} }],
+      firedRules: [{ rule: 'LR-6', verdict: 'tookEffect', facts: {} }],
     } as const;
     expect(sentenceOf(event).rule).toBe('LR-6');
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { type EventRow, describeEvent } from '../../history/index.ts';
 import {
   advanceTo,
@@ -15,7 +15,7 @@ import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
 /** Figure 8 (c), with the entry of term 2 as entry 1: S1 is the leader of term 4 and replicates it to S2 and S3. */
-function runFigure8c(disabledRules: readonly MutantId[]) {
+function runFigure8c(disabledRules: readonly DisabledRuleId[]) {
   const baseRun = defaultRun(8, 5);
   const serverState = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
   const world = createWorld({

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import type { Facts, Fired } from '../../raft/core/reports.ts';
+import type { Facts, RuleReport } from '../../raft/core/reports.ts';
 import { type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
 import { advance, createHistory, type EventRow, issueCommand, describeEvent } from '../../history/index.ts';
 import {
@@ -24,7 +24,7 @@ import { eventRow } from '../testing/rows.ts';
 // In random runs with all kinds of faults, the text of every rule that fires must mention the values that decided it.
 
 interface Firing {
-  readonly report: Fired;
+  readonly report: RuleReport;
   readonly row: EventRow;
 }
 
@@ -103,7 +103,7 @@ function clientFirings(): Iterable<Firing> {
     .flatMap(allEvents)
     .map((event) => describeEvent(event))
     .flatMap((row) => row.firedRules.map((report) => ({ report, row })));
-  const kindOf = ({ rule, verdict, facts }: Fired) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
+  const kindOf = ({ rule, verdict, facts }: RuleReport) => [rule, verdict, Object.values(facts).map(Math.sign)].join();
   return new Map(allFirings.map((firing) => [kindOf(firing.report), firing])).values();
 }
 
@@ -133,7 +133,9 @@ test('the text of every rule that fires mentions every value that the rule looke
     // A rule with `byConstruction` follows from the structure of the code, so it need not fire.
     (Object.entries(RULES) as [RuleId, RuleEntry][]).filter(
       ([id, { byConstruction }]) =>
-        byConstruction === undefined && !coveredVerdicts.has(`${id} acted`) && !coveredVerdicts.has(`${id} refused`),
+        byConstruction === undefined &&
+        !coveredVerdicts.has(`${id} tookEffect`) &&
+        !coveredVerdicts.has(`${id} rejected`),
     );
   for (let seed = 0; seed <= 12 || (seed <= 100 && uncoveredRules().length > 0); seed++) {
     for (const { report, row } of seed === 0
@@ -190,5 +192,5 @@ test.each<[RuleId, Facts, string]>([
   ['AE-8', { from: 2, to: 2 }, 'so its log does not change.'],
   ['LR-3', { nextIndex: 2, to: 3 }, 'S3 sends entries 2 and 3, starting at the follower’s nextIndex.'],
 ])('the text of %s describes only what the rule did', (rule, facts, text) =>
-  expect(plainText(ruleSentence({ rule, verdict: 'acted', facts }, eventRow([])))).toContain(text),
+  expect(plainText(ruleSentence({ rule, verdict: 'tookEffect', facts }, eventRow([])))).toContain(text),
 );

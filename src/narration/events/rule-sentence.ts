@@ -1,5 +1,5 @@
 /** Builds the text of a rule, with the values that the rule looked at filled in. */
-import type { EventRow, RuleReport } from '../../history/describe/types.ts';
+import type { EventRow, DescribedReport } from '../../history/describe/types.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import { type RichText, richText } from '../core/parts.ts';
 import { fillTemplate } from '../core/rule-templates.ts';
@@ -10,8 +10,8 @@ import { RULE_TEXT } from './features.ts';
  * For a disabled rule, it describes the violation. Falls back to the rule's general statement (`line`) if no values
  * were reported.
  */
-export function ruleSentence({ rule, verdict, facts, isViolated }: RuleReport, row: EventRow): RichText {
+export function ruleSentence({ rule, verdict, facts, isViolated }: DescribedReport, row: EventRow): RichText {
   // The verdict `acted` means that the rule took effect. Otherwise, it rejected something.
-  const situation = isViolated ? 'whenDisabled' : verdict === 'acted' ? 'whenApplied' : 'whenRejected';
+  const situation = isViolated ? 'whenDisabled' : verdict === 'tookEffect' ? 'whenApplied' : 'whenRejected';
   return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? richText`${RULES[rule].line}`;
 }

@@ -1,5 +1,5 @@
 /** The headline and supporting line for a history that is not linearizable. */
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { LinearizabilityConflict, OperationBar } from '../../history/client-verdict.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
 
@@ -8,7 +8,7 @@ export const requestText = ({ op, key, value }: OperationBar): string =>
   clientCommandText({ op, key, value: value ?? '' });
 
 // The disabled rules that make a lease unsafe: leases without leader stickiness, and voting right after a restart.
-const LEASE_RULES: readonly MutantId[] = ['leasesWithoutLoyalty', 'votesAfterRestart'];
+const LEASE_RULES: readonly DisabledRuleId[] = ['leasesWithoutLoyalty', 'votesAfterRestart'];
 
 const resultText = ({ key, value }: OperationBar): string =>
   value === null ? `no value for ${key}` : `${key}=${value}`;

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** The text mentions a disabled membership rule exactly when the published rule would have decided differently. */
 import { expect, test } from 'vitest';
-import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import { describeEvent } from '../../history/index.ts';
 import { commandDefinition, createWorld, executeCommand, type SimEvent, processNextEvent } from '../../sim/index.ts';
@@ -14,7 +14,9 @@ import { plainText } from '../core/parts.ts';
 import { sentencesOf } from '../events/event-sentence.ts';
 
 // A rule's `box` is its group in the rule catalog.
-const MEMBERSHIP_RULES = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
+const MEMBERSHIP_RULES = DISABLED_RULE_IDS.filter(
+  (id) => RULES[DISABLED_RULES[id].rule].box === 'Changing the members',
+);
 
 const COMMAND_NAMES = [
   'changeMembers',
@@ -29,7 +31,7 @@ const COMMAND_NAMES = [
 ] as const;
 
 /** Yields the events of a random run. Disk writes take time here, so every event is a single protocol step. */
-function* randomEvents(seed: number, disabledRule: MutantId): Generator<SimEvent> {
+function* randomEvents(seed: number, disabledRule: DisabledRuleId): Generator<SimEvent> {
   const random = createRandomSource(seed);
   const run = runWith({ loss: random(60), diskLatency: 1000 }, 3 + random(2), seed);
   const randomOptions = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
@@ -61,9 +63,9 @@ test.each(MEMBERSHIP_RULES)(
           expect(violations.length > 0).toBe(deviates);
         for (const firing of violations) {
           reportCount++;
-          expect(firing.rule).toBe(MUTANTS[disabledRule].rule);
+          expect(firing.rule).toBe(DISABLED_RULES[disabledRule].rule);
           const text = plainText(ruleSentence(firing, row));
-          expect(text.split('. ').at(-1)).toBe(`The ${MUTANTS[disabledRule].requirementName} is turned off.`);
+          expect(text.split('. ').at(-1)).toBe(`The ${DISABLED_RULES[disabledRule].requirementName} is turned off.`);
           expect(text).not.toMatch(/undefined|NaN|S0/);
           expect(sentencesOf(row).map(({ reason }) => plainText(reason))).toContain(text);
         }

@@ -22,8 +22,7 @@ export const CHOICE_TEXT = {
   timer: {
     election: (server: ServerId): RichText => richText`${serverRef(server)}’s election timer`,
     heartbeat: (server: ServerId): RichText => richText`${serverRef(server)}’s heartbeat timer`,
-    // This timer measures the time since the server last heard from a leader.
-    silence: (server: ServerId): RichText => richText`${serverRef(server)}’s minimum election timeout`,
+    minElection: (server: ServerId): RichText => richText`${serverRef(server)}’s minimum election timeout`,
   },
   nothingChanges: richText`Then nothing changes.`,
   canSendAfterWrite: (server: ServerId): RichText =>

@@ -1,5 +1,5 @@
 /** The labels of the Undo and Redo buttons. */
-import { isMutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { isDisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { isReadModeId, readModeOf } from '../../sim/settings/read-modes.ts';
 import type { WhatIfSwitch, Undoable } from '../../history/index.ts';
 import { commandDefinition, commandSentence, shortMessageName } from '../../sim/index.ts';
@@ -29,4 +29,6 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
 
 /** Names the rule, option or read mode that a what-if replay turned on. */
 export const whatIfChangeName = (id: WhatIfSwitch): string =>
-  isMutantId(id) ? `the ${MUTANTS[id].requirementName}` : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;
+  isDisabledRuleId(id)
+    ? `the ${DISABLED_RULES[id].requirementName}`
+    : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;

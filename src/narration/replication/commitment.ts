@@ -25,7 +25,7 @@ export const COMMITMENT_SENTENCES = {
     // The commit rule (CM-1) reports only on entries that are not committed yet. Any other reply is a plain
     // acknowledgment.
     const needsMoreReplicas =
-      ruleFirings.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < majority;
+      ruleFirings.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'rejected') && copies < majority;
     if (needsMoreReplicas && nonVoterStatus === undefined)
       return rejectionSentence(
         'CM-1',

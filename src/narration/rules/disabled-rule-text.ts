@@ -1,7 +1,7 @@
-/** The descriptions of the disabled rules. They are separate from `raft/mutants` to keep them out of the first download. */
+/** The descriptions of the disabled rules. They are separate from `raft/disabled-rules` to keep them out of the first download. */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { Mutant } from '../../raft/mutants/define.ts';
-import { MUTANT_IDS, MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRule } from '../../raft/disabled-rules/define.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 
 interface DisabledRuleDescription {
   /** What servers do instead, as a sentence without a period. */
@@ -11,7 +11,7 @@ interface DisabledRuleDescription {
 }
 
 /** Each key is the released id of a disabled rule. Some ids use former terms, so the `label` is what defines them. */
-const DESCRIPTIONS: Readonly<Record<MutantId, DisabledRuleDescription>> = {
+const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = {
   forgetsVote: {
     label: 'A restarted server forgets its vote',
     help: 'A server must keep votedFor on stable storage. If it forgets its vote, it can vote twice in one term, and two leaders can be elected.',
@@ -186,15 +186,15 @@ const DESCRIPTIONS: Readonly<Record<MutantId, DisabledRuleDescription>> = {
   },
 };
 
-export interface DisabledRuleText extends Omit<Mutant, 'ruleOverride'>, DisabledRuleDescription {
-  readonly id: MutantId;
+export interface DisabledRuleText extends Omit<DisabledRule, 'replacement'>, DisabledRuleDescription {
+  readonly id: DisabledRuleId;
 }
 
-export function disabledRuleText(id: MutantId): DisabledRuleText {
-  const { ruleOverride: _, ...mutant } = MUTANTS[id];
-  return { id, ...mutant, ...DESCRIPTIONS[id] };
+export function disabledRuleText(id: DisabledRuleId): DisabledRuleText {
+  const { replacement: _, ...disabledRule } = DISABLED_RULES[id];
+  return { id, ...disabledRule, ...DESCRIPTIONS[id] };
 }
 
 /** Returns the ways in which a rule can be disabled. Most rules have none. */
 export const waysToDisableRule = (rule: RuleId): readonly DisabledRuleText[] =>
-  MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(disabledRuleText);
+  DISABLED_RULE_IDS.filter((id) => DISABLED_RULES[id].rule === rule).map(disabledRuleText);

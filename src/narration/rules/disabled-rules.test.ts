@@ -8,7 +8,6 @@ test('the summary names the requirements that are turned off', () => {
   expect(disabledRulesSummary(['forgetsVote', 'commitsByCount'])).toBe(
     '2 rules off: requirement to persist the vote, current-term commit rule',
   );
-  // Each mutant, which is one way to disable a rule, has a reference number.
   expect(disabledRuleText('commitsByCount')).toMatchObject({ rule: 'CM-1', referenceNumber: 'M10' });
 });
 

@@ -1,16 +1,16 @@
 /** The label that says which rules are turned off. */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import { MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
+import { DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 
-export const catalogRuleOf = (id: MutantId): RuleId => MUTANTS[id].rule;
+export const catalogRuleOf = (id: DisabledRuleId): RuleId => DISABLED_RULES[id].rule;
 
 /**
  * Returns a summary such as "Rule off: election restriction". This code is part of the initial page load,
  * so it avoids importing the large rule catalog.
  */
-export function disabledRulesSummary(ids: readonly MutantId[]): string {
+export function disabledRulesSummary(ids: readonly DisabledRuleId[]): string {
   const [firstId] = ids;
   if (firstId === undefined) return '';
-  if (ids.length === 1) return `Rule off: ${MUTANTS[firstId].requirementName}`;
-  return `${ids.length} rules off: ${ids.map((id) => MUTANTS[id].requirementName).join(', ')}`;
+  if (ids.length === 1) return `Rule off: ${DISABLED_RULES[firstId].requirementName}`;
+  return `${ids.length} rules off: ${ids.map((id) => DISABLED_RULES[id].requirementName).join(', ')}`;
 }

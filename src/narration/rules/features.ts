@@ -1,21 +1,21 @@
 /** Names the features of a run, so that two runs can be described by their differences. */
-import { MUTANT_IDS, MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { OPTIONS, type OptionValues } from '../../sim/settings/options.ts';
 import { type ReadModeId, readModeOf } from '../../sim/settings/read-modes.ts';
 
 /** These rules are better known by the name of the mechanism that disabling them removes. */
-const MECHANISM_NAMES: Partial<Record<MutantId, string>> = { switchesDirectly: 'joint consensus' };
+const MECHANISM_NAMES: Partial<Record<DisabledRuleId, string>> = { switchesDirectly: 'joint consensus' };
 
 /** Lists the options and rules that are on, and the read mode, as phrases that can follow "with" or "without". */
 export const featuresOf = (
   options: OptionValues,
   readMode: ReadModeId,
-  disabledRules: readonly MutantId[],
+  disabledRules: readonly DisabledRuleId[],
 ): readonly string[] => [
   ...OPTIONS.filter(({ id }) => options[id]).map(({ label }) => inSentence(label)),
   inSentence(readModeOf(readMode).label),
-  ...MUTANT_IDS.filter((id) => !disabledRules.includes(id)).map(
-    (id) => MECHANISM_NAMES[id] ?? `the ${MUTANTS[id].requirementName}`,
+  ...DISABLED_RULE_IDS.filter((id) => !disabledRules.includes(id)).map(
+    (id) => MECHANISM_NAMES[id] ?? `the ${DISABLED_RULES[id].requirementName}`,
   ),
 ];
 

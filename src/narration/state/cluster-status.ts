@@ -5,7 +5,7 @@
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { allVotersIn } from '../../raft/core/configuration.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
-import { rules } from '../../raft/core/rules.ts';
+import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import { type CommitProgress, commitProgressOf } from '../../sim/analysis/commit-progress.ts';
 import {
   type IsolationReason,
@@ -60,7 +60,7 @@ export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView
   // `responding` lists the servers that can exchange messages with this one.
   const voters = serverReachability(view, id).responding.filter((otherId) => {
     const voter = view.servers[otherId]!;
-    return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
+    return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
   });
   return (
     allVotersIn(configurationKnownTo(view, id).configuration).includes(id) &&

@@ -7,10 +7,13 @@ import {
   type ServerId,
   type Term,
   type WaitingRead,
+  Vote,
 } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../raft/membership/changes.ts';
-import { type MutantId, rulesWith } from '../../raft/mutants/index.ts';
+import { type DisabledRuleId, overridesDisabling } from '../../raft/disabled-rules/index.ts';
+import { QUORUM_RULES, type QuorumRules } from '../../raft/core/quorum.ts';
+import { activeRules } from '../../raft/core/rules.ts';
 import { type QuorumStatus, quorumStatusOf } from '../../sim/analysis/quorum-status.ts';
 import type { ClientVerdict } from '../../history/client-verdict.ts';
 import type { OptionValues } from '../../sim/settings/options.ts';
@@ -131,7 +134,7 @@ export interface ClusterView {
   readonly violations: readonly Violation[];
   readonly clientVerdict?: ClientVerdict;
   /** The rules that are turned off. If absent, servers follow Raft as published. */
-  readonly disabledRules?: readonly MutantId[];
+  readonly disabledRules?: readonly DisabledRuleId[];
   readonly clock: Micros;
   readonly playing: boolean;
   /** With the manual clock, `choiceCount` is the number of events that can happen next, if that is known. */
@@ -168,7 +171,7 @@ export const quorumOf = ({
   membership,
   disabledRules = [],
 }: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>): number =>
-  rulesWith(disabledRules).quorum((membership?.current ?? allVoters(serverCount)).voters);
+  quorumRulesWith(disabledRules).quorumSize((membership?.current ?? allVoters(serverCount)).voters);
 
 /** Counts `agreeingServers` against the quorum of the configuration that server `id` uses. */
 export const quorumStatusForServer = (
@@ -177,7 +180,7 @@ export const quorumStatusForServer = (
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(
-    rulesWith(view.disabledRules ?? []),
+    quorumRulesWith(view.disabledRules ?? []),
     configurationKnownTo(view, id).configuration,
     id,
     agreeingServers,
@@ -187,18 +190,23 @@ export const quorumStatusForCluster = (
   { membership, serverCount, disabledRules = [] }: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>,
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
-  quorumStatusOf(rulesWith(disabledRules), membership?.current ?? allVoters(serverCount), NOBODY, agreeingServers);
+  quorumStatusOf(
+    quorumRulesWith(disabledRules),
+    membership?.current ?? allVoters(serverCount),
+    NOBODY,
+    agreeingServers,
+  );
 
 /** Whether any of `rules` is turned off, in which case the text must not claim what that rule guarantees. */
 export const isRuleDisabled = (
   { disabledRules = [] }: Pick<ClusterView, 'disabledRules'>,
-  ...rules: readonly MutantId[]
+  ...rules: readonly DisabledRuleId[]
 ): boolean => rules.some((rule) => disabledRules.includes(rule));
 export const serversOf = (view: Pick<ClusterView, 'serverCount' | 'servers'>): readonly ServerView[] =>
   view.servers.slice(1, view.serverCount + 1);
 /** Returns the servers that have granted this server a vote or a pre-vote. */
 export const votersFor = ({ votes }: ServerView): readonly ServerId[] =>
-  votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
+  votes.flatMap((vote, id) => (vote === Vote.granted ? [id] : []));
 
 export const isCut = (view: Pick<ClusterView, 'network'>, from: ServerId, to: ServerId): boolean =>
   view.network.cuts.some(([a, b]) => a === from && b === to);
@@ -206,3 +214,6 @@ export const isCut = (view: Pick<ClusterView, 'network'>, from: ServerId, to: Se
 /** Returns the index of the side of the partition that `id` is on, or -1 if there is no partition. */
 export const sideOf = (view: ClusterView, id: ServerId): number =>
   view.network.sides.findIndex((side) => side.includes(id));
+
+const quorumRulesWith = (disabledRules: readonly DisabledRuleId[]): QuorumRules =>
+  activeRules(QUORUM_RULES, { ruleOverrides: overridesDisabling(disabledRules) });

@@ -1,8 +1,8 @@
 /** Works out whether a candidate can still win its election, and what stands in its way. */
 import { allVotersIn } from '../../raft/core/configuration.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
-import { rules } from '../../raft/core/rules.ts';
-import type { ServerId } from '../../raft/core/types.ts';
+import { type ServerId, Vote } from '../../raft/core/types.ts';
+import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import type { MessageKind } from '../../sim/state/types.ts';
 import {
   type ClusterView,
@@ -31,7 +31,7 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
   };
   const possibleVoters = serversOf(view).filter(
-    (voter) => votes[voter.id] === 1 || isInFlight('voteGranted', voter.id, id) || canGrantVote(voter),
+    (voter) => votes[voter.id] === Vote.granted || isInFlight('voteGranted', voter.id, id) || canGrantVote(voter),
   );
   return hasQuorum(
     quorumStatusForServer(
@@ -57,12 +57,16 @@ export function unavailableVoters(
   const undecided = serversOf(view).filter(
     (voter) =>
       voters.includes(voter.id) &&
-      votes[voter.id] !== 1 &&
+      votes[voter.id] !== Vote.granted &&
       (voter.currentTerm < currentTerm || (voter.currentTerm === currentTerm && voter.votedFor !== id)),
   );
   const down = undecided.filter(({ status }) => status === 'down').map((voter) => voter.id);
   const moreUpToDate = undecided
-    .filter((voter) => voter.status !== 'down' && !rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex))
+    .filter(
+      (voter) =>
+        voter.status !== 'down' &&
+        !REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex),
+    )
     .map((voter) => voter.id);
   const hasQuorumWithout = (excluded: readonly ServerId[]) =>
     hasQuorum(

@@ -3,7 +3,7 @@
  * from the state, so it allows for replies that may be in flight.
  */
 import { allVotersIn, isJoint } from '../../raft/core/configuration.ts';
-import type { ServerId, Term } from '../../raft/core/types.ts';
+import { type ServerId, type Term, Vote } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../../sim/index.ts';
@@ -207,7 +207,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
   const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
   // In `votes`, 0 is no reply, 1 is a granted vote and 2 is a denied vote.
-  const rejecters = voters.filter((id) => candidate.votes[id] === 2);
+  const rejecters = voters.filter((id) => candidate.votes[id] === Vote.denied);
   const remainingVoters = voters.filter((id) => !rejecters.includes(id));
   if (overview.votesAreFinal && !hasQuorum(quorumStatusForServer(view, candidate.id, remainingVoters)))
     return headline(
@@ -231,7 +231,7 @@ function rejectionsOf(view: ClusterView, { id }: ServerView, remainingVoters: re
 }
 
 /** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count (PS-1). */
-const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === 1;
+const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === Vote.granted;
 function voteTallyOf(view: ClusterView, server: ServerView) {
   const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
   const votes = votersFor(server).filter((id) => members.includes(id)).length;
@@ -270,7 +270,7 @@ function explainNoMajority(view: ClusterView, server: ServerView, strings: State
     (other) => reachable.includes(other.id) && !responding.includes(other.id),
   );
   const haveVoted = unheardServers.every(
-    (other) => other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1,
+    (other) => other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== Vote.granted,
   );
   return strings.repliesBlocked(id, idsOf(unheardServers), role === 'candidate' && haveVoted);
 }

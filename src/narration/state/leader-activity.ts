@@ -2,7 +2,7 @@
  * Headlines for a leader that is doing more than replicating its log: transferring leadership, sending a snapshot, or
  * keeping its position while another server fails to get pre-votes.
  */
-import type { ServerId } from '../../raft/core/types.ts';
+import { type ServerId, Vote } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { RichText } from '../core/parts.ts';
 import { serverReachability } from './cluster-status.ts';
@@ -98,8 +98,10 @@ function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
   const reachableServers = serverReachability(view, rival.id).responding;
   const possibleVoters = serversOf(view).filter(({ id, role, hasRecentLeaderContact = false }) => {
-    // In `votes`, 1 means that the vote was granted.
-    return rival.votes[id] === 1 || (reachableServers.includes(id) && role !== 'leader' && !hasRecentLeaderContact);
+    return (
+      rival.votes[id] === Vote.granted ||
+      (reachableServers.includes(id) && role !== 'leader' && !hasRecentLeaderContact)
+    );
   });
   return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(possibleVoters)));
 }

@@ -1,53 +1,57 @@
 /** Handles a client's command: the leader appends it, and any other server redirects the client (§5.3, §8). */
 import { clientResponse, respondToApplied } from '../core/client-responses.ts';
+import { changeLog } from '../core/durability.ts';
+import { append, lastIndex } from '../core/log.ts';
+import { reporterOf, reportRejected } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import { joinLists } from '../core/short-lists.ts';
+import { withPendingRequests } from '../core/state.ts';
+import { changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
+import { type Command, NOBODY, type RequestId, type RoleName } from '../core/types.ts';
 import { rejectsCommandDuringTransfer } from '../elections/leadership-transfer.ts';
 import { countOwnReplica } from '../replication/commitment.ts';
-import { changeLog } from '../core/durability.ts';
-import { actedReport, rejectedReport } from '../core/reports.ts';
-import { append, lastIndex } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
-import { joinLists } from '../core/short-lists.ts';
-import { createLeaderRole } from '../core/state.ts';
-import { changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import { type Command, NOBODY, type Options, type RequestId } from '../core/types.ts';
 
-const APPENDED_REPORT = actedReport('LR-1');
-const REDIRECTED_REPORT = actedReport('AE-9');
+export const CLIENT_REQUEST_RULES = {
+  /** LR-1, CL-1: only the leader accepts commands. */
+  acceptsCommands: (role: RoleName): boolean => role === 'leader',
+  /** CL-3: the whole command goes into the log, including its session and its sequence number. */
+  commandToLog: (command: Command): Command => command,
+};
 
-/** LR-1: the leader appends the command and replicates it. It responds only after applying the entry (LR-2). */
-export function handleClientRequest(
-  context: StepContext,
-  request: RequestId,
-  command: Command,
-  options: Options,
-): void {
+const reportAppended = reporterOf('LR-1');
+const reportRedirected = reporterOf('AE-9');
+
+/**
+ * "If command received from client: append entry to local log, respond after entry applied to state machine" (§5.3,
+ * LR-1). The request stays pending until `respondToApplied` answers it (LR-2).
+ */
+export function handleClientRequest(context: StepContext, request: RequestId, command: Command): void {
+  const rules = activeRules(CLIENT_REQUEST_RULES, context.options);
   const { role } = context.server.volatile;
-  if (role.name !== 'leader' || !options.rules.takesCommand(role.name)) {
+  if (role.name !== 'leader' || !rules.acceptsCommands(role.name)) {
     redirectClient(context, request, 'LR-1');
     return;
   }
-  if (rejectsCommandDuringTransfer(context, role, options)) {
+  if (rejectsCommandDuringTransfer(context, role)) {
     emitEffect(context, clientResponse(request, { status: 'notLeader', leaderId: NOBODY }));
     return;
   }
   const { currentTerm, log } = context.server.persistent;
   const oldLastIndex = lastIndex(log);
-  addReport(context, APPENDED_REPORT);
-  // `rules.logged` returns the part of the command that goes into the log, which is all of it unless a rule is
-  // disabled.
-  changeLog(context, append(log, currentTerm, { kind: 'command', command: options.rules.logged(command) }));
-  const pendingRequests = joinLists(role.pending, [{ index: oldLastIndex + 1, request }]);
-  changeRole(context, createLeaderRole(role.nextIndex, role.matchIndex, role.sentIndex, pendingRequests, role.extras));
-  replicate(context, oldLastIndex, options);
+  reportAppended(context);
+  changeLog(context, append(log, currentTerm, { kind: 'command', command: rules.commandToLog(command) }));
+  changeRole(context, withPendingRequests(role, joinLists(role.pending, [{ index: oldLastIndex + 1, request }])));
+  replicate(context, oldLastIndex);
   // These calls have an effect only if a rule is disabled, because the new entry is not yet on disk or applied.
-  countOwnReplica(context, role.matchIndex[context.server.id]!, options);
-  respondToApplied(context, options);
+  countOwnReplica(context, role.matchIndex[context.server.id]!);
+  respondToApplied(context);
 }
 
 /** Tells the client to try the last known leader (AE-9). The hint may be stale, or `NOBODY` if unknown (EL-8). */
 export function redirectClient(context: StepContext, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = context.server.volatile;
-  addReport(context, rejectedReport(rule, { leaderId }));
-  if (leaderId !== NOBODY) addReport(context, REDIRECTED_REPORT);
+  reportRejected(context, rule, { leaderId });
+  if (leaderId !== NOBODY) reportRedirected(context);
   emitEffect(context, clientResponse(request, { status: 'notLeader', leaderId }));
 }

@@ -4,7 +4,7 @@
  * snapshots (CL-6). Checking for duplicates when the leader receives a command is not enough, because the first attempt
  * may be in another server's log.
  */
-import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
+import { type RuleReport, rejectedReport, tookEffectReport } from '../core/reports.ts';
 import type { Command, Index } from '../core/types.ts';
 
 /** The fields that a client with a session adds to each command. */
@@ -31,8 +31,7 @@ export interface SessionStep {
   /** 'repeated' means that the command was a duplicate, so `response` is the saved one. */
   readonly outcome: 'executed' | 'repeated' | 'expired';
   readonly response: string;
-  /** The reports of the rules that fired. */
-  readonly fired: readonly Fired[];
+  readonly reports: readonly RuleReport[];
 }
 
 /** Returns null if the command does not belong to a session. */
@@ -50,9 +49,9 @@ export function registerClient(sessions: Sessions, index: Index, maxSessions: nu
   const allSessions = [...sessions, { clientId: index, firstUnanswered: 1, responses: [] }];
   const expiryReports = allSessions
     .slice(0, -maxSessions)
-    .flatMap(({ clientId }) => actedReportWithFacts('CL-5', { clientId, most: maxSessions }));
-  const fired = [...actedReportWithFacts('CL-2', { clientId: index }), ...expiryReports];
-  return { sessions: allSessions.slice(-maxSessions), outcome: 'executed', response: String(index), fired };
+    .map(({ clientId }) => tookEffectReport('CL-5', { clientId, most: maxSessions }));
+  const reports = [tookEffectReport('CL-2', { clientId: index }), ...expiryReports];
+  return { sessions: allSessions.slice(-maxSessions), outcome: 'executed', response: String(index), reports };
 }
 
 /**
@@ -64,7 +63,7 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
   const facts = { clientId, sequenceNum };
   const session = sessions.find((candidate) => candidate.clientId === clientId);
   if (session === undefined || sequenceNum < session.firstUnanswered) {
-    return { sessions, outcome: 'expired', response: '', fired: rejectedReport(session ? 'CL-7' : 'CL-4', facts) };
+    return { sessions, outcome: 'expired', response: '', reports: [rejectedReport(session ? 'CL-7' : 'CL-4', facts)] };
   }
   const savedResponse = session.responses.find((saved) => saved.sequenceNum === sequenceNum);
   const response = savedResponse?.response ?? execute();
@@ -75,7 +74,7 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
     sessions: [...sessions.filter((other) => other !== session), { clientId, firstUnanswered, responses }],
     outcome: savedResponse ? 'repeated' : 'executed',
     response,
-    fired: savedResponse ? rejectedReport('CL-3', facts) : actedReportWithFacts('CL-3', facts),
+    reports: [savedResponse ? rejectedReport('CL-3', facts) : tookEffectReport('CL-3', facts)],
   };
 }
 
@@ -89,12 +88,12 @@ export type SkipRule = 'CL-3' | 'CL-4' | 'CL-7';
 export type SessionEvent = 'opens' | 'expires' | 'executes' | 'repeat' | 'refuses' | 'abandoned';
 
 /** Classifies a report from `registerClient` or `executeOnce`. Returns undefined for any other report. */
-export function sessionEventOf({ rule, verdict }: Pick<Fired, 'rule' | 'verdict'>): SessionEvent | undefined {
+export function sessionEventOf({ rule, verdict }: Pick<RuleReport, 'rule' | 'verdict'>): SessionEvent | undefined {
   switch (rule) {
     case 'CL-2':
       return 'opens';
     case 'CL-3':
-      return verdict === 'acted' ? 'executes' : 'repeat';
+      return verdict === 'tookEffect' ? 'executes' : 'repeat';
     case 'CL-4':
       return 'refuses';
     case 'CL-5':

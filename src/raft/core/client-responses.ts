@@ -1,35 +1,38 @@
 /** The responses to client commands that a leader has accepted. */
-import { actedReport } from './reports.ts';
-import { createLeaderRole } from './state.ts';
-import { changeRole, emitEffect, addReport, type StepContext } from './step-context.ts';
-import type { Answer, Effect, Options, PendingRequest, RequestId } from './types.ts';
+import { reporterOf } from './reports.ts';
+import { activeRules } from './rules.ts';
+import { withPendingRequests } from './state.ts';
+import { changeRole, emitEffect, type StepContext } from './step-context.ts';
+import { type Answer, type Effect, type Index, NO_WRITE, type PendingRequest, type RequestId } from './types.ts';
 
-const RESPONDED_REPORT = actedReport('LR-2');
-const UNKNOWN_OUTCOME: Answer = { status: 'unknown' };
+export const CLIENT_RESPONSE_RULES = {
+  /** "Respond after entry applied to state machine" (§5.3, LR-2). */
+  mayRespond: (index: Index, lastApplied: Index): boolean => index <= lastApplied,
+};
+
 export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
+const UNKNOWN_OUTCOME: Answer = { status: 'unknown' };
+const reportResponded = reporterOf('LR-2');
 
 export function clientResponse(request: RequestId, answer: Answer): Effect {
-  // `after` is the disk write that the response must wait for, and 0 means none.
-  return { type: 'answer', request, answer, after: 0 };
+  return { type: 'answer', request, answer, after: NO_WRITE };
 }
 
 /** LR-2: responds to the clients whose entries have been applied, in log order. */
-export function respondToApplied(context: StepContext, options: Options): void {
+export function respondToApplied(context: StepContext): void {
   const { role, lastApplied } = context.server.volatile;
   if (role.name !== 'leader') return;
+  const rules = activeRules(CLIENT_RESPONSE_RULES, context.options);
   const { pending } = role;
   let answeredCount = 0;
-  while (answeredCount < pending.length && options.rules.mayAnswer(pending[answeredCount]!.index, lastApplied)) {
+  while (answeredCount < pending.length && rules.mayRespond(pending[answeredCount]!.index, lastApplied)) {
     const { index, request } = pending[answeredCount++]!;
     emitEffect(context, clientResponse(request, { status: 'applied', index }));
   }
   if (answeredCount === 0) return;
-  addReport(context, RESPONDED_REPORT);
+  reportResponded(context);
   const remainingRequests = answeredCount === pending.length ? NO_PENDING_REQUESTS : pending.slice(answeredCount);
-  changeRole(
-    context,
-    createLeaderRole(role.nextIndex, role.matchIndex, role.sentIndex, remainingRequests, role.extras),
-  );
+  changeRole(context, withPendingRequests(role, remainingRequests));
 }
 
 /**

@@ -1,10 +1,8 @@
 /**
  * Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). During joint
- * consensus, `outgoing` is C_old and `voters` is C_new. `log.change` is the latest configuration entry, and `log.base`
- * describes the snapshot that precedes the log's entries.
+ * consensus, `outgoing` is C_old and `voters` is C_new.
  */
-import { configurationEntryUpTo, type Entry, type Log } from './log.ts';
-import type { Rules } from './rules.ts';
+import { configurationEntryUpTo, type Entry, type Log, lastConfigurationEntry } from './log.ts';
 import { leaderExtrasOf } from './state.ts';
 import type { Configuration, Index, Leader, Options, Server, ServerId } from './types.ts';
 
@@ -13,12 +11,15 @@ const NO_SERVERS: readonly ServerId[] = [];
 /** Returns the voters of the initial configuration in ascending order. That configuration is not stored in the log. */
 export const votersOf = (options: Options): readonly ServerId[] => options.voters;
 
+/** Whether a configuration takes effect when its entry is applied, as in etcd, instead of when it is appended. */
+export const takesEffectAtApply = (options: Options): boolean => options.membersAtApply === true;
+
 /** EL-3: a strict majority of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
-export const majorityOf = (voters: { readonly length: number }): number => (voters.length >>> 1) + 1;
+export const majorityOf = (voters: { readonly length: number }): number => Math.floor(voters.length / 2) + 1;
 
 /**
- * MC-2: returns the configuration that a server uses: the latest one in its log, committed or not. With
- * `membersAtApply`, it is the latest one that the server has applied.
+ * MC-2: returns the configuration that a server uses: the latest one in its log, committed or not. If
+ * configurations take effect when they are applied, it is the latest one that the server has applied.
  */
 export function configurationOf(server: Server, options: Options): Configuration {
   return configurationFrom(activeConfigurationEntry(server, options), server.persistent.log, options);
@@ -30,11 +31,8 @@ export function configurationOf(server: Server, options: Options): Configuration
 export const activeConfigurationIndex = (server: Server, options: Options): Index =>
   (activeConfigurationEntry(server, options) ?? server.persistent.log.base).index;
 
-function activeConfigurationEntry(
-  { persistent: { log }, volatile }: Server,
-  { membersAtApply }: Options,
-): Entry | null {
-  return membersAtApply === true ? configurationEntryUpTo(log, volatile.lastApplied) : (log.change ?? null);
+function activeConfigurationEntry({ persistent: { log }, volatile }: Server, options: Options): Entry | null {
+  return takesEffectAtApply(options) ? configurationEntryUpTo(log, volatile.lastApplied) : lastConfigurationEntry(log);
 }
 
 /**
@@ -42,8 +40,8 @@ function activeConfigurationEntry(
  * voter in it. `false` only means that the caller has to look up the configuration.
  */
 export function isInitialVoter({ id, persistent }: Server, { voters }: Options): boolean {
-  const { change: configurationEntry, base } = persistent.log;
-  if (configurationEntry || base.index !== 0 || voters[id - 1] !== id) return false;
+  const { base } = persistent.log;
+  if (lastConfigurationEntry(persistent.log) !== null || base.index !== 0 || voters[id - 1] !== id) return false;
   const { lastConfig } = base;
   return (
     lastConfig === undefined ||
@@ -52,11 +50,10 @@ export function isInitialVoter({ id, persistent }: Server, { voters }: Options):
 }
 
 /** Returns the index of the latest configuration entry, even if it is not in effect yet. */
-export const latestConfigurationIndex = ({ change: configurationEntry, base }: Log): Index =>
-  (configurationEntry ?? base).index;
+export const latestConfigurationIndex = (log: Log): Index => (lastConfigurationEntry(log) ?? log.base).index;
 
 export const latestConfiguration = (log: Log, options: Options): Configuration =>
-  configurationFrom(log.change ?? null, log, options);
+  configurationFrom(lastConfigurationEntry(log), log, options);
 
 /**
  * SN-1: returns the configuration as of `index`. A new server can have entries that precede every configuration entry.
@@ -116,26 +113,16 @@ export function isReplicationTarget(server: Server, leader: Leader, id: ServerId
   return replicationTargetsOf(server, leader, options).includes(id);
 }
 
-/** Returns a leader's voters and learners. With `membersAtApply`, includes servers that are being added or removed. */
+/** Returns a leader's voters and learners. With apply-time configurations, includes those of a pending change. */
 export function membersOf(server: Server, options: Options): readonly ServerId[] {
   const latestMembers = membersIn(latestConfiguration(server.persistent.log, options));
-  return options.membersAtApply === true
+  return takesEffectAtApply(options)
     ? union(latestMembers, membersIn(configurationOf(server, options)))
     : latestMembers;
 }
 
 /** Whether this is C_old,new, the configuration of joint consensus. */
 export const isJoint = ({ outgoing }: Configuration): boolean => outgoing.length > 0;
-
-/**
- * Returns the next configuration on the way from `current` to `target`. If at most one voter changes, that is `target`
- * itself (MC-1). Otherwise, it is C_old,new (JC-1), followed by C_new (JC-2).
- */
-export function nextConfiguration(current: Configuration, target: Configuration, rules: Rules): Configuration {
-  if (isJoint(current)) return finalConfiguration(current);
-  // `needsBoth` says whether the change needs joint consensus.
-  return rules.needsBoth(current.voters, target.voters) ? { ...target, outgoing: current.voters } : target;
-}
 
 /** Returns C_new: the configuration without the outgoing voters. */
 export const finalConfiguration = ({ voters, learners }: Configuration): Configuration => ({

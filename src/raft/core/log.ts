@@ -7,7 +7,7 @@
  *
  * `base` is what precedes the entries: nothing at first, and a snapshot after compaction (§7).
  */
-import type { Command, Configuration, Index, Term } from './types.ts';
+import { type Command, type Configuration, type Index, type Term, NO_TERM, NO_INDEX } from './types.ts';
 
 /** One log entry. `index` and `prevTerm` make it possible to check Log Matching one entry at a time. */
 export interface Entry {
@@ -42,12 +42,9 @@ export interface Log {
   /** `entries[i]` has index `base.index + 1 + i`. Only the first `length` entries belong to this log. */
   readonly entries: readonly Entry[];
   readonly length: number;
-  /** The last configuration entry in this log, committed or not (MC-2). */
+  /** Read this through `lastConfigurationEntry`. The name is fixed, because users of the package store their logs. */
   readonly change?: Entry | null;
-  /**
-   * The index of the last applied configuration entry. A restarted server needs it if configurations take effect when
-   * they are applied (`membersAtApply`).
-   */
+  /** Read this through `appliedConfigurationIndex`. */
   readonly applied?: Index;
 }
 
@@ -60,7 +57,7 @@ const EMPTY_BASE: LogBase = { index: 0, term: 0 };
  * configuration. Without it, `Options.voters` applies.
  */
 export const emptyLog = (lastConfig?: Configuration): Log =>
-  createLog(lastConfig === undefined ? EMPTY_BASE : { index: 0, term: 0, lastConfig }, [], 0, null);
+  logWithoutEntries(lastConfig === undefined ? EMPTY_BASE : { index: 0, term: 0, lastConfig });
 
 /** MC-13: returns the log of a new server, which has no configuration until it receives one from a leader. */
 export const newServerLog = (): Log => emptyLog(NO_MEMBERS);
@@ -79,13 +76,22 @@ export function entryAt(log: Log, index: Index): Entry | undefined {
 }
 
 /**
- * Returns the term at `index`, which may be the index of the base. Returns 0 if the term is unknown or `index` is 0.
+ * Returns the term at `index`, which may be the index of the base. Returns `NO_TERM` if it is unknown or `index` is 0.
  */
 export function termAt(log: Log, index: Index): Term {
   const position = index - log.base.index - 1;
   if (position === -1) return log.base.term;
-  return position >= 0 && position < log.length ? log.entries[position]!.term : 0;
+  return position >= 0 && position < log.length ? log.entries[position]!.term : NO_TERM;
 }
+
+/** MC-2: returns the last configuration entry in the log, committed or not. Null if there is none after the base. */
+export const lastConfigurationEntry = (log: Log): Entry | null => log.change ?? null;
+
+/**
+ * Returns the index of the last applied configuration entry. A restarted server needs it if configurations take effect
+ * when they are applied.
+ */
+export const appliedConfigurationIndex = (log: Log): Index => log.applied ?? NO_INDEX;
 
 /** Returns the log with a new entry of `term` appended. */
 export function append(log: Log, term: Term, payload: Payload): Log {
@@ -100,11 +106,11 @@ export function appendReceived(log: Log, received: readonly Entry[], from: numbe
     length++;
     next++;
   }
-  const change = lastConfigurationEntry(received, from, received.length, log.change ?? null);
-  if (next === received.length) return createLog(log.base, log.entries, length, change, log.applied);
+  const configurationEntry = findLastConfigurationEntry(received, from, received.length) ?? lastConfigurationEntry(log);
+  if (next === received.length) return withEntries(log, log.entries, length, configurationEntry);
   const entries = writableEntries(log, length);
   for (; next < received.length; next++) entries.push(received[next]!);
-  return createLog(log.base, entries, entries.length, change, log.applied);
+  return withEntries(log, entries, entries.length, configurationEntry);
 }
 
 /**
@@ -112,43 +118,39 @@ export function appendReceived(log: Log, received: readonly Entry[], from: numbe
  */
 export function truncate(log: Log, index: Index): Log {
   const length = Math.max(0, index - log.base.index);
-  return createLog(log.base, log.entries, length, configurationEntryUpTo(log, index), log.applied);
+  return withEntries(log, log.entries, length, configurationEntryUpTo(log, index));
 }
 
 /**
  * Returns the last configuration entry at or before `index`, or null if the configuration comes from the log's base.
  */
-export function configurationEntryUpTo({ change = null, entries, length, base }: Log, index: Index): Entry | null {
-  if (change === null || change.index <= index) return change;
+export function configurationEntryUpTo(log: Log, index: Index): Entry | null {
+  const lastEntry = lastConfigurationEntry(log);
+  if (lastEntry === null || lastEntry.index <= index) return lastEntry;
   // A disabled rule can leave a gap in the log, so an entry's index may not match its position in the array.
-  return lastConfigurationEntry(entries, 0, Math.min(index - base.index, length), null);
+  return findLastConfigurationEntry(log.entries, 0, Math.min(index - log.base.index, log.length));
 }
 
-/** Returns the last configuration entry from `entries[from]` to `entries[end - 1]`, or `fallback` if there is none. */
-function lastConfigurationEntry(
-  entries: readonly Entry[],
-  from: number,
-  end: number,
-  fallback: Entry | null,
-): Entry | null {
+/** Returns the last configuration entry from `entries[from]` to `entries[end - 1]`, or null if there is none. */
+function findLastConfigurationEntry(entries: readonly Entry[], from: number, end: number): Entry | null {
   for (let i = end - 1; i >= from; i--) if (entries[i]!.payload.kind === 'configuration') return entries[i]!;
-  return fallback;
+  return null;
 }
 
 /** Replaces a prefix of the log with a snapshot. The log must contain the snapshot's last included entry. */
 export function compacted(log: Log, snapshot: Snapshot): Log {
   const entries = log.entries.slice(snapshot.index - log.base.index, log.length);
-  const { change = null } = log;
-  const keptConfigurationEntry = change !== null && change.index > snapshot.index ? change : null;
-  return createLog(snapshot, entries, entries.length, keptConfigurationEntry, log.applied);
+  const lastEntry = lastConfigurationEntry(log);
+  const keptConfigurationEntry = lastEntry !== null && lastEntry.index > snapshot.index ? lastEntry : null;
+  return withEntries({ ...log, base: snapshot }, entries, entries.length, keptConfigurationEntry);
 }
 
-/** Records that the configuration entry at index `applied` has been applied. */
-export const withAppliedConfigurationIndex = ({ base, entries, length, change = null }: Log, applied: Index): Log =>
-  createLog(base, entries, length, change, applied);
+export function withAppliedConfigurationIndex(log: Log, index: Index): Log {
+  return withEntries({ ...log, applied: index }, log.entries, log.length, lastConfigurationEntry(log));
+}
 
 /** Returns a log that consists only of a snapshot. */
-export const logFromSnapshot = (snapshot: Snapshot): Log => createLog(snapshot, [], 0, null);
+export const logFromSnapshot = (snapshot: Snapshot): Log => logWithoutEntries(snapshot);
 
 /** Returns the log's snapshot, or null if the log starts at entry 1. */
 export const snapshotOf = ({ base }: Log): Snapshot | null => ('data' in base ? base : null);
@@ -173,7 +175,7 @@ export function firstIndexOfTerm(log: Log, index: Index): Index {
   return low;
 }
 
-/** Returns the highest index below `before` whose term is `term`, or 0 if there is none. */
+/** Returns the highest index below `before` whose term is `term`, or `NO_INDEX` if there is none. */
 export function lastIndexWithTerm(log: Log, term: Term, before: Index): Index {
   let low = log.base.index;
   let high = Math.min(before - 1, lastIndex(log));
@@ -182,18 +184,16 @@ export function lastIndexWithTerm(log: Log, term: Term, before: Index): Index {
     if (termAt(log, middle) <= term) low = middle;
     else high = middle - 1;
   }
-  return low <= before - 1 && termAt(log, low) === term ? low : 0;
+  return low <= before - 1 && termAt(log, low) === term ? low : NO_INDEX;
 }
 
-/** Every log is created here, so that the JavaScript engine sees a single object shape. */
-function createLog(
-  base: Log['base'],
-  entries: readonly Entry[],
-  length: number,
-  change: Entry | null,
-  applied: Index = 0,
-): Log {
-  return { base, entries, length, change, applied };
+/** Every log comes from this function or the next, so that the JavaScript engine sees a single object shape. */
+function logWithoutEntries(base: Log['base']): Log {
+  return { base, entries: [], length: 0, change: null, applied: NO_INDEX };
+}
+
+function withEntries(log: Log, entries: readonly Entry[], length: number, configurationEntry: Entry | null): Log {
+  return { base: log.base, entries, length, change: configurationEntry, applied: appliedConfigurationIndex(log) };
 }
 
 /** Returns an array that is safe to push to: the shared array if it ends at `length`, and otherwise a copy. */

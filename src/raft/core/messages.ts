@@ -1,9 +1,17 @@
 /**
- * The RPCs between servers: those of Figures 2 and 13, plus extensions. Each has one constructor function, so that the
- * JavaScript engine sees a single object shape per message type.
+ * The RPCs between servers: those of Figures 2 and 13, plus extensions. A message type always has its fields in the same
+ * order, so that the JavaScript engine sees a single object shape.
  */
-import type { Entry, Snapshot } from './log.ts';
-import type { Configuration, Index, RequestId, ServerId, Term } from './types.ts';
+import { type Entry, type Snapshot, type Log, lastIndex, lastTerm } from './log.ts';
+import {
+  type Configuration,
+  type Index,
+  type RequestId,
+  type ServerId,
+  type Term,
+  NO_TERM,
+  NO_INDEX,
+} from './types.ts';
 
 /** A message between servers. The receiver is in the `send` effect, and the sender is in the `message` input. */
 export type Message =
@@ -127,72 +135,86 @@ export interface ReadIndexResponse {
   readonly readIndex: Index;
 }
 
-export function requestVoteRequest(
-  term: Term,
-  candidateId: ServerId,
-  lastLogIndex: Index,
-  lastLogTerm: Term,
-): RequestVoteRequest {
-  return { type: 'RequestVoteRequest', term, candidateId, lastLogIndex, lastLogTerm };
+export function requestVoteRequest(term: Term, candidateId: ServerId, log: Log): RequestVoteRequest {
+  return { type: 'RequestVoteRequest', term, candidateId, lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) };
 }
 
 export function requestVoteResponse(term: Term, voteGranted: boolean): RequestVoteResponse {
   return { type: 'RequestVoteResponse', term, voteGranted };
 }
 
-export function appendEntriesRequest(
-  term: Term,
-  leaderId: ServerId,
-  prevLogIndex: Index,
-  prevLogTerm: Term,
-  entries: readonly Entry[],
-  leaderCommit: Index,
-): AppendEntriesRequest {
-  return { type: 'AppendEntriesRequest', term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit };
+export function appendEntriesSuccess({
+  term,
+  prevLogIndex,
+  matchIndex,
+}: Pick<AppendEntriesResponse, 'term' | 'prevLogIndex' | 'matchIndex'>): AppendEntriesResponse {
+  return {
+    type: 'AppendEntriesResponse',
+    term,
+    success: true,
+    matchIndex,
+    prevLogIndex,
+    conflictTerm: NO_TERM,
+    conflictIndex: NO_INDEX,
+    oldTerm: false,
+  };
 }
 
-export function appendEntriesResponse(
-  term: Term,
-  success: boolean,
-  matchIndex: Index,
-  prevLogIndex: Index,
-  conflictTerm: Term,
-  conflictIndex: Index,
-  oldTerm = false,
+/** LR-6: lets the leader skip a whole term after a log mismatch. */
+export type ConflictHint = Pick<AppendEntriesResponse, 'conflictTerm' | 'conflictIndex'>;
+export const NO_CONFLICT_HINT: ConflictHint = { conflictTerm: NO_TERM, conflictIndex: NO_INDEX };
+
+export function appendEntriesRejection(
+  { term, prevLogIndex, oldTerm = false }: Pick<AppendEntriesResponse, 'term' | 'prevLogIndex'> & { oldTerm?: boolean },
+  { conflictTerm, conflictIndex }: ConflictHint = NO_CONFLICT_HINT,
 ): AppendEntriesResponse {
-  const type = 'AppendEntriesResponse';
-  return { type, term, success, matchIndex, prevLogIndex, conflictTerm, conflictIndex, oldTerm };
+  return {
+    type: 'AppendEntriesResponse',
+    term,
+    success: false,
+    matchIndex: NO_INDEX,
+    prevLogIndex,
+    conflictTerm,
+    conflictIndex,
+    oldTerm,
+  };
 }
 
-export function installSnapshotRequest(
-  term: Term,
-  leaderId: ServerId,
-  { index, term: lastIncludedTerm, lastConfig }: Snapshot,
-  offset: number,
-  data: string,
-  done: boolean,
-): InstallSnapshotRequest {
-  const type = 'InstallSnapshotRequest';
-  return { type, term, leaderId, lastIncludedIndex: index, lastIncludedTerm, lastConfig, offset, data, done };
+/** Builds the request for the chunk of `size` characters at `offset`. The last chunk may be shorter. */
+export function installSnapshotRequest({
+  term,
+  leaderId,
+  snapshot,
+  offset,
+  size,
+}: Pick<InstallSnapshotRequest, 'term' | 'leaderId' | 'offset'> & {
+  snapshot: Snapshot;
+  size: number;
+}): InstallSnapshotRequest {
+  return {
+    type: 'InstallSnapshotRequest',
+    term,
+    leaderId,
+    lastIncludedIndex: snapshot.index,
+    lastIncludedTerm: snapshot.term,
+    lastConfig: snapshot.lastConfig,
+    offset,
+    data: snapshot.data.slice(offset, offset + size),
+    done: offset + size >= snapshot.data.length,
+  };
 }
 
 export function installSnapshotResponse(
   term: Term,
   { lastIncludedIndex, offset }: Pick<InstallSnapshotRequest, 'lastIncludedIndex' | 'offset'>,
-  received: number,
-  installed: boolean,
-  oldTerm = false,
+  result: Partial<Pick<InstallSnapshotResponse, 'received' | 'installed' | 'oldTerm'>>,
 ): InstallSnapshotResponse {
+  const { received = 0, installed = false, oldTerm = false } = result;
   return { type: 'InstallSnapshotResponse', term, lastIncludedIndex, offset, received, installed, oldTerm };
 }
 
-export function preVoteRequest(
-  term: Term,
-  candidateId: ServerId,
-  lastLogIndex: Index,
-  lastLogTerm: Term,
-): PreVoteRequest {
-  return { type: 'PreVoteRequest', term, candidateId, lastLogIndex, lastLogTerm };
+export function preVoteRequest(term: Term, candidateId: ServerId, log: Log): PreVoteRequest {
+  return { type: 'PreVoteRequest', term, candidateId, lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) };
 }
 
 export function preVoteResponse(term: Term, voteGranted: boolean): PreVoteResponse {
@@ -207,16 +229,7 @@ export function readIndexRequest(term: Term, request: RequestId): ReadIndexReque
   return { type: 'ReadIndexRequest', term, request };
 }
 
-export function readIndexResponse(
-  term: Term,
-  request: RequestId,
-  success: boolean,
-  readIndex: Index,
-): ReadIndexResponse {
-  return { type: 'ReadIndexResponse', term, request, success, readIndex };
-}
-
 /** RI-3: adds a round number to the message, if there is one. */
-export function inRound<M extends AppendEntriesRequest | AppendEntriesResponse>(message: M, round?: number): M {
+export function withRound<M extends AppendEntriesRequest | AppendEntriesResponse>(message: M, round?: number): M {
   return round === undefined ? message : { ...message, round };
 }

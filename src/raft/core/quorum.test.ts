@@ -1,13 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { majorityOf } from './configuration.ts';
-import { highestMajorityIndex, countQuorum } from './quorum.ts';
-import { rules } from './rules.ts';
+import { highestMajorityIndex, countQuorum, QUORUM_RULES } from './quorum.ts';
 
 const LEADER_ID = 1;
 /** Counts the voters that store the entry at `index`. `matchIndex` is indexed by server id, so slot 0 is unused. */
 const copiesOf = (index: number, matchIndex: number[], voters: number[]) =>
-  countQuorum(matchIndex, index, [voters], LEADER_ID, rules).agreedCount;
+  countQuorum({ groups: [voters], self: LEADER_ID, rules: QUORUM_RULES }, (id) => matchIndex[id]! >= index).agreedCount;
 
 const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((matchIndexes) => ({
   voters: matchIndexes.map((_, i) => i + 1),

@@ -1,15 +1,55 @@
 /** Counts votes and replicas toward a majority (§5.2, §5.3), or toward both majorities in joint consensus (§6). */
+import { configurationOf, majorityOf, quorumGroupsIn } from './configuration.ts';
 import type { Facts } from './reports.ts';
-import type { Rules } from './rules.ts';
-import type { Index, ServerId } from './types.ts';
+import { activeRules } from './rules.ts';
+import type { Configuration, Index, Options, Server, ServerId } from './types.ts';
+
+export const QUORUM_RULES = {
+  /** EL-3, CM-1: the number of votes or replicas needed is a majority of all voters. */
+  quorumSize: (voters: readonly ServerId[]): number => majorityOf(voters),
+  /** JC-1: during joint consensus, C_new and C_old each need their own majority. */
+  quorumGroups: (configuration: Configuration): QuorumGroups => quorumGroupsIn(configuration),
+  /** MC-9: only a group's members count toward its majority, so a removed leader doesn't count itself. */
+  countedServers: (group: readonly ServerId[], _self: ServerId): readonly ServerId[] => group,
+  highestMajorityIndex,
+};
+export type QuorumRules = typeof QUORUM_RULES;
 
 /** A number for each server, indexed by server id. */
 export type ValuesByServer = Readonly<Record<ServerId, number>>;
 
+/** The groups that each need their own majority: the voters, followed by C_old during joint consensus (JC-1). */
+export type QuorumGroups = readonly (readonly ServerId[])[];
+
+/** Whose agreement a server needs. */
+export interface Quorum {
+  readonly groups: QuorumGroups;
+  /** The server that is counting, or `NOBODY`. */
+  readonly self: ServerId;
+  readonly rules: QuorumRules;
+}
+
+export function quorumIn(configuration: Configuration, self: ServerId, rules: QuorumRules = QUORUM_RULES): Quorum {
+  return { groups: rules.quorumGroups(configuration), self, rules };
+}
+
+/** Returns the quorum of the configuration that the server uses (MC-2). */
+export function quorumOfServer(server: Server, options: Options): Quorum {
+  return quorumIn(configurationOf(server, options), server.id, activeRules(QUORUM_RULES, options));
+}
+
+/** CM-1, JC-1: returns the highest index that a majority of every group stores, but at least `commitIndex`. */
+export function highestIndexOnQuorum(quorum: Quorum, matchIndex: ValuesByServer, commitIndex: Index): Index {
+  const { groups, self, rules } = quorum;
+  const indexOf = (group: readonly ServerId[]): Index =>
+    rules.highestMajorityIndex(matchIndex, rules.countedServers(group, self), rules.quorumSize(group), commitIndex);
+  return groups.length === 1 ? indexOf(groups[0]!) : Math.min(...groups.map(indexOf));
+}
+
 /**
- * Returns the highest index above `commitIndex` that at least `needed` voters store, or `commitIndex` if there is none.
- * Each pass advances to the next higher matchIndex. This avoids sorting, and the common case of no progress takes a
- * single pass.
+ * CM-1: returns the highest index above `commitIndex` that at least `needed` voters store, or `commitIndex` if there is
+ * none. Each pass advances to the next higher matchIndex. This avoids sorting, and the common case of no progress takes
+ * a single pass.
  */
 export function highestMajorityIndex(
   matchIndex: ValuesByServer,
@@ -38,78 +78,27 @@ export function highestMajorityIndex(
 export interface QuorumCount {
   readonly agreedCount: number;
   readonly needed: number;
-  /** JC-1: 1 if the tally is for C_old during joint consensus, and 0 otherwise. */
-  readonly groupIndex: number;
+  /** JC-1: whether the tally is for C_old during joint consensus. */
+  readonly isOldGroup: boolean;
 }
 
 export const hasQuorum = ({ agreedCount, needed }: Pick<QuorumCount, 'agreedCount' | 'needed'>): boolean =>
   agreedCount >= needed;
 
-/** The groups that each need their own majority (JC-1). There is only one, except during joint consensus. */
-export type QuorumGroups = readonly (readonly ServerId[])[];
-
-/** CM-1, JC-1: returns the highest index that a majority of every group stores, but at least `commitIndex`. */
-export function majorityIndexOfAllGroups(
-  matchIndex: ValuesByServer,
-  groups: QuorumGroups,
-  commitIndex: Index,
-  self: ServerId,
-  rules: Rules,
-): Index {
-  if (groups.length === 1) return majorityIndexOfGroup(matchIndex, groups[0]!, commitIndex, self, rules);
-  return Math.min(...groups.map((group) => majorityIndexOfGroup(matchIndex, group, commitIndex, self, rules)));
-}
-
-// `rules.counted` returns the servers that count toward the majority, `rules.quorum` the size of that majority, and
-// `rules.agreedIndex` the highest index that so many of those servers store.
-const majorityIndexOfGroup = (
-  matchIndex: ValuesByServer,
-  group: readonly ServerId[],
-  commitIndex: Index,
-  self: ServerId,
-  rules: Rules,
-) => rules.agreedIndex(matchIndex, rules.counted(group, self), rules.quorum(group), commitIndex);
-
-/** EL-3, CM-1: counts the servers whose value is at least `threshold`. `self` is the server that is counting. */
-export function countQuorum(
-  values: ValuesByServer,
-  threshold: number,
-  groups: QuorumGroups,
-  self: ServerId,
-  rules: Rules,
-): QuorumCount {
-  const newVotersCount = countInGroup(values, threshold, groups, 0, self, rules);
+/** EL-3, CM-1, JC-1: counts the servers that agree. */
+export function countQuorum(quorum: Quorum, agrees: (server: ServerId) => boolean): QuorumCount {
+  const { groups, self, rules } = quorum;
+  const countIn = (group: readonly ServerId[], isOldGroup: boolean): QuorumCount => {
+    let agreedCount = 0;
+    for (const server of rules.countedServers(group, self)) if (agrees(server)) agreedCount++;
+    return { agreedCount, needed: rules.quorumSize(group), isOldGroup };
+  };
+  const newVotersCount = countIn(groups[0]!, false);
   if (groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
-  const oldVotersCount = countInGroup(values, threshold, groups, 1, self, rules);
+  const oldVotersCount = countIn(groups[1]!, true);
   return hasQuorum(oldVotersCount) ? newVotersCount : oldVotersCount;
 }
 
-function countInGroup(
-  values: ValuesByServer,
-  threshold: number,
-  groups: QuorumGroups,
-  groupIndex: number,
-  self: ServerId,
-  rules: Rules,
-): QuorumCount {
-  const members = groups[groupIndex]!;
-  let agreedCount = 0;
-  for (const server of rules.counted(members, self)) if (values[server]! >= threshold) agreedCount++;
-  return { agreedCount, needed: rules.quorum(members), groupIndex };
-}
-
-/** EL-3: counts the granted votes among a candidate's ballots (see `Candidate.votes`). */
-export function countVotes(
-  ballots: readonly number[],
-  groups: QuorumGroups,
-  self: ServerId,
-  rules: Rules,
-): QuorumCount {
-  // A ballot is 0 for no reply, 1 for granted and 2 for denied.
-  const votes = ballots.map((ballot) => (ballot === 1 ? 1 : 0));
-  return countQuorum(votes, 1, groups, self, rules);
-}
-
 /** During joint consensus, adds the counted group to the facts of a report: `outgoing` is 1 for C_old. */
-export const withJointConsensusGroup = (facts: Facts, groups: QuorumGroups, { groupIndex }: QuorumCount): Facts =>
-  groups.length === 1 ? facts : { ...facts, outgoing: groupIndex };
+export const withJointConsensusGroup = (facts: Facts, { groups }: Quorum, { isOldGroup }: QuorumCount): Facts =>
+  groups.length === 1 ? facts : { ...facts, outgoing: Number(isOldGroup) };

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Fired } from './reports.ts';
+import type { RuleReport } from './reports.ts';
 import { type RuleEntry, type RuleId, RULES } from '../catalog/index.ts';
 import { executeOnce, registerClient } from '../clients/sessions.ts';
 import { anyOptions, randomMembershipSteps, randomRun, randomRunWithReads } from '../testing/random-run.ts';
@@ -16,9 +16,9 @@ const reportedVerdicts = runAll();
 
 function runAll(): ReadonlySet<string> {
   const verdicts = new Set<string>();
-  const collect = (steps: readonly { fired: readonly Fired[] }[]) => {
-    for (const { fired } of steps) {
-      for (const { rule, verdict } of fired) verdicts.add(verdict === 'acted' ? rule : `${rule}!`);
+  const collect = (steps: readonly { reports: readonly RuleReport[] }[]) => {
+    for (const { reports } of steps) {
+      for (const { rule, verdict } of reports) verdicts.add(verdict === 'tookEffect' ? rule : `${rule}!`);
     }
   };
   fc.sample(fc.tuple(randomMembershipSteps, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {

@@ -1,22 +1,51 @@
-/** A report that a rule was evaluated: the rule, whether it acted or rejected something, and the values it used. */
+/** Reports tell the user which rules a step evaluated, and with what result. They never affect the protocol. */
 import type { RuleId } from '../catalog/index.ts';
+import { withItem } from './short-lists.ts';
 
-export interface Fired {
+export interface RuleReport {
   readonly rule: RuleId;
-  readonly verdict: 'acted' | 'refused';
+  readonly verdict: RuleVerdict;
   /** The values behind the verdict, named as in Figure 2. Empty if they can be read from the server's state. */
   readonly facts: Facts;
 }
+
+/** A rule that delays something also counts as rejecting it. */
+export type RuleVerdict = 'tookEffect' | 'rejected';
+
 export type Facts = Readonly<Record<string, number>>;
 
-const NO_FACTS: Facts = {};
+/** A step in progress, which collects reports. */
+export interface ReportCollector {
+  reports: readonly RuleReport[];
+}
 
-/** Creates a report without facts. Store it in a module constant, so that all steps share one object. */
-export const actedReport = (rule: RuleId): readonly Fired[] => [{ rule, verdict: 'acted', facts: NO_FACTS }];
+export const tookEffectReport = (rule: RuleId, facts: Facts): RuleReport => ({ rule, verdict: 'tookEffect', facts });
 
-export const actedReportWithFacts = (rule: RuleId, facts: Facts): readonly Fired[] => [
-  { rule, verdict: 'acted', facts },
-];
+export const rejectedReport = (rule: RuleId, facts: Facts): RuleReport => ({ rule, verdict: 'rejected', facts });
 
-/** Creates a report that a rule rejected or delayed something, with the values that caused it. */
-export const rejectedReport = (rule: RuleId, facts: Facts): readonly Fired[] => [{ rule, verdict: 'refused', facts }];
+export function reportTookEffect(collector: ReportCollector, rule: RuleId, facts: Facts): void {
+  collector.reports = withItem(collector.reports, tookEffectReport(rule, facts));
+}
+
+export function reportRejected(collector: ReportCollector, rule: RuleId, facts: Facts): void {
+  collector.reports = withItem(collector.reports, rejectedReport(rule, facts));
+}
+
+/**
+ * Returns a function that adds a report without facts, at most once per step. All steps share that report, so a step
+ * that reports nothing else allocates nothing.
+ */
+/* @__NO_SIDE_EFFECTS__ */
+export function reporterOf(rule: RuleId, verdict: RuleVerdict = 'tookEffect'): (collector: ReportCollector) => void {
+  const report: RuleReport = { rule, verdict, facts: {} };
+  const onlyThisReport = [report];
+  return (collector) => {
+    collector.reports = collector.reports.length === 0 ? onlyThisReport : withReportOnce(collector.reports, report);
+  };
+}
+
+/** The loop is faster than `includes` on lists this short. */
+function withReportOnce(reports: readonly RuleReport[], report: RuleReport): readonly RuleReport[] {
+  for (const other of reports) if (other === report) return reports;
+  return withItem(reports, report);
+}

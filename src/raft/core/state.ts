@@ -1,59 +1,27 @@
 /**
- * Constructors for a server's state. Each kind of object is created in one place with a fixed field order, so the
+ * Creates and updates the parts of a server's state. Each kind of object always has its fields in the same order, so the
  * JavaScript engine sees a single shape and a step costs only a few small allocations.
  */
 import { emptyLog, type Log } from './log.ts';
 import {
   type Candidate,
   type Follower,
-  type Index,
   type Leader,
   type LeaderExtras,
   NOBODY,
+  type PartialSnapshot,
   type PendingRequest,
   type Persistent,
   type PreCandidate,
-  type Receiving,
   type Role,
   type Server,
   type ServerId,
   type Term,
   type Volatile,
-  type WaitingRead,
+  type Vote,
   type WriteId,
   type Writes,
 } from './types.ts';
-
-/** A follower in basic Raft has no state of its own, so all such followers share this object. */
-export const FOLLOWER: Follower = { name: 'follower' };
-
-/**
- * `hearsLeader` says whether a leader was heard from within the minimum election timeout. `receiving` is a partly
- * received snapshot.
- */
-export function createFollowerRole(hearsLeader: boolean, receiving: Receiving | null): Follower {
-  return hearsLeader || receiving !== null ? { name: 'follower', hearsLeader, receiving } : FOLLOWER;
-}
-
-/**
- * A leader's extras are its state beyond Figure 2: the servers that it has `heard` from since its last quorum check,
- * the transfer target, the snapshots that it is `sending`, the requested membership `changes`, and the catch-up of new
- * servers. In basic Raft, they are all empty.
- */
-export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending: [], changes: [], catchUp: null };
-
-/** Returns the extras with `changed` applied, reusing `NO_EXTRAS` if the result is empty. */
-export function mergeExtras(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
-  const mergedExtras = { ...extras, ...changed };
-  // `hasHandedOver` is set once the leader has sent TimeoutNow.
-  return usesNoExtensions(mergedExtras) && mergedExtras.hasHandedOver === undefined ? NO_EXTRAS : mergedExtras;
-}
-
-/** Whether the leader is not using any extension beyond Figure 2 right now. */
-export function usesNoExtensions({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
-  const areEmpty = heard.length === 0 && sending.length === 0 && changes.length === 0;
-  return areEmpty && transferee === NOBODY && catchUp === null && rounds === undefined;
-}
 
 export function createServerState(id: ServerId, persistent: Persistent, volatile: Volatile): Server {
   return { id, persistent, volatile };
@@ -63,67 +31,103 @@ export function createPersistentState(currentTerm: Term, votedFor: ServerId, log
   return { currentTerm, votedFor, log };
 }
 
-export function createVolatileState(
-  commitIndex: Index,
-  lastApplied: Index,
-  leaderId: ServerId,
-  role: Role,
-  writes: Writes,
-  reads?: readonly WaitingRead[],
-): Volatile {
-  return { commitIndex, lastApplied, leaderId, role, writes, reads };
+/** The persistent state on first boot (Figure 2): term 0, no vote and an empty log. */
+export const initialPersistentState = (): Persistent => createPersistentState(0, NOBODY, emptyLog());
+
+/**
+ * PS-4: the volatile state after a start or restart. commitIndex and lastApplied start at 0, or at the end of the
+ * snapshot, whose entries count as committed and applied.
+ */
+export const initialVolatileState = (log: Log, writes: Writes): Volatile => ({
+  commitIndex: log.base.index,
+  lastApplied: log.base.index,
+  leaderId: NOBODY,
+  role: FOLLOWER,
+  writes,
+  reads: undefined,
+});
+
+/** The progress of a disk that has completed every write, up to and including `lastWrite`. */
+export function completedWrites(lastWrite: WriteId): Writes {
+  return { issued: lastWrite, written: lastWrite, term: lastWrite, log: lastWrite };
 }
 
-/** The ids of the last disk write issued, the last one finished, and those that hold the current term and log. */
-export function createWriteProgress(issued: WriteId, written: WriteId, term: WriteId, log: WriteId): Writes {
-  return { issued, written, term, log };
+/** Whether the current values of currentTerm and votedFor are on disk. */
+export const isTermDurable = (writes: Writes): boolean => writes.term <= writes.written;
+
+export const isLogDurable = (writes: Writes): boolean => writes.log <= writes.written;
+
+/** A follower in basic Raft has no state of its own, so all such followers share this object. */
+export const FOLLOWER: Follower = { name: 'follower' };
+
+export function createFollowerRole(hasRecentLeaderContact: boolean, partialSnapshot: PartialSnapshot | null): Follower {
+  if (!hasRecentLeaderContact && partialSnapshot === null) return FOLLOWER;
+  return { name: 'follower', hearsLeader: hasRecentLeaderContact, receiving: partialSnapshot };
 }
 
-export function createPreCandidateRole(votes: readonly number[]): PreCandidate {
+/** Whether the role is a follower that has heard from the leader within the minimum election timeout. */
+export const isFollowerInContact = (role: Role): boolean => role.name === 'follower' && role.hearsLeader === true;
+
+/** SN-5: returns the chunks that a follower has received so far, if any. */
+export const partialSnapshotOf = (role: Role): PartialSnapshot | null =>
+  role.name === 'follower' ? (role.receiving ?? null) : null;
+
+export function createPreCandidateRole(votes: readonly Vote[]): PreCandidate {
   return { name: 'preCandidate', votes };
 }
 
-export function createCandidateRole(votes: readonly number[]): Candidate {
+export function createCandidateRole(votes: readonly Vote[]): Candidate {
   return { name: 'candidate', votes };
 }
 
+/** What a leader knows about the log of each server. */
+export type ReplicationProgress = Pick<Leader, 'nextIndex' | 'matchIndex' | 'sentIndex'>;
+
 export function createLeaderRole(
-  nextIndex: readonly Index[],
-  matchIndex: readonly Index[],
-  sentIndex: readonly Index[],
+  { nextIndex, matchIndex, sentIndex }: ReplicationProgress,
   pending: readonly PendingRequest[],
   extras: LeaderExtras = NO_EXTRAS,
 ): Leader {
   return { name: 'leader', nextIndex, matchIndex, sentIndex, pending, extras };
 }
 
+/** Returns the leader with some of its per-server arrays replaced. */
+export function withProgress(leader: Leader, changed: Partial<ReplicationProgress>): Leader {
+  const { nextIndex = leader.nextIndex, matchIndex = leader.matchIndex, sentIndex = leader.sentIndex } = changed;
+  return createLeaderRole({ nextIndex, matchIndex, sentIndex }, leader.pending, leader.extras);
+}
+
+export const withPendingRequests = (leader: Leader, pending: readonly PendingRequest[]): Leader =>
+  createLeaderRole(leader, pending, leader.extras);
+
+/** The extras of a leader in basic Raft. */
+export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending: [], changes: [], catchUp: null };
+
 /** Tolerates leader states from older versions of the package, which have no `extras` field. */
 export const leaderExtrasOf = ({ extras }: Leader): LeaderExtras => extras ?? NO_EXTRAS;
 
 /** Returns the leader with some of its extras changed. */
 export const withExtras = (leader: Leader, changed: Partial<LeaderExtras>): Leader =>
-  createLeaderRole(
-    leader.nextIndex,
-    leader.matchIndex,
-    leader.sentIndex,
-    leader.pending,
-    mergeExtras(leaderExtrasOf(leader), changed),
-  );
+  createLeaderRole(leader, leader.pending, mergeExtras(leaderExtrasOf(leader), changed));
 
-/** The persistent state on first boot (Figure 2): term 0, no vote and an empty log. */
-export const initialPersistentState = (): Persistent => createPersistentState(0, NOBODY, emptyLog());
+/** Returns the extras with `changed` applied, reusing `NO_EXTRAS` if the result is empty. */
+export function mergeExtras(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
+  const mergedExtras = { ...extras, ...changed };
+  const hasSentTimeoutNow = mergedExtras.hasHandedOver !== undefined;
+  return usesNoExtensions(mergedExtras) && !hasSentTimeoutNow ? NO_EXTRAS : mergedExtras;
+}
 
-/**
- * PS-4: the volatile state after a start or restart. Entries covered by the snapshot count as committed and applied.
- */
-export const initialVolatileState = (log: Log, writes: Writes): Volatile =>
-  createVolatileState(log.base.index, log.base.index, NOBODY, FOLLOWER, writes);
+/** Whether the leader is not using any extension beyond Figure 2 right now. */
+export function usesNoExtensions({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
+  const areEmpty = heard.length === 0 && sending.length === 0 && changes.length === 0;
+  return areEmpty && transferee === NOBODY && catchUp === null && rounds === undefined;
+}
 
 /** Returns a per-server array with one slot changed, or the same array if the slot already has that value. */
-export function withServerValue(slots: readonly number[], slot: number, value: number): readonly number[] {
-  if (slots[slot] === value) return slots;
+export function withServerValue(slots: readonly number[], server: ServerId, value: number): readonly number[] {
+  if (slots[server] === value) return slots;
   const copy = slots.slice();
-  copy[slot] = value;
+  copy[server] = value;
   return copy;
 }
 

@@ -4,11 +4,9 @@ import type { Effect } from './types.ts';
 /** EL-2: the caller picks a new random duration each time this timer is set. The protocol code never specifies one. */
 export const SET_ELECTION_TIMER: Effect = { type: 'setTimer', timer: 'election' };
 export const CLEAR_ELECTION_TIMER: Effect = { type: 'clearTimer', timer: 'election' };
+
 export const SET_HEARTBEAT_TIMER: Effect = { type: 'setTimer', timer: 'heartbeat' };
-/**
- * The `silence` timer lasts the minimum election timeout. A follower sets it on each message from its leader, and a
- * leader sets it to time a catch-up round.
- */
-export const SET_SILENCE_TIMER: Effect = { type: 'setTimer', timer: 'silence' };
-export const CLEAR_SILENCE_TIMER: Effect = { type: 'clearTimer', timer: 'silence' };
 export const CLEAR_HEARTBEAT_TIMER: Effect = { type: 'clearTimer', timer: 'heartbeat' };
+
+export const SET_MIN_ELECTION_TIMER: Effect = { type: 'setTimer', timer: 'minElection' };
+export const CLEAR_MIN_ELECTION_TIMER: Effect = { type: 'clearTimer', timer: 'minElection' };

@@ -1,48 +1,37 @@
 /**
- * The protocol's types. State and message fields have the same names as in Figure 2. Every value is immutable and has a
+ * A server's state, with the names of Figure 2, and the inputs and effects of a step. Every value is immutable and has a
  * fixed shape, so the same object can be displayed, checkpointed, forked and used as a model checker state.
  */
+import type { LeaderExtras, PartialSnapshot, ReadMode, WaitingRead } from './extension-state.ts';
+import type { Index, RequestId, ServerId, Term, WriteId } from './ids.ts';
 import type { Entry, Log, Snapshot } from './log.ts';
-import type { Rules } from './rules.ts';
-import type { Fired } from './reports.ts';
 import type { Message } from './messages.ts';
+import type { RuleReport } from './reports.ts';
+import type { RuleOverrides } from './rules.ts';
 
-/** Servers are numbered from 1. 0 (`NOBODY`) is used where Figure 2 has null. */
-export type ServerId = number;
-export const NOBODY: ServerId = 0;
+export * from './ids.ts';
+export * from './extension-state.ts';
 
-/** The logical clock of §5.1. Terms start at 0, only increase, and are unrelated to real time (TM-4). */
-export type Term = number;
-
-/** Position in the log, 1-based; 0 means "before the first entry". */
-export type Index = number;
-
-/** Each server numbers its disk writes from 1 in the order it issues them. 0 means "none". */
-export type WriteId = number;
-
-/** The members of the cluster (§6, diss. §4). Each list is in ascending order. */
-export interface Configuration {
-  /** The servers whose votes and replicas count. During joint consensus, these are the voters of C_new. */
-  readonly voters: readonly ServerId[];
-  /** JC-1: the voters of C_old during joint consensus. Empty otherwise. */
-  readonly outgoing: readonly ServerId[];
-  /** LN-1: the servers that receive entries but do not count toward any majority. */
-  readonly learners: readonly ServerId[];
+export interface Server {
+  readonly id: ServerId;
+  readonly persistent: Persistent;
+  readonly volatile: Volatile;
 }
-
-/** The id of a client request. The client chooses it, and it is unique within a run. */
-export type RequestId = number;
 
 /** The state that survives a crash (Figure 2, "Persistent state on all servers"). */
 export interface Persistent {
+  /** The latest term that the server has seen. */
   readonly currentTerm: Term;
+  /** The candidate that received this server's vote in currentTerm, or `NOBODY`. */
   readonly votedFor: ServerId;
   readonly log: Log;
 }
 
 /** The state that a crash loses (Figure 2, "Volatile state"), including the role (PS-4). */
 export interface Volatile {
+  /** The highest index known to be committed. */
   readonly commitIndex: Index;
+  /** The highest index applied to the state machine. */
   readonly lastApplied: Index;
   /** The last known leader of `currentTerm`, or `NOBODY` (EL-8). It is used to redirect clients (AE-9). */
   readonly leaderId: ServerId;
@@ -50,28 +39,6 @@ export interface Volatile {
   readonly writes: Writes;
   /** Reads that cannot be served yet, oldest first. Undefined if there are none. */
   readonly reads?: readonly WaitingRead[] | undefined;
-}
-
-/**
- * How a read bypasses the log (diss. §6.4). `any` and `leader` read the local state of any server or of a server that
- * believes it is the leader, so both can be stale. `follower` lets any server serve a read with a readIndex from the
- * leader.
- */
-export type ReadMode = 'any' | 'leader' | 'readIndex' | 'lease' | 'follower';
-
-export interface WaitingRead {
-  readonly request: RequestId;
-  /** RI-5: the follower that requested a readIndex, or `NOBODY` if the read came directly from a client. */
-  readonly follower: ServerId;
-  /**
-   * What the read is waiting for: a commit in the leader's term (RI-1), a heartbeat round (RI-3), a readIndex from the
-   * leader (RI-5), or lastApplied to reach the readIndex (RI-4, RI-6).
-   */
-  readonly waitsFor: 'commit' | 'round' | 'leader' | 'apply';
-  /** The result must reflect the log at least up to this index. */
-  readonly readIndex: Index;
-  /** The heartbeat round that a majority must acknowledge, or 0 if none is assigned yet. */
-  readonly round: number;
 }
 
 /** The progress of a server's disk writes. A disk completes its writes in order. */
@@ -95,24 +62,24 @@ export interface Follower {
    */
   readonly hearsLeader?: boolean;
   /** SN-5: the snapshot that the follower has partly received. */
-  readonly receiving?: Receiving | null;
+  readonly receiving?: PartialSnapshot | null;
 }
 /** PV-1: a server in the PreVote phase, which checks whether it could win before it increments its term. */
 export interface PreCandidate {
   readonly name: 'preCandidate';
-  /** Pre-votes, encoded like `Candidate.votes`. */
-  readonly votes: readonly number[];
+  /** The pre-votes, by server id (slot 0 unused). */
+  readonly votes: readonly Vote[];
 }
 export interface Candidate {
   readonly name: 'candidate';
-  /** By server id (slot 0 unused): 0 for no reply yet, 1 for granted, 2 for denied. */
-  readonly votes: readonly number[];
+  /** By server id (slot 0 unused). */
+  readonly votes: readonly Vote[];
 }
 export interface Leader {
   readonly name: 'leader';
-  /** By server id (slot 0 unused). */
+  /** By server id (slot 0 unused): the index of the next entry to send. */
   readonly nextIndex: readonly Index[];
-  /** By server id (slot 0 unused). The leader's own slot is the last index on its disk (PS-3). */
+  /** By server id: the highest index known to be replicated. The leader's own slot counts its disk (PS-3). */
   readonly matchIndex: readonly Index[];
   /**
    * By server id: the highest index sent since the last mismatch or heartbeat. It keeps a reply from triggering a
@@ -126,105 +93,31 @@ export interface Leader {
 }
 export type RoleName = Role['name'];
 
-export interface LeaderExtras {
-  /** CQ-2: the other servers that have replied since the last quorum check. */
-  readonly heard: readonly ServerId[];
-  /** LT-1: the target of the leadership transfer in progress, or `NOBODY`. */
-  readonly transferee: ServerId;
-  /** SN-5: the snapshots being sent in chunks, at most one per follower. */
-  readonly sending: readonly Sending[];
-  /** MC-6: the requested configurations that are not in the log yet, in the order in which they will be applied. */
-  readonly changes: readonly Configuration[];
-  /** MC-7: the catch-up phase of the new voters, or null if there is none. */
-  readonly catchUp: CatchUp | null;
-  /** The heartbeat rounds. Absent until a read or a lease needs them. */
-  readonly rounds?: Rounds;
-  /** LT-5: set once the leader has sent TimeoutNow, after which it must not use a lease. */
-  readonly hasHandedOver?: true;
-}
-
-/** RI-3, LL-1: a leader numbers its heartbeat rounds, so that a reply shows how recently a follower accepted it. */
-export interface Rounds {
-  /** The last round started, counted from 1 in each term. */
-  readonly round: number;
-  /** By server id: the last round that the server acknowledged. */
-  readonly answered: readonly number[];
-  /** For each unconfirmed round, oldest first: when the lease will end if a majority acknowledges that round. */
-  readonly renewals: readonly { readonly round: number; readonly until: number }[];
-  /** When the lease ends on the leader's own clock, or 0 if there is no lease. */
-  readonly leaseUntil: number;
-}
-
-/** A server's local clock, in any unit. Only leases use it. */
-export interface Clock {
-  /** The current time. It is never negative and never decreases. */
-  readonly now: number;
-  /** LL-1: the minimum election timeout divided by the clock drift bound. */
-  readonly leaseDuration: number;
-}
-
-/** MC-7: a catch-up round lasts until the new servers have every entry that the leader had when the round began. */
-export interface CatchUp {
-  readonly servers: readonly ServerId[];
-  /** Counted from 1. */
-  readonly round: number;
-  /** The leader's last log index when the round began. */
-  readonly upTo: Index;
-  /** Whether the round has taken longer than the minimum election timeout. */
-  readonly isSlow: boolean;
-  /** By server id: each server's progress when the round's timer was last set. */
-  readonly progress: readonly number[];
-  /** The servers that had not finished the round at that time. */
-  readonly lagging: readonly ServerId[];
-  /** Whether the new servers have caught up. The change may still have to wait for a commit (MC-4, MC-5). */
-  readonly isLevel: boolean;
-}
-
-export interface Sending {
-  readonly to: ServerId;
-  readonly snapshot: Snapshot;
-  /** The offset of the chunk in flight. All earlier data has been acknowledged. */
-  readonly offset: number;
-  /** The length of each chunk. The last chunk may be shorter. */
-  readonly size: number;
-}
-
-export interface Receiving {
-  readonly lastIncludedIndex: Index;
-  readonly lastIncludedTerm: Term;
-  /** The concatenation of the chunks received so far. */
-  readonly data: string;
-}
+/** What a candidate has heard from one voter. */
+export const Vote = { none: 0, granted: 1, denied: 2 } as const;
+export type Vote = number;
 
 export interface PendingRequest {
   readonly index: Index;
   readonly request: RequestId;
 }
 
-export interface Server {
-  readonly id: ServerId;
-  readonly persistent: Persistent;
-  readonly volatile: Volatile;
-}
-
 /**
  * The timers of a server. The protocol code only names the timer, and the caller picks the duration (EL-2, EL-7).
  *
- * On a leader, the election timer triggers the quorum check (CQ-1) and aborts a leadership transfer (LT-4). `silence`
- * lasts the minimum election timeout. A follower sets it on each message from the leader (PV-2, CQ-3), and a leader
- * sets it to time a catch-up round (MC-7).
+ * On a leader, the election timer triggers the quorum check (CQ-1) and aborts a leadership transfer (LT-4). A follower
+ * sets the minimum election timer on each message from the leader (PV-2, CQ-3), and a leader sets it to time a catch-up
+ * round (MC-7).
  */
-export type TimerKind = 'election' | 'heartbeat' | 'silence';
+export type TimerKind = 'election' | 'heartbeat' | 'minElection';
 
 /** Everything that can happen to a server. */
 export type Input =
   | { readonly type: 'message'; readonly from: ServerId; readonly message: Message }
   | { readonly type: 'timeout'; readonly timer: TimerKind }
   | { readonly type: 'clientRequest'; readonly request: RequestId; readonly command: Command }
-  /**
-   * A read that bypasses the log. `way` is the read mode, and `seen` is the highest index the client has seen (RI-6).
-   */
-  | { readonly type: 'read'; readonly request: RequestId; readonly way: ReadMode; readonly seen?: Index }
+  /** A read that bypasses the log. It waits until the server has applied `lastSeenIndex` (RI-6). */
+  | { readonly type: 'read'; readonly request: RequestId; readonly mode: ReadMode; readonly lastSeenIndex?: Index }
   /** Replaces the entries up to `index` with a snapshot. `data` is the state machine as of that index (SN-1). */
   | { readonly type: 'compact'; readonly index: Index; readonly data: string }
   /** Asks the leader to transfer leadership to server `to` (LT-1). */
@@ -238,7 +131,7 @@ export type Input =
 
 /**
  * An action that the caller must perform for the server. `after` is the write that must be durable first (PS-1, PS-3,
- * RV-4), or 0 for none.
+ * RV-4), or `NO_WRITE`.
  */
 export type Effect =
   | { readonly type: 'send'; readonly to: ServerId; readonly message: Message; readonly after: WriteId }
@@ -287,13 +180,13 @@ export interface Options {
   readonly leases?: boolean;
   /** SN-5: the number of chunks in which a snapshot is sent. The default is 4. */
   readonly snapshotParts?: number;
-  /** The protocol's decisions. Each one can be replaced individually. */
-  readonly rules: Rules;
+  /** `NO_OVERRIDES` unless rules are disabled. */
+  readonly ruleOverrides: RuleOverrides;
 }
 
 /** The result of one input: the new state, the effects to perform, and a report for each rule that was involved. */
 export interface Step {
   readonly server: Server;
   readonly effects: readonly Effect[];
-  readonly fired: readonly Fired[];
+  readonly reports: readonly RuleReport[];
 }

@@ -1,131 +1,106 @@
-/** The candidate's side of an election (§5.2): requesting votes, counting them and becoming leader. */
-import { NO_PENDING_REQUESTS } from '../core/client-responses.ts';
-import { configurationOf, allVotersIn, membersOf, union } from '../core/configuration.ts';
-import { changeLog, changeTermAndVote, sendAfterTermWrite } from '../core/durability.ts';
-import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
-import { append, lastIndex, lastTerm, NOOP } from '../core/log.ts';
-import { requestVoteRequest, type RequestVoteRequest, type RequestVoteResponse } from '../core/messages.ts';
-import { countVotes, hasQuorum, withJointConsensusGroup } from '../core/quorum.ts';
-import { sendHeartbeats } from '../replication/leader.ts';
-import { createCandidateRole, createLeaderRole, perServerArray, withServerValue } from '../core/state.ts';
-import { dropStaleResponse, forgetLeader } from '../roles/terms.ts';
-import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
-import { changeLeaderId, changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import type { Options, Server, ServerId } from '../core/types.ts';
+/** The candidate's side of an election (Figure 2, §5.2): requesting votes and counting them. */
+import { allVotersIn, configurationOf, union } from '../core/configuration.ts';
+import { changeTermAndVote, sendAfterTermWrite } from '../core/durability.ts';
+import {
+  type PreVoteRequest,
+  requestVoteRequest,
+  type RequestVoteRequest,
+  type RequestVoteResponse,
+} from '../core/messages.ts';
+import { countQuorum, hasQuorum, quorumOfServer } from '../core/quorum.ts';
+import { activeRules } from '../core/rules.ts';
+import { createCandidateRole, isTermDurable, perServerArray, withServerValue } from '../core/state.ts';
+import { changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
+import { SET_ELECTION_TIMER } from '../core/timers.ts';
+import { type Candidate, type ServerId, type Term, Vote, type Writes } from '../core/types.ts';
+import { forgetLeader, reportStaleResponse } from '../roles/terms.ts';
+import { becomeLeader } from './new-leader.ts';
+import * as report from './reports.ts';
 
-const ELECTION_STARTED_REPORT = actedReport('EL-1');
-const ELECTION_RETRY_REPORT = actedReport('EL-4');
-const RANDOM_TIMEOUT_REPORT = actedReport('EL-2');
-const BECAME_LEADER_REPORT = actedReport('EL-5');
-const NOOP_APPENDED_REPORT = actedReport('EL-6');
+export const CANDIDATE_RULES = {
+  /** "Increment currentTerm" (EL-1). */
+  electionTerm: (currentTerm: Term): Term => currentTerm + 1,
+  /** PS-2: a candidate counts its own vote only once the vote is on disk. */
+  mayCountOwnVote: (writes: Writes): boolean => isTermDurable(writes),
+  /** TM-3: a reply from an earlier term is ignored. */
+  isStaleResponse: (term: Term, currentTerm: Term): boolean => term < currentTerm,
+  /** EL-3: a granted vote stays granted, whatever the same voter replies later. */
+  voteAfterResponse: (earlierVote: Vote, isGranted: boolean): Vote =>
+    earlierVote === Vote.granted || isGranted ? Vote.granted : Vote.denied,
+};
+
+/** Voters ignore leader stickiness in an election that a leadership transfer caused (LT-3). */
+export type ElectionCause = 'timeout' | 'transfer';
 
 /**
- * EL-1, EL-4: starts an election: increments currentTerm, votes for itself and resets the election timer. `transfer` is
- * true if TimeoutNow caused the election.
+ * "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send
+ * RequestVote RPCs to all other servers" (§5.2, EL-1). A candidate that times out does the same again (EL-4).
  */
-export function campaign(context: StepContext, options: Options, transfer: boolean): void {
-  const { id, persistent, volatile } = context.server;
-  const { rules } = options;
-  addReport(context, volatile.role.name === 'candidate' ? ELECTION_RETRY_REPORT : ELECTION_STARTED_REPORT);
-  changeTermAndVote(context, rules.campaignTerm(persistent.currentTerm), id);
-  forgetLeader(context, options);
-  changeRole(context, createCandidateRole(emptyBallots(context.server, options)));
+export function startElection(context: StepContext, cause: ElectionCause): void {
+  const rules = activeRules(CANDIDATE_RULES, context.options);
+  const { id, persistent } = context.server;
+  report.electionStarted(context);
+  changeTermAndVote(context, rules.electionTerm(persistent.currentTerm), id);
+  forgetLeader(context);
+  changeRole(context, createCandidateRole(noVotesYet(context)));
   startElectionTimer(context);
-  requestVote(context, options, transfer);
-  countOwnVote(context, options);
+
+  const { currentTerm, log } = context.server.persistent;
+  const request = requestVoteRequest(currentTerm, id, log);
+  sendToOtherVoters(context, cause === 'transfer' ? { ...request, transfer: true } : request);
+  countOwnVote(context);
 }
 
 /** Returns a slot for each voter and for the candidate, which may have been removed from the configuration (MC-10). */
-export const emptyBallots = (server: Server, options: Options): readonly number[] =>
-  perServerArray(union(allVotersIn(configurationOf(server, options)), [server.id]), 0);
+export const noVotesYet = ({ server, options }: StepContext): readonly Vote[] =>
+  perServerArray(union(allVotersIn(configurationOf(server, options)), [server.id]), Vote.none);
 
 /** EL-2: a new random timeout makes it unlikely that two candidates collide again. */
 export function startElectionTimer(context: StepContext): void {
-  addReport(context, RANDOM_TIMEOUT_REPORT);
+  report.timeoutRandomized(context);
   emitEffect(context, SET_ELECTION_TIMER);
 }
 
-/** EL-1: sends RequestVote to all other voters. The `transfer` flag bypasses leader stickiness (LT-3). */
-function requestVote(context: StepContext, options: Options, transfer: boolean): void {
-  const plainRequest = voteRequestOf(context.server);
-  const request = transfer ? { ...plainRequest, transfer } : plainRequest;
-  const voters = allVotersIn(configurationOf(context.server, options));
-  for (const voter of voters) if (voter !== context.server.id) sendAfterTermWrite(context, voter, request, options);
+export function sendToOtherVoters(context: StepContext, request: RequestVoteRequest | PreVoteRequest): void {
+  const voters = allVotersIn(configurationOf(context.server, context.options));
+  for (const voter of voters) if (voter !== context.server.id) sendAfterTermWrite(context, voter, request);
 }
 
-/** Builds the RequestVote for the server's current term, with its last index and term for the log check (RV-3). */
-export function voteRequestOf({ id, persistent }: Server): RequestVoteRequest {
-  const { currentTerm, log } = persistent;
-  return requestVoteRequest(currentTerm, id, lastIndex(log), lastTerm(log));
-}
-
-/** A candidate counts its own vote once it is on disk (PS-2). If it is the only voter, it then becomes leader. */
-export function countOwnVote(context: StepContext, options: Options): void {
+/** A candidate that is the only voter becomes leader here. */
+export function countOwnVote(context: StepContext): void {
   const { id, volatile } = context.server;
   const { role, writes } = volatile;
-  // A slot in `votes` is 0 until that vote is counted. `rules.ownVote` says whether the vote is on disk.
-  if (role.name !== 'candidate' || role.votes[id] !== 0 || !options.rules.ownVote(writes)) return;
-  countVote(context, id, true, options);
+  if (role.name !== 'candidate' || role.votes[id] !== Vote.none) return;
+  if (activeRules(CANDIDATE_RULES, context.options).mayCountOwnVote(writes)) countVote(context, role, id, true);
 }
 
-export function handleRequestVoteResponse(
-  context: StepContext,
-  from: ServerId,
-  response: RequestVoteResponse,
-  options: Options,
-): void {
+export function handleRequestVoteResponse(context: StepContext, from: ServerId, response: RequestVoteResponse): void {
+  const rules = activeRules(CANDIDATE_RULES, context.options);
   const { persistent, volatile } = context.server;
-  if (options.rules.staleVote(response.term, persistent.currentTerm) || volatile.role.name !== 'candidate') {
-    dropStaleResponse(context, response.term);
+  if (rules.isStaleResponse(response.term, persistent.currentTerm) || volatile.role.name !== 'candidate') {
+    reportStaleResponse(context, response.term);
     return;
   }
-  countVote(context, from, response.voteGranted, options);
+  countVote(context, volatile.role, from, response.voteGranted);
 }
 
-/**
- * EL-3, JC-1: records a vote, and becomes leader on a majority. Each voter has one slot, so duplicates don't count.
- */
-function countVote(context: StepContext, from: ServerId, granted: boolean, options: Options): void {
-  const { role } = context.server.volatile;
-  if (role.name !== 'candidate') return;
-  const { rules } = options;
-  const ballots = withServerValue(role.votes, from, rules.ballot(role.votes[from]!, granted));
-  if (ballots !== role.votes) changeRole(context, createCandidateRole(ballots));
-  const { id } = context.server;
-  // The sets of voters that each need a majority: two during joint consensus, and otherwise one.
-  const groups = rules.groups(configurationOf(context.server, options));
-  const count = countVotes(ballots, groups, id, rules);
-  const facts = withJointConsensusGroup({ votes: count.agreedCount, needed: count.needed }, groups, count);
-  if (!hasQuorum(count)) {
-    addReport(context, rejectedReport('EL-3', facts));
-    return;
-  }
-  addReport(context, actedReportWithFacts('EL-3', facts));
-  becomeLeader(context, options);
+/** "If votes received from majority of servers: become leader" (EL-3). */
+function countVote(context: StepContext, candidate: Candidate, voter: ServerId, isGranted: boolean): void {
+  const votes = withVote(context, candidate.votes, voter, isGranted);
+  if (votes !== candidate.votes) changeRole(context, createCandidateRole(votes));
+  const quorum = quorumOfServer(context.server, context.options);
+  const count = countQuorum(quorum, (server) => votes[server] === Vote.granted);
+  report.votesCounted(context, quorum, count);
+  if (hasQuorum(count)) becomeLeader(context);
 }
 
-/**
- * EL-5: initializes the leader's state. The leader's whole log is normally durable at this point, because its
- * RequestVote messages waited for a later write and the disk completes writes in order.
- */
-function becomeLeader(context: StepContext, options: Options): void {
-  const { id, persistent, volatile } = context.server;
-  const { rules } = options;
-  const { currentTerm, log } = persistent;
-  const members = union(membersOf(context.server, options), [id]);
-  const lastLogIndex = lastIndex(log);
-  addReport(context, BECAME_LEADER_REPORT);
-  emitEffect(context, options.checkQuorum === true ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
-  if (options.noop) {
-    addReport(context, NOOP_APPENDED_REPORT);
-    changeLog(context, append(log, currentTerm, NOOP));
-  }
-  const nextIndex = perServerArray(members, rules.initialNextIndex(lastLogIndex));
-  const matchIndex = perServerArray(members, rules.initialMatchIndex(lastLogIndex));
-  // `writes.log` is the id of the disk write that contains the log, and `writes.written` is the last durable write.
-  const durableIndex = volatile.writes.log <= volatile.writes.written ? lastLogIndex : 0;
-  matchIndex[id] = rules.ownCopy(durableIndex, lastIndex(context.server.persistent.log));
-  changeRole(context, createLeaderRole(nextIndex, matchIndex, perServerArray(members, 0), NO_PENDING_REQUESTS));
-  changeLeaderId(context, id);
-  sendHeartbeats(context, options);
+/** Each voter has one slot, so a duplicate reply doesn't count twice. */
+export function withVote(
+  context: StepContext,
+  votes: readonly Vote[],
+  voter: ServerId,
+  isGranted: boolean,
+): readonly Vote[] {
+  const rules = activeRules(CANDIDATE_RULES, context.options);
+  return withServerValue(votes, voter, rules.voteAfterResponse(votes[voter]!, isGranted));
 }

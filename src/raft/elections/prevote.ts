@@ -1,115 +1,110 @@
 /** PreVote (diss. §9.6): a server starts an election only after a majority has granted its pre-vote. */
-import { configurationOf, allVotersIn } from '../core/configuration.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { restartElectionTimer } from '../roles/election-timer.ts';
-import { campaign, startElectionTimer, emptyBallots } from './candidate.ts';
-import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
-import { lastIndex, lastTerm } from '../core/log.ts';
+import { preVoteRequest, type PreVoteRequest, preVoteResponse, type PreVoteResponse } from '../core/messages.ts';
+import { countQuorum, hasQuorum, quorumOfServer } from '../core/quorum.ts';
+import { reportRejected, reportTookEffect } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import { createPreCandidateRole } from '../core/state.ts';
+import { changeLeaderId, changeRole, type StepContext } from '../core/step-context.ts';
+import { NOBODY, type PreCandidate, type ServerId, type Term, Vote } from '../core/types.ts';
+import { resetElectionTimer } from '../roles/election-timer.ts';
 import { clearLeaderContact, hasRecentLeaderContact } from '../roles/leader-stickiness.ts';
-import { preVoteRequest, preVoteResponse, type PreVoteRequest, type PreVoteResponse } from '../core/messages.ts';
-import { countVotes, hasQuorum, withJointConsensusGroup } from '../core/quorum.ts';
-import { createPreCandidateRole, withServerValue } from '../core/state.ts';
-import { dropStaleResponse } from '../roles/terms.ts';
-import { changeLeaderId, changeRole, addReport, type StepContext } from '../core/step-context.ts';
-import { NOBODY, type Options, type ServerId } from '../core/types.ts';
-import { passesElectionRestriction } from './voter.ts';
+import { reportStaleResponse } from '../roles/terms.ts';
+import {
+  CANDIDATE_RULES,
+  noVotesYet,
+  sendToOtherVoters,
+  startElection,
+  startElectionTimer,
+  withVote,
+} from './candidate.ts';
+import { passesElectionRestriction, REQUEST_VOTE_RULES } from './voter.ts';
+import * as report from './reports.ts';
 
-const PRE_VOTE_STARTED = actedReport('PV-1');
-const TIMER_RESTARTED = actedReport('PV-4');
+export const PRE_VOTE_RULES = {
+  /** PV-3: a granted pre-vote carries the proposed term, not the voter's currentTerm. */
+  termOfGrantedPreVote: (proposedTerm: Term, _currentTerm: Term): Term => proposedTerm,
+  /** PV-4: a pre-vote is not a vote, so it never resets the election timer. */
+  resetsElectionTimer: (_isGranted: boolean): boolean => false,
+};
+
+const proposedTermOf = ({ server, options }: StepContext): Term =>
+  activeRules(CANDIDATE_RULES, options).electionTerm(server.persistent.currentTerm);
 
 /**
  * PV-1: sends PreVote requests for the next term. No server changes currentTerm or votedFor, but this server stops
  * redirecting clients to the old leader (EL-8).
  */
-export function preCampaign(context: StepContext, options: Options): void {
+export function startPreVote(context: StepContext): void {
   const { id, persistent } = context.server;
-  const { currentTerm, log } = persistent;
-  addReport(context, PRE_VOTE_STARTED);
+  report.preVoteStarted(context);
   clearLeaderContact(context);
-  changeRole(context, createPreCandidateRole(emptyBallots(context.server, options)));
+  const preCandidate = createPreCandidateRole(noVotesYet(context));
+  changeRole(context, preCandidate);
   changeLeaderId(context, NOBODY);
   startElectionTimer(context);
-  const request = preVoteRequest(options.rules.campaignTerm(currentTerm), id, lastIndex(log), lastTerm(log));
-  const voters = allVotersIn(configurationOf(context.server, options));
-  for (const voter of voters) if (voter !== id) sendAfterTermWrite(context, voter, request, options);
-  countPreVote(context, id, true, options);
+  sendToOtherVoters(context, preVoteRequest(proposedTermOf(context), id, persistent.log));
+  countPreVote(context, preCandidate, id, true);
 }
 
 /**
  * PV-2: decides like RequestVote, but also denies if the server has recently heard from a leader. No state changes.
  */
-export function handlePreVoteRequest(
-  context: StepContext,
-  from: ServerId,
-  request: PreVoteRequest,
-  options: Options,
-): void {
-  const { rules } = options;
-  const granted = wouldVote(context, request, options);
-  // PV-4: a pre-vote is not a vote, so only a disabled rule resets the timer here.
-  if (rules.restartsTimerOnPreVote(granted)) {
-    addReport(context, TIMER_RESTARTED);
-    restartElectionTimer(context, options);
+export function handlePreVoteRequest(context: StepContext, from: ServerId, request: PreVoteRequest): void {
+  const rules = activeRules(PRE_VOTE_RULES, context.options);
+  const isGranted = wouldVote(context, request);
+  if (rules.resetsElectionTimer(isGranted)) {
+    report.timerResetByPreVote(context);
+    resetElectionTimer(context);
   }
   const { currentTerm } = context.server.persistent;
-  const term = granted ? rules.termOfPreVote(request.term, currentTerm) : currentTerm;
-  if (granted) addReport(context, actedReportWithFacts('PV-2', { term }));
-  sendAfterTermWrite(context, from, preVoteResponse(term, granted), options);
+  const term = isGranted ? rules.termOfGrantedPreVote(request.term, currentTerm) : currentTerm;
+  if (isGranted) reportTookEffect(context, 'PV-2', { term });
+  sendAfterTermWrite(context, from, preVoteResponse(term, isGranted));
 }
 
-function wouldVote(context: StepContext, request: PreVoteRequest, options: Options): boolean {
+function wouldVote(context: StepContext, request: PreVoteRequest): boolean {
   const { term, candidateId } = request;
   const { currentTerm, votedFor } = context.server.persistent;
   const { leaderId } = context.server.volatile;
   // A sender that is one term behind proposes this server's current term, which may already have a leader.
   if (hasRecentLeaderContact(context.server) || (term === currentTerm && leaderId !== NOBODY)) {
-    addReport(context, rejectedReport('PV-2', { leaderId, term }));
+    reportRejected(context, 'PV-2', { leaderId, term });
     return false;
   }
   if (term < currentTerm) {
-    addReport(context, rejectedReport('PV-2', { term, currentTerm }));
+    reportRejected(context, 'PV-2', { term, currentTerm });
     return false;
   }
-  if (term === currentTerm && !options.rules.mayVote(votedFor, candidateId)) {
-    addReport(context, rejectedReport('PV-2', { term, votedFor }));
+  if (term === currentTerm && !activeRules(REQUEST_VOTE_RULES, context.options).mayVoteFor(votedFor, candidateId)) {
+    reportRejected(context, 'PV-2', { term, votedFor });
     return false;
   }
-  return passesElectionRestriction(context, request, options);
+  if (!passesElectionRestriction(context, request)) {
+    report.logNotUpToDate(context, request);
+    return false;
+  }
+  return true;
 }
 
 /** PV-3: a granted pre-vote carries the proposed term, which the pre-candidate has not entered yet. */
-export function handlePreVoteResponse(
-  context: StepContext,
-  from: ServerId,
-  response: PreVoteResponse,
-  options: Options,
-): void {
+export function handlePreVoteResponse(context: StepContext, from: ServerId, response: PreVoteResponse): void {
   const { persistent, volatile } = context.server;
-  const proposedTerm = options.rules.campaignTerm(persistent.currentTerm);
   const { term, voteGranted } = response;
-  if (volatile.role.name !== 'preCandidate' || term !== (voteGranted ? proposedTerm : persistent.currentTerm)) {
-    dropStaleResponse(context, term);
+  const expectedTerm = voteGranted ? proposedTermOf(context) : persistent.currentTerm;
+  if (volatile.role.name !== 'preCandidate' || term !== expectedTerm) {
+    reportStaleResponse(context, term);
     return;
   }
-  countPreVote(context, from, voteGranted, options);
+  countPreVote(context, volatile.role, from, voteGranted);
 }
 
 /** PV-4: records a pre-vote, and starts the real election (EL-1) once a majority has granted one. */
-function countPreVote(context: StepContext, from: ServerId, granted: boolean, options: Options): void {
-  const { role } = context.server.volatile;
-  if (role.name !== 'preCandidate') return;
-  const { rules } = options;
-  const ballots = withServerValue(role.votes, from, rules.ballot(role.votes[from]!, granted));
-  if (ballots !== role.votes) changeRole(context, createPreCandidateRole(ballots));
-  const { id } = context.server;
-  const groups = rules.groups(configurationOf(context.server, options));
-  const count = countVotes(ballots, groups, id, rules);
-  const facts = withJointConsensusGroup({ votes: count.agreedCount, needed: count.needed }, groups, count);
-  if (!hasQuorum(count)) {
-    addReport(context, rejectedReport('PV-4', facts));
-    return;
-  }
-  addReport(context, actedReportWithFacts('PV-4', facts));
-  // `false` means that the election is not part of a leadership transfer.
-  campaign(context, options, false);
+function countPreVote(context: StepContext, preCandidate: PreCandidate, voter: ServerId, isGranted: boolean): void {
+  const votes = withVote(context, preCandidate.votes, voter, isGranted);
+  if (votes !== preCandidate.votes) changeRole(context, createPreCandidateRole(votes));
+  const quorum = quorumOfServer(context.server, context.options);
+  const count = countQuorum(quorum, (server) => votes[server] === Vote.granted);
+  report.votesCounted(context, quorum, count);
+  if (hasQuorum(count)) startElection(context, 'timeout');
 }

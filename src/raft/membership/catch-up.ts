@@ -2,62 +2,67 @@
  * Brings new servers up to date in rounds before they become voters (diss. §4.2.1). A voter that is missing most of the
  * log could block commits.
  */
-import { snapshotInFlightTo } from '../replication/snapshot-chunks.ts';
 import { membersOf } from '../core/configuration.ts';
-import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { lastIndex } from '../core/log.ts';
+import { reportRejected, reportTookEffect, type RuleReport } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import { leaderExtrasOf, perServerArray, withExtras, withProgress, withServerValues } from '../core/state.ts';
+import { changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
+import { CLEAR_MIN_ELECTION_TIMER, SET_MIN_ELECTION_TIMER } from '../core/timers.ts';
+import { type CatchUp, type Index, type Leader, NO_INDEX, type ServerId } from '../core/types.ts';
 import { sendAppendEntries } from '../replication/leader.ts';
-import { leaderExtrasOf, createLeaderRole, perServerArray, withExtras, withServerValues } from '../core/state.ts';
-import { SET_SILENCE_TIMER, CLEAR_SILENCE_TIMER } from '../core/timers.ts';
-import { changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import type { CatchUp, Index, Leader, Options, ServerId } from '../core/types.ts';
+import { snapshotTransferTo, withoutSnapshotTransfersTo } from '../replication/snapshot-chunks.ts';
 
+export const CATCH_UP_RULES = {
+  /** MC-7: a new server catches up before it becomes a voter. */
+  mustCatchUp: (): boolean => true,
+  /** MC-7: a server's progress gives the round more time only if that server had not finished the round. */
+  progressExtendsRound: (wasLagging: boolean): boolean => wasLagging,
+};
+
+const FIRST_ROUND = 1;
 const MAX_ROUNDS = 10;
 
+/** Whether the new servers have caught up. The change may still have to wait for a commit (MC-4, MC-5). */
+export const hasCompletedCatchUp = (leader: Leader): boolean => leaderExtrasOf(leader).catchUp?.isLevel === true;
+
 /** MC-7: whether these servers have caught up. If they have not, starts or continues the catch-up. */
-export function haveCaughtUp(context: StepContext, servers: readonly ServerId[], options: Options): boolean {
+export function haveCaughtUp(context: StepContext, servers: readonly ServerId[]): boolean {
   const leader = context.server.volatile.role as Leader;
-  if (servers.length === 0 || !options.rules.mustCatchUp()) return true;
+  if (servers.length === 0 || !activeRules(CATCH_UP_RULES, context.options).mustCatchUp()) return true;
   const { catchUp } = leaderExtrasOf(leader);
   if (catchUp === null) {
-    beginCatchUp(context, leader, servers, options);
+    beginCatchUp(context, leader, servers);
     return false;
   }
-  // `isLevel` means that the new servers have caught up. A round is slow if it outlasts the round's timer.
-  if (catchUp.isLevel) return true;
+  if (hasCompletedCatchUp(leader)) return true;
   if (laggingServers(leader, catchUp).length > 0) return false;
   if (catchUp.isSlow) {
     if (catchUp.round === MAX_ROUNDS) abortChanges(context, leader, catchUp);
     else beginCatchUpRound(context, leader, catchUp.servers, catchUp.round + 1);
     return false;
   }
-  addReport(context, actedReportWithFacts('MC-7', { round: catchUp.round, upTo: catchUp.upTo }));
-  // On a leader, the `silence` timer times the catch-up round.
-  emitEffect(context, CLEAR_SILENCE_TIMER);
+  reportTookEffect(context, 'MC-7', { round: catchUp.round, upTo: catchUp.upTo });
+  emitEffect(context, CLEAR_MIN_ELECTION_TIMER);
   changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isLevel: true } }));
   return true;
 }
 
 /** Resets matchIndex so that every server must reply again: a learner that was up to date may have crashed since. */
-function beginCatchUp(context: StepContext, leader: Leader, servers: readonly ServerId[], options: Options): void {
-  const members = membersOf(context.server, options);
+function beginCatchUp(context: StepContext, leader: Leader, servers: readonly ServerId[]): void {
+  const members = membersOf(context.server, context.options);
   const nonMembers = servers.filter((server) => !members.includes(server));
   const updatedLeader = withNewServers(leader, nonMembers, lastIndex(context.server.persistent.log));
-  const { nextIndex, matchIndex, sentIndex, pending, extras } = updatedLeader;
-  beginCatchUpRound(
-    context,
-    createLeaderRole(nextIndex, withServerValues(matchIndex, servers, 0), sentIndex, pending, extras),
-    servers,
-    1,
-  );
-  for (const server of servers) sendAppendEntries(context, context.server.volatile.role as Leader, server, options);
+  const matchIndex = withServerValues(updatedLeader.matchIndex, servers, NO_INDEX);
+  beginCatchUpRound(context, withProgress(updatedLeader, { matchIndex }), servers, FIRST_ROUND);
+  for (const server of servers) sendAppendEntries(context, context.server.volatile.role as Leader, server);
 }
 
 function beginCatchUpRound(context: StepContext, leader: Leader, servers: readonly ServerId[], round: number): void {
   // The round ends when every new server has the log up to this index.
   const upTo = lastIndex(context.server.persistent.log);
-  addReport(context, rejectedReport('MC-7', { round, upTo }));
-  emitEffect(context, SET_SILENCE_TIMER);
+  reportRejected(context, 'MC-7', { round, upTo });
+  emitEffect(context, SET_MIN_ELECTION_TIMER);
   const catchUp = { servers, round, upTo, isSlow: false, ...measureRound(leader, { servers, upTo }), isLevel: false };
   changeRole(context, withExtras(leader, { catchUp }));
 }
@@ -67,23 +72,25 @@ function beginCatchUpRound(context: StepContext, leader: Leader, servers: readon
  * waiting for has made progress. Progress by a server that has finished the round doesn't count, because it would
  * hide that another server is down.
  */
-export function handleCatchUpTimeout(context: StepContext, leader: Leader, { rules }: Options): void {
+export function handleCatchUpTimeout(context: StepContext, leader: Leader): void {
   const { catchUp } = leaderExtrasOf(leader);
-  if (catchUp === null || catchUp.isLevel) return;
+  if (catchUp === null || hasCompletedCatchUp(leader)) return;
+  const rules = activeRules(CATCH_UP_RULES, context.options);
   const measurement = measureRound(leader, catchUp);
   const extendsRound = (server: ServerId): boolean =>
-    measurement.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
+    measurement.progress[server] !== catchUp.progress[server] &&
+    rules.progressExtendsRound(catchUp.lagging.includes(server));
   if (measurement.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
     abortChanges(context, leader, catchUp);
     return;
   }
-  emitEffect(context, SET_SILENCE_TIMER);
+  emitEffect(context, SET_MIN_ELECTION_TIMER);
   changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...measurement } }));
 }
 
 /** MC-7: aborts this change and all queued ones, so that no server is removed when its replacement failed (MC-14). */
 function abortChanges(context: StepContext, leader: Leader, { round }: CatchUp): void {
-  addReport(context, rejectedReport('MC-7', { round, givenUp: 1 }));
+  reportRejected(context, 'MC-7', { round, givenUp: 1 });
   changeRole(context, withExtras(leader, { changes: [], catchUp: null }));
 }
 
@@ -105,8 +112,9 @@ export const laggingServers = ({ matchIndex }: Leader, { servers, upTo }: Round)
 function progressOf(leader: Leader, servers: readonly ServerId[]): readonly number[] {
   const progress = perServerArray(servers, 0);
   for (const server of servers) {
-    const offset = snapshotInFlightTo(leaderExtrasOf(leader), server)?.offset ?? 0;
-    progress[server] = offset + (leader.matchIndex[server]! || -leader.nextIndex[server]!);
+    const offset = snapshotTransferTo(leader, server)?.offset ?? 0;
+    const matchIndex = leader.matchIndex[server]!;
+    progress[server] = offset + (matchIndex === NO_INDEX ? -leader.nextIndex[server]! : matchIndex);
   }
   return progress;
 }
@@ -116,16 +124,12 @@ function progressOf(leader: Leader, servers: readonly ServerId[]): readonly numb
  */
 export function withNewServers(leader: Leader, newServers: readonly ServerId[], lastLogIndex: Index): Leader {
   if (newServers.length === 0) return leader;
-  const { nextIndex, matchIndex, sentIndex, pending } = leader;
-  const extras = leaderExtrasOf(leader);
-  const updatedLeader = createLeaderRole(
-    withServerValues(nextIndex, newServers, lastLogIndex + 1),
-    withServerValues(matchIndex, newServers, 0),
-    withServerValues(sentIndex, newServers, lastLogIndex),
-    pending,
-    extras,
-  );
-  return withExtras(updatedLeader, { sending: extras.sending.filter(({ to }) => !newServers.includes(to)) });
+  const updatedLeader = withProgress(leader, {
+    nextIndex: withServerValues(leader.nextIndex, newServers, lastLogIndex + 1),
+    matchIndex: withServerValues(leader.matchIndex, newServers, NO_INDEX),
+    sentIndex: withServerValues(leader.sentIndex, newServers, lastLogIndex),
+  });
+  return withoutSnapshotTransfersTo(updatedLeader, newServers);
 }
 
 /** The rule that delays a membership change while new servers are behind. */
@@ -134,8 +138,8 @@ export type CatchUpBlocker = 'MC-7';
 /** Null if no new server is still catching up with this leader. */
 export function catchUpBlockerOf(leader: Leader): CatchUpBlocker | null {
   const { catchUp } = leaderExtrasOf(leader);
-  return catchUp !== null && !catchUp.isLevel ? 'MC-7' : null;
+  return catchUp !== null && !hasCompletedCatchUp(leader) ? 'MC-7' : null;
 }
 
 /** Whether a report says that a catch-up round began, succeeded or was aborted. */
-export const isCatchUpStep = ({ rule }: Fired): boolean => rule === 'MC-7';
+export const isCatchUpStep = ({ rule }: RuleReport): boolean => rule === 'MC-7';

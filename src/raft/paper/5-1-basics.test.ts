@@ -9,16 +9,8 @@
  * `requestVoteRequest` takes the term, candidateId, lastLogIndex and lastLogTerm. The `...Input` helpers take the
  * sender, its term and its log.
  */
-import { describe, expect, test } from 'vitest';
-import { defaultOptions, majorityOf, type Message, NOBODY, step } from '../index.ts';
 import {
-  appendEntriesRequest,
-  appendEntriesResponse,
-  requestVoteRequest,
-  requestVoteResponse,
-} from '../core/messages.ts';
-import { Cluster } from '../testing/cluster.ts';
-import {
+  heartbeatRequest,
   requestVoteInput,
   candidate,
   effectsOf,
@@ -33,15 +25,25 @@ import {
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
+import { describe, expect, test } from 'vitest';
+import { defaultOptions, majorityOf, type Message, NOBODY, step } from '../index.ts';
+import {
+  requestVoteRequest,
+  requestVoteResponse,
+  appendEntriesRejection,
+  appendEntriesSuccess,
+} from '../core/messages.ts';
+import { Cluster } from '../testing/cluster.ts';
+import { emptyLog } from '../core/log.ts';
 
 const options = defaultOptions(5);
 
 /** Returns each request and reply of Figure 2 with the given term, as S2 would send it. */
 const messages = (term: number): Message[] => [
-  requestVoteRequest(term, 2, 0, 0),
+  requestVoteRequest(term, 2, emptyLog()),
   requestVoteResponse(term, false),
-  appendEntriesRequest(term, 2, 0, 0, [], 0),
-  appendEntriesResponse(term, false, 0, 0, 0, 0),
+  heartbeatRequest({ term, leaderId: 2 }),
+  appendEntriesRejection({ term, prevLogIndex: 0 }),
 ];
 
 describe('servers and roles', () => {
@@ -91,7 +93,7 @@ describe('servers and roles', () => {
 
   test('AE-9: the leaderId in AppendEntries affects only the leader hint', () => {
     const stepWithLeaderId = (leaderId: number) => {
-      const message = appendEntriesRequest(1, leaderId, 0, 0, [], 0);
+      const message = heartbeatRequest({ term: 1, leaderId });
       const { server, effects } = step(follower(), messageFrom(2, message), options);
       expect(server.volatile.leaderId).toBe(leaderId);
       return { effects, persistent: server.persistent, volatile: { ...server.volatile, leaderId: NOBODY } };
@@ -195,13 +197,16 @@ describe('terms', () => {
 
   test('AE-1, TM-2: AppendEntries from an earlier term is rejected with the current term and no conflict hint', () => {
     const result = step(follower({ term: 5, log: '1' }), appendEntriesInput(2, 4, '1 1 4', { firstIndex: 3 }), options);
-    expect(sentMessagesOf(result)).toEqual([appendEntriesResponse(5, false, 0, 2, 0, 0, true)]);
+    expect(sentMessagesOf(result)).toEqual([appendEntriesRejection({ term: 5, prevLogIndex: 2, oldTerm: true })]);
     expect(reportedFacts(result, 'AE-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
   test('TM-3: a reply from an earlier term is ignored', () => {
     const s1 = leader(options, { term: 5 });
-    for (const message of [requestVoteResponse(4, true), appendEntriesResponse(4, true, 3, 0, 0, 0)]) {
+    for (const message of [
+      requestVoteResponse(4, true),
+      appendEntriesSuccess({ term: 4, prevLogIndex: 0, matchIndex: 3 }),
+    ]) {
       const result = step(s1, messageFrom(2, message), options);
       expect(result.server).toBe(s1);
       expect(reportedFacts(result, 'TM-3')).toEqual({ term: 4, currentTerm: 5 });

@@ -12,6 +12,7 @@ import { describe, expect, test } from 'vitest';
 import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';
 import { requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
+import { logFromNotation } from '../testing/logs.ts';
 import {
   requestVoteInput,
   candidate,
@@ -26,6 +27,8 @@ import {
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
+import { activeRules } from '../core/rules.ts';
+import { ELECTION_TIMER_RULES } from '../roles/election-timer.ts';
 
 const options = { ...defaultOptions(5), noop: false };
 
@@ -84,7 +87,7 @@ describe('starting an election', () => {
 
   test('EL-1: a candidate sends RequestVote to all other servers in parallel', () => {
     expect(effectsOf(electionStart, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
-    expect(sentMessagesOf(electionStart)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 2, 3)));
+    expect(sentMessagesOf(electionStart)).toEqual(Array(4).fill(requestVoteRequest(4, 1, logFromNotation('1 3'))));
   });
 
   test('EL-2: a candidate resets its election timer when the election starts', () => {
@@ -192,6 +195,6 @@ describe('losing', () => {
   });
 
   test('EL-2: the election timeout is the random sample, unchanged', () => {
-    expect(options.rules.electionTimeout(231_000, 150_000)).toBe(231_000);
+    expect(activeRules(ELECTION_TIMER_RULES, options).electionTimeout(231_000, 150_000)).toBe(231_000);
   });
 });

@@ -10,7 +10,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, entryAt, step } from '../index.ts';
-import { appendEntriesResponse } from '../core/messages.ts';
+import { appendEntriesSuccess, appendEntriesRejection } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {
@@ -88,10 +88,18 @@ describe('commitment', () => {
   const s1 = leader(options, { term: 2, log: '1 2 2', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
 
   test('CM-1: an entry is committed once the leader that created it has replicated it on a majority', () => {
-    const afterOneAck = step(s1, messageFrom(2, appendEntriesResponse(2, true, 3, 1, 0, 0)), options);
+    const afterOneAck = step(
+      s1,
+      messageFrom(2, appendEntriesSuccess({ term: 2, prevLogIndex: 1, matchIndex: 3 })),
+      options,
+    );
     expect(afterOneAck.server.volatile.commitIndex).toBe(1);
     expect(reportedFacts(afterOneAck, 'CM-1')).toEqual({ index: 3, copies: 2, needed: 3 });
-    const afterTwoAcks = step(afterOneAck.server, messageFrom(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    const afterTwoAcks = step(
+      afterOneAck.server,
+      messageFrom(3, appendEntriesSuccess({ term: 2, prevLogIndex: 1, matchIndex: 2 })),
+      options,
+    );
     expect(afterTwoAcks.server.volatile.commitIndex).toBe(2);
     expect(reportedFacts(afterTwoAcks, 'CM-1')).toEqual({ from: 2, to: 2, copies: 3, needed: 3 });
   });
@@ -100,10 +108,14 @@ describe('commitment', () => {
     const leaderWithOldEntry = leader(options, { term: 2, log: '1 2 2' });
     const afterOneAck = step(
       leaderWithOldEntry,
-      messageFrom(2, appendEntriesResponse(2, true, 2, 1, 0, 0)),
+      messageFrom(2, appendEntriesSuccess({ term: 2, prevLogIndex: 1, matchIndex: 2 })),
       options,
     ).server;
-    const afterTwoAcks = step(afterOneAck, messageFrom(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    const afterTwoAcks = step(
+      afterOneAck,
+      messageFrom(3, appendEntriesSuccess({ term: 2, prevLogIndex: 1, matchIndex: 2 })),
+      options,
+    );
     expect(effectsOf(afterTwoAcks, 'apply').map(({ index, entry }) => `${index}:${entry.term}`)).toEqual([
       '1:1',
       '2:2',
@@ -125,7 +137,7 @@ describe('commitment', () => {
     const secondHeartbeat = step(firstHeartbeat.server, HEARTBEAT_TIMEOUT, smallBatchOptions);
     for (const heartbeats of [firstHeartbeat, secondHeartbeat])
       expect(sentMessagesOf(heartbeats)[0]).toMatchObject({ prevLogIndex: 2, entries: [{ index: 3 }, { index: 4 }] });
-    const batchAck = messageFrom(2, appendEntriesResponse(1, true, 4, 2, 0, 0));
+    const batchAck = messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 2, matchIndex: 4 }));
     const afterAck = step(secondHeartbeat.server, batchAck, smallBatchOptions);
     expect(sentMessagesOf(afterAck)).toMatchObject([{ prevLogIndex: 4, entries: [{ index: 5 }, { index: 6 }] }]);
     expect(sentMessagesOf(step(afterAck.server, batchAck, smallBatchOptions))).toEqual([]);
@@ -200,7 +212,7 @@ describe('the consistency check', () => {
       appendEntriesInput(2, 1, '1 1 1', { firstIndex: 2, lastSentIndex: 2 }),
       options,
     );
-    expect(sentMessagesOf(result)).toEqual([appendEntriesResponse(1, true, 2, 1, 0, 0)]);
+    expect(sentMessagesOf(result)).toEqual([appendEntriesSuccess({ term: 1, prevLogIndex: 1, matchIndex: 2 })]);
     const s2 = leader(options, { id: 2, log: '1 1 1' });
     const leaderRole = step(s2, messageFrom(1, sentMessagesOf(result)[0]!), options).server.volatile.role;
     expect(leaderRole).toMatchObject({ matchIndex: [0, 2, 3, 0, 0, 0], nextIndex: [4, 3, 4, 4, 4, 4] });
@@ -222,11 +234,11 @@ describe('repairing a follower’s log', () => {
     ['AE-3: entries before the conflict are kept', '1 1 1', '1 1 2 2', 2, '1 1 2 2', ['AE-2', 'AE-3', 'AE-4', 'PS-3']],
     ['AE-4: entries beyond the request are kept if none conflicts', '1 1 1', '1 1', 2, '1 1 1', ['AE-2', 'AE-8']],
     ['AE-8: a repeated request changes nothing', '1 1 2', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-8']],
-  ])('%s', (_, log, leaderLog, firstIndex, expected, fired) => {
+  ])('%s', (_, log, leaderLog, firstIndex, expected, reports) => {
     const s1 = follower({ term: 2, log });
     const result = step(s1, appendEntriesInput(2, 2, leaderLog, { firstIndex }), options);
     expect(termsOf(result.server.persistent.log)).toBe(expected);
-    expect(reportedRules(result)).toEqual(fired);
+    expect(reportedRules(result)).toEqual(reports);
     expect(sentMessagesOf(result)).toMatchObject([{ success: true, matchIndex: leaderLog.split(' ').length }]);
     if (expected === log) expect(result.server.persistent).toBe(s1.persistent);
   });
@@ -248,7 +260,7 @@ describe('repairing a follower’s log', () => {
 
   test('LR-5: after a rejection, the leader decrements nextIndex and retries immediately', () => {
     const s1 = leader(options, { term: 2, log: '1 1 2' });
-    const result = step(s1, messageFrom(2, appendEntriesResponse(2, false, 0, 3, 0, 0)), options);
+    const result = step(s1, messageFrom(2, appendEntriesRejection({ term: 2, prevLogIndex: 3 })), options);
     expect(result.server.volatile.role).toMatchObject({ nextIndex: [4, 4, 3, 4, 4, 4] });
     expect(effectsOf(result, 'send')).toMatchObject([
       { to: 2, message: { prevLogIndex: 2, prevLogTerm: 1, entries: [{ index: 3 }] } },
@@ -277,7 +289,11 @@ describe('repairing a follower’s log', () => {
 
   test('LR-6: if the leader also has the conflicting term, it retries after its last entry of that term', () => {
     const s2 = leader(options, { id: 2, term: 6, log: '1 2 2 4 6' });
-    const result = step(s2, messageFrom(1, appendEntriesResponse(6, false, 0, 5, 2, 2)), options);
+    const result = step(
+      s2,
+      messageFrom(1, appendEntriesRejection({ term: 6, prevLogIndex: 5 }, { conflictTerm: 2, conflictIndex: 2 })),
+      options,
+    );
     expect(result.server.volatile.role).toMatchObject({ nextIndex: [6, 4, 6, 6, 6, 6] });
   });
 

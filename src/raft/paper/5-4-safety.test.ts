@@ -10,7 +10,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
+import { requestVoteResponse, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   requestVoteInput,
@@ -69,14 +69,14 @@ describe('§5.4.1, election restriction', () => {
 describe('§5.4.2, entries of earlier terms', () => {
   test('CM-1: a leader does not commit an entry from an earlier term by counting replicas', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
-    const result = step(s1, messageFrom(3, appendEntriesResponse(4, true, 2, 1, 0, 0)), options);
+    const result = step(s1, messageFrom(3, appendEntriesSuccess({ term: 4, prevLogIndex: 1, matchIndex: 2 })), options);
     expect(result.server.volatile.commitIndex).toBe(1);
     expect(reportedFacts(result, 'CM-1')).toEqual({ index: 2, term: 2, copies: 3, needed: 3, currentTerm: 4 });
   });
 
   test('CM-1, CM-2: an entry from the leader’s term commits on a majority, along with all earlier entries', () => {
     const s1 = leader(options, { term: 4, log: '1 2 4', commitIndex: 1, matchIndex: { 2: 3 } });
-    const result = step(s1, messageFrom(3, appendEntriesResponse(4, true, 3, 1, 0, 0)), options);
+    const result = step(s1, messageFrom(3, appendEntriesSuccess({ term: 4, prevLogIndex: 1, matchIndex: 3 })), options);
     expect(result.server.volatile.commitIndex).toBe(3);
     expect(reportedRules(result)).toEqual(['LR-4', 'CM-1', 'CM-2', 'AP-1']);
   });

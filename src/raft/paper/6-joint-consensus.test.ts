@@ -6,7 +6,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFromSpec, step } from '../index.ts';
-import { appendEntriesResponse, preVoteResponse, requestVoteResponse } from '../core/messages.ts';
+import { preVoteResponse, requestVoteResponse, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, reportedFacts, messageFrom, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 
@@ -15,7 +15,7 @@ const options = { ...defaultOptions(3), noop: false };
 const jointEntry = { term: 1, voters: [3, 4, 5], outgoing: [1, 2, 3] };
 const spec: ServerSpec = { id: 1, currentTerm: 1, log: [1, jointEntry], commitIndex: 1 };
 const ackFrom = (id: number, index: number): Input =>
-  messageFrom(id, appendEntriesResponse(1, true, index, index, 0, 0));
+  messageFrom(id, appendEntriesSuccess({ term: 1, prevLogIndex: index, matchIndex: index }));
 const roleAfter = (server: ReturnType<typeof serverFromSpec>, ...inputs: Input[]) =>
   inputs.reduce((state, input) => step(state, input, options).server, server).volatile.role.name;
 
@@ -101,7 +101,6 @@ describe('the transition from C_old to C_new', () => {
     const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3, 4, 5]);
     cluster.deliverUntilIdle();
-    // `log.change` is the latest configuration entry in the log.
     const configurationEntries = cluster.history
       .filter(({ server }) => server === 1)
       .map(({ after }) => after.persistent.log.change);

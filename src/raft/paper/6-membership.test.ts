@@ -7,7 +7,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
-import { appendEntriesResponse } from '../core/messages.ts';
+import { appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { formatTestConfiguration } from '../testing/logs.ts';
 import {
@@ -27,7 +27,7 @@ const options = { ...defaultOptions(3), noop: false };
 const changeTo = (...voters: number[]): Input => ({ type: 'changeMembers', voters, learners: [] });
 const members = (server: Server) => formatTestConfiguration(configurationOf(server, options));
 const ackFrom = (id: number, index: number): Input =>
-  messageFrom(id, appendEntriesResponse(1, true, index, index, 0, 0));
+  messageFrom(id, appendEntriesSuccess({ term: 1, prevLogIndex: index, matchIndex: index }));
 
 /** Returns a cluster in which S1 is the leader and has committed one entry. `newServers` are not members yet. */
 function createCluster(servers = 3, newServers = 1, overrides: Partial<typeof options> = {}): Cluster {
@@ -85,8 +85,8 @@ describe('a membership change', () => {
     const cluster = createCluster(5, 0);
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.changeMembers(1, [1, 2, 3]);
-    expect(cluster.history.at(-1)!.fired).toContainEqual(
-      expect.objectContaining({ rule: 'MC-4', verdict: 'refused', facts: { index: 2, commitIndex: 1 } }),
+    expect(cluster.history.at(-1)!.reports).toContainEqual(
+      expect.objectContaining({ rule: 'MC-4', verdict: 'rejected', facts: { index: 2, commitIndex: 1 } }),
     );
     expect(cluster.configurationText(1)).toBe('1 2 3 4');
     cluster.deliverUntilIdle();
@@ -156,7 +156,9 @@ describe('a removed server', () => {
     const messagesToS3 = cluster.messagesInFlight.filter(({ to }) => to === 3);
     expect(messagesToS3).toEqual([]);
     cluster.deliver(3, 1);
-    expect(cluster.history.at(-1)!.fired).toMatchObject([{ rule: 'MC-8', verdict: 'refused', facts: { server: 3 } }]);
+    expect(cluster.history.at(-1)!.reports).toMatchObject([
+      { rule: 'MC-8', verdict: 'rejected', facts: { server: 3 } },
+    ]);
     cluster.sendHeartbeats(1);
     expect(cluster.messagesInFlight.some(({ to }) => to === 3)).toBe(false);
   });
@@ -234,7 +236,6 @@ describe('a new server', () => {
     expect(cluster.server(4).persistent.currentTerm).toBe(0);
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.deliverUntilIdle();
-    // `log.change` is the latest configuration entry in a log.
     const receivedConfiguration = cluster.history.find(
       ({ server, after }) => server === 4 && after.persistent.log.change != null,
     )!;

@@ -14,7 +14,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
-import { appendEntriesResponse, installSnapshotResponse } from '../core/messages.ts';
+import { installSnapshotResponse, appendEntriesRejection } from '../core/messages.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { logFromNotation, snapshotAt, termsOf } from '../testing/logs.ts';
 import {
@@ -120,7 +120,11 @@ describe('sending a snapshot', () => {
 
   test('SN-3, LR-5: the leader sends the snapshot immediately if backtracking reaches the compacted entries', () => {
     const newLeader = leader(options, { term: 2, log: '[4:1] 1 1', commitIndex: 5 });
-    const result = step(newLeader, messageFrom(2, appendEntriesResponse(2, false, 0, 6, 0, 2)), options);
+    const result = step(
+      newLeader,
+      messageFrom(2, appendEntriesRejection({ term: 2, prevLogIndex: 6 }, { conflictTerm: 0, conflictIndex: 2 })),
+      options,
+    );
     expect(reportedRules(result)).toEqual(['LR-6', 'SN-3']);
     expect(sentMessagesOf(result)).toMatchObject([{ type: 'InstallSnapshotRequest' }]);
   });
@@ -140,7 +144,7 @@ describe('sending a snapshot', () => {
       expect(heartbeatResult.server).toBe(server);
       expect(sentMessagesOf(heartbeatResult)).toContainEqual(chunk);
       received += chunk.data.length;
-      const answer = installSnapshotResponse(1, chunk, received, chunk.done);
+      const answer = installSnapshotResponse(1, chunk, { received, installed: chunk.done });
       ({ server, effects } = step(server, messageFrom(3, answer), options));
     }
     expect(sentChunks).toEqual([
@@ -159,7 +163,7 @@ describe('sending a snapshot', () => {
       { lastIncludedIndex: 4, offset: 3 },
       { lastIncludedIndex: 2, offset: 0 },
     ]) {
-      const result = step(server, messageFrom(3, installSnapshotResponse(1, staleReply, 6, false)), options);
+      const result = step(server, messageFrom(3, installSnapshotResponse(1, staleReply, { received: 6 })), options);
       expect(result).toMatchObject({ server, effects: [] });
       expect(reportedFacts(result, 'SN-5')).toEqual(staleReply);
     }
@@ -167,7 +171,7 @@ describe('sending a snapshot', () => {
 
   test('SN-5: the leader starts over if the follower has lost the earlier chunks', () => {
     const answer = (offset: number, received: number) =>
-      messageFrom(3, installSnapshotResponse(1, { lastIncludedIndex: 4, offset }, received, false));
+      messageFrom(3, installSnapshotResponse(1, { lastIncludedIndex: 4, offset }, { received }));
     const first = step(s1, HEARTBEAT_TIMEOUT, { ...options, snapshotParts: 2 });
     const second = step(first.server, answer(0, 6), options);
     expect(sentMessagesOf(second)).toMatchObject([{ offset: 6, done: true }]);

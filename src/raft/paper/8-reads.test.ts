@@ -8,15 +8,18 @@
  * the entry. The read modes `leader` and `any` read the local state of a leader or of any server.
  */
 import { describe, expect, test } from 'vitest';
-import { type MutantId, rulesWith } from '../mutants/index.ts';
+import { type DisabledRuleId, overridesDisabling } from '../disabled-rules/index.ts';
 import { MAX_WAITING_READS } from '../clients/read-index.ts';
 import { Cluster, LEASE_DURATION } from '../testing/cluster.ts';
 import { crashAndRestart, tryElect, writeAndReplicate } from '../testing/safety-counterexamples.ts';
 import type { Options, ReadMode } from '../core/types.ts';
 
 /** Returns a cluster in which S1 is the leader and all three servers have applied entry 1. */
-function createCluster(options: Partial<Options> = {}, ...disabledRules: MutantId[]) {
-  const cluster = new Cluster({ servers: 3, options: { ...options, rules: rulesWith(disabledRules) } });
+function createCluster(options: Partial<Options> = {}, ...disabledRules: DisabledRuleId[]) {
+  const cluster = new Cluster({
+    servers: 3,
+    options: { ...options, ruleOverrides: overridesDisabling(disabledRules) },
+  });
   for (const id of cluster.ids) cluster.passMinElectionTimeout(id);
   cluster.elect(1, 2);
   writeAndReplicate(cluster, 1, 2, 3);
@@ -132,7 +135,7 @@ describe('ReadIndex', () => {
   });
 
   test('RI-1, RI-2: a new leader waits for its first commit, and without that rule it misses an acknowledged write', () => {
-    const run = (...disabledRules: MutantId[]) => {
+    const run = (...disabledRules: DisabledRuleId[]) => {
       const cluster = createCluster({}, ...disabledRules);
       writeAndReplicate(cluster, 1, 2);
       cluster.elect(2, 3);
@@ -204,14 +207,14 @@ describe('leases', () => {
   });
 
   test('LL-2: there is no lease without leader stickiness, or a read could be stale even with perfect clocks', () => {
-    const run = (...disabledRules: MutantId[]) =>
+    const run = (...disabledRules: DisabledRuleId[]) =>
       immediateResponse(deposeS1(createCluster({ leases: true }, ...disabledRules)), 1, 'lease');
     // `leasesWithoutLoyalty` disables the rule that leases require leader stickiness.
     expect([run(), run('leasesWithoutLoyalty')]).toEqual([undefined, readAt(1)]);
   });
 
   test('LL-2: a restarted server waits before it votes, or a new leader could be elected during the lease', () => {
-    const run = (...disabledRules: MutantId[]) => {
+    const run = (...disabledRules: DisabledRuleId[]) => {
       const cluster = createCluster(LEASE_OPTIONS, ...disabledRules);
       crashAndRestart(cluster, 2);
       tryElect(cluster, 3, 2);

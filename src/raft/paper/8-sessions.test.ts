@@ -4,7 +4,7 @@
  * Ids such as CL-2 name rules in `../catalog`.
  */
 import { expect, test } from 'vitest';
-import { type MutantId, rulesWith } from '../mutants/index.ts';
+import { type DisabledRuleId, overridesDisabling } from '../disabled-rules/index.ts';
 import { executeOnce, registerClient, serialOf, type Sessions } from '../clients/sessions.ts';
 import { Cluster } from '../testing/cluster.ts';
 
@@ -45,8 +45,8 @@ test('CL-3: a duplicate gets the original response, even after other clients’ 
 });
 
 test('CL-3: a command that two leaders both append is executed once, but twice without sessions', () => {
-  const run = (...disabledRules: MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(disabledRules) } });
+  const run = (...disabledRules: DisabledRuleId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesDisabling(disabledRules) } });
     for (const leader of [1, 2]) {
       cluster.elect(leader, 3);
       cluster.sendWrite(leader, { op: 'increment', clientId: 1, sequenceNum: 1, firstUnanswered: 1 });

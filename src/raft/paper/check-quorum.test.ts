@@ -7,7 +7,12 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
-import { appendEntriesResponse, installSnapshotResponse, requestVoteResponse } from '../core/messages.ts';
+import {
+  installSnapshotResponse,
+  requestVoteResponse,
+  appendEntriesSuccess,
+  appendEntriesRejection,
+} from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   preVoteInput,
@@ -31,7 +36,9 @@ describe('a leader with CheckQuorum', () => {
   const s1 = leader(options, { term: 3, log: '1 3', matchIndex: { 2: 2 } });
   const afterRepliesFrom = (...others: number[]) =>
     others.reduce(
-      (server, id) => step(server, messageFrom(id, appendEntriesResponse(3, true, 2, 1, 0, 0)), options).server,
+      (server, id) =>
+        step(server, messageFrom(id, appendEntriesSuccess({ term: 3, prevLogIndex: 1, matchIndex: 2 })), options)
+          .server,
       s1,
     );
 
@@ -57,7 +64,7 @@ describe('a leader with CheckQuorum', () => {
     // Followers may still store the entry, but the former leader ignores their replies.
     const lateReplyResult = step(
       afterStepDown.server,
-      messageFrom(2, appendEntriesResponse(3, true, 3, 2, 0, 0)),
+      messageFrom(2, appendEntriesSuccess({ term: 3, prevLogIndex: 2, matchIndex: 3 })),
       options,
     );
     expect(lateReplyResult).toMatchObject({ server: afterStepDown.server, effects: [] });
@@ -77,11 +84,11 @@ describe('a leader with CheckQuorum', () => {
 
   test('CQ-2: counts each follower once for any AppendEntries or InstallSnapshot reply in its term, even a rejection', () => {
     const answers = [
-      messageFrom(2, appendEntriesResponse(3, false, 0, 2, 1, 1)),
-      messageFrom(2, appendEntriesResponse(3, true, 1, 0, 0, 0)),
+      messageFrom(2, appendEntriesRejection({ term: 3, prevLogIndex: 2 }, { conflictTerm: 1, conflictIndex: 1 })),
+      messageFrom(2, appendEntriesSuccess({ term: 3, prevLogIndex: 0, matchIndex: 1 })),
       // The last two arguments are the length received so far, and whether the snapshot was installed.
-      messageFrom(3, installSnapshotResponse(3, { lastIncludedIndex: 1, offset: 0 }, 0, false)),
-      messageFrom(4, appendEntriesResponse(2, true, 1, 0, 0, 0)),
+      messageFrom(3, installSnapshotResponse(3, { lastIncludedIndex: 1, offset: 0 }, { received: 0 })),
+      messageFrom(4, appendEntriesSuccess({ term: 2, prevLogIndex: 0, matchIndex: 1 })),
       messageFrom(5, requestVoteResponse(3, true)),
     ];
     const server = answers.reduce((before, answer) => step(before, answer, options).server, s1);
@@ -138,14 +145,13 @@ describe('a server with leader stickiness', () => {
     // A second timeout has no effect.
     expect(step(afterSilence.server, MIN_ELECTION_TIMEOUT_PASSED, options)).toMatchObject({
       server: afterSilence.server,
-      fired: [],
+      reports: [],
     });
   });
 
   test('CQ-3: ignores candidates from the first AppendEntries on, until its term changes or it restarts', () => {
     const afterHeartbeat = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { firstIndex: 1 }), options);
-    // The `silence` timer measures the minimum election timeout since the last message from the leader.
-    expect(setsTimer(afterHeartbeat, 'silence')).toBe(true);
+    expect(setsTimer(afterHeartbeat, 'minElection')).toBe(true);
     expect(sentMessagesOf(step(afterHeartbeat.server, requestVoteInput(1, 4), options))).toEqual([]);
     const serverInNewTerm = step(afterHeartbeat.server, messageFrom(4, requestVoteResponse(4, false)), options).server;
     const restartedServer = step(afterHeartbeat.server, { type: 'restart' }, options).server;

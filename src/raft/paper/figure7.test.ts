@@ -44,8 +44,8 @@ function repair(cluster: Cluster): Record<string, number> {
     const earlierEventCount = cluster.history.length;
     cluster.exchangeMessages(1, idOf(name));
     const steps = cluster.history.slice(earlierEventCount);
-    rejections[name] = steps.filter(({ fired }) =>
-      fired.some((report) => report.rule === 'AE-2' && report.verdict === 'refused'),
+    rejections[name] = steps.filter(({ reports }) =>
+      reports.some((report) => report.rule === 'AE-2' && report.verdict === 'rejected'),
     ).length;
   }
   return rejections;

@@ -12,11 +12,11 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
-import { rulesWith } from '../mutants/index.ts';
-import type { Rules } from '../core/rules.ts';
+import { overridesDisabling } from '../disabled-rules/index.ts';
+import type { Options } from '../core/types.ts';
 
 /** Plays up to (c): S1 is the leader of term 4, and S1, S2 and S3 store entry 2 of term 2. S1 has no entry 3 yet. */
-function playThroughPanelC(options: { rules?: Rules } = {}): Cluster {
+function playThroughPanelC(options: Partial<Options> = {}): Cluster {
   const cluster = new Cluster({ servers: 5, logs: Array(5).fill('1'), options });
   // The first argument of `elect` is the candidate, and the others are its voters.
   cluster.elect(1, 2, 3);
@@ -52,10 +52,10 @@ test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
   expect([1, 2, 3].map((id) => cluster.logTerms(id))).toEqual(['1 2', '1 2', '1 2']);
   expect(cluster.server(1).persistent.currentTerm).toBe(4);
   expect(cluster.server(1).volatile.commitIndex).toBe(0);
-  expect(cluster.history.at(-1)!.fired).toContainEqual({
+  expect(cluster.history.at(-1)!.reports).toContainEqual({
     rule: 'CM-1',
     // The rule declined to advance commitIndex.
-    verdict: 'refused',
+    verdict: 'rejected',
     facts: { index: 2, term: 2, copies: 3, needed: 3, currentTerm: 4 },
   });
 });
@@ -84,7 +84,7 @@ test('CM-1, CM-2: in (e), replicating an entry of term 4 commits both entries, a
 });
 
 test('without the current-term commit rule, (c) commits entry 2 and (d) overwrites it', () => {
-  const cluster = playThroughPanelC({ rules: rulesWith(['commitsByCount']) });
+  const cluster = playThroughPanelC({ ruleOverrides: overridesDisabling(['commitsByCount']) });
   expect(cluster.server(1).volatile.commitIndex).toBe(2);
   playPanelD(cluster);
   expect([...cluster.safetyOracle.violations].sort()).toEqual(['Leader Completeness', 'State Machine Safety']);

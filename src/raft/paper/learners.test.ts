@@ -8,7 +8,7 @@
  * when it is applied.
  */
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, emptyLog, type MutantId, rulesWith, serverFromSpec, step } from '../index.ts';
+import { defaultOptions, emptyLog, type DisabledRuleId, serverFromSpec, step } from '../index.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
@@ -19,6 +19,7 @@ import {
   sentMessagesOf,
   setsTimer,
 } from '../testing/servers.ts';
+import { overridesDisabling } from '../disabled-rules/index.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 
@@ -136,11 +137,11 @@ describe('a server that is being added as a voter', () => {
     cluster.deliverUntilIdle();
     // The verdict is `refused` while the change has to wait, and `acted` when it proceeds. `upTo` is the round's last
     // index.
-    const rounds = cluster.history.flatMap(({ fired }) => fired.filter(({ rule }) => rule === 'MC-7'));
+    const rounds = cluster.history.flatMap(({ reports }) => reports.filter(({ rule }) => rule === 'MC-7'));
     expect(rounds.map(({ verdict, facts }) => [verdict, facts])).toEqual([
-      ['refused', { round: 1, upTo: 4 }],
-      ['refused', { round: 2, upTo: 5 }],
-      ['acted', { round: 2, upTo: 5 }],
+      ['rejected', { round: 1, upTo: 4 }],
+      ['rejected', { round: 2, upTo: 5 }],
+      ['tookEffect', { round: 2, upTo: 5 }],
     ]);
     expect(cluster.configurationText(1)).toBe('1 2 3 4');
   });
@@ -158,7 +159,7 @@ describe('a server that is being added as a voter', () => {
     cluster.changeMembers(1, [1, 2, 4]);
     cluster.deliverUntilIdle();
     cluster.passMinElectionTimeout(1);
-    expect(cluster.history.at(-1)!.fired).toMatchObject([{ rule: 'MC-7', facts: { round: 1, givenUp: 1 } }]);
+    expect(cluster.history.at(-1)!.reports).toMatchObject([{ rule: 'MC-7', facts: { round: 1, givenUp: 1 } }]);
     cluster.restart(4);
     cluster.sendHeartbeats(1);
     cluster.deliverUntilIdle();
@@ -185,8 +186,12 @@ describe('a server that is being added as a voter', () => {
   });
 
   test('MC-7: without catch-up, adding three crashed servers in a row makes the cluster unavailable', () => {
-    const resultOfAdding = (disabledRules: readonly MutantId[]) => {
-      const cluster = new Cluster({ servers: 3, newServers: 3, options: { rules: rulesWith(disabledRules) } });
+    const resultOfAdding = (disabledRules: readonly DisabledRuleId[]) => {
+      const cluster = new Cluster({
+        servers: 3,
+        newServers: 3,
+        options: { ruleOverrides: overridesDisabling(disabledRules) },
+      });
       for (const id of [4, 5, 6]) cluster.crash(id);
       cluster.elect(1, 2);
       cluster.sendWrite(1);
@@ -217,7 +222,7 @@ describe('a server that is being added as a voter', () => {
       cluster.sendWrite(1);
       cluster.deliverUntilIdle();
       cluster.passMinElectionTimeout(1);
-      return cluster.history.at(-1)!.fired.map(({ facts }) => facts);
+      return cluster.history.at(-1)!.reports.map(({ facts }) => facts);
     });
     // S4 catches up before the first timeout. After that, the round waits only for S5.
     expect(timeouts).toEqual([[], [{ round: 1, givenUp: 1 }]]);

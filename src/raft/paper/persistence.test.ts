@@ -8,7 +8,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
+import { requestVoteResponse, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   requestVoteInput,
@@ -105,7 +105,11 @@ describe('persisting before counting', () => {
   test('PS-3: a leader counts its own replica only once it is on disk', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1 } });
     const leaderAfterRequest = step(s1, { type: 'clientRequest', request: 1, command: {} }, options).server;
-    const afterAck = step(leaderAfterRequest, messageFrom(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    const afterAck = step(
+      leaderAfterRequest,
+      messageFrom(2, appendEntriesSuccess({ term: 2, prevLogIndex: 1, matchIndex: 2 })),
+      options,
+    );
     expect(afterAck.server.volatile.commitIndex).toBe(1);
     const result = step(afterAck.server, { type: 'written', write: 1, lastIndex: 2 }, options);
     expect(result.server.volatile.commitIndex).toBe(2);
@@ -116,7 +120,11 @@ describe('persisting before counting', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
     let { server } = step(s1, { type: 'clientRequest', request: 1, command: {} }, options);
     for (const id of [2, 3])
-      server = step(server, messageFrom(id, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
+      server = step(
+        server,
+        messageFrom(id, appendEntriesSuccess({ term: 2, prevLogIndex: 1, matchIndex: 2 })),
+        options,
+      ).server;
     expect(server.volatile).toMatchObject({ commitIndex: 2, writes: { written: 0 } });
   });
 

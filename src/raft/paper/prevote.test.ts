@@ -13,6 +13,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
 import { preVoteRequest, preVoteResponse, requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
+import { logFromNotation } from '../testing/logs.ts';
 import {
   preVoteInput,
   requestVoteInput,
@@ -30,6 +31,7 @@ import {
   setsTimer,
   MIN_ELECTION_TIMEOUT_PASSED,
 } from '../testing/servers.ts';
+import { emptyLog } from '../core/log.ts';
 
 const options = { ...defaultOptions(5), noop: false, preVote: true };
 
@@ -39,7 +41,7 @@ describe('requesting pre-votes', () => {
 
   test('PV-1: a server sends PreVote for the next term to all other servers, without changing its term or vote', () => {
     expect(effectsOf(preVoteStart, 'send').map(({ to }) => to)).toEqual([2, 3, 4, 5]);
-    expect(sentMessagesOf(preVoteStart)).toEqual(Array(4).fill(preVoteRequest(4, 1, 2, 3)));
+    expect(sentMessagesOf(preVoteStart)).toEqual(Array(4).fill(preVoteRequest(4, 1, logFromNotation('1 3'))));
     expect(preVoteStart.server.persistent).toBe(s1.persistent);
     expect(effectsOf(preVoteStart, 'persist')).toEqual([]);
     expect(preVoteStart.server.volatile).toMatchObject({ role: { name: 'preCandidate', votes: [0, 1, 0, 0, 0, 0] } });
@@ -57,7 +59,7 @@ describe('requesting pre-votes', () => {
 
   test('PV-1: a candidate that times out also runs PreVote before it starts another term', () => {
     const result = step(candidate(options, { term: 3 }), ELECTION_TIMEOUT, options);
-    expect(sentMessagesOf(result)).toEqual(Array(4).fill(preVoteRequest(4, 1, 0, 0)));
+    expect(sentMessagesOf(result)).toEqual(Array(4).fill(preVoteRequest(4, 1, emptyLog())));
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 1 });
     // A late vote from the failed election does not count as a pre-vote.
     const lateVoteResult = step(result.server, messageFrom(2, requestVoteResponse(3, true)), options);
@@ -109,7 +111,7 @@ describe('replying to PreVote', () => {
       installSnapshotInput(3, 3, [4, 1], [0, 2]),
     ]) {
       const result = step(follower({ id: 2, term: 3 }), input, options);
-      expect(setsTimer(result, 'silence')).toBe(true);
+      expect(setsTimer(result, 'minElection')).toBe(true);
       expect(replyOf(result.server, preVoteInput(1, 4, '1 1'))).toEqual(denied(3));
     }
     const staleLeaderResult = step(
@@ -152,7 +154,7 @@ describe('counting pre-votes', () => {
     const afterThreePreVotes = step(afterTwoPreVotes.server, messageFrom(3, preVoteResponse(4, true)), options);
     expect(afterThreePreVotes.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
     expect(afterThreePreVotes.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
-    expect(sentMessagesOf(afterThreePreVotes)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 0, 0)));
+    expect(sentMessagesOf(afterThreePreVotes)).toEqual(Array(4).fill(requestVoteRequest(4, 1, emptyLog())));
     // A late pre-vote does not count as a vote.
     expect(step(afterThreePreVotes.server, messageFrom(4, preVoteResponse(4, true)), options).server).toBe(
       afterThreePreVotes.server,

@@ -10,7 +10,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, NOBODY, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse, timeoutNowRequest } from '../core/messages.ts';
+import { requestVoteResponse, timeoutNowRequest, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
   requestVoteInput,
@@ -46,7 +46,11 @@ describe('the leader', () => {
   test('LT-2: sends a lagging target its missing entries, and TimeoutNow after they are acknowledged', () => {
     const result = step(s1, transfer(3), options);
     expect(sentMessagesOf(result)).toMatchObject([{ type: 'AppendEntriesRequest', entries: [{ index: 2 }] }]);
-    const afterAck = step(result.server, messageFrom(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options);
+    const afterAck = step(
+      result.server,
+      messageFrom(3, appendEntriesSuccess({ term: 3, prevLogIndex: 1, matchIndex: 2 })),
+      options,
+    );
     expect(sentMessagesOf(afterAck)).toEqual([TIMEOUT_NOW]);
   });
 
@@ -66,12 +70,14 @@ describe('the leader', () => {
 
   test('LT-3: resends TimeoutNow after each reply from the target, in case it was lost', () => {
     const { server } = step(s1, transfer(2), options);
-    const reply = messageFrom(2, appendEntriesResponse(3, true, 2, 2, 0, 0));
+    const reply = messageFrom(2, appendEntriesSuccess({ term: 3, prevLogIndex: 2, matchIndex: 2 }));
     for (let times = 0; times < 2; times++) expect(sentMessagesOf(step(server, reply, options))).toEqual([TIMEOUT_NOW]);
     // S3 is now up to date too, but only the target gets TimeoutNow.
-    expect(sentMessagesOf(step(server, messageFrom(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options))).toEqual(
-      [],
-    );
+    expect(
+      sentMessagesOf(
+        step(server, messageFrom(3, appendEntriesSuccess({ term: 3, prevLogIndex: 1, matchIndex: 2 })), options),
+      ),
+    ).toEqual([]);
   });
 
   test('LT-1: rejects client commands but keeps sending heartbeats', () => {

@@ -8,16 +8,8 @@
  * A disabled rule is named after the mistake: with `ignoresSuccessor`, leader stickiness blocks the transfer target.
  */
 import { expect, test } from 'vitest';
-import {
-  configurationOf,
-  defaultOptions,
-  type MutantId,
-  rulesWith,
-  type Server,
-  serverFromSpec,
-  step,
-} from '../index.ts';
-import { appendEntriesResponse } from '../core/messages.ts';
+import { configurationOf, defaultOptions, type DisabledRuleId, type Server, serverFromSpec, step } from '../index.ts';
+import { appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { formatTestConfiguration, termsOf } from '../testing/logs.ts';
 import {
@@ -33,9 +25,10 @@ import {
   installSnapshotInput,
   setsTimer,
 } from '../testing/servers.ts';
+import { overridesDisabling } from '../disabled-rules/index.ts';
 
 const options = { ...defaultOptions(3), noop: false };
-const optionsWithDisabledRule = (rule: MutantId) => ({ ...options, rules: rulesWith([rule]) });
+const optionsWithDisabledRule = (rule: DisabledRuleId) => ({ ...options, ruleOverrides: overridesDisabling([rule]) });
 
 test('a snapshot older than lastApplied does not roll back the state machine', () => {
   const staleSnapshot = installSnapshotInput(1, 1, [3, 1]);
@@ -94,8 +87,11 @@ test('a pre-vote neither resets the election timer nor counts as a vote', () => 
 });
 
 test('leader stickiness does not block the transfer target, or the cluster would be left without a leader', () => {
-  const run = (disabledRules: readonly MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { stickiness: true, rules: rulesWith(disabledRules) } });
+  const run = (disabledRules: readonly DisabledRuleId[]) => {
+    const cluster = new Cluster({
+      servers: 3,
+      options: { stickiness: true, ruleOverrides: overridesDisabling(disabledRules) },
+    });
     cluster.elect(1, 2);
     cluster.deliverUntilIdle();
     cluster.transferLeadership(1, 2);
@@ -127,7 +123,8 @@ const members = (server: Server) => formatTestConfiguration(configurationOf(serv
 /** S1 is the leader of four servers in term 2. */
 const leaderOfFour = { id: 1, role: 'leader', currentTerm: 2, members: { voters: [1, 2, 3, 4] } } as const;
 const changeTo = (...voters: number[]) => ({ type: 'changeMembers', voters, learners: [] }) as const;
-const ackFrom = (id: number, index: number) => messageFrom(id, appendEntriesResponse(2, true, index, index, 0, 0));
+const ackFrom = (id: number, index: number) =>
+  messageFrom(id, appendEntriesSuccess({ term: 2, prevLogIndex: index, matchIndex: index }));
 
 test('a server uses an uncommitted configuration, and reverts it when the entry is deleted', () => {
   const log = [1, { term: 1, voters: [1, 2] }];

@@ -11,9 +11,9 @@
  * `cluster.elect` takes the candidate, followed by its voters.
  */
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
-import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
-import { MUTANTS } from '../mutants/index.ts';
+import { defaultOptions, NOBODY, step } from '../index.ts';
+import { requestVoteResponse, appendEntriesSuccess, appendEntriesRejection } from '../core/messages.ts';
+import { DISABLED_RULES } from '../disabled-rules/index.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {
@@ -30,9 +30,14 @@ import {
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
+import { CLIENT_RESPONSE_RULES } from '../core/client-responses.ts';
+import { DURABILITY_RULES } from '../core/durability.ts';
+import { overridesOf, replacing, type RuleReplacement } from '../core/rules.ts';
+import { NO_WRITE } from '../core/types.ts';
+import { TERM_RULES } from '../roles/terms.ts';
 
 const options = { ...defaultOptions(5), noop: false };
-const optionsWithRuleOverride = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ...change } });
+const optionsWith = (...replacements: RuleReplacement[]) => ({ ...options, ruleOverrides: overridesOf(replacements) });
 const isAppendEntries = (sent: SentMessage) => sent.message.type === 'AppendEntriesRequest';
 
 describe('elections', () => {
@@ -43,7 +48,7 @@ describe('elections', () => {
     expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
     expect(
       setsTimer(
-        step(voter, outdatedLogRequest, optionsWithRuleOverride(MUTANTS.timerHearsRefusals.ruleOverride)),
+        step(voter, outdatedLogRequest, optionsWith(DISABLED_RULES.timerHearsRefusals.replacement)),
         'election',
       ),
     ).toBe(true);
@@ -70,21 +75,27 @@ describe('elections', () => {
   });
 
   test('becoming a follower in the same term does not clear votedFor', () => {
-    const run = (change: Partial<Rules>) => {
-      const cluster = new Cluster({ servers: 3, options: { rules: { ...rules, ...change } } });
+    const run = (...replacements: RuleReplacement[]) => {
+      const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesOf(replacements) } });
       cluster.fireElectionTimer(1);
       cluster.fireElectionTimer(3);
       cluster.exchangeMessages(1, 2);
       cluster.exchangeMessages(3, 2);
       return cluster;
     };
-    expect(run({}).isLeader(3)).toBe(false);
-    expect([...run({ clearsVote: () => true }).safetyOracle.violations]).toContain('Election Safety');
+    expect(run().isLeader(3)).toBe(false);
+    expect([...run(replacing(TERM_RULES, { clearsVote: () => true })).safetyOracle.violations]).toContain(
+      'Election Safety',
+    );
   });
 
   test('a vote is not sent until it is on disk', () => {
-    const run = (change: Partial<Rules>) => {
-      const cluster = new Cluster({ servers: 3, slowDisks: true, options: { rules: { ...rules, ...change } } });
+    const run = (...replacements: RuleReplacement[]) => {
+      const cluster = new Cluster({
+        servers: 3,
+        slowDisks: true,
+        options: { ruleOverrides: overridesOf(replacements) },
+      });
       for (const id of [1, 3]) {
         cluster.fireElectionTimer(id);
         cluster.flushDisk(id);
@@ -95,9 +106,10 @@ describe('elections', () => {
       }
       return cluster;
     };
-    expect(run({}).allServers.filter((server) => server.volatile.role.name === 'leader')).toEqual([]);
-    // Returning 0 means that a message waits for no disk write.
-    expect([...run({ waitsForTerm: () => 0 }).safetyOracle.violations]).toContain('Election Safety');
+    expect(run().allServers.filter((server) => server.volatile.role.name === 'leader')).toEqual([]);
+    expect([
+      ...run(replacing(DURABILITY_RULES, { pendingTermWrite: () => NO_WRITE })).safetyOracle.violations,
+    ]).toContain('Election Safety');
   });
 
   test('no leader is elected while three of five servers are down', () => {
@@ -111,16 +123,16 @@ describe('elections', () => {
   });
 
   test('half of an even-sized cluster is not a majority', () => {
-    const run = (change: Partial<Rules>) => {
-      const cluster = new Cluster({ servers: 4, options: { rules: { ...rules, ...change } } });
+    const run = (...replacements: RuleReplacement[]) => {
+      const cluster = new Cluster({ servers: 4, options: { ruleOverrides: overridesOf(replacements) } });
       cluster.fireElectionTimer(1);
       cluster.fireElectionTimer(3);
       cluster.exchangeMessages(1, 2);
       cluster.exchangeMessages(3, 4);
       return cluster;
     };
-    expect([1, 3].map((id) => run({}).isLeader(id))).toEqual([false, false]);
-    expect([...run(MUTANTS.halfIsEnough.ruleOverride).safetyOracle.violations]).toContain('Election Safety');
+    expect([1, 3].map((id) => run().isLeader(id))).toEqual([false, false]);
+    expect([...run(DISABLED_RULES.halfIsEnough.replacement).safetyOracle.violations]).toContain('Election Safety');
   });
 
   test('a vote from an earlier term does not count', () => {
@@ -144,16 +156,20 @@ describe('elections', () => {
   });
 
   test('an identical log counts as up-to-date, or no candidate could win', () => {
-    const run = (change: Partial<Rules>) => {
-      const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'], options: { rules: { ...rules, ...change } } });
+    const run = (...replacements: RuleReplacement[]) => {
+      const cluster = new Cluster({
+        servers: 3,
+        logs: ['1', '1', '1'],
+        options: { ruleOverrides: overridesOf(replacements) },
+      });
       for (const id of [1, 2, 3, 1]) {
         cluster.fireElectionTimer(id);
         cluster.deliverUntilIdle();
       }
       return cluster.allServers.some((server) => cluster.isLeader(server.id));
     };
-    expect(run({})).toBe(true);
-    expect(run(MUTANTS.wantsLongerLog.ruleOverride)).toBe(false);
+    expect(run()).toBe(true);
+    expect(run(DISABLED_RULES.wantsLongerLog.replacement)).toBe(false);
   });
 });
 
@@ -163,8 +179,8 @@ describe('AppendEntries', () => {
     const laggingFollower = follower({ term: 2, log: '1' });
     expect(step(laggingFollower, heartbeat, options).server.volatile.commitIndex).toBe(0);
     expect(
-      step(laggingFollower, heartbeat, optionsWithRuleOverride(MUTANTS.skipsCheckOnHeartbeat.ruleOverride)).server
-        .volatile.commitIndex,
+      step(laggingFollower, heartbeat, optionsWith(DISABLED_RULES.skipsCheckOnHeartbeat.replacement)).server.volatile
+        .commitIndex,
     ).toBe(3);
   });
 
@@ -175,7 +191,7 @@ describe('AppendEntries', () => {
       step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
     expect(reportedRules(run(options))).toContain('AE-8');
-    expect(termsOf(run(optionsWithRuleOverride(MUTANTS.truncatesAlways.ruleOverride)).server.persistent.log)).toBe('1');
+    expect(termsOf(run(optionsWith(DISABLED_RULES.truncatesAlways.replacement)).server.persistent.log)).toBe('1');
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
@@ -184,8 +200,7 @@ describe('AppendEntries', () => {
     const heartbeat = appendEntriesInput(2, 2, '1', { firstIndex: 2, leaderCommit: 3 });
     expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(
-      step(staleFollower, heartbeat, optionsWithRuleOverride(MUTANTS.commitsOwnEnd.ruleOverride)).server.volatile
-        .commitIndex,
+      step(staleFollower, heartbeat, optionsWith(DISABLED_RULES.commitsOwnEnd.replacement)).server.volatile.commitIndex,
     ).toBe(3);
   });
 
@@ -202,7 +217,7 @@ describe('AppendEntries', () => {
 
   test('LR-4: a late reply decreases neither matchIndex nor nextIndex', () => {
     const s1 = leader(options, { log: '1 1 1', matchIndex: { 2: 3 } });
-    const result = step(s1, messageFrom(2, appendEntriesResponse(1, true, 1, 0, 0, 0)), options);
+    const result = step(s1, messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 0, matchIndex: 1 })), options);
     expect(result.server).toBe(s1);
   });
 
@@ -221,7 +236,7 @@ describe('AppendEntries', () => {
 
   test('a rejection with a higher term deposes the leader instead of causing a retry', () => {
     const s1 = leader(options, { term: 2, log: '1 2' });
-    const result = step(s1, messageFrom(2, appendEntriesResponse(3, false, 0, 2, 0, 0)), options);
+    const result = step(s1, messageFrom(2, appendEntriesRejection({ term: 3, prevLogIndex: 2 })), options);
     expect(result.server.volatile.role.name).toBe('follower');
     expect(sentMessagesOf(result)).toEqual([]);
   });
@@ -242,22 +257,24 @@ describe('AppendEntries', () => {
 describe('commitment', () => {
   test('an entry from an earlier term is not committed by counting replicas', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
-    const reply = messageFrom(3, appendEntriesResponse(4, true, 2, 1, 0, 0));
+    const reply = messageFrom(3, appendEntriesSuccess({ term: 4, prevLogIndex: 1, matchIndex: 2 }));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(1);
-    expect(
-      step(s1, reply, optionsWithRuleOverride(MUTANTS.commitsByCount.ruleOverride)).server.volatile.commitIndex,
-    ).toBe(2);
+    expect(step(s1, reply, optionsWith(DISABLED_RULES.commitsByCount.replacement)).server.volatile.commitIndex).toBe(2);
   });
 
   test('uncommitted entries from earlier terms do not block the commit of a current-term entry', () => {
     const s1 = leader(options, { term: 4, log: '1 2 4', commitIndex: 1, matchIndex: { 2: 3 } });
-    const reply = messageFrom(3, appendEntriesResponse(4, true, 3, 2, 0, 0));
+    const reply = messageFrom(3, appendEntriesSuccess({ term: 4, prevLogIndex: 2, matchIndex: 3 }));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(3);
   });
 
   test('a leader does not count its own replica before it is on disk', () => {
-    const run = (change: Partial<Rules>) => {
-      const cluster = new Cluster({ servers: 3, slowDisks: true, options: { rules: { ...rules, ...change } } });
+    const run = (...replacements: RuleReplacement[]) => {
+      const cluster = new Cluster({
+        servers: 3,
+        slowDisks: true,
+        options: { ruleOverrides: overridesOf(replacements) },
+      });
       cluster.fireElectionTimer(1);
       cluster.flushDisk(1);
       cluster.deliver(1, 2);
@@ -269,8 +286,8 @@ describe('commitment', () => {
       cluster.deliver(2, 1);
       return cluster.server(1).volatile.commitIndex;
     };
-    expect(run({})).toBe(0);
-    expect(run(MUTANTS.countsUnwrittenCopy.ruleOverride)).toBe(1);
+    expect(run()).toBe(0);
+    expect(run(DISABLED_RULES.countsUnwrittenCopy.replacement)).toBe(1);
   });
 
   test('entries are applied in order, without gaps', () => {
@@ -310,13 +327,25 @@ describe('clients', () => {
     const afterAppend = step(s1, request, options);
     expect(effectsOf(afterAppend, 'answer')).toEqual([]);
     let { server } = step(afterAppend.server, { type: 'written', write: 1, lastIndex: 2 }, options);
-    server = step(server, messageFrom(2, appendEntriesResponse(1, true, 2, 1, 0, 0)), options).server;
-    const afterCommit = step(server, messageFrom(3, appendEntriesResponse(1, true, 2, 1, 0, 0)), options);
+    server = step(
+      server,
+      messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 1, matchIndex: 2 })),
+      options,
+    ).server;
+    const afterCommit = step(
+      server,
+      messageFrom(3, appendEntriesSuccess({ term: 1, prevLogIndex: 1, matchIndex: 2 })),
+      options,
+    );
     const order = afterCommit.effects
       .map((effect) => effect.type)
       .filter((type) => type === 'apply' || type === 'answer');
     expect(order).toEqual(['apply', 'answer']);
-    const earlyResponseResult = step(s1, request, optionsWithRuleOverride({ mayAnswer: () => true }));
+    const earlyResponseResult = step(
+      s1,
+      request,
+      optionsWith(replacing(CLIENT_RESPONSE_RULES, { mayRespond: () => true })),
+    );
     expect(effectsOf(earlyResponseResult, 'answer')).toMatchObject([{ answer: { status: 'applied' } }]);
   });
 
@@ -338,7 +367,7 @@ describe('clients', () => {
 describe('message traffic', () => {
   test('LR-5: a duplicate rejection decreases nextIndex only once', () => {
     const s1 = leader(options, { term: 2, log: '1 1 2' });
-    const rejection = messageFrom(2, appendEntriesResponse(2, false, 0, 3, 0, 0));
+    const rejection = messageFrom(2, appendEntriesRejection({ term: 2, prevLogIndex: 3 }));
     const firstResult = step(s1, rejection, options);
     const secondResult = step(firstResult.server, rejection, options);
     expect(secondResult.server).toBe(firstResult.server);

@@ -1,25 +1,34 @@
 /** Starts a server, for the first time or after a crash (§5.1, PS-4). */
-import { commitTo } from '../replication/commitment.ts';
-import { restartElectionTimer } from '../roles/election-timer.ts';
-import { actedReport } from '../core/reports.ts';
-import { lastIndex, newServerLog, snapshotOf } from '../core/log.ts';
-import { honorLease } from '../roles/leader-stickiness.ts';
+import { takesEffectAtApply } from '../core/configuration.ts';
+import { appliedConfigurationIndex, lastIndex, newServerLog, snapshotOf } from '../core/log.ts';
+import { reporterOf } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
 import {
-  initialPersistentState,
-  initialVolatileState,
+  completedWrites,
   createPersistentState,
   createServerState,
-  createWriteProgress,
+  initialPersistentState,
+  initialVolatileState,
 } from '../core/state.ts';
-import { emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import { NOBODY, type Options, type Persistent, type Server, type ServerId, type WriteId } from '../core/types.ts';
+import { emitEffect, type StepContext } from '../core/step-context.ts';
+import { NO_WRITE, NOBODY, type Persistent, type Server, type ServerId, type WriteId } from '../core/types.ts';
+import { commitAndApply } from '../replication/commitment.ts';
+import { resetElectionTimer } from '../roles/election-timer.ts';
+import { honorLease } from '../roles/leader-stickiness.ts';
 
-const VOLATILE_STATE_LOST = actedReport('PS-4');
-const STARTED_AS_FOLLOWER = actedReport('RO-1');
+export const RECOVERY_RULES = {
+  /** PS-1, PS-2, PS-3: a restarted server recovers all of its persistent state. */
+  recoveredState: (stateOnDisk: Persistent): Persistent => stateOnDisk,
+  /** LL-2: a lease may depend on a heartbeat that a restarted server has forgotten, so it doesn't vote for a while. */
+  delaysVoteAfterRestart: (): boolean => true,
+};
+
+const reportVolatileStateLost = reporterOf('PS-4');
+const reportStartedAsFollower = reporterOf('RO-1');
 
 /** Creates a server that has not run yet. Step it with a `start` input. `persistent` is the content of its disk. */
 export function bootServer(id: ServerId, persistent: Persistent = initialPersistentState()): Server {
-  return freshServer(id, persistent, 0);
+  return freshServer(id, persistent, NO_WRITE);
 }
 
 /** MC-13: creates a server to be added to a cluster. It has no configuration until it receives one from a leader. */
@@ -30,43 +39,39 @@ export const bootNewServer = (id: ServerId): Server => bootServer(id, createPers
  * and the messages that waited for them. The snapshot is restored immediately. The server then relearns commitIndex
  * from the leader and rebuilds the state machine from the log (PS-5).
  */
-export function restart(context: StepContext, options: Options): void {
-  addReport(context, VOLATILE_STATE_LOST);
-  start(context, options);
-  // LL-2: a lease may depend on a heartbeat that this server has forgotten, so it doesn't vote for a while.
-  if (options.rules.waitsAfterRestart()) honorLease(context, options);
+export function restart(context: StepContext): void {
+  reportVolatileStateLost(context);
+  start(context);
+  if (activeRules(RECOVERY_RULES, context.options).delaysVoteAfterRestart()) honorLease(context);
 }
 
 /**
  * RO-1: starts as a follower with the state on disk (PS-6). Write ids continue from before the crash, so a stale
  * completion can't be mistaken for that of a new write.
  */
-export function start(context: StepContext, options: Options): void {
+export function start(context: StepContext): void {
+  const rules = activeRules(RECOVERY_RULES, context.options);
   const { id, persistent, volatile } = context.server;
-  context.server = freshServer(id, options.rules.recovered(persistent), volatile.writes.issued);
+  context.server = freshServer(id, rules.recoveredState(persistent), volatile.writes.issued);
   const snapshot = snapshotOf(context.server.persistent.log);
   if (snapshot !== null) emitEffect(context, { type: 'restore', snapshot });
-  addReport(context, STARTED_AS_FOLLOWER);
-  if (options.membersAtApply === true) reapplyConfigurationEntries(context, options);
-  restartElectionTimer(context, options);
+  reportStartedAsFollower(context);
+  if (takesEffectAtApply(context.options)) reapplyConfigurationEntries(context);
+  resetElectionTimer(context);
 }
 
 /**
- * With the option `membersAtApply`, a configuration takes effect only once it is applied. This function restores
- * commitIndex to the last configuration entry that was applied before the crash (`log.applied`), so that the server
- * reports that entry as committed when it replicates the next change. Otherwise, a follower could be two configurations
- * behind, and its majorities might not overlap with current ones. etcd persists commitIndex for the same reason.
+ * If configurations take effect only once they are applied, this restores commitIndex to the last configuration entry
+ * that was applied before the crash, so that the server reports that entry as committed when it replicates the next
+ * change. Otherwise, a follower could be two configurations behind, and its majorities might not overlap with current
+ * ones. etcd persists commitIndex for the same reason.
  */
-function reapplyConfigurationEntries(context: StepContext, options: Options): void {
+function reapplyConfigurationEntries(context: StepContext): void {
   const { log } = context.server.persistent;
-  const appliedIndex = Math.min(log.applied ?? 0, lastIndex(log));
-  if (appliedIndex > context.server.volatile.commitIndex) commitTo(context, appliedIndex, options);
+  const appliedIndex = Math.min(appliedConfigurationIndex(log), lastIndex(log));
+  if (appliedIndex > context.server.volatile.commitIndex) commitAndApply(context, appliedIndex);
 }
 
 function freshServer(id: ServerId, persistent: Persistent, lastWriteId: WriteId): Server {
-  return createServerState(
-    id,
-    persistent,
-    initialVolatileState(persistent.log, createWriteProgress(lastWriteId, lastWriteId, lastWriteId, lastWriteId)),
-  );
+  return createServerState(id, persistent, initialVolatileState(persistent.log, completedWrites(lastWriteId)));
 }

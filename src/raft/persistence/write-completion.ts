@@ -1,17 +1,14 @@
 /** Handles a completed disk write, after which a server may count its own vote or its own replica. */
-import { countOwnReplica } from '../replication/commitment.ts';
+import { changeWrites, type StepContext } from '../core/step-context.ts';
+import type { Index, WriteId } from '../core/types.ts';
 import { countOwnVote } from '../elections/candidate.ts';
-import { createVolatileState, createWriteProgress } from '../core/state.ts';
-import { changeVolatile, type StepContext } from '../core/step-context.ts';
-import type { Index, Options, WriteId } from '../core/types.ts';
+import { countOwnReplica } from '../replication/commitment.ts';
 
-/** `write` and all earlier writes are durable. `lastIndex` is the last log index at the time `write` was issued. */
-export function handleWriteCompleted(context: StepContext, write: WriteId, lastIndex: Index, options: Options): void {
-  const { commitIndex, lastApplied, leaderId, role, writes, reads } = context.server.volatile;
-  // `writes` holds write ids: the last one issued, the last durable one, and those with the current term and log.
-  if (write <= writes.written) return;
-  const updatedWrites = createWriteProgress(writes.issued, write, writes.term, writes.log);
-  changeVolatile(context, createVolatileState(commitIndex, lastApplied, leaderId, role, updatedWrites, reads));
-  countOwnVote(context, options);
-  countOwnReplica(context, lastIndex, options);
+/** `write` and all earlier writes are durable. `durableIndex` is the last log index at the time `write` was issued. */
+export function handleWriteCompleted(context: StepContext, write: WriteId, durableIndex: Index): void {
+  const { issued, written, term, log } = context.server.volatile.writes;
+  if (write <= written) return;
+  changeWrites(context, { issued, written: write, term, log });
+  countOwnVote(context);
+  countOwnReplica(context, durableIndex);
 }

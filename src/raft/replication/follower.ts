@@ -1,46 +1,91 @@
-/** The AppendEntries handler (Figure 2, §5.3): runs the consistency check and makes the log match the leader's. */
-import { commitTo } from './commitment.ts';
-import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
-import { syncElectionTimer, restartElectionTimer } from '../roles/election-timer.ts';
-import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
-import { appendReceived, lastIndex, termAt, truncate } from '../core/log.ts';
+/** The receiver of AppendEntries (Figure 2, §5.3): runs the consistency check and makes the log match the leader's. */
+import { changeLog, sendAfterLogWrite, sendAfterTermWrite } from '../core/durability.ts';
+import { appendReceived, lastConfigurationEntry, lastIndex, type Log, termAt, truncate } from '../core/log.ts';
+import {
+  appendEntriesRejection,
+  type AppendEntriesRequest,
+  appendEntriesSuccess,
+  withRound,
+} from '../core/messages.ts';
+import { activeRules } from '../core/rules.ts';
+import { changeLeaderId, type StepContext } from '../core/step-context.ts';
+import { type Index, NO_INDEX, type RoleName, type ServerId, type Term } from '../core/types.ts';
+import { resetElectionTimer, syncElectionTimer } from '../roles/election-timer.ts';
 import { recordLeaderContact } from '../roles/leader-stickiness.ts';
-import { appendEntriesResponse, type AppendEntriesRequest, inRound } from '../core/messages.ts';
 import { becomeFollowerInTerm } from '../roles/terms.ts';
-import { changeLeaderId, addReport, type StepContext } from '../core/step-context.ts';
-import type { Options, ServerId } from '../core/types.ts';
-import type { AppendOutcome } from '../core/rules.ts';
+import { conflictHintOf } from './backtracking.ts';
+import { commitAndApply } from './commitment.ts';
+import * as report from './reports.ts';
 
-const BECAME_FOLLOWER_REPORT = actedReport('RO-2');
-const CONSISTENT_REPORT = actedReport('AE-2');
-const APPENDED_REPORT = actedReport('AE-4');
-const COMMIT_LEARNED_REPORT = actedReport('AE-5');
-const DUPLICATE_ENTRIES_REPORT = actedReport('AE-8');
+/** The numbers are those of "Receiver implementation" in Figure 2. */
+export const APPEND_ENTRIES_RULES = {
+  /** 1. "Reply false if term < currentTerm" (§5.1, AE-1). */
+  isStaleRequest: (term: Term, currentTerm: Term): boolean => term < currentTerm,
 
-export function handleAppendEntriesRequest(
-  context: StepContext,
-  from: ServerId,
-  request: AppendEntriesRequest,
-  options: Options,
-): void {
-  const { rules } = options;
-  const { currentTerm } = context.server.persistent;
-  if (rules.refusesOldLeader(request.term, currentTerm)) {
-    addReport(context, rejectedReport('AE-1', { term: request.term, currentTerm }));
-    rejectRequest(context, from, request, 'old', options);
+  /**
+   * 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (§5.3, AE-2). This
+   * also applies to heartbeats. Entries covered by a snapshot are committed, so they always match (SN-9).
+   */
+  containsPrevEntry: (log: Log, { prevLogIndex, prevLogTerm }: AppendEntriesRequest): boolean =>
+    prevLogIndex < log.base.index || termAt(log, prevLogIndex) === prevLogTerm,
+
+  /**
+   * 3. "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and
+   * all that follow it" (§5.3, AE-3). Returns `NO_INDEX` if there is no conflict.
+   */
+  firstConflictIndex(log: Log, { prevLogIndex, entries }: AppendEntriesRequest): Index {
+    const compactedCount = Math.max(0, log.base.index - prevLogIndex);
+    const overlap = Math.min(entries.length, lastIndex(log) - prevLogIndex);
+    for (let i = compactedCount; i < overlap; i++) {
+      const index = prevLogIndex + 1 + i;
+      if (termAt(log, index) !== entries[i]!.term) return index;
+    }
+    return NO_INDEX;
+  },
+
+  /** 4. "Append any new entries not already in the log" (AE-4). */
+  countEntriesAlreadyInLog: (log: Log, { prevLogIndex, entries }: AppendEntriesRequest): number =>
+    Math.min(entries.length, lastIndex(log) - prevLogIndex),
+
+  /**
+   * 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (AE-5).
+   * commitIndex never decreases (CM-3).
+   */
+  newCommitIndex: (commitIndex: Index, leaderCommit: Index, lastNewIndex: Index, _lastLogIndex: Index): Index =>
+    Math.max(commitIndex, Math.min(leaderCommit, lastNewIndex)),
+
+  /** Candidates: "If AppendEntries RPC received from new leader: convert to follower" (§5.2, RO-2, PV-5). */
+  convertsToFollower: (role: RoleName): boolean => role !== 'leader',
+
+  /** Followers: AppendEntries from the current leader resets the election timer, even after a log mismatch (§5.2). */
+  resetsElectionTimer: (outcome: AppendOutcome): boolean => outcome !== 'staleTerm',
+};
+
+export type AppendOutcome = 'staleTerm' | 'logMismatch' | 'accepted';
+
+export function handleAppendEntriesRequest(context: StepContext, from: ServerId, request: AppendEntriesRequest): void {
+  const rules = activeRules(APPEND_ENTRIES_RULES, context.options);
+  if (rules.isStaleRequest(request.term, context.server.persistent.currentTerm)) {
+    report.staleAppendEntries(context, request);
+    if (rules.resetsElectionTimer('staleTerm')) resetElectionTimer(context);
+    replyStaleTerm(context, from, request);
     return;
   }
-  if (!acceptLeader(context, request, options)) return;
-  const { log } = context.server.persistent;
-  if (!rules.consistent(log, request)) {
-    const { prevLogIndex, prevLogTerm } = request;
-    const ownTerm = termAt(log, prevLogIndex);
-    addReport(context, rejectedReport('AE-2', { prevLogIndex, prevLogTerm, ownTerm, ownLastIndex: lastIndex(log) }));
-    rejectRequest(context, from, request, 'mismatch', options);
+  if (!followLeader(context, request)) return;
+
+  if (!rules.containsPrevEntry(context.server.persistent.log, request)) {
+    report.logMismatch(context, request);
+    if (rules.resetsElectionTimer('logMismatch')) resetElectionTimer(context);
+    replyLogMismatch(context, from, request);
     return;
   }
-  addReport(context, CONSISTENT_REPORT);
-  acceptRequest(context, from, request, options);
+  report.logMatch(context);
+  if (rules.resetsElectionTimer('accepted')) resetElectionTimer(context);
+
+  mergeEntries(context, request);
+  const lastNewIndex = request.prevLogIndex + request.entries.length;
+  updateCommitIndex(context, request.leaderCommit, lastNewIndex);
+  replySuccess(context, from, request, lastNewIndex);
 }
 
 /**
@@ -48,107 +93,78 @@ export function handleAppendEntriesRequest(
  * server is itself the leader of that term, which only a disabled rule can cause. It then remains leader, so that the
  * user can see both leaders.
  */
-export function acceptLeader(context: StepContext, request: FromLeader, options: Options): boolean {
+export function followLeader(context: StepContext, request: Pick<AppendEntriesRequest, 'term' | 'leaderId'>): boolean {
   const { role } = context.server.volatile;
   if (role.name !== 'follower') {
-    if (!options.rules.yieldsToLeader(role.name)) {
-      addReport(context, rejectedReport('RO-2', { leaderId: request.leaderId, term: request.term }));
+    if (!activeRules(APPEND_ENTRIES_RULES, context.options).convertsToFollower(role.name)) {
+      report.secondLeader(context, request);
       return false;
     }
-    addReport(context, BECAME_FOLLOWER_REPORT);
+    report.convertedToFollower(context);
   }
-  becomeFollowerInTerm(context, request.term, options);
+  becomeFollowerInTerm(context, request.term);
   if (context.server.volatile.leaderId !== request.leaderId) changeLeaderId(context, request.leaderId);
-  recordLeaderContact(context, options);
+  recordLeaderContact(context);
   return true;
 }
-type FromLeader = Pick<AppendEntriesRequest, 'term' | 'leaderId'>;
 
-/**
- * A rejection for a stale term has no conflict hint, so that it can't be mistaken for a log mismatch (LR-5). It is
- * always sent, because otherwise a server with a higher term that cannot win an election could never rejoin (PV-7).
- */
-function rejectRequest(
-  context: StepContext,
-  to: ServerId,
-  request: AppendEntriesRequest,
-  outcome: AppendOutcome,
-  options: Options,
-): void {
-  const { rules } = options;
-  const { currentTerm, log } = context.server.persistent;
-  const { prevLogIndex } = request;
-  if (rules.restartsTimerOnAppend(outcome)) restartElectionTimer(context, options);
-  const sendsHint = outcome === 'mismatch' && options.fastBacktrack;
-  const conflictTerm = sendsHint ? rules.conflictTerm(log, prevLogIndex) : 0;
-  const conflictIndex = sendsHint ? rules.conflictIndex(log, prevLogIndex) : 0;
-  // The outcome 'old' means that the request is from an earlier term.
-  const isStale = outcome === 'old';
-  const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, isStale);
-  // Round numbers restart in each term, so a round from an earlier term could be mistaken for a current one (RI-3).
-  sendAfterTermWrite(context, to, isStale ? response : inRound(response, request.round), options);
-}
-
-/** Merges a request that passed the consistency check, and acknowledges up to its last entry (AE-7). */
-function acceptRequest(context: StepContext, to: ServerId, request: AppendEntriesRequest, options: Options): void {
-  const { rules } = options;
-  const { prevLogIndex, entries } = request;
-  const lastVerifiedIndex = prevLogIndex + entries.length;
-  // The outcome 'taken' means that the request was accepted.
-  if (rules.restartsTimerOnAppend('taken')) restartElectionTimer(context, options);
-  mergeEntries(context, request, options);
-  learnCommitIndex(context, request, lastVerifiedIndex, options);
-  const { currentTerm } = context.server.persistent;
-  // A success has no conflict hint, so conflictTerm and conflictIndex are 0.
-  const response = appendEntriesResponse(currentTerm, true, lastVerifiedIndex, prevLogIndex, 0, 0);
-  sendAcknowledgment(context, to, inRound(response, request.round), options);
-}
-
-/**
- * AE-3, AE-4: truncates the log only at a real conflict, and keeps matching entries. A delayed request with fewer
- * entries therefore deletes nothing (AE-8).
- */
-function mergeEntries(context: StepContext, request: AppendEntriesRequest, options: Options): void {
-  const { rules } = options;
+/** Steps 3 and 4. Only a conflict truncates the log, so a delayed request with fewer entries deletes nothing (AE-8). */
+function mergeEntries(context: StepContext, request: AppendEntriesRequest): void {
+  const rules = activeRules(APPEND_ENTRIES_RULES, context.options);
   const { entries } = request;
-  const { log } = context.server.persistent;
-  const firstConflictIndex = rules.conflict(log, request);
-  if (firstConflictIndex > 0)
-    addReport(context, actedReportWithFacts('AE-3', { from: firstConflictIndex, to: lastIndex(log) }));
-  const keptLog = firstConflictIndex > 0 ? truncate(log, firstConflictIndex - 1) : log;
-  const duplicateCount = Math.max(0, rules.heldAlready(keptLog, request));
-  if (duplicateCount < entries.length) {
-    addReport(context, APPENDED_REPORT);
-    changeLog(context, appendReceived(keptLog, entries, duplicateCount));
-  } else {
-    if (entries.length > 0) addReport(context, DUPLICATE_ENTRIES_REPORT);
-    if (keptLog !== log) changeLog(context, keptLog);
+  const oldLog = context.server.persistent.log;
+  let log = oldLog;
+
+  const conflictIndex = rules.firstConflictIndex(log, request);
+  if (conflictIndex !== NO_INDEX) {
+    report.entriesDeleted(context, conflictIndex);
+    log = truncate(log, conflictIndex - 1);
   }
-  // `log.change` is the latest configuration entry. A new configuration can start or stop the election timer.
-  if (context.server.persistent.log.change !== log.change) syncElectionTimer(context, options);
+
+  const existingCount = Math.max(0, rules.countEntriesAlreadyInLog(log, request));
+  if (existingCount < entries.length) {
+    report.entriesAppended(context);
+    log = appendReceived(log, entries, existingCount);
+  } else if (entries.length > 0) {
+    report.duplicateEntries(context);
+  }
+
+  if (log === oldLog) return;
+  changeLog(context, log);
+  // A new configuration can start or stop the election timer.
+  if (lastConfigurationEntry(log) !== lastConfigurationEntry(oldLog)) syncElectionTimer(context);
 }
 
-/** AE-5, CM-3: advances commitIndex to leaderCommit, but never past the entries that this request confirmed. */
-function learnCommitIndex(
-  context: StepContext,
-  request: AppendEntriesRequest,
-  lastVerifiedIndex: number,
-  options: Options,
-): void {
+/** Step 5. */
+function updateCommitIndex(context: StepContext, leaderCommit: Index, lastNewIndex: Index): void {
+  const rules = activeRules(APPEND_ENTRIES_RULES, context.options);
   const { commitIndex, lastApplied } = context.server.volatile;
-  const { leaderCommit } = request;
   const lastLogIndex = lastIndex(context.server.persistent.log);
-  const newCommitIndex = options.rules.followerCommitIndex(commitIndex, leaderCommit, lastVerifiedIndex, lastLogIndex);
-  if (newCommitIndex !== commitIndex) addReport(context, COMMIT_LEARNED_REPORT);
-  if (newCommitIndex !== commitIndex || newCommitIndex > lastApplied) {
-    commitTo(context, newCommitIndex, options);
-  } else if (leaderCommit < commitIndex) {
-    addReport(context, rejectedReport('CM-3', { leaderCommit, commitIndex }));
-  }
+  const newCommitIndex = rules.newCommitIndex(commitIndex, leaderCommit, lastNewIndex, lastLogIndex);
+  if (newCommitIndex !== commitIndex) report.commitIndexUpdated(context);
+  if (newCommitIndex !== commitIndex || newCommitIndex > lastApplied) commitAndApply(context, newCommitIndex);
+  else if (leaderCommit < commitIndex) report.lowerLeaderCommit(context, leaderCommit);
 }
 
-/** Whether a report says that AppendEntries failed the consistency check. */
-export const isLogMismatch = ({ rule, verdict }: Fired): boolean => rule === 'AE-2' && verdict === 'refused';
+/**
+ * This reply is always sent, because otherwise a server with a higher term that cannot win an election could never
+ * rejoin (PV-7). It has no conflict hint, so that it can't be mistaken for a log mismatch (LR-5). It has no round
+ * either, because round numbers restart in each term (RI-3).
+ */
+function replyStaleTerm(context: StepContext, to: ServerId, { prevLogIndex }: AppendEntriesRequest): void {
+  const { currentTerm } = context.server.persistent;
+  sendAfterTermWrite(context, to, appendEntriesRejection({ term: currentTerm, prevLogIndex, oldTerm: true }));
+}
 
-/** Whether a report says that the consistency check succeeded. */
-export const isLogMatch = ({ rule, verdict }: Fired): boolean => rule === 'AE-2' && verdict === 'acted';
+function replyLogMismatch(context: StepContext, to: ServerId, { prevLogIndex, round }: AppendEntriesRequest): void {
+  const { currentTerm, log } = context.server.persistent;
+  const hint = conflictHintOf(log, prevLogIndex, context.options);
+  sendAfterTermWrite(context, to, withRound(appendEntriesRejection({ term: currentTerm, prevLogIndex }, hint), round));
+}
+
+/** AE-7: the reply says up to which index the logs are now known to match. */
+function replySuccess(context: StepContext, to: ServerId, request: AppendEntriesRequest, matchIndex: Index): void {
+  const { currentTerm } = context.server.persistent;
+  const response = appendEntriesSuccess({ term: currentTerm, prevLogIndex: request.prevLogIndex, matchIndex });
+  sendAfterLogWrite(context, to, withRound(response, request.round));
+}

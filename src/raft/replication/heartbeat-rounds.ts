@@ -3,32 +3,46 @@
  * that round began. ReadIndex needs a new round after a read arrives, and a lease trusts the last round for a limited
  * time.
  */
-import { configurationOf } from '../core/configuration.ts';
-import { actedReport, actedReportWithFacts, type Fired } from '../core/reports.ts';
-import { type QuorumCount, countQuorum, hasQuorum } from '../core/quorum.ts';
-import { leaderExtrasOf, withExtras, withServerValues } from '../core/state.ts';
-import { changeRole, addReport, type StepContext, createStepContext } from '../core/step-context.ts';
-import type { Leader, Options, Rounds, Server, ServerId } from '../core/types.ts';
+import { countQuorum, hasQuorum, type QuorumCount, quorumOfServer } from '../core/quorum.ts';
+import { reporterOf, reportTookEffect, type RuleReport } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import { createServerState, leaderExtrasOf, withExtras, withServerValues } from '../core/state.ts';
+import { changeRole, type StepContext } from '../core/step-context.ts';
+import {
+  type HeartbeatRounds,
+  type Leader,
+  NO_ROUND,
+  type Options,
+  type Server,
+  type ServerId,
+} from '../core/types.ts';
 
-const LEASE_GIVEN_UP = actedReport('LT-5');
-// `answered` has the last round that each server acknowledged. `renewals` are the lease extensions that take effect
-// once a majority acknowledges their rounds.
-const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0 };
+export const LEASE_RULES = {
+  /** LL-2: a lease is safe only with leader stickiness. */
+  mayUseLease: (hasStickiness: boolean): boolean => hasStickiness,
+};
 
-export function heartbeatRoundsOf({ volatile: { role } }: Server): Rounds {
+const NO_LEASE = 0;
+const NO_ROUNDS: HeartbeatRounds = { round: NO_ROUND, answered: [], renewals: [], leaseUntil: NO_LEASE };
+const reportLeaseGivenUp = reporterOf('LT-5');
+
+export function heartbeatRoundsOf({ volatile: { role } }: Server): HeartbeatRounds {
   return (role.name === 'leader' ? leaderExtrasOf(role).rounds : undefined) ?? NO_ROUNDS;
 }
 
+export const lastRoundAcknowledgedBy = (rounds: HeartbeatRounds, server: ServerId): number =>
+  rounds.answered[server] ?? NO_ROUND;
+
 /** LL-2: whether leaders hold leases. */
-export const usesLeases = ({ leases, stickiness, rules }: Options): boolean =>
-  leases === true && rules.mayLease(stickiness === true);
+export const usesLeases = (options: Options): boolean =>
+  options.leases === true && activeRules(LEASE_RULES, options).mayUseLease(options.stickiness === true);
 
 /**
  * Starts a new round, which every later AppendEntries carries. LL-1: the round's lease is measured from now, because a
  * follower's leader stickiness starts when the heartbeat arrives, and its reply can take arbitrarily long.
  */
-export function beginHeartbeatRound(context: StepContext, options: Options): void {
-  const { clock, server } = context;
+export function beginHeartbeatRound(context: StepContext): void {
+  const { clock, server, options } = context;
   const oldRounds = heartbeatRoundsOf(server);
   const round = oldRounds.round + 1;
   changeRounds(context, { round });
@@ -36,33 +50,28 @@ export function beginHeartbeatRound(context: StepContext, options: Options): voi
     const unexpiredRenewals = oldRounds.renewals.filter(({ until }) => until > clock.now);
     changeRounds(context, { renewals: [...unexpiredRenewals, { round, until: clock.now + clock.leaseDuration }] });
   }
-  recordRoundResponse(context, server.id, round, options);
+  recordRoundResponse(context, server.id, round);
 }
 
 /** A rejection for a log mismatch also counts, because the follower has accepted the leader's term. */
-export function recordRoundResponse(context: StepContext, from: ServerId, round: number, options: Options): void {
-  const { answered: lastRoundByServer, renewals } = heartbeatRoundsOf(context.server);
-  if (round <= (lastRoundByServer[from] ?? 0)) return;
-  changeRounds(context, { answered: withServerValues(lastRoundByServer, [from], round) });
-  const renewal = renewals.findLast((pending) => hasQuorum(countRoundAcks(context.server, pending.round, options)));
+export function recordRoundResponse(context: StepContext, from: ServerId, round: number): void {
+  const rounds = heartbeatRoundsOf(context.server);
+  if (round <= lastRoundAcknowledgedBy(rounds, from)) return;
+  changeRounds(context, { answered: withServerValues(rounds.answered, [from], round) });
+  const { server, options } = context;
+  const renewal = rounds.renewals.findLast((pending) => hasQuorum(countRoundAcks(server, pending.round, options)));
   if (renewal === undefined) return;
-  addReport(context, actedReportWithFacts('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
+  reportTookEffect(context, 'LL-1', { round: renewal.round, leaseUntil: renewal.until });
   changeRounds(context, {
     leaseUntil: renewal.until,
-    renewals: renewals.filter((pending) => pending.round > renewal.round),
+    renewals: rounds.renewals.filter((pending) => pending.round > renewal.round),
   });
 }
 
 /** Counts the servers that have acknowledged this round or a later one. */
 export function countRoundAcks(server: Server, round: number, options: Options): QuorumCount {
-  const { rules } = options;
-  return countQuorum(
-    heartbeatRoundsOf(server).answered,
-    round,
-    rules.groups(configurationOf(server, options)),
-    server.id,
-    rules,
-  );
+  const { answered } = heartbeatRoundsOf(server);
+  return countQuorum(quorumOfServer(server, options), (id) => answered[id]! >= round);
 }
 
 /**
@@ -70,31 +79,31 @@ export function countRoundAcks(server: Server, round: number, options: Options):
  * after the transfer was aborted, so the leader has no lease for the rest of its term. This is recorded even with
  * leases off, because they can be turned on later.
  */
-export function giveUpLease(context: StepContext, leader: Leader, options: Options): void {
+export function giveUpLease(context: StepContext, leader: Leader): void {
   if (hasSentTimeoutNow(context.server)) return;
-  // `hasHandedOver` records that the leader has sent TimeoutNow.
   changeRole(context, withExtras(leader, { hasHandedOver: true }));
-  if (options.leases === true) addReport(context, LEASE_GIVEN_UP);
-  if (leaderExtrasOf(leader).rounds !== undefined) changeRounds(context, { renewals: [], leaseUntil: 0 });
-}
-
-/** Returns the server without its lease and its pending renewals, or unchanged if they have all expired. */
-export function withoutLease(server: Server, now: number): Server {
-  const { leaseUntil, renewals } = heartbeatRoundsOf(server);
-  if (leaseUntil <= now && renewals.every(({ until }) => until <= now)) return server;
-  const context = createStepContext(server, undefined);
-  changeRounds(context, { renewals: [], leaseUntil: 0 });
-  return context.server;
+  if (context.options.leases === true) reportLeaseGivenUp(context);
+  if (leaderExtrasOf(leader).rounds !== undefined) changeRounds(context, { renewals: [], leaseUntil: NO_LEASE });
 }
 
 export const hasSentTimeoutNow = ({ volatile: { role } }: Server): boolean =>
   role.name === 'leader' && leaderExtrasOf(role).hasHandedOver === true;
 
-function changeRounds(context: StepContext, changes: Partial<Rounds>): void {
+/** Returns the server without its lease and its pending renewals, or unchanged if they have all expired. */
+export function withoutLease(server: Server, now: number): Server {
+  const { id, persistent, volatile } = server;
+  const rounds = heartbeatRoundsOf(server);
+  const haveExpired = rounds.leaseUntil <= now && rounds.renewals.every(({ until }) => until <= now);
+  if (volatile.role.name !== 'leader' || haveExpired) return server;
+  const role = withExtras(volatile.role, { rounds: { ...rounds, renewals: [], leaseUntil: NO_LEASE } });
+  return createServerState(id, persistent, { ...volatile, role });
+}
+
+function changeRounds(context: StepContext, changes: Partial<HeartbeatRounds>): void {
   const { role } = context.server.volatile;
   if (role.name === 'leader')
     changeRole(context, withExtras(role, { rounds: { ...heartbeatRoundsOf(context.server), ...changes } }));
 }
 
 /** Whether a report says that a leader acquired or renewed its lease. */
-export const isLeaseRenewal = ({ rule, verdict }: Fired): boolean => rule === 'LL-1' && verdict === 'acted';
+export const isLeaseRenewal = ({ rule, verdict }: RuleReport): boolean => rule === 'LL-1' && verdict === 'tookEffect';

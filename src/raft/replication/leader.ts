@@ -1,189 +1,193 @@
-/** The leader's side of log replication (§5.3): sending AppendEntries and handling the replies. */
-import { recordResponse } from '../roles/check-quorum.ts';
-import { sendSnapshotChunk, withoutObsoleteSnapshot } from './snapshot-chunks.ts';
-import { advanceCommitIndex } from './commitment.ts';
+/** The leader's side of log replication (Figure 2, §5.3): sending AppendEntries and handling the replies. */
 import { isReplicationTarget, replicationTargetsOf } from '../core/configuration.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { actedReport, rejectedReport } from '../core/reports.ts';
-import { sendTimeoutNow } from './timeout-now.ts';
 import { entriesFrom, lastIndex, termAt } from '../core/log.ts';
-import {
-  appendEntriesRequest,
-  type AppendEntriesRequest,
-  type AppendEntriesResponse,
-  inRound,
-} from '../core/messages.ts';
-import { beginHeartbeatRound, recordRoundResponse } from './heartbeat-rounds.ts';
-import { leaderExtrasOf, createLeaderRole, withServerValue } from '../core/state.ts';
-import { dropStaleResponse } from '../roles/terms.ts';
+import { type AppendEntriesRequest, type AppendEntriesResponse, withRound } from '../core/messages.ts';
+import { activeRules } from '../core/rules.ts';
+import { createLeaderRole, leaderExtrasOf, withProgress, withServerValue } from '../core/state.ts';
+import { changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
 import { SET_HEARTBEAT_TIMER } from '../core/timers.ts';
-import { changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import type { Index, Leader, Options, Server, ServerId, Term } from '../core/types.ts';
+import { type Index, type Leader, NO_INDEX, type ServerId, type Term } from '../core/types.ts';
+import { recordResponse } from '../roles/check-quorum.ts';
+import { reportStaleResponse } from '../roles/terms.ts';
+import { BACKTRACKING_RULES, hasConflictHint } from './backtracking.ts';
+import { advanceCommitIndex } from './commitment.ts';
+import { beginHeartbeatRound, recordRoundResponse } from './heartbeat-rounds.ts';
+import { sendSnapshotChunk, withoutObsoleteTransfer } from './snapshot-chunks.ts';
+import { isUpToDate, sendTimeoutNowIfTarget } from './timeout-now.ts';
+import * as report from './reports.ts';
 
-const HEARTBEAT_REPORT = actedReport('AE-6');
-const ENTRIES_SENT_REPORT = actedReport('LR-3');
-const MATCH_UPDATED_REPORT = actedReport('LR-4');
-const BACKTRACK_REPORT = actedReport('LR-5');
-const FAST_BACKTRACK_REPORT = actedReport('LR-6');
+export const REPLICATION_RULES = {
+  /** SN-3: a follower needs the snapshot if the entry at its nextIndex has been compacted. */
+  needsSnapshot: (nextIndex: Index, lastIncludedIndex: Index): boolean => nextIndex <= lastIncludedIndex,
+  /** TM-3: a reply from an earlier term is ignored. */
+  isStaleResponse: (term: Term, currentTerm: Term): boolean => term < currentTerm,
+  /** LR-4: matchIndex becomes the index that the follower acknowledged. A late reply never decreases it. */
+  matchIndexAfterSuccess: (matchIndex: Index, acknowledgedIndex: Index, _lastLogIndex: Index): Index =>
+    Math.max(matchIndex, acknowledgedIndex),
+};
 
-/** AE-6, LR-3: sends AppendEntries to every follower from its nextIndex, which also resends unacknowledged entries. */
-export function sendHeartbeats(context: StepContext, options: Options): void {
-  addReport(context, HEARTBEAT_REPORT);
+/**
+ * "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods to
+ * prevent election timeouts" (§5.2, AE-6). A heartbeat also resends any entries that are not acknowledged yet (LR-3).
+ */
+export function sendHeartbeats(context: StepContext): void {
+  report.heartbeatsSent(context);
   emitEffect(context, SET_HEARTBEAT_TIMER);
-  if (options.leases === true || context.server.volatile.reads !== undefined) beginHeartbeatRound(context, options);
-  replicate(context, 0, options);
+  if (context.options.leases === true || context.server.volatile.reads !== undefined) beginHeartbeatRound(context);
+  replicateToAll(context);
+}
+
+/** Sends AppendEntries to every follower, however far behind it is. */
+export function replicateToAll(context: StepContext): void {
+  replicate(context, NO_INDEX);
 }
 
 /**
- * LR-3: sends AppendEntries to every follower that was already sent the log up to `sentBefore`. Followers that are
+ * LR-3: sends AppendEntries to every follower that was already sent the log up to `minSentIndex`. Followers that are
  * further behind are catching up in batches, and get the next batch when they reply.
  */
-export function replicate(context: StepContext, sentBefore: Index, options: Options): void {
+export function replicate(context: StepContext, minSentIndex: Index): void {
   const { id, persistent, volatile } = context.server;
   const { role } = volatile;
   if (role.name !== 'leader') return;
-  // `sentIndex` is the last index sent to each server, `pending` holds the client requests without a response, and
-  // `extras` holds the state of the protocol extensions.
-  const { nextIndex, matchIndex, sentIndex, pending, extras } = role;
-  const { base } = persistent.log;
+  const rules = activeRules(REPLICATION_RULES, context.options);
+  const { nextIndex, sentIndex } = role;
   let snapshotReceivers: ServerId[] | null = null;
   let newSentIndex: Index[] | null = null;
   let request: AppendEntriesRequest | null = null;
-  for (const server of replicationTargetsOf(context.server, role, options)) {
-    if (server === id || sentIndex[server]! < sentBefore) continue;
-    if (options.rules.needsSnapshot(nextIndex[server]!, base.index)) {
-      (snapshotReceivers ??= []).push(server);
+  for (const follower of replicationTargetsOf(context.server, role, context.options)) {
+    if (follower === id || sentIndex[follower]! < minSentIndex) continue;
+    if (rules.needsSnapshot(nextIndex[follower]!, persistent.log.base.index)) {
+      snapshotReceivers ??= [];
+      snapshotReceivers.push(follower);
       continue;
     }
     // Consecutive followers with the same nextIndex share one request object.
-    if (request === null || request.prevLogIndex !== nextIndex[server]! - 1) {
-      request = buildAppendEntries(context.server, role, nextIndex[server]!, options);
-      if (request.entries.length > 0) addReport(context, ENTRIES_SENT_REPORT);
+    if (request === null || request.prevLogIndex !== nextIndex[follower]! - 1) {
+      request = buildAppendEntries(context, role, nextIndex[follower]!);
     }
-    sendAfterTermWrite(context, server, request, options);
-    const lastSentIndex = request.prevLogIndex + request.entries.length;
-    if (lastSentIndex !== sentIndex[server]) (newSentIndex ??= sentIndex.slice())[server] = lastSentIndex;
+    sendAfterTermWrite(context, follower, request);
+    if (lastIndexIn(request) !== sentIndex[follower]) {
+      newSentIndex ??= sentIndex.slice();
+      newSentIndex[follower] = lastIndexIn(request);
+    }
   }
-  if (newSentIndex !== null)
-    changeRole(context, createLeaderRole(nextIndex, matchIndex, newSentIndex, pending, extras));
+  if (newSentIndex !== null) changeRole(context, withProgress(role, { sentIndex: newSentIndex }));
   if (snapshotReceivers === null) return;
-  for (const server of snapshotReceivers)
-    sendSnapshotChunk(context, context.server.volatile.role as Leader, server, options);
+  for (const follower of snapshotReceivers)
+    sendSnapshotChunk(context, context.server.volatile.role as Leader, follower);
 }
 
 /** Sends one follower an AppendEntries from its nextIndex, or a snapshot chunk if that entry is compacted (SN-3). */
-export function sendAppendEntries(context: StepContext, leader: Leader, to: ServerId, options: Options): void {
-  const { nextIndex, matchIndex, sentIndex, pending, extras } = leader;
-  if (options.rules.needsSnapshot(nextIndex[to]!, context.server.persistent.log.base.index)) {
-    sendSnapshotChunk(context, leader, to, options);
+export function sendAppendEntries(context: StepContext, leader: Leader, to: ServerId): void {
+  const rules = activeRules(REPLICATION_RULES, context.options);
+  const nextIndex = leader.nextIndex[to]!;
+  if (rules.needsSnapshot(nextIndex, context.server.persistent.log.base.index)) {
+    sendSnapshotChunk(context, leader, to);
     return;
   }
-  const request = buildAppendEntries(context.server, leader, nextIndex[to]!, options);
-  if (request.entries.length > 0) addReport(context, ENTRIES_SENT_REPORT);
-  sendAfterTermWrite(context, to, request, options);
-  const lastSentIndex = request.prevLogIndex + request.entries.length;
-  changeRole(
-    context,
-    createLeaderRole(nextIndex, matchIndex, withServerValue(sentIndex, to, lastSentIndex), pending, extras),
-  );
+  const request = buildAppendEntries(context, leader, nextIndex);
+  sendAfterTermWrite(context, to, request);
+  changeRole(context, withProgress(leader, { sentIndex: withServerValue(leader.sentIndex, to, lastIndexIn(request)) }));
 }
 
-function buildAppendEntries(server: Server, leader: Leader, nextIndex: Index, options: Options): AppendEntriesRequest {
-  const { currentTerm, log } = server.persistent;
-  const { commitIndex } = server.volatile;
-  const prevLogIndex = nextIndex - 1;
-  const entries = entriesFrom(log, nextIndex, options.maxEntries);
-  const prevLogTerm = termAt(log, prevLogIndex);
-  const request = appendEntriesRequest(currentTerm, server.id, prevLogIndex, prevLogTerm, entries, commitIndex);
-  return inRound(request, leaderExtrasOf(leader).rounds?.round);
+/**
+ * "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex" (LR-3).
+ * Otherwise, the request has no entries.
+ */
+function buildAppendEntries(context: StepContext, leader: Leader, nextIndex: Index): AppendEntriesRequest {
+  const { id, persistent, volatile } = context.server;
+  const { currentTerm, log } = persistent;
+  const request: AppendEntriesRequest = {
+    type: 'AppendEntriesRequest',
+    term: currentTerm,
+    leaderId: id,
+    prevLogIndex: nextIndex - 1,
+    prevLogTerm: termAt(log, nextIndex - 1),
+    entries: entriesFrom(log, nextIndex, context.options.maxEntries),
+    leaderCommit: volatile.commitIndex,
+  };
+  if (request.entries.length > 0) report.entriesSent(context);
+  return withRound(request, leaderExtrasOf(leader).rounds?.round);
 }
+
+const lastIndexIn = ({ prevLogIndex, entries }: AppendEntriesRequest): Index => prevLogIndex + entries.length;
 
 export function handleAppendEntriesResponse(
   context: StepContext,
   from: ServerId,
   response: AppendEntriesResponse,
-  options: Options,
 ): void {
-  const leader = acceptResponse(context, from, response.term, options);
+  const leader = acceptResponse(context, from, response.term);
   if (leader === null) return;
-  if (response.success) recordMatch(context, leader, from, response.matchIndex, options);
-  else backtrack(context, leader, from, response, options);
-  if (response.round !== undefined) recordRoundResponse(context, from, response.round, options);
+  if (response.success) recordMatch(context, leader, from, response.matchIndex);
+  else backtrack(context, leader, from, response);
+  if (response.round !== undefined) recordRoundResponse(context, from, response.round);
 }
 
 /**
  * Returns the leader's state for handling a reply, or null if the reply is stale (TM-3) or from a removed server
  * (MC-8).
  */
-export function acceptResponse(context: StepContext, from: ServerId, term: Term, options: Options): Leader | null {
-  const { persistent, volatile } = context.server;
-  if (options.rules.staleReply(term, persistent.currentTerm) || volatile.role.name !== 'leader') {
-    dropStaleResponse(context, term);
+export function acceptResponse(context: StepContext, from: ServerId, term: Term): Leader | null {
+  const { server, options } = context;
+  const { role } = server.volatile;
+  const rules = activeRules(REPLICATION_RULES, options);
+  if (rules.isStaleResponse(term, server.persistent.currentTerm) || role.name !== 'leader') {
+    reportStaleResponse(context, term);
     return null;
   }
-  if (!isReplicationTarget(context.server, volatile.role, from, options)) {
-    addReport(context, rejectedReport('MC-8', { server: from }));
+  if (!isReplicationTarget(server, role, from, options)) {
+    report.responseFromRemovedServer(context, from);
     return null;
   }
-  return options.checkQuorum === true ? recordResponse(context, volatile.role, from) : volatile.role;
+  return options.checkQuorum === true ? recordResponse(context, role, from) : role;
 }
 
-/** LR-4: records that a follower's log matches the leader's up to `verified`, the index in its reply (AE-7). */
-export function recordMatch(
-  context: StepContext,
-  leader: Leader,
-  from: ServerId,
-  verified: Index,
-  options: Options,
-): void {
+/** "If successful: update nextIndex and matchIndex for follower" (§5.3, LR-4). */
+export function recordMatch(context: StepContext, leader: Leader, follower: ServerId, acknowledgedIndex: Index): void {
+  const rules = activeRules(REPLICATION_RULES, context.options);
   const lastLogIndex = lastIndex(context.server.persistent.log);
-  const oldMatch = leader.matchIndex[from]!;
-  const match = options.rules.matchAfterSuccess(oldMatch, verified, lastLogIndex);
-  addReport(context, MATCH_UPDATED_REPORT);
-  if (match !== oldMatch || leader.nextIndex[from] !== match + 1) {
-    const nextIndex = withServerValue(leader.nextIndex, from, match + 1);
-    const matchIndex = withServerValue(leader.matchIndex, from, match);
-    const sentIndex =
-      leader.sentIndex[from]! < match ? withServerValue(leader.sentIndex, from, match) : leader.sentIndex;
-    const extras = withoutObsoleteSnapshot(leaderExtrasOf(leader), from, match);
-    changeRole(context, createLeaderRole(nextIndex, matchIndex, sentIndex, leader.pending, extras));
+  const oldMatch = leader.matchIndex[follower]!;
+  const newMatch = rules.matchIndexAfterSuccess(oldMatch, acknowledgedIndex, lastLogIndex);
+  report.matchIndexUpdated(context);
+  if (newMatch !== oldMatch || leader.nextIndex[follower] !== newMatch + 1) {
+    const progress = {
+      nextIndex: withServerValue(leader.nextIndex, follower, newMatch + 1),
+      matchIndex: withServerValue(leader.matchIndex, follower, newMatch),
+      sentIndex: withServerValue(leader.sentIndex, follower, Math.max(leader.sentIndex[follower]!, newMatch)),
+    };
+    const extras = withoutObsoleteTransfer(leaderExtrasOf(leader), follower, newMatch);
+    changeRole(context, createLeaderRole(progress, leader.pending, extras));
   }
-  if (match > oldMatch) advanceCommitIndex(context, oldMatch, match, options);
-  // `isLevel` checks that the follower is up to date. TimeoutNow is sent only if it is the target of a transfer.
-  if (options.rules.isLevel(match, lastLogIndex)) sendTimeoutNow(context, from, options);
+  if (newMatch > oldMatch) advanceCommitIndex(context, { oldMatch, newMatch });
+  if (isUpToDate(context, newMatch)) sendTimeoutNowIfTarget(context, follower);
   // Send more entries only once everything sent so far is acknowledged. Anything else is in flight, or the next
   // heartbeat resends it. Without this check, every reply would resend the same entries, and every heartbeat to a
   // lagging follower would start another chain of batches.
   const { role } = context.server.volatile;
-  if (role.name === 'leader' && role.sentIndex[from] === match && lastLogIndex > match)
-    sendAppendEntries(context, role, from, options);
+  if (role.name === 'leader' && role.sentIndex[follower] === newMatch && lastLogIndex > newMatch)
+    sendAppendEntries(context, role, follower);
 }
 
 /**
  * LR-5, LR-6: decreases nextIndex after a log mismatch and retries immediately. Ignores a stale rejection, which was
  * already handled, and a rejection of acknowledged entries, which would mean that the follower lost data (PS-6).
  */
-function backtrack(
-  context: StepContext,
-  leader: Leader,
-  from: ServerId,
-  rejection: AppendEntriesResponse,
-  options: Options,
-): void {
-  const { rules } = options;
-  const { prevLogIndex } = rejection;
-  const oldNextIndex = leader.nextIndex[from]!;
-  const match = leader.matchIndex[from]!;
-  const isStale = rules.staleRefusal(prevLogIndex, oldNextIndex);
-  const newNextIndex = isStale
+function backtrack(context: StepContext, leader: Leader, follower: ServerId, rejection: AppendEntriesResponse): void {
+  const rules = activeRules(BACKTRACKING_RULES, context.options);
+  const { log } = context.server.persistent;
+  const oldNextIndex = leader.nextIndex[follower]!;
+  const newNextIndex = rules.isStaleRejection(rejection.prevLogIndex, oldNextIndex)
     ? oldNextIndex
-    : rules.nextAfterRefusal(context.server.persistent.log, oldNextIndex, match, rejection);
+    : rules.nextIndexAfterRejection(log, oldNextIndex, leader.matchIndex[follower]!, rejection);
   if (newNextIndex === oldNextIndex) {
-    addReport(context, rejectedReport('LR-5', { prevLogIndex, nextIndex: oldNextIndex }));
+    report.rejectionIgnored(context, rejection.prevLogIndex, oldNextIndex);
     return;
   }
-  addReport(context, rejection.conflictIndex === 0 ? BACKTRACK_REPORT : FAST_BACKTRACK_REPORT);
-  const nextIndex = withServerValue(leader.nextIndex, from, newNextIndex);
-  const { matchIndex, sentIndex, pending, extras } = leader;
-  sendAppendEntries(context, createLeaderRole(nextIndex, matchIndex, sentIndex, pending, extras), from, options);
+  if (hasConflictHint(rejection)) report.termSkipped(context);
+  else report.nextIndexDecremented(context);
+  const nextIndex = withServerValue(leader.nextIndex, follower, newNextIndex);
+  sendAppendEntries(context, withProgress(leader, { nextIndex }), follower);
 }

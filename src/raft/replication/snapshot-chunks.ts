@@ -1,66 +1,64 @@
-/**
- * The leader's side of InstallSnapshot (Figure 13): splits a snapshot into chunks and tracks the one in flight. A
- * `Sending` is the state of one transfer, and `LeaderExtras` is the leader's state beyond Figure 2. The option
- * `snapshotParts` is the number of chunks.
- */
+/** The leader's side of InstallSnapshot (Figure 13): splits a snapshot into chunks and tracks the one in flight. */
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { actedReport } from '../core/reports.ts';
 import { type Snapshot, snapshotOf } from '../core/log.ts';
 import { installSnapshotRequest } from '../core/messages.ts';
-import { leaderExtrasOf, mergeExtras, createLeaderRole, NO_EXTRAS, withServerValue } from '../core/state.ts';
-import { changeRole, addReport, type StepContext } from '../core/step-context.ts';
-import type { Index, Leader, LeaderExtras, Options, Sending, ServerId } from '../core/types.ts';
+import { reporterOf } from '../core/reports.ts';
+import { leaderExtrasOf, mergeExtras, NO_EXTRAS, withExtras, withProgress, withServerValue } from '../core/state.ts';
+import { changeRole, type StepContext } from '../core/step-context.ts';
+import {
+  type Index,
+  type Leader,
+  type LeaderExtras,
+  NO_INDEX,
+  type Options,
+  type ServerId,
+  type SnapshotTransfer,
+} from '../core/types.ts';
 
-const SNAPSHOT_NEEDED = actedReport('SN-3');
 const DEFAULT_CHUNK_COUNT = 4;
+const reportSnapshotNeeded = reporterOf('SN-3');
 
 /**
  * SN-3, SN-5: sends or resends the current chunk. The leader finishes sending a snapshot even if it has since taken a
  * newer one. Otherwise, a slow follower might never catch up.
  */
-export function sendSnapshotChunk(context: StepContext, leader: Leader, to: ServerId, options: Options): void {
+export function sendSnapshotChunk(context: StepContext, leader: Leader, to: ServerId): void {
   const { id, persistent } = context.server;
-  const { nextIndex, matchIndex, sentIndex, pending } = leader;
-  const extras = leaderExtrasOf(leader);
-  const sending = snapshotInFlightTo(extras, to) ?? firstChunk(to, snapshotOf(persistent.log)!, options);
-  const { snapshot, offset, size } = sending;
-  const end = offset + size;
-  const chunk = snapshot.data.slice(offset, end);
-  const done = end >= snapshot.data.length;
-  addReport(context, SNAPSHOT_NEEDED);
-  sendAfterTermWrite(
-    context,
-    to,
-    installSnapshotRequest(persistent.currentTerm, id, snapshot, offset, chunk, done),
-    options,
-  );
+  const transfer = snapshotTransferTo(leader, to) ?? newTransfer(to, snapshotOf(persistent.log)!, context.options);
+  const { snapshot, offset, size } = transfer;
+  reportSnapshotNeeded(context);
+  const request = installSnapshotRequest({ term: persistent.currentTerm, leaderId: id, snapshot, offset, size });
+  sendAfterTermWrite(context, to, request);
   // Reset sentIndex, so that no new entries are sent until the snapshot is installed.
-  const resetSentIndex = withServerValue(sentIndex, to, 0);
-  const newExtras = withSnapshotInFlight(extras, sending);
-  const isRepeated = resetSentIndex === sentIndex && newExtras === extras;
-  changeRole(
-    context,
-    isRepeated ? leader : createLeaderRole(nextIndex, matchIndex, resetSentIndex, pending, newExtras),
-  );
+  const sentIndex = withServerValue(leader.sentIndex, to, NO_INDEX);
+  const updatedLeader = sentIndex === leader.sentIndex ? leader : withProgress(leader, { sentIndex });
+  changeRole(context, withSnapshotTransfer(updatedLeader, transfer));
 }
 
-export const snapshotInFlightTo = ({ sending }: LeaderExtras, to: ServerId): Sending | undefined =>
-  sending.find((transfer) => transfer.to === to);
-
-export function withSnapshotInFlight(extras: LeaderExtras, sending: Sending): LeaderExtras {
-  if (extras.sending.includes(sending)) return extras;
-  const otherTransfers = extras.sending.filter(({ to }) => to !== sending.to);
-  return mergeExtras(extras, { sending: [...otherTransfers, sending] });
+function newTransfer(to: ServerId, snapshot: Snapshot, options: Options): SnapshotTransfer {
+  const chunkCount = options.snapshotParts ?? DEFAULT_CHUNK_COUNT;
+  return { to, snapshot, offset: 0, size: Math.max(1, Math.ceil(snapshot.data.length / chunkCount)) };
 }
 
-/** Stops sending a snapshot that ends at or before `match`, the follower's new matchIndex. */
-export function withoutObsoleteSnapshot(extras: LeaderExtras, follower: ServerId, match: Index): LeaderExtras {
+export const snapshotTransfersOf = (leader: Leader): readonly SnapshotTransfer[] => leaderExtrasOf(leader).sending;
+
+export const snapshotTransferTo = (leader: Leader, to: ServerId): SnapshotTransfer | undefined =>
+  snapshotTransfersOf(leader).find((transfer) => transfer.to === to);
+
+/** Replaces any other transfer to the same follower. */
+export function withSnapshotTransfer(leader: Leader, transfer: SnapshotTransfer): Leader {
+  const transfers = snapshotTransfersOf(leader);
+  if (transfers.includes(transfer)) return leader;
+  return withExtras(leader, { sending: [...transfers.filter(({ to }) => to !== transfer.to), transfer] });
+}
+
+export const withoutSnapshotTransfersTo = (leader: Leader, servers: readonly ServerId[]): Leader =>
+  withExtras(leader, { sending: snapshotTransfersOf(leader).filter(({ to }) => !servers.includes(to)) });
+
+/** Stops sending a snapshot that ends at or before the follower's new matchIndex. */
+export function withoutObsoleteTransfer(extras: LeaderExtras, follower: ServerId, matchIndex: Index): LeaderExtras {
   if (extras === NO_EXTRAS) return extras;
-  const inFlight = snapshotInFlightTo(extras, follower);
-  if (inFlight === undefined || inFlight.snapshot.index > match) return extras;
-  return mergeExtras(extras, { sending: extras.sending.filter((transfer) => transfer !== inFlight) });
-}
-
-function firstChunk(to: ServerId, snapshot: Snapshot, { snapshotParts = DEFAULT_CHUNK_COUNT }: Options): Sending {
-  return { to, snapshot, offset: 0, size: Math.max(1, Math.ceil(snapshot.data.length / snapshotParts)) };
+  const transfer = extras.sending.find(({ to }) => to === follower);
+  if (transfer === undefined || transfer.snapshot.index > matchIndex) return extras;
+  return mergeExtras(extras, { sending: extras.sending.filter((other) => other !== transfer) });
 }

@@ -1,28 +1,41 @@
 /** The election timer. It runs only on servers that may start an election (LN-1, MC-13). */
-import { latestConfigurationIndex, configurationAt, configurationOf, isInitialVoter } from '../core/configuration.ts';
-import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
+import {
+  configurationAt,
+  configurationOf,
+  isInitialVoter,
+  isVoterIn,
+  latestConfigurationIndex,
+  takesEffectAtApply,
+} from '../core/configuration.ts';
+import { activeRules } from '../core/rules.ts';
 import { emitEffect, type StepContext } from '../core/step-context.ts';
-import type { Configuration, Options, Server } from '../core/types.ts';
+import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
+import type { Configuration, Options, Server, ServerId } from '../core/types.ts';
+
+export const ELECTION_TIMER_RULES = {
+  /** EL-2: every timeout is a new random one. The simulator draws it and calls this function. */
+  electionTimeout: (randomTimeout: number, _minTimeout: number): number => randomTimeout,
+  /** LN-1, MC-10: only a voter in the current or the previous configuration may start an election. */
+  mayBecomeCandidate: (id: ServerId, current: Configuration, previous: Configuration): boolean =>
+    isVoterIn(current, id) || isVoterIn(previous, id),
+};
 
 /** EL-2: restarts the timer with a new random timeout. */
-export function restartElectionTimer(context: StepContext, options: Options): void {
-  if (canCampaign(context.server, options)) emitEffect(context, SET_ELECTION_TIMER);
+export function resetElectionTimer(context: StepContext): void {
+  if (canCampaign(context.server, context.options)) emitEffect(context, SET_ELECTION_TIMER);
 }
 
 /** Starts or stops a follower's timer after its configuration has changed. */
-export function syncElectionTimer(context: StepContext, options: Options): void {
+export function syncElectionTimer(context: StepContext): void {
   if (context.server.volatile.role.name !== 'follower') return;
-  emitEffect(context, canCampaign(context.server, options) ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
+  emitEffect(context, canCampaign(context.server, context.options) ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
 }
 
 export function canCampaign(server: Server, options: Options): boolean {
   if (isInitialVoter(server, options)) return true;
-  const currentConfiguration = configurationOf(server, options);
-  return options.rules.mayCampaign(
-    server.id,
-    currentConfiguration,
-    configurationBefore(server, currentConfiguration, options),
-  );
+  const current = configurationOf(server, options);
+  const previous = configurationBeingReplaced(server, options) ?? current;
+  return activeRules(ELECTION_TIMER_RULES, options).mayBecomeCandidate(server.id, current, previous);
 }
 
 /**
@@ -30,14 +43,9 @@ export function canCampaign(server: Server, options: Options): boolean {
  * or demoted may still be needed as leader. In a two-server cluster, it may be the only server with the new entry, so
  * the other server cannot win an election.
  */
-function configurationBefore(
-  { persistent, volatile }: Server,
-  currentConfiguration: Configuration,
-  options: Options,
-): Configuration {
-  const { log } = persistent;
+function configurationBeingReplaced({ persistent: { log }, volatile }: Server, options: Options): Configuration | null {
   const index = latestConfigurationIndex(log);
-  // With `membersAtApply`, a configuration takes effect only when it is applied, so the one in use is always committed.
-  if (index <= volatile.commitIndex || options.membersAtApply === true) return currentConfiguration;
+  // A configuration that takes effect only when it is applied is always committed.
+  if (index <= volatile.commitIndex || takesEffectAtApply(options)) return null;
   return configurationAt(log, index - 1, options);
 }

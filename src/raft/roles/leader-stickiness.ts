@@ -1,54 +1,62 @@
 /**
- * Leader stickiness (§6, diss. §4.2.3): a server ignores candidates while it hears from a leader. The `silence` timer
- * measures the time since the leader's last message.
+ * Leader stickiness (§6, diss. §4.2.3): a server ignores candidates for the minimum election timeout after each message
+ * from its leader.
  */
-import { actedReport, type Fired, rejectedReport } from '../core/reports.ts';
 import type { Message } from '../core/messages.ts';
-import { FOLLOWER, createFollowerRole } from '../core/state.ts';
-import { CLEAR_SILENCE_TIMER, SET_SILENCE_TIMER } from '../core/timers.ts';
-import { changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import type { Options, Server } from '../core/types.ts';
+import { reporterOf, reportRejected, type RuleReport } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import { createFollowerRole, FOLLOWER, isFollowerInContact, partialSnapshotOf } from '../core/state.ts';
+import { changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
+import { CLEAR_MIN_ELECTION_TIMER, SET_MIN_ELECTION_TIMER } from '../core/timers.ts';
+import type { Server } from '../core/types.ts';
 
-const MAY_VOTE_REPORT = actedReport('CQ-3');
-const HONORS_LEASE_REPORT = actedReport('LL-2');
-const MAY_PRE_VOTE_REPORT = actedReport('PV-2');
+export const STICKINESS_RULES = {
+  /** CQ-3: a server may ignore any vote request, except one that a leadership transfer caused (LT-3). */
+  mayIgnoreRequest: (isTransfer: boolean): boolean => !isTransfer,
+};
+
+const reportMayVote = reporterOf('CQ-3');
+const reportMayPreVote = reporterOf('PV-2');
+const reportHonorsLease = reporterOf('LL-2');
 
 /** Records that a follower has heard from its leader. This lasts for the minimum election timeout. */
-export function recordLeaderContact(context: StepContext, options: Options): void {
-  if (options.preVote !== true && options.stickiness !== true) return;
+export function recordLeaderContact(context: StepContext): void {
+  const { preVote, stickiness } = context.options;
+  if (preVote !== true && stickiness !== true) return;
   const { role } = context.server.volatile;
   if (role.name !== 'follower') return;
-  emitEffect(context, SET_SILENCE_TIMER);
-  // The arguments are `hearsLeader` and the partly received snapshot, if any.
-  if (role.hearsLeader !== true) changeRole(context, createFollowerRole(true, role.receiving ?? null));
+  emitEffect(context, SET_MIN_ELECTION_TIMER);
+  if (!isFollowerInContact(role)) changeRole(context, createFollowerRole(true, partialSnapshotOf(role)));
 }
 
 /** LL-2: a lease may depend on a leader contact that this server has forgotten, so act as if it just had one. */
-export function honorLease(context: StepContext, options: Options): void {
-  if (options.leases !== true || options.stickiness !== true) return;
-  addReport(context, HONORS_LEASE_REPORT);
-  recordLeaderContact(context, options);
+export function honorLease(context: StepContext): void {
+  const { leases, stickiness } = context.options;
+  if (leases !== true || stickiness !== true) return;
+  reportHonorsLease(context);
+  recordLeaderContact(context);
 }
 
-/** Forgets a follower's leader contact and any partly received snapshot, and stops the `silence` timer. */
+/** Forgets a follower's leader contact and any partly received snapshot. */
 export function clearLeaderContact(context: StepContext): void {
   const { role } = context.server.volatile;
   if (role.name !== 'follower' || role === FOLLOWER) return;
   changeRole(context, FOLLOWER);
-  if (role.hearsLeader === true) emitEffect(context, CLEAR_SILENCE_TIMER);
+  if (isFollowerInContact(role)) emitEffect(context, CLEAR_MIN_ELECTION_TIMER);
 }
 
 /** The follower has not heard from the leader for the minimum election timeout, so it may vote again. */
-export function handleSilenceTimeout(context: StepContext, options: Options): void {
+export function handleLeaderContactTimeout(context: StepContext): void {
   const { role } = context.server.volatile;
-  if (role.name !== 'follower' || role.hearsLeader !== true) return;
-  addReport(context, options.stickiness === true ? MAY_VOTE_REPORT : MAY_PRE_VOTE_REPORT);
-  changeRole(context, createFollowerRole(false, role.receiving ?? null));
+  if (!isFollowerInContact(role)) return;
+  if (context.options.stickiness === true) reportMayVote(context);
+  else reportMayPreVote(context);
+  changeRole(context, createFollowerRole(false, partialSnapshotOf(role)));
 }
 
 /** A leader always counts as being in contact with itself. */
 export function hasRecentLeaderContact({ volatile: { role } }: Server): boolean {
-  return role.name === 'leader' || (role.name === 'follower' && role.hearsLeader === true);
+  return role.name === 'leader' || isFollowerInContact(role);
 }
 
 /**
@@ -56,19 +64,16 @@ export function hasRecentLeaderContact({ volatile: { role } }: Server): boolean 
  * term is still rejected normally, so that its sender learns the current term.
  * MC-12: this also neutralizes a removed server that keeps starting elections.
  */
-export function ignoresVoteRequest(context: StepContext, message: Message, options: Options): boolean {
+export function ignoresVoteRequest(context: StepContext, message: Message): boolean {
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return false;
   const { currentTerm } = context.server.persistent;
   if (message.term < currentTerm || !hasRecentLeaderContact(context.server)) return false;
   const isTransfer = message.type === 'RequestVoteRequest' && message.transfer === true;
-  // `staysLoyal` says whether stickiness applies to the request. It does not apply during a leadership transfer.
-  if (!options.rules.staysLoyal(isTransfer)) return false;
-  addReport(
-    context,
-    rejectedReport('CQ-3', { term: message.term, currentTerm, leaderId: context.server.volatile.leaderId }),
-  );
+  if (!activeRules(STICKINESS_RULES, context.options).mayIgnoreRequest(isTransfer)) return false;
+  reportRejected(context, 'CQ-3', { term: message.term, currentTerm, leaderId: context.server.volatile.leaderId });
   return true;
 }
 
 /** Whether a report says that a server ignored a candidate because it has a leader. */
-export const isIgnoredVoteRequest = ({ rule, verdict }: Fired): boolean => rule === 'CQ-3' && verdict === 'refused';
+export const isIgnoredVoteRequest = ({ rule, verdict }: RuleReport): boolean =>
+  rule === 'CQ-3' && verdict === 'rejected';

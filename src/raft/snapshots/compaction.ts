@@ -1,26 +1,30 @@
 /** Log compaction (§7, diss. §5.1): each server independently replaces applied entries with a snapshot. */
 import { configurationAt } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
-import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { compacted, termAt } from '../core/log.ts';
-import { addReport, type StepContext } from '../core/step-context.ts';
-import type { Index, Options } from '../core/types.ts';
+import { reportRejected, reportTookEffect } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import type { StepContext } from '../core/step-context.ts';
+import type { Index } from '../core/types.ts';
+
+export const COMPACTION_RULES = {
+  /** SN-1: a snapshot may replace only applied entries. */
+  mayCompact: (index: Index, lastApplied: Index): boolean => index <= lastApplied,
+};
 
 /**
  * SN-1, SN-2: `data` is the state machine as of entry `index`. A single write stores the snapshot and discards the
  * entries, so a crash can't separate the two. A leader may compact entries that followers still need (SN-10).
  */
-export function compact(context: StepContext, index: Index, data: string, options: Options): void {
+export function compact(context: StepContext, index: Index, data: string): void {
+  const rules = activeRules(COMPACTION_RULES, context.options);
   const { persistent, volatile } = context.server;
   const { log } = persistent;
-  if (index <= log.base.index || !options.rules.mayCompact(index, volatile.lastApplied)) {
-    addReport(
-      context,
-      rejectedReport('SN-1', { index, lastApplied: volatile.lastApplied, lastIncludedIndex: log.base.index }),
-    );
+  if (index <= log.base.index || !rules.mayCompact(index, volatile.lastApplied)) {
+    reportRejected(context, 'SN-1', { index, lastApplied: volatile.lastApplied, lastIncludedIndex: log.base.index });
     return;
   }
-  addReport(context, actedReportWithFacts('SN-1', { index }));
-  const lastConfig = configurationAt(log, index, options);
+  reportTookEffect(context, 'SN-1', { index });
+  const lastConfig = configurationAt(log, index, context.options);
   changeLog(context, compacted(log, { index, term: termAt(log, index), lastConfig, data }));
 }

@@ -1,47 +1,56 @@
 /** The InstallSnapshot handler (Figure 13): collects the chunks and installs the snapshot. */
-import { acceptLeader } from '../replication/follower.ts';
-import { commitTo } from '../replication/commitment.ts';
-import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
-import { syncElectionTimer, restartElectionTimer, canCampaign } from '../roles/election-timer.ts';
-import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
-import { logFromSnapshot, type Snapshot } from '../core/log.ts';
-import { installSnapshotResponse, type InstallSnapshotRequest } from '../core/messages.ts';
-import { createFollowerRole } from '../core/state.ts';
-import { changeCommitAndApplied, changeRole, emitEffect, addReport, type StepContext } from '../core/step-context.ts';
-import type { Options, Receiving, ServerId } from '../core/types.ts';
+import { changeLog, sendAfterLogWrite, sendAfterTermWrite } from '../core/durability.ts';
+import { type Log, logFromSnapshot, type Snapshot, termAt } from '../core/log.ts';
+import { type InstallSnapshotRequest, installSnapshotResponse } from '../core/messages.ts';
+import { reporterOf, reportRejected, reportTookEffect, type RuleReport } from '../core/reports.ts';
+import { activeRules } from '../core/rules.ts';
+import { createFollowerRole, isFollowerInContact, partialSnapshotOf } from '../core/state.ts';
+import { changeCommitAndApplied, changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
+import type { Index, PartialSnapshot, ServerId, Term } from '../core/types.ts';
+import { commitAndApply } from '../replication/commitment.ts';
+import { APPEND_ENTRIES_RULES, followLeader } from '../replication/follower.ts';
+import { canCampaign, resetElectionTimer, syncElectionTimer } from '../roles/election-timer.ts';
 
-const LEADER_ACCEPTED = actedReport('SN-4');
-const CHUNK_ACCEPTED = actedReport('SN-5');
+export const INSTALL_SNAPSHOT_RULES = {
+  /** SN-6: a follower needs a snapshot only if it extends past the follower's commitIndex. */
+  extendsPastCommitIndex: (lastIncludedIndex: Index, commitIndex: Index): boolean => lastIncludedIndex > commitIndex,
+  /** SN-7: if the log contains the snapshot's last included entry, the follower keeps the entries that follow it. */
+  containsLastIncludedEntry: (log: Log, lastIncludedIndex: Index, lastIncludedTerm: Term): boolean =>
+    termAt(log, lastIncludedIndex) === lastIncludedTerm,
+  /** SN-5: a chunk must start where the data received so far ends. */
+  isNextChunk: (offset: number, receivedLength: number): boolean => offset === receivedLength,
+};
+
+const reportLeaderAccepted = reporterOf('SN-4');
+const reportChunkAccepted = reporterOf('SN-5');
 
 export function handleInstallSnapshotRequest(
   context: StepContext,
   from: ServerId,
   request: InstallSnapshotRequest,
-  options: Options,
 ): void {
-  const { rules } = options;
+  const rules = activeRules(INSTALL_SNAPSHOT_RULES, context.options);
   const { term, lastIncludedIndex, lastIncludedTerm } = request;
   const { currentTerm } = context.server.persistent;
-  if (rules.refusesOldLeader(term, currentTerm)) {
-    addReport(context, rejectedReport('SN-4', { term, currentTerm }));
-    // The reply says that no data was received, nothing was installed, and the request's term is stale.
-    sendAfterTermWrite(context, from, installSnapshotResponse(currentTerm, request, 0, false, true), options);
+  if (activeRules(APPEND_ENTRIES_RULES, context.options).isStaleRequest(term, currentTerm)) {
+    reportRejected(context, 'SN-4', { term, currentTerm });
+    sendAfterTermWrite(context, from, installSnapshotResponse(currentTerm, request, { oldTerm: true }));
     return;
   }
-  if (!acceptLeader(context, request, options)) return;
-  addReport(context, LEADER_ACCEPTED);
-  restartElectionTimer(context, options);
+  if (!followLeader(context, request)) return;
+  reportLeaderAccepted(context);
+  resetElectionTimer(context);
   const { commitIndex } = context.server.volatile;
-  if (!rules.installs(lastIncludedIndex, commitIndex)) {
-    addReport(context, rejectedReport('SN-6', { lastIncludedIndex, commitIndex }));
-    acknowledge(context, from, request, options);
-  } else if (rules.keepsLog(context.server.persistent.log, lastIncludedIndex, lastIncludedTerm)) {
+  if (!rules.extendsPastCommitIndex(lastIncludedIndex, commitIndex)) {
+    reportRejected(context, 'SN-6', { lastIncludedIndex, commitIndex });
+    acknowledge(context, from, request);
+  } else if (rules.containsLastIncludedEntry(context.server.persistent.log, lastIncludedIndex, lastIncludedTerm)) {
     // The covered entries are committed and already in this log, so apply them from the log.
-    addReport(context, actedReportWithFacts('SN-7', { lastIncludedIndex }));
-    commitTo(context, Math.max(commitIndex, lastIncludedIndex), options);
-    acknowledge(context, from, request, options);
+    reportTookEffect(context, 'SN-7', { lastIncludedIndex });
+    commitAndApply(context, Math.max(commitIndex, lastIncludedIndex));
+    acknowledge(context, from, request);
   } else {
-    receiveChunk(context, from, request, options);
+    receiveChunk(context, from, request);
   }
 }
 
@@ -49,73 +58,69 @@ export function handleInstallSnapshotRequest(
  * SN-5: accepts only the next chunk in order. The first chunk of a different snapshot starts over. A duplicate or early
  * chunk changes nothing, and the reply says how much data has been received.
  */
-function receiveChunk(context: StepContext, from: ServerId, request: InstallSnapshotRequest, options: Options): void {
+function receiveChunk(context: StepContext, from: ServerId, request: InstallSnapshotRequest): void {
   const { lastIncludedIndex, lastIncludedTerm, lastConfig, offset, done } = request;
   const { role } = context.server.volatile;
   if (role.name !== 'follower') return;
-  const earlierData = receivedData(role.receiving ?? null, request);
-  // `takesPart` checks that the chunk starts where the received data ends.
-  if (!options.rules.takesPart(offset, earlierData.length)) {
-    addReport(context, rejectedReport('SN-5', { offset, received: earlierData.length }));
-    requestNextChunk(context, from, request, earlierData.length, options);
+  const earlierData = receivedData(partialSnapshotOf(role), request);
+  if (!activeRules(INSTALL_SNAPSHOT_RULES, context.options).isNextChunk(offset, earlierData.length)) {
+    reportRejected(context, 'SN-5', { offset, received: earlierData.length });
+    requestNextChunk(context, from, request, earlierData.length);
     return;
   }
-  addReport(context, CHUNK_ACCEPTED);
+  reportChunkAccepted(context);
   const data = earlierData + request.data;
   if (done) {
-    install(context, { index: lastIncludedIndex, term: lastIncludedTerm, lastConfig, data }, options);
-    acknowledge(context, from, request, options);
+    install(context, { index: lastIncludedIndex, term: lastIncludedTerm, lastConfig, data });
+    acknowledge(context, from, request);
   } else {
-    // `hearsLeader` is whether the follower has heard from its leader recently. It stays unchanged.
-    changeRole(context, createFollowerRole(role.hearsLeader === true, { lastIncludedIndex, lastIncludedTerm, data }));
-    requestNextChunk(context, from, request, data.length, options);
+    changeRole(context, createFollowerRole(isFollowerInContact(role), { lastIncludedIndex, lastIncludedTerm, data }));
+    requestNextChunk(context, from, request, data.length);
   }
 }
 
 /** Returns the data received so far for the request's snapshot. */
 function receivedData(
-  receiving: Receiving | null,
+  partial: PartialSnapshot | null,
   { lastIncludedIndex, lastIncludedTerm }: InstallSnapshotRequest,
 ): string {
   const isSameSnapshot =
-    receiving?.lastIncludedIndex === lastIncludedIndex && receiving.lastIncludedTerm === lastIncludedTerm;
-  return isSameSnapshot ? receiving.data : '';
+    partial?.lastIncludedIndex === lastIncludedIndex && partial.lastIncludedTerm === lastIncludedTerm;
+  return isSameSnapshot ? partial.data : '';
 }
 
 /** Whether a report says that a snapshot has replaced the whole log. */
-export const isLogDiscard = ({ rule }: Fired): boolean => rule === 'SN-8';
+export const isLogDiscard = ({ rule }: RuleReport): boolean => rule === 'SN-8';
 
 /** SN-8: the log conflicts with the snapshot or ends before it, so discard the whole log. */
-function install(context: StepContext, snapshot: Snapshot, options: Options): void {
-  addReport(context, actedReportWithFacts('SN-8', { lastIncludedIndex: snapshot.index }));
-  const couldCampaign = canCampaign(context.server, options);
+function install(context: StepContext, snapshot: Snapshot): void {
+  reportTookEffect(context, 'SN-8', { lastIncludedIndex: snapshot.index });
+  const couldCampaign = canCampaign(context.server, context.options);
   changeLog(context, logFromSnapshot(snapshot));
   changeCommitAndApplied(context, snapshot.index, snapshot.index);
   emitEffect(context, { type: 'restore', snapshot });
   // If the server could already start elections, this request has reset its timer (SN-4).
-  if (canCampaign(context.server, options) !== couldCampaign) syncElectionTimer(context, options);
+  if (canCampaign(context.server, context.options) !== couldCampaign) syncElectionTimer(context);
 }
 
 /** Replies that the snapshot is incomplete, with the amount received so far. */
-function requestNextChunk(
-  context: StepContext,
-  to: ServerId,
-  request: InstallSnapshotRequest,
-  received: number,
-  options: Options,
-): void {
+function requestNextChunk(context: StepContext, to: ServerId, request: InstallSnapshotRequest, received: number): void {
   const { currentTerm } = context.server.persistent;
-  sendAfterTermWrite(context, to, installSnapshotResponse(currentTerm, request, received, false), options);
+  sendAfterTermWrite(context, to, installSnapshotResponse(currentTerm, request, { received }));
 }
 
 /** PS-3: once the state is on disk, replies that the snapshot is installed or not needed. Drops obsolete chunks. */
-function acknowledge(context: StepContext, to: ServerId, request: InstallSnapshotRequest, options: Options): void {
+function acknowledge(context: StepContext, to: ServerId, request: InstallSnapshotRequest): void {
   const { persistent, volatile } = context.server;
   const { lastIncludedIndex, offset, data } = request;
   const { role } = volatile;
-  if (role.name === 'follower' && role.receiving && role.receiving.lastIncludedIndex <= lastIncludedIndex) {
-    changeRole(context, createFollowerRole(role.hearsLeader === true, null));
+  const partial = partialSnapshotOf(role);
+  if (partial !== null && partial.lastIncludedIndex <= lastIncludedIndex) {
+    changeRole(context, createFollowerRole(isFollowerInContact(role), null));
   }
-  const response = installSnapshotResponse(persistent.currentTerm, request, offset + data.length, true);
-  sendAcknowledgment(context, to, response, options);
+  const response = installSnapshotResponse(persistent.currentTerm, request, {
+    received: offset + data.length,
+    installed: true,
+  });
+  sendAfterLogWrite(context, to, response);
 }

@@ -5,12 +5,12 @@
  * number.
  */
 import { timeoutNowRequest } from '../core/messages.ts';
-import type { MutantId } from '../mutants/index.ts';
+import type { DisabledRuleId } from '../disabled-rules/index.ts';
 import type { Cluster, ClusterSetup } from './cluster.ts';
 import { writeAndReplicate } from './safety-counterexamples.ts';
 
 export interface AvailabilityCounterexample {
-  readonly disabledRule: MutantId;
+  readonly disabledRule: DisabledRuleId;
   readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
   /** Whether the run reached its goal, as it does with the correct rules. */

@@ -1,4 +1,4 @@
-import { defaultOptions, executeOnce, registerClient, serverFromSpec, step } from '../index.ts';
+import { defaultOptions, executeOnce, registerClient, serverFromSpec, step } from '../public-api/index.ts';
 
 const options = defaultOptions(3);
 

@@ -5,7 +5,7 @@ import { bootNewServer, bootServer } from '../persistence/recovery.ts';
 import { createPersistentState } from '../core/state.ts';
 import { step } from '../step.ts';
 import type { Entry } from '../core/log.ts';
-import type { Fired } from '../core/reports.ts';
+import type { RuleReport } from '../core/reports.ts';
 import type { Message } from '../core/messages.ts';
 import type {
   Answer,
@@ -32,7 +32,7 @@ export interface ClusterEvent {
   readonly server: ServerId;
   readonly input: Input;
   readonly effects: readonly Effect[];
-  readonly fired: readonly Fired[];
+  readonly reports: readonly RuleReport[];
   readonly before: Server;
   readonly after: Server;
 }
@@ -154,7 +154,7 @@ export class Cluster {
 
   /** `seen` is the highest log index that the client has already observed, for monotonic reads. */
   sendRead(id: ServerId, mode: ReadMode, seen = 0): RequestId {
-    this.stepServer(id, { type: 'read', request: ++this.lastRequest, way: mode, seen });
+    this.stepServer(id, { type: 'read', request: ++this.lastRequest, mode, lastSeenIndex: seen });
     return this.lastRequest;
   }
 
@@ -162,7 +162,7 @@ export class Cluster {
    * Fires the `silence` timer: the minimum election timeout has passed without leader contact, or in a catch-up round.
    */
   passMinElectionTimeout(id: ServerId): void {
-    this.stepServer(id, { type: 'timeout', timer: 'silence' });
+    this.stepServer(id, { type: 'timeout', timer: 'minElection' });
   }
 
   transferLeadership(id: ServerId, to: ServerId): void {
@@ -265,12 +265,12 @@ export class Cluster {
 
   private stepServer(id: ServerId, input: Input): void {
     const before = this.server(id);
-    const { server, effects, fired } = step(before, input, this.options, {
+    const { server, effects, reports } = step(before, input, this.options, {
       now: this.now,
       leaseDuration: LEASE_DURATION,
     });
     this.nodes[id] = server;
-    this.history.push({ server: id, input, effects, fired, before, after: server });
+    this.history.push({ server: id, input, effects, reports, before, after: server });
     this.safetyOracle.observe(before, server, this.allServers);
     for (const effect of effects) this.performEffect(id, effect);
     if (!this.slowDisks) this.flushDisk(id);

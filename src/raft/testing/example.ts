@@ -1,4 +1,4 @@
-import { defaultOptions, type Input, rulesWith, serverFromSpec, step } from '../index.ts';
+import { defaultOptions, type Input, rulesWith, serverFromSpec, step } from '../public-api/index.ts';
 
 const options = defaultOptions(5);
 

@@ -1,4 +1,12 @@
-import { defaultOptions, type Effect, type Input, lastIndex, type Message, serverFromSpec, step } from '../index.ts';
+import {
+  defaultOptions,
+  type Effect,
+  type Input,
+  lastIndex,
+  type Message,
+  serverFromSpec,
+  step,
+} from '../public-api/index.ts';
 
 const options = { ...defaultOptions(3), snapshotParts: 1 };
 

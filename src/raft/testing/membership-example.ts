@@ -8,7 +8,7 @@ import {
   serverFromSpec,
   step,
   voteResult,
-} from '../index.ts';
+} from '../public-api/index.ts';
 
 const options = defaultOptions(3);
 

@@ -3,13 +3,13 @@
  *
  * A log is written as the term of each entry: '1 1 2'.
  */
-import { appendEntriesRequest } from '../core/messages.ts';
-import type { MutantId } from '../mutants/index.ts';
+import { heartbeatRequest } from './servers.ts';
+import type { DisabledRuleId } from '../disabled-rules/index.ts';
 import type { Cluster, ClusterSetup } from './cluster.ts';
 import type { SafetyProperty } from './oracles.ts';
 
 export interface SafetyCounterexample {
-  readonly disabledRule: MutantId;
+  readonly disabledRule: DisabledRuleId;
   readonly violates: SafetyProperty;
   readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
@@ -158,7 +158,13 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       writeAndReplicate(cluster, 2, 3);
       // A leader that is searching for the last matching entry may send AppendEntries without entries (diss. §3.5).
       // The arguments are term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit.
-      cluster.deliverMessages([{ from: 2, to: 1, message: appendEntriesRequest(3, 2, 1, 1, [], 2) }]);
+      cluster.deliverMessages([
+        {
+          from: 2,
+          to: 1,
+          message: heartbeatRequest({ term: 3, leaderId: 2, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 2 }),
+        },
+      ]);
     },
   },
   {

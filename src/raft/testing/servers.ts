@@ -1,12 +1,11 @@
 /** Test helpers that build servers and inputs, and inspect the result of a step. For logs, see `logFromNotation`. */
 import { type ServerSpec, serverFromSpec } from '../server-spec.ts';
-import { lastIndex, lastTerm } from '../core/log.ts';
 import {
-  appendEntriesRequest,
   installSnapshotRequest,
   preVoteRequest,
   requestVoteRequest,
   type Message,
+  type AppendEntriesRequest,
 } from '../core/messages.ts';
 import { defaultOptions } from '../options.ts';
 import type { Effect, Index, Input, Options, Server, ServerId, Step, Term, TimerKind } from '../core/types.ts';
@@ -52,21 +51,16 @@ function toServerSpec({ id = 1, term: currentTerm = 1, log = '', ...rest }: Test
 export const messageFrom = (sender: ServerId, message: Message): Input => ({ type: 'message', from: sender, message });
 export const ELECTION_TIMEOUT: Input = { type: 'timeout', timer: 'election' };
 export const HEARTBEAT_TIMEOUT: Input = { type: 'timeout', timer: 'heartbeat' };
-export const MIN_ELECTION_TIMEOUT_PASSED: Input = { type: 'timeout', timer: 'silence' };
+export const MIN_ELECTION_TIMEOUT_PASSED: Input = { type: 'timeout', timer: 'minElection' };
 
 /** Returns a RequestVote from a candidate that has the given log. */
 export function requestVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  const candidateLog = logFromNotation(log);
-  return messageFrom(
-    candidateId,
-    requestVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)),
-  );
+  return messageFrom(candidateId, requestVoteRequest(term, candidateId, logFromNotation(log)));
 }
 
 /** Returns a PreVote request from a server that has the given log. `term` is the proposed term. */
 export function preVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  const candidateLog = logFromNotation(log);
-  return messageFrom(candidateId, preVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
+  return messageFrom(candidateId, preVoteRequest(term, candidateId, logFromNotation(log)));
 }
 
 /**
@@ -80,9 +74,7 @@ export function installSnapshotInput(
   [offset, end]: readonly [number, number] = [0, Infinity],
 ): Input {
   const snapshot = snapshotAt(index, lastIncludedTerm);
-  const chunk = snapshot.data.slice(offset, end);
-  const done = end >= snapshot.data.length;
-  return messageFrom(leaderId, installSnapshotRequest(term, leaderId, snapshot, offset, chunk, done));
+  return messageFrom(leaderId, installSnapshotRequest({ term, leaderId, snapshot, offset, size: end - offset }));
 }
 
 /** Returns an AppendEntries with entries `firstIndex` to `lastSentIndex` of the leader's `log`. */
@@ -98,17 +90,21 @@ export function appendEntriesInput(
 ): Input {
   const { entries } = logFromNotation(log);
   const prevLogTerm = firstIndex > 1 ? entries[firstIndex - 2]!.term : 0;
-  return messageFrom(
-    leaderId,
-    appendEntriesRequest(
-      term,
-      leaderId,
-      firstIndex - 1,
-      prevLogTerm,
-      entries.slice(firstIndex - 1, lastSentIndex),
-      leaderCommit,
-    ),
-  );
+  return messageFrom(leaderId, {
+    ...heartbeatRequest({ term, leaderId, prevLogIndex: firstIndex - 1, prevLogTerm, leaderCommit }),
+    entries: entries.slice(firstIndex - 1, lastSentIndex),
+  });
+}
+
+/** Returns an AppendEntries without entries. Omitted fields are 0. */
+export function heartbeatRequest({
+  term,
+  leaderId,
+  prevLogIndex = 0,
+  prevLogTerm = 0,
+  leaderCommit = 0,
+}: Pick<AppendEntriesRequest, 'term' | 'leaderId'> & Partial<AppendEntriesRequest>): AppendEntriesRequest {
+  return { type: 'AppendEntriesRequest', term, leaderId, prevLogIndex, prevLogTerm, entries: [], leaderCommit };
 }
 
 export const sentMessagesOf = (step: Step): Message[] =>
@@ -120,8 +116,8 @@ export const effectsOf = <T extends Effect['type']>(step: Step, type: T): Extrac
 export const setsTimer = (step: Step, timer: TimerKind): boolean =>
   effectsOf(step, 'setTimer').some((effect) => effect.timer === timer);
 
-/** Returns the step's reports: 'RV-2' if the rule acted, and 'RV-2!' if it rejected something. */
+/** Returns the step's reports: 'RV-2' if the rule took effect, and 'RV-2!' if it rejected something. */
 export const reportedRules = (step: Step): string[] =>
-  step.fired.map(({ rule, verdict }) => (verdict === 'acted' ? rule : `${rule}!`));
+  step.reports.map(({ rule, verdict }) => (verdict === 'tookEffect' ? rule : `${rule}!`));
 
-export const reportedFacts = (step: Step, rule: string) => step.fired.find((fired) => fired.rule === rule)?.facts;
+export const reportedFacts = (step: Step, rule: string) => step.reports.find((report) => report.rule === rule)?.facts;

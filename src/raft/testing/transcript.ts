@@ -3,7 +3,7 @@
  *
  * In a line, `T3` is term 3, and `2:1` is index 2 with term 1. The rules that fired come after the `|`.
  */
-import type { Fired } from '../core/reports.ts';
+import type { RuleReport } from '../core/reports.ts';
 import type { Entry } from '../core/log.ts';
 import type { Message } from '../core/messages.ts';
 import type { ServerId } from '../core/types.ts';
@@ -11,8 +11,8 @@ import type { ClusterEvent } from './cluster.ts';
 
 /** `names` is indexed by server id. */
 export const transcript = (history: readonly ClusterEvent[], names: readonly string[]): string[] =>
-  history.flatMap(({ server, input, fired }) => {
-    const rules = fired.map(describeReport).join(', ');
+  history.flatMap(({ server, input, reports }) => {
+    const rules = reports.map(describeReport).join(', ');
     const name = names[server]!;
     switch (input.type) {
       case 'message':
@@ -21,9 +21,8 @@ export const transcript = (history: readonly ClusterEvent[], names: readonly str
         return [`${name}: ${input.timer} timeout   | ${rules}`];
       case 'clientRequest':
         return [`${name}: client request   | ${rules}`];
-      // `way` is the read mode.
       case 'read':
-        return [`${name}: read, ${input.way}   | ${rules}`];
+        return [`${name}: read, ${input.mode}   | ${rules}`];
       case 'compact':
         return [`${name}: snapshot up to ${input.index}   | ${rules}`];
       case 'transfer':
@@ -37,7 +36,7 @@ export const transcript = (history: readonly ClusterEvent[], names: readonly str
         return [];
       // A disk write has completed.
       case 'written':
-        return fired.length === 0 ? [] : [`${name}: written   | ${rules}`];
+        return reports.length === 0 ? [] : [`${name}: written   | ${rules}`];
     }
   });
 
@@ -76,7 +75,7 @@ function describeMessage(message: Message): string {
 const describeEntries = (entries: readonly Entry[]): string =>
   entries.length === 0 ? 'no entries' : `entries ${entries.map((entry) => `${entry.index}:${entry.term}`).join(' ')}`;
 
-function describeReport({ rule, verdict, facts }: Fired): string {
+function describeReport({ rule, verdict, facts }: RuleReport): string {
   const values = Object.entries(facts).map(([name, value]) => `${name} ${value}`);
-  return `${verdict === 'acted' ? rule : `${rule} refuses`}${values.length === 0 ? '' : ` (${values.join(', ')})`}`;
+  return `${verdict === 'tookEffect' ? rule : `${rule} refuses`}${values.length === 0 ? '' : ` (${values.join(', ')})`}`;
 }

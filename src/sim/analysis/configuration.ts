@@ -1,6 +1,6 @@
 /** Finds the configuration of the cluster as a whole, and formats configurations as text. */
 import { configurationOf, latestConfiguration } from '../../raft/core/configuration.ts';
-import type { Entry } from '../../raft/core/log.ts';
+import { type Entry, lastConfigurationEntry } from '../../raft/core/log.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { clientCommandText } from '../state/command-text.ts';
 import type { SimNode } from '../state/node.ts';
@@ -17,7 +17,7 @@ export function currentConfiguration(world: World): Configuration {
   if (leader !== null) return configurationOf(leader.server, options);
   const [firstNode, ...otherNodes] = nodes;
   const newestNode = otherNodes.reduce(
-    (best, node) => (isNewer(lastConfigurationEntry(node), lastConfigurationEntry(best)) ? node : best),
+    (best, node) => (isNewer(configurationPositionOf(node), configurationPositionOf(best)) ? node : best),
     firstNode!,
   );
   return latestConfiguration(newestNode.server.persistent.log, options);
@@ -35,9 +35,10 @@ export function newestLeader({ nodes }: World): SimNode | null {
 }
 
 type EntryPosition = Pick<Entry, 'index' | 'term'>;
-const lastConfigurationEntry = ({ server: { persistent } }: SimNode): EntryPosition =>
+const configurationPositionOf = ({ server: { persistent } }: SimNode): EntryPosition =>
   // `change` is the log's last configuration entry. If that was compacted, the snapshot (`base`) takes its place.
-  persistent.log.change ?? (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
+  lastConfigurationEntry(persistent.log) ??
+  (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
 const NO_CHANGE: EntryPosition = { index: 0, term: 0 };
 const isNewer = (a: EntryPosition, b: EntryPosition): boolean =>
   a.term > b.term || (a.term === b.term && a.index > b.index);

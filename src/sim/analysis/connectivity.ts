@@ -1,7 +1,8 @@
 /** Adapts a world for `reachability.ts`: which servers are running, which links are cut, and what makes a quorum. */
 import { configurationOf } from '../../raft/core/configuration.ts';
-import { hasQuorum } from '../../raft/core/quorum.ts';
+import { hasQuorum, QUORUM_RULES } from '../../raft/core/quorum.ts';
 import type { ServerId } from '../../raft/core/types.ts';
+import { activeRules } from '../../raft/core/rules.ts';
 import { type QuorumStatus, quorumStatusOf } from './quorum-status.ts';
 import type { SimNode } from '../state/node.ts';
 import type { Connectivity } from './reachability.ts';
@@ -14,7 +15,8 @@ export const quorumStatusAt = (
   { options }: World,
   { server }: SimNode,
   agreeingIds: readonly ServerId[],
-): QuorumStatus => quorumStatusOf(options.rules, configurationOf(server, options), server.id, agreeingIds);
+): QuorumStatus =>
+  quorumStatusOf(activeRules(QUORUM_RULES, options), configurationOf(server, options), server.id, agreeingIds);
 
 export const connectivityOf = (world: World): Connectivity => ({
   servers: world.nodes.map(({ id, status, server }) => ({

@@ -6,8 +6,8 @@
 import { configurationOf, allVotersIn, isMajority } from '../../raft/core/configuration.ts';
 import { canCampaign } from '../../raft/roles/election-timer.ts';
 import { lastIndex, lastTerm } from '../../raft/core/log.ts';
-import { rules } from '../../raft/core/rules.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
+import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import type { Envelope } from '../state/envelope.ts';
 import { newestLeader } from './configuration.ts';
 import { pendingMessages } from '../network/network.ts';
@@ -54,5 +54,5 @@ const canWin = (world: World, candidate: SimNode): boolean =>
 
 function isUpToDate(candidate: SimNode, voter: SimNode): boolean {
   const [log, voterLog] = [candidate.server.persistent.log, voter.server.persistent.log];
-  return rules.upToDate(lastTerm(log), lastIndex(log), lastTerm(voterLog), lastIndex(voterLog));
+  return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm(log), lastIndex(log), lastTerm(voterLog), lastIndex(voterLog));
 }

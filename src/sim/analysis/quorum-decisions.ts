@@ -2,8 +2,8 @@
 import { latestConfigurationIndex, configurationOf } from '../../raft/core/configuration.ts';
 import { lastIndex } from '../../raft/core/log.ts';
 import { withServerValue } from '../../raft/core/state.ts';
-import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
-import { advancesCommitIndex, isReplicaCountReport } from '../../raft/replication/commitment.ts';
+import { type Configuration, type Index, type ServerId, type Term, Vote } from '../../raft/core/types.ts';
+import { advancesCommitIndex, isReplicaCountReport } from '../../raft/replication/reports.ts';
 import type { EventId, SimEvent } from '../state/types.ts';
 
 export interface QuorumDecision {
@@ -99,7 +99,9 @@ function votersIn({ server, before, after, envelope }: SimEvent): readonly Serve
   const role = before!.volatile.role;
   const isSameTerm = before!.persistent.currentTerm === after!.persistent.currentTerm;
   const earlierVoters =
-    isSameTerm && role.name === 'candidate' ? role.votes.flatMap((vote, id) => (vote === 1 ? [id] : [])) : [];
+    isSameTerm && role.name === 'candidate'
+      ? role.votes.flatMap((vote, id) => (vote === Vote.granted ? [id] : []))
+      : [];
   const decidingVoter = envelope?.body.type === 'RequestVoteResponse' ? envelope.from : server;
   return [...new Set([...earlierVoters, decidingVoter])].sort((a, b) => a - b);
 }

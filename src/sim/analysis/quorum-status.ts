@@ -3,8 +3,7 @@
  * server's configuration (EL-3, CM-1), or of both C_old and C_new during joint consensus (JC-1). A disabled rule can
  * change this.
  */
-import { countQuorum, hasQuorum } from '../../raft/core/quorum.ts';
-import type { Rules } from '../../raft/core/rules.ts';
+import { countQuorum, hasQuorum, type QuorumRules } from '../../raft/core/quorum.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 
 export interface GroupCount {
@@ -23,18 +22,14 @@ export interface QuorumStatus extends GroupCount {
 
 /** `self` is the server that is counting votes or replicas. */
 export function quorumStatusOf(
-  rules: Rules,
+  rules: QuorumRules,
   configuration: Configuration,
   self: ServerId,
   agreed: readonly ServerId[],
 ): QuorumStatus {
-  const agreementById: number[] = [];
-  for (const id of agreed) agreementById[id] = 1;
-  // The groups that each need their own majority: two during joint consensus, and otherwise one.
-  const groups = rules.groups(configuration);
+  const groups = rules.quorumGroups(configuration);
   const countIn = (group: readonly ServerId[]): GroupCount => {
-    // A server counts if its value is at least 1.
-    const { agreedCount, needed } = countQuorum(agreementById, 1, [group], self, rules);
+    const { agreedCount, needed } = countQuorum({ groups: [group], self, rules }, (id) => agreed.includes(id));
     return { agreedCount, needed, voterCount: group.length };
   };
   // Group 0 is C_new, and group 1 is C_old.

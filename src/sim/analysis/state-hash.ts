@@ -2,8 +2,8 @@
  * Returns a 32-bit hash of the world's state, which is the same on every machine. Only the ends of logs are hashed,
  * together with the running hash of all events (`eventHash`), so the cost doesn't grow with the run.
  */
-import { lastIndex, lastTerm, snapshotOf } from '../../raft/core/log.ts';
-import { usesNoExtensions } from '../../raft/core/state.ts';
+import { lastIndex, lastTerm, snapshotOf, lastConfigurationEntry } from '../../raft/core/log.ts';
+import { usesNoExtensions, isFollowerInContact, partialSnapshotOf } from '../../raft/core/state.ts';
 import type { Persistent, Role, Server } from '../../raft/core/types.ts';
 import type { SimOperation } from '../state/operation.ts';
 import type { SimClient } from '../state/clients.ts';
@@ -108,16 +108,16 @@ function addPersistent(add: AddToHash, { currentTerm, votedFor, log }: Persisten
   for (const value of [currentTerm, votedFor, log.base.index, lastIndex(log), lastTerm(log)]) add(value);
   const snapshot = snapshotOf(log);
   if (snapshot !== null) add(snapshot.data);
-  // `log.change` is the latest configuration entry.
-  if (log.change) add(log.change.index);
+  const configurationEntry = lastConfigurationEntry(log);
+  if (configurationEntry !== null) add(configurationEntry.index);
 }
 
 function addRole(add: AddToHash, role: Role): void {
   add(role.name);
   if (role.name === 'candidate' || role.name === 'preCandidate') role.votes.forEach(add);
-  // `hearsLeader` means recent contact with a leader, and `receiving` is a partly received snapshot.
-  if (role.name === 'follower' && role.hearsLeader === true) add('hears');
-  if (role.name === 'follower' && role.receiving) add(role.receiving.data);
+  if (isFollowerInContact(role)) add('hears');
+  const partialSnapshot = partialSnapshotOf(role);
+  if (partialSnapshot !== null) add(partialSnapshot.data);
   if (role.name !== 'leader') return;
   for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
   role.pending.forEach(({ index, request }) => [index, request].forEach(add));

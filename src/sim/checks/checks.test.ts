@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import {
   advanceTo,
   CHECKS,
@@ -38,7 +38,7 @@ test('lists the properties in the order of Figure 3, followed by the early check
 });
 
 /** Creates three servers with a manual clock and one disabled rule. `logs` are the terms of their starting entries. */
-function manualCluster(disabledRule: MutantId, logs: readonly (readonly number[])[] = []) {
+function manualCluster(disabledRule: DisabledRuleId, logs: readonly (readonly number[])[] = []) {
   const { options, ...run } = defaultRun(1, 3);
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
   const world = createWorld({

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import {
   type CommandName,
   COMMANDS,
@@ -76,7 +76,7 @@ function expectSameCommittedEntries(world: World, naiveEntries: ReadonlySet<stri
  */
 function compareWithOracle(
   seed: number,
-  disabledRules: readonly MutantId[],
+  disabledRules: readonly DisabledRuleId[],
   steps: number,
   {
     hasTwoCandidates = false,
@@ -164,7 +164,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     },
   );
 
-  test.each(MUTANT_IDS)('with the disabled rule %s', { timeout: 60_000 }, (disabledRule) => {
+  test.each(DISABLED_RULE_IDS)('with the disabled rule %s', { timeout: 60_000 }, (disabledRule) => {
     for (let seed = 1; seed <= scaledCaseCount(3); seed++) compareWithOracle(seed, [disabledRule], 300);
   });
 
@@ -176,7 +176,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     ['changesAgainAtOnce'],
     ['changesBeforeCommit'],
     ['countsRemovedLeader'],
-  ] as const satisfies readonly MutantId[][])(
+  ] as const satisfies readonly DisabledRuleId[][])(
     'during membership changes (disabled rule, if any: %s)',
     { timeout: 60_000 },
     (...disabledRules) => {

@@ -72,7 +72,6 @@ function writeChoices({ nodes, isClockManual }: World): EnabledChoice[] {
     }));
 }
 
-// The `silence` timer measures the minimum election timeout since a server last heard from a leader.
 type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence';
 
 function timerChoices(world: World): EnabledChoice[] {
@@ -94,7 +93,8 @@ function timerChoices(world: World): EnabledChoice[] {
  * (CQ-1).
  */
 function timerCommand({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
-  if (kind !== 'election') return kind;
+  if (kind === 'heartbeat') return 'heartbeat';
+  if (kind === 'minElection') return 'silence';
   return server.volatile.role.name === 'leader' && options.checkQuorum === true ? 'checkQuorum' : 'timeout';
 }
 

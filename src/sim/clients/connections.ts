@@ -15,7 +15,7 @@ export function acceptRequest(node: SimNode, clientRequest: ClientRequest): Inpu
   node.requests.push(clientRequest);
   return readMode === undefined
     ? { type: 'clientRequest', request, command }
-    : { type: 'read', request, way: readMode, seen: lastSeenIndex };
+    : { type: 'read', request, mode: readMode, lastSeenIndex };
 }
 
 /** Removes the request and builds its response from Raft's answer and the state machine's result. */

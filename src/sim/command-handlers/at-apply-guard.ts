@@ -4,7 +4,7 @@
  * and their majorities need not overlap.
  */
 import { latestConfigurationIndex } from '../../raft/core/configuration.ts';
-import type { Log } from '../../raft/core/log.ts';
+import { type Log, lastConfigurationEntry, appliedConfigurationIndex } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { CommandRejection } from '../commands/rejections.ts';
 import type { Envelope } from '../state/envelope.ts';
@@ -53,16 +53,17 @@ function switchOffRejection({ nodes }: World): CommandRejection | null {
 /** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */
 const hasUnappliedConfiguration = (
   { server }: SimNode,
-  { change: lastConfigurationEntry, applied = 0 }: Log,
+  log: Log,
   // `applied` is the index of the last applied configuration entry.
-): boolean => (lastConfigurationEntry?.index ?? 0) > Math.min(applied, server.volatile.commitIndex);
+): boolean =>
+  (lastConfigurationEntry(log)?.index ?? 0) > Math.min(appliedConfigurationIndex(log), server.volatile.commitIndex);
 
 /** The index of a configuration entry that the receiver could append without applying it, or null if there is none. */
 function unappliedConfigurationIn(world: World, receiver: ServerId, message: Envelope['body']): Index | null {
   if (message.type !== 'AppendEntriesRequest') return null;
   const { currentTerm, log } = nodeOf(world, receiver).durable;
   if (message.term < currentTerm) return null;
-  const applied = Math.max(message.leaderCommit, log.applied ?? 0, log.base.index);
+  const applied = Math.max(message.leaderCommit, appliedConfigurationIndex(log), log.base.index);
   const entry = message.entries.findLast(({ index, payload }) => payload.kind === 'configuration' && index > applied);
   return entry?.index ?? null;
 }

@@ -232,7 +232,6 @@ test('a new server starts on the leader’s side of a partition', () => {
   tryCommand(world, 'addServer');
   wait(world, 1000);
   expect(members(world)).toBe('{S1, S2, S3, S4, S5, S6}');
-  // `log.change` is the latest configuration entry in a log.
   for (const id of minority) expect(world.nodes[id - 1]!.server.persistent.log.change).toBeNull();
 });
 

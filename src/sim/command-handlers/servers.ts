@@ -188,7 +188,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
         : null;
     },
     apply: (world, { server }) => {
-      fireTimer(world, nodeOf(world, server), 'silence');
+      fireTimer(world, nodeOf(world, server), 'minElection');
     },
   },
   // A stall is a pause during which the server's clock keeps running.

@@ -1,6 +1,6 @@
 /** Executes the commands that change settings, options and rules during a run. */
 import { NOBODY } from '../../raft/core/types.ts';
-import { conflictingDisabledRule, rulesWith, sortDisabledRules } from '../../raft/mutants/index.ts';
+import { conflictingDisabledRule, sortDisabledRules, overridesDisabling } from '../../raft/disabled-rules/index.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
 import { applySettingToClients, ensureClient, ensureWorkload } from '../clients/workload.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
@@ -114,7 +114,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       const otherDisabledRules = world.disabledRules.filter((other) => other !== rule);
       world.hasLostSafetyGuarantees ||= state === 'off';
       world.disabledRules = state === 'off' ? sortDisabledRules([...otherDisabledRules, rule]) : otherDisabledRules;
-      world.options = { ...world.options, rules: rulesWith(world.disabledRules) };
+      world.options = { ...world.options, ruleOverrides: overridesDisabling(world.disabledRules) };
     },
   },
 };

@@ -2,7 +2,7 @@
  * Commands that change settings, options and rules during a run. Links store the names `dial` (a setting) and `way` (a
  * read mode), so those can't be renamed.
  */
-import { MUTANT_IDS, MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { OPTION_IDS, optionOf, presetNamed, PRESETS } from '../settings/options.ts';
 import { DEFAULT_READ_MODE, READ_MODE_IDS, readModeOf } from '../settings/read-modes.ts';
 import { findSetting, formatSetting, settingProblem, SETTINGS } from '../settings/settings.ts';
@@ -109,7 +109,7 @@ export const SETTING_COMMANDS = [
     subject: 'rule',
     shortcut: '',
     params: [
-      { name: 'rule', type: 'choice', label: 'Rule', choices: MUTANT_IDS, default: MUTANT_IDS[0]! },
+      { name: 'rule', type: 'choice', label: 'Rule', choices: DISABLED_RULE_IDS, default: DISABLED_RULE_IDS[0]! },
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', nonDefaultIsFault: true },
     ],
     sentence: ({ rule, state }) => `You turn ${state} the ${disabledRuleName(rule)}.`,
@@ -119,4 +119,4 @@ export const SETTING_COMMANDS = [
 ] as const;
 
 /** The name of a rule that can be disabled, without an article: "election restriction". */
-export const disabledRuleName = (id: MutantId): string => MUTANTS[id].requirementName;
+export const disabledRuleName = (id: DisabledRuleId): string => DISABLED_RULES[id].requirementName;

@@ -3,10 +3,10 @@
  *
  * Marks are `EventMark` bit flags. `eventHash` is a running hash of all events so far.
  */
-import type { Fired } from '../../raft/core/reports.ts';
-import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
+import type { RuleReport } from '../../raft/core/reports.ts';
+import { lastIndex, lastTerm, termAt, lastConfigurationEntry } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
-import { lacksMajority } from '../../raft/replication/commitment.ts';
+import { lacksMajority } from '../../raft/replication/reports.ts';
 import { checkRemainingChanges } from '../checks/monitor.ts';
 import { entryAtEvenIfCompacted } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
@@ -54,7 +54,8 @@ function changeMarks(world: World, before: Server, after: Server): number {
 
 /** Followers only copy the entry, so the leader's append is the step of the membership change. */
 const appendsConfiguration = ({ persistent }: Server, after: Server): boolean =>
-  after.volatile.role.name === 'leader' && (after.persistent.log.change?.index ?? 0) > lastIndex(persistent.log);
+  after.volatile.role.name === 'leader' &&
+  (lastConfigurationEntry(after.persistent.log)?.index ?? 0) > lastIndex(persistent.log);
 
 function persistentChangeMarks(world: World, before: Persistent, after: Persistent): number {
   const isNewTerm = before.currentTerm !== after.currentTerm;
@@ -89,14 +90,14 @@ function volatileChangeMarks(before: Volatile, after: Volatile): number {
  * Whether a rule rejected something noteworthy. Rejections that are routine in every election or acknowledgment are
  * skipped.
  */
-function hasNotableRejection(fired: readonly Fired[]): boolean {
+function hasNotableRejection(reports: readonly RuleReport[]): boolean {
   // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
-  for (let i = 0; i < fired.length; i++)
-    if (fired[i]!.verdict === 'refused' && !isRoutineRejection(fired[i]!)) return true;
+  for (let i = 0; i < reports.length; i++)
+    if (reports[i]!.verdict === 'rejected' && !isRoutineRejection(reports[i]!)) return true;
   return false;
 }
 
-function isRoutineRejection(report: Fired): boolean {
+function isRoutineRejection(report: RuleReport): boolean {
   const { rule } = report;
   // The rules for stale replies, counting votes, never lowering commitIndex, and lowering nextIndex.
   if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') return true;

@@ -2,9 +2,9 @@
  * Passes one input to a server's Raft `step` function and performs the effects: messages, timers, disk writes and
  * applies.
  */
-import type { Fired } from '../../raft/core/reports.ts';
+import type { RuleReport } from '../../raft/core/reports.ts';
 import { step } from '../../raft/index.ts';
-import type { Entry } from '../../raft/core/log.ts';
+import { type Entry, lastConfigurationEntry } from '../../raft/core/log.ts';
 import type { Message } from '../../raft/core/messages.ts';
 import { joinLists, withItem } from '../../raft/core/short-lists.ts';
 import type { Effect, Index, Input, ServerId, WriteId } from '../../raft/core/types.ts';
@@ -23,14 +23,15 @@ import type { World } from '../state/world.ts';
 const MAX_SESSION_REPORTS = 16;
 
 export function stepServer(world: World, node: SimNode, input: Input): void {
-  const { server, effects, fired } =
+  const { server, effects, reports } =
     world.externalStep === null
       ? step(node.server, input, world.options, leaseClock(world, node))
       : world.externalStep(node, input);
   node.server = server;
   // If the log has a configuration entry (`change`), the quorum may change within this event, so check after each step.
-  if (world.ghostState !== null && server.persistent.log.change) checkServer(world, world.ghostState, node);
-  reportFiredRules(world, fired);
+  if (world.ghostState !== null && lastConfigurationEntry(server.persistent.log) !== null)
+    checkServer(world, world.ghostState, node);
+  reportFiredRules(world, reports);
   const { lastApplied: appliedBefore } = node.stateMachine;
   let completedWrite: DiskWrite | null = null;
   // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
@@ -66,8 +67,8 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
     compactServerLog(world, node, node.stateMachine);
 }
 
-function reportFiredRules({ currentEvent }: World, fired: readonly Fired[]): void {
-  currentEvent.firedRules = joinLists(currentEvent.firedRules, fired);
+function reportFiredRules({ currentEvent }: World, reports: readonly RuleReport[]): void {
+  currentEvent.firedRules = joinLists(currentEvent.firedRules, reports);
 }
 
 /** Whether the server has applied `compactAfter` entries since its last snapshot (dissertation §5.1.2). */
@@ -126,5 +127,4 @@ function respond(world: World, node: SimNode, { request, answer, after: required
  * could still lose part of that log, they could elect a server that no longer has it.
  */
 const hasWrittenLog = ({ server, lastDurableWriteId }: SimNode): boolean =>
-  // `writes.log` is the id of the disk write that contains the current log.
   server.volatile.writes.log <= lastDurableWriteId;

@@ -4,6 +4,8 @@
  * entry is due.
  */
 import type { TimerKind } from '../../raft/core/types.ts';
+import { activeRules } from '../../raft/core/rules.ts';
+import { ELECTION_TIMER_RULES } from '../../raft/roles/election-timer.ts';
 import type { SimNode, ServerTimer } from '../state/node.ts';
 import { realDuration } from './server-clock.ts';
 import { ScheduledKind, enqueue } from '../state/event-queue.ts';
@@ -11,8 +13,8 @@ import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** Timers are restarted in this order after a pause. `silence` measures the minimum election timeout. */
-export const TIMERS: readonly TimerKind[] = ['election', 'heartbeat', 'silence'];
+/** Timers are restarted in this order after a pause. */
+export const TIMERS: readonly TimerKind[] = ['election', 'heartbeat', 'minElection'];
 
 function scheduledKindOf(kind: TimerKind): ScheduledKind {
   if (kind === 'election') return ScheduledKind.electionTimer;
@@ -37,7 +39,7 @@ function durationOf(world: World, node: SimNode, kind: TimerKind): Micros {
       return electionTimeout(world, node);
     case 'heartbeat':
       return heartbeatInterval(world, node);
-    case 'silence':
+    case 'minElection':
       return minElectionTimeout(world, node);
   }
 }
@@ -134,7 +136,7 @@ function electionTimeout(world: World, node: SimNode): Micros {
   // The last argument of `streamOf` is the other end of a link. It is 0 for a server's own streams.
   const randomBits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id, 0), counter);
   const drawnTimeout = electionTimeoutMin + scaleRandom(randomBits, electionTimeoutMax - electionTimeoutMin);
-  const timeout = world.options.rules.electionTimeout(drawnTimeout, electionTimeoutMin);
+  const timeout = activeRules(ELECTION_TIMER_RULES, world.options).electionTimeout(drawnTimeout, electionTimeoutMin);
   return timerJitter === 0 ? timeout : timeout + jitter(world, node, RandomPurpose.electionJitter, counter);
 }
 

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
-import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
+import { DISABLED_CLIENT_RULES } from '../../raft/disabled-rules/clients.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { isStale } from '../clients/stale-reads.ts';
 import { advanceTo, createWorld, toArray } from '../index.ts';
@@ -30,7 +30,7 @@ const UNSAFE_SETUPS: [string, ClientRunOptions][] = [
   // 'blind' clients retry writes without a session.
   ['retries without sessions', { retryPolicy: 'blind' }],
 ];
-for (const disabledRule of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
+for (const disabledRule of Object.keys(DISABLED_CLIENT_RULES) as (keyof typeof DISABLED_CLIENT_RULES)[])
   UNSAFE_SETUPS.push([disabledRule, { extraDisabledRules: [disabledRule], readModes: ['lease'] }]);
 
 test.each(UNSAFE_SETUPS)(

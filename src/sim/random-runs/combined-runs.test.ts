@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** A combined run is a random run that mixes faults, clients, starting logs, option changes and membership changes. */
 import { describe, expect, test, vi } from 'vitest';
-import { rules } from '../../raft/core/rules.ts';
+import { CATCH_UP_RULES } from '../../raft/membership/catch-up.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { MEMBERSHIP_HANDLERS } from '../command-handlers/membership.ts';
 import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
@@ -52,7 +52,7 @@ describe('combined runs detect an injected bug:', () => {
 
   test('a catch-up phase that continues as long as any new server makes progress', () => {
     // `extendsRound` decides whether a catch-up round gets more time after a timeout.
-    vi.spyOn(rules, 'extendsRound').mockReturnValue(true);
+    vi.spyOn(CATCH_UP_RULES, 'progressExtendsRound').mockReturnValue(true);
     expect(someRunFails(({ livenessFailure }) => livenessFailure === 'membershipChangeUnfinished')).toBe(true);
   });
 

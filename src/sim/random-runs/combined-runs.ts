@@ -6,6 +6,7 @@
  */
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
+import { catchUpBlockerOf } from '../../raft/membership/catch-up.ts';
 import { SECOND } from '../util/time.ts';
 import {
   type ClientRunResult,
@@ -166,7 +167,7 @@ function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
 function catchUpOf(world: World): readonly ServerId[] | null {
   const role = newestLeader(world)?.server.volatile.role;
   // `isLevel` is true once the new servers have caught up.
-  return role?.name === 'leader' && role.extras.catchUp?.isLevel === false ? role.extras.catchUp.servers : null;
+  return role?.name === 'leader' && catchUpBlockerOf(role) !== null ? role.extras.catchUp!.servers : null;
 }
 
 function recover(world: World, random: RandomSource): LivenessFailure {

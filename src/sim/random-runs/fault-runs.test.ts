@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { isJoint } from '../../raft/core/configuration.ts';
-import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
-import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
+import { DISABLED_CLIENT_RULES } from '../../raft/disabled-rules/clients.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import type { CommittedRecord } from '../state/commits.ts';
 import { toArray } from '../index.ts';
@@ -48,9 +48,9 @@ test(
 
 /**
  * Disabled rules that this small number of random runs doesn't catch. The first two need a specific order of messages.
- * The others cause only delays or harmless oddities. All have their own tests, and `raft/mutants` describes each id.
+ * The others cause only delays or harmless oddities. All have their own tests, and `raft/disabled-rules` describes each id.
  */
-const RARELY_CAUGHT_RULES: readonly MutantId[] = [
+const RARELY_CAUGHT_RULES: readonly DisabledRuleId[] = [
   'commitsOwnEnd',
   'countsLateReplies',
   'timerHearsRefusals',
@@ -65,7 +65,7 @@ const RARELY_CAUGHT_RULES: readonly MutantId[] = [
  * The first seed to try, for rules that take long to catch from seed 1. If that seed no longer causes a failure, the
  * search continues with the next seeds.
  */
-const FIRST_SEED: Partial<Record<MutantId, number>> = {
+const FIRST_SEED: Partial<Record<DisabledRuleId, number>> = {
   forgetsVote: 394,
   countsLateVotes: 76,
   installsOlder: 151,
@@ -78,7 +78,7 @@ const FIRST_SEED: Partial<Record<MutantId, number>> = {
   changesBeforeCommit: 2666,
 };
 
-function isCaught(disabledRule: MutantId): boolean {
+function isCaught(disabledRule: DisabledRuleId): boolean {
   const firstSeed = FIRST_SEED[disabledRule] ?? 1;
   for (let seed = firstSeed; seed < firstSeed + 2000; seed++) {
     const { violations, livenessFailure } = simulateFaultRun(seed, { extraDisabledRules: [disabledRule] });
@@ -89,10 +89,9 @@ function isCaught(disabledRule: MutantId): boolean {
 
 describe('random runs catch the disabled rule', () => {
   // Rules that affect only clients are tested in `client-runs.test.ts`.
-  test.each(MUTANT_IDS.filter((name) => !RARELY_CAUGHT_RULES.includes(name) && !(name in CLIENT_MUTANTS)))(
-    '%s',
-    (name) => {
-      expect(isCaught(name)).toBe(true);
-    },
-  );
+  test.each(
+    DISABLED_RULE_IDS.filter((name) => !RARELY_CAUGHT_RULES.includes(name) && !(name in DISABLED_CLIENT_RULES)),
+  )('%s', (name) => {
+    expect(isCaught(name)).toBe(true);
+  });
 });

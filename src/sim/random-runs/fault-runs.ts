@@ -3,7 +3,7 @@
  * options, `dials` are the settings, `unsafe` lists the disabled rules, and `snapshotParts` is the number of chunks in
  * a snapshot. `random(max)` returns an integer from 0 to `max`.
  */
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { newestLeader } from '../analysis/configuration.ts';
 import {
   advanceTo,
@@ -45,7 +45,7 @@ export interface RandomRunOptions {
   /** The cluster size. By default, a random size from 1 to 7. */
   readonly servers?: number;
   /** Rules that are off in the run. */
-  readonly extraDisabledRules?: readonly MutantId[];
+  readonly extraDisabledRules?: readonly DisabledRuleId[];
   /** The options that are on. By default, each run draws its own and switches them as it goes. */
   readonly enabledOptions?: readonly OptionId[];
   /** Set to false to end the run as soon as the faults are healed, which is much faster. */

@@ -4,8 +4,8 @@
  * impossible states, such as the logs 1, 2 and 3 at three servers in term 4.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
-import { rules } from '../../raft/core/rules.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
+import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import type { InitialServer, Run } from '../state/types.ts';
 import { findLogMatchingViolation, type LogMatchingViolation } from './log-matching.ts';
 
@@ -162,4 +162,4 @@ function latestSourceTerm(
 
 /** Whether a server with `voterLog` can vote for a candidate with `log` under the election restriction (RV-3). */
 export const isUpToDate = (log: readonly Term[], voterLog: readonly Term[]): boolean =>
-  rules.upToDate(log.at(-1) ?? 0, log.length, voterLog.at(-1) ?? 0, voterLog.length);
+  REQUEST_VOTE_RULES.isAtLeastAsUpToDate(log.at(-1) ?? 0, log.length, voterLog.at(-1) ?? 0, voterLog.length);

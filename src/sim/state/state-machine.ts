@@ -3,7 +3,7 @@
  * (AP-2), so servers that apply the same entry to the same state can share the result.
  */
 import { incremented } from '../../linearizability/model.ts';
-import type { Fired } from '../../raft/core/reports.ts';
+import type { RuleReport } from '../../raft/core/reports.ts';
 import { type Entry, entryAt, type Log, type Snapshot, snapshotOf } from '../../raft/core/log.ts';
 import { executeOnce, registerClient, serialOf, type Sessions, type SessionStep } from '../../raft/clients/sessions.ts';
 import type { Command, Index } from '../../raft/core/types.ts';
@@ -22,7 +22,7 @@ export interface StateMachine {
   readonly result: string;
   readonly remark: ResultRemark;
   /** The session rules that fired for the last applied entry. */
-  readonly firedRules: readonly Fired[];
+  readonly firedRules: readonly RuleReport[];
   readonly sessions: Sessions;
 }
 
@@ -30,7 +30,7 @@ export interface StateMachine {
 export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
 export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
 
-const NO_FIRED_RULES: readonly Fired[] = [];
+const NO_FIRED_RULES: readonly RuleReport[] = [];
 
 export const EMPTY_STATE_MACHINE: StateMachine = createStateMachine(0, [], [], 0, '', []);
 
@@ -173,7 +173,7 @@ const withSameStore = (
 
 function withSessions(
   machine: StateMachine,
-  { sessions, outcome, response, fired: firedRules }: SessionStep,
+  { sessions, outcome, response, reports: firedRules }: SessionStep,
 ): StateMachine {
   return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, firedRules, sessions };
 }

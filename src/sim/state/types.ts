@@ -9,8 +9,8 @@ import type { RunSettings } from '../settings/settings.ts';
 import type { SimOperation } from './operation.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 import type { Envelope, ServedRequest } from './envelope.ts';
-import type { Facts, Fired } from '../../raft/core/reports.ts';
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { Facts, RuleReport } from '../../raft/core/reports.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { Index, Options, Server, ServerId, Term, TimerKind } from '../../raft/core/types.ts';
 
 export type Micros = number;
@@ -51,7 +51,7 @@ export interface RunOptions extends RunOptionValues {
   /** The initial settings (`dials` is their stored name). Later changes are commands. */
   readonly dials: RunSettings;
   /** The rules that are off from the start; absent if all rules are on. */
-  readonly unsafe?: readonly MutantId[];
+  readonly unsafe?: readonly DisabledRuleId[];
   /** The maximum random delay added to each disk write, if the disk has latency; absent for none. */
   readonly writeJitter?: Micros;
   /**
@@ -109,7 +109,7 @@ export interface SimEvent {
   /** If the server took a snapshot, its state just before the log was compacted; otherwise null. */
   readonly beforeCompaction: Server | null;
   readonly after: Server | null;
-  readonly firedRules: readonly Fired[];
+  readonly firedRules: readonly RuleReport[];
   /** The options in effect during the event. They can change during a run. */
   readonly options: Options;
   /** The messages that an event sends have consecutive ids. */

@@ -2,7 +2,7 @@
  * The complete state of a run at one instant. Events mutate it in place. `forkWorld` makes an independent copy cheaply,
  * because servers, logs, state machines and ghost lists are immutable and shared.
  */
-import type { MutantId } from '../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { Input, Options, ServerId, Step } from '../../raft/core/types.ts';
 import type { OptionValues } from '../settings/options.ts';
 import type { Settings } from '../settings/settings.ts';
@@ -23,8 +23,8 @@ export interface World {
   options: Options & Partial<OptionValues>;
   /** Replaces the built-in protocol if the run tests another implementation; otherwise null. */
   externalStep: ((node: SimNode, input: Input) => Step) | null;
-  /** The rules that are off, in registry order. `options.rules` is derived from them. */
-  disabledRules: readonly MutantId[];
+  /** The rules that are off, in registry order. `options.ruleOverrides` is derived from them. */
+  disabledRules: readonly DisabledRuleId[];
   /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */
   hasLostSafetyGuarantees: boolean;
   /** Whether the clock is manual; see `engine/manual-clock.ts`. */

@@ -2,7 +2,7 @@
  * A naive implementation of the safety checks, which tests compare with the real ones. It follows the definitions
  * directly and reexamines everything after every event. It is slow, but meant to be obviously correct.
  */
-import { type Entry, type Log, snapshotOf } from '../../raft/core/log.ts';
+import { type Entry, type Log, snapshotOf, appliedConfigurationIndex } from '../../raft/core/log.ts';
 import type { CheckId, Envelope, SimEvent, World } from '../index.ts';
 import { scheduledMessages } from '../network/network.ts';
 import {
@@ -303,7 +303,7 @@ const slotsOf = ({ base, entries, length }: Log): LogSlot[] => [
 
 /** A server remembers across restarts which configuration entry it has applied. */
 const appliedAt = ({ persistent, volatile }: ServerState): number =>
-  Math.max(volatile.lastApplied, persistent.log.applied ?? 0);
+  Math.max(volatile.lastApplied, appliedConfigurationIndex(persistent.log));
 
 const termOf = (slot: LogSlot | undefined): number => (slot === undefined || slot === 'covered' ? 0 : slot.term);
 

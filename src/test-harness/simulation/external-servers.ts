@@ -20,7 +20,6 @@ import {
   createLeaderRole,
   createPersistentState,
   createServerState,
-  createVolatileState,
   FOLLOWER,
 } from '../../raft/core/state.ts';
 import {
@@ -31,6 +30,7 @@ import {
   type Server,
   type ServerId,
   type Step,
+  NO_INDEX,
 } from '../../raft/core/types.ts';
 import { recordAcknowledgment } from '../../sim/checks/monitor.ts';
 import type { Envelope, SimNode, World } from '../../sim/index.ts';
@@ -61,7 +61,11 @@ export const messageNumberOf = ({ body }: Envelope): number | undefined =>
   (body as unknown as Partial<WrappedMessage>).number;
 
 /** An implementation doesn't show its votes, nextIndex or matchIndex, and no check needs them. */
-const ROLES = { follower: FOLLOWER, candidate: createCandidateRole([]), leader: createLeaderRole([], [], [], []) };
+const ROLES = {
+  follower: FOLLOWER,
+  candidate: createCandidateRole([]),
+  leader: createLeaderRole({ nextIndex: [], matchIndex: [], sentIndex: [] }, []),
+};
 
 /** What the harness knows about one server, in addition to its `SimNode`. */
 export interface ExternalServer {
@@ -121,7 +125,7 @@ export class ExternalServers {
       }
       case 'timeout':
         // A test may make a timer expire early, but only if the timer is running.
-        if (input.timer === 'silence' || !runningTimers.delete(input.timer)) break;
+        if (input.timer === 'minElection' || !runningTimers.delete(input.timer)) break;
         return this.#exchange(node, { type: 'timeout', timer: input.timer });
       case 'clientRequest':
         if (server.volatile.role.name === 'leader')
@@ -129,12 +133,12 @@ export class ExternalServers {
         return {
           server,
           effects: [clientResponse(input.request, { status: 'notLeader', leaderId: NOBODY })],
-          fired: [],
+          reports: [],
         };
       default:
         break;
     }
-    return { server, effects: [], fired: [] };
+    return { server, effects: [], reports: [] };
   }
 
   #exchange(node: SimNode, input: LockstepInput, received?: number): Step {
@@ -177,7 +181,7 @@ export class ExternalServers {
       ...this.#sendEffects(output),
       ...this.#applyEffects(node, step, output),
     ];
-    return { server: after, effects, fired: [] };
+    return { server: after, effects, reports: [] };
   }
 
   #votersOf(candidate: ServerId, { persistent }: Server): Set<ServerId> {
@@ -204,11 +208,14 @@ export class ExternalServers {
     const votedFor = state.votedFor ?? NOBODY;
     const isUnchanged =
       log === persistent.log && state.term === persistent.currentTerm && votedFor === persistent.votedFor;
-    return createServerState(
-      id,
-      isUnchanged ? persistent : createPersistentState(state.term, votedFor, log),
-      createVolatileState(state.commitIndex, 0, NOBODY, ROLES[state.role], volatile.writes),
-    );
+    return createServerState(id, isUnchanged ? persistent : createPersistentState(state.term, votedFor, log), {
+      commitIndex: state.commitIndex,
+      lastApplied: NO_INDEX,
+      leaderId: NOBODY,
+      role: ROLES[state.role],
+      writes: volatile.writes,
+      reads: undefined,
+    });
   }
 
   /**

@@ -198,7 +198,7 @@ const eventRows: readonly EventRow[] = [
     marks: 4,
     outcomes: [{ what: 'votes', candidate: 4, term: 4, isRepeat: false }],
     // The rules that were evaluated in the event. 'acted' means that the rule allowed or did something.
-    firedRules: [{ rule: 'RV-3', verdict: 'acted', facts: {} }],
+    firedRules: [{ rule: 'RV-3', verdict: 'tookEffect', facts: {} }],
   },
   {
     id: 133,
@@ -210,7 +210,7 @@ const eventRows: readonly EventRow[] = [
     message: 0,
     marks: 3,
     outcomes: [{ what: 'startsElection', term: 4, waited: 176 * MS, isRepeat: false }],
-    firedRules: [{ rule: 'EL-1', verdict: 'acted', facts: {} }],
+    firedRules: [{ rule: 'EL-1', verdict: 'tookEffect', facts: {} }],
   },
 ];
 

@@ -1,6 +1,6 @@
 /** The model checker worker's API. A worker runs at most one check, and the page cancels it by terminating the worker. */
 import type { ClaimId } from '../../model-checker/claims/index.ts';
-import type { Index, MutantId, RoleName, ServerId, Term } from '../../raft/index.ts';
+import type { Index, DisabledRuleId, RoleName, ServerId, Term } from '../../raft/index.ts';
 import type { EventRow, Moment } from '../../history/index.ts';
 import type { MessageSummary, Run, RunCommand, ServerStatus } from '../../sim/index.ts';
 import type { LogCell } from '../../sim/analysis/log-cell.ts';
@@ -16,12 +16,12 @@ import type {
 } from '../../model-checker/types.ts';
 
 /** The state in which a search begins. `disabledRule` applies to this search only. */
-export type ModelCheckStart = { readonly disabledRule?: MutantId | undefined } & (
+export type ModelCheckStart = { readonly disabledRule?: DisabledRuleId | undefined } & (
   | { readonly kind: 'moment'; readonly run: Run; readonly moment: Moment }
   // The default small cluster.
   | { readonly kind: 'smallCluster' }
   /** A cluster in which disabling `rule` leads to a violation, unless `keepsRuleEnabled` is set. */
-  | { readonly kind: 'rule'; readonly rule: MutantId; readonly keepsRuleEnabled?: boolean }
+  | { readonly kind: 'rule'; readonly rule: DisabledRuleId; readonly keepsRuleEnabled?: boolean }
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
   // The cluster that belongs to one of the predefined claims about Raft.
   | { readonly kind: 'claim'; readonly claim: ClaimId }
@@ -41,7 +41,7 @@ export interface ModelCheckerApi {
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery | null;
   }): ModelCheckProposal;
-  getRuleNecessity(params: { readonly rule: MutantId }): RuleNecessity;
+  getRuleNecessity(params: { readonly rule: DisabledRuleId }): RuleNecessity;
   /** Starts this worker's check and returns its assumptions. */
   startCheck(params: ModelCheckRequest): readonly string[];
   /** Continues the check for about `budgetMs` of wall time and returns its progress. Wait for each reply. */
@@ -55,7 +55,7 @@ export interface ModelCheckerApi {
 
 export interface ModelCheckProposal {
   readonly cluster: RunDiagramCluster;
-  readonly disabledRules: readonly MutantId[];
+  readonly disabledRules: readonly DisabledRuleId[];
   readonly question: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
 }
@@ -69,7 +69,7 @@ export interface ModelCheckUpdate {
 }
 
 export interface GameLevel {
-  readonly rule: MutantId;
+  readonly rule: DisabledRuleId;
   readonly property: string;
   /** The number of steps in a shortest run that violates the property. */
   readonly shortestStepCount: number;

@@ -267,7 +267,7 @@ export type BranchChange =
 export interface FiringsQuery {
   readonly rule: RuleId;
   /** 'acted' selects the firings in which the rule took effect, and `'refused'` those in which it rejected something. */
-  readonly verdict: 'acted' | 'refused' | 'both';
+  readonly verdict: 'tookEffect' | 'rejected' | 'both';
   /** Only events with a lower id are included. Infinity starts with the newest event. */
   readonly before: EventId;
   readonly limit: number;

@@ -3,7 +3,7 @@ import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
 import { RULES } from '../../../raft/catalog/index.ts';
-import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../../raft/disabled-rules/index.ts';
 import { type SearchContext, searchToEnd } from './progress.ts';
 
 export const describeEvidence = ({
@@ -27,8 +27,8 @@ const TITLES = {
 } as const;
 
 export async function* printRuleTables(context: SearchContext): AsyncGenerator<string> {
-  const necessities = MUTANT_IDS.map((id) => ({
-    rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``,
+  const necessities = DISABLED_RULE_IDS.map((id) => ({
+    rule: `${RULES[DISABLED_RULES[id].rule].name} (${DISABLED_RULES[id].rule}): \`${standardName(id)}\``,
     necessity: getRuleNecessity(id),
   }));
   yield* tableHeader(

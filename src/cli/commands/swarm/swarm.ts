@@ -1,5 +1,5 @@
 /** `swarm`: checks random runs with random faults, and prints a link to each failure. */
-import { CLIENT_MUTANTS } from '../../../raft/mutants/clients.ts';
+import { DISABLED_CLIENT_RULES } from '../../../raft/disabled-rules/clients.ts';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { type ClientRunOptions, RETRY_POLICIES, SAFE_READ_MODES } from '../../../sim/random-runs/client-runs.ts';
 import { READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
@@ -115,7 +115,7 @@ export async function swarmCommand(
   };
   const clients = clientOptions(values);
   const hasClients =
-    Object.keys(clients).length > 0 || options.extraDisabledRules?.some((id) => id in CLIENT_MUTANTS) === true;
+    Object.keys(clients).length > 0 || options.extraDisabledRules?.some((id) => id in DISABLED_CLIENT_RULES) === true;
   const onlyKind = values['only'] === undefined ? undefined : readChoice('--only', values['only'], RUN_KINDS);
   const pageUrl = values['page'] ?? DEFAULT_PAGE_URL;
   const jobs = readJobs(values['jobs']);

@@ -1,6 +1,6 @@
 /** The `mismatches` expectation: how many AppendEntries consistency checks have failed at each server. */
 import { eventsFrom } from '../../../history/index.ts';
-import { isLogMismatch } from '../../../raft/replication/follower.ts';
+import { isLogMismatch } from '../../../raft/replication/reports.ts';
 import { integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, checkEachServer } from './helpers.ts';

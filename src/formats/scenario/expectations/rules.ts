@@ -10,11 +10,11 @@ import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 
 const RULE_IDS = Object.keys(RULES) as readonly RuleId[];
-const NOUN_BY_VERDICT = { acted: 'firing', refused: 'rejection' } as const;
+const NOUN_BY_VERDICT = { tookEffect: 'firing', rejected: 'rejection' } as const;
 
 function ruleExpectation<const Id extends string>(
   id: Id,
-  verdict: keyof RuleCount & ('acted' | 'refused'),
+  verdict: keyof RuleCount & ('tookEffect' | 'rejected'),
   description: string,
 ) {
   return defineExpectation({
@@ -35,9 +35,9 @@ function ruleExpectation<const Id extends string>(
   });
 }
 
-export const fires = ruleExpectation('fires', 'acted', 'Rules that must have fired by this point.');
+export const fires = ruleExpectation('fires', 'tookEffect', 'Rules that must have fired by this point.');
 export const rejects = ruleExpectation(
   'rejects',
-  'refused',
+  'rejected',
   'A list of rules. Each one is expected to have rejected a request or blocked an action by this point.',
 );

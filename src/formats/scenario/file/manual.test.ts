@@ -1,6 +1,6 @@
 /** Checks that the examples in docs/scenarios.md can be copied as they are, and that its reference tables are complete. */
 import { describe, expect, test } from 'vitest';
-import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS } from '../../../raft/disabled-rules/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { OPTIONS, SETTINGS } from '../../../sim/index.ts';
 import { FOCUS_FIELDS, FOCUS_VIEWS, MESSAGE_CONDITIONS } from '../../focus.ts';
@@ -52,7 +52,7 @@ describe('the reference', () => {
   );
 
   test('lists every option and every disabled rule', () => {
-    const names = [...OPTIONS.map(({ id }) => id), ...MUTANT_IDS].map(standardName);
+    const names = [...OPTIONS.map(({ id }) => id), ...DISABLED_RULE_IDS].map(standardName);
     const [reference = ''] = manualPage.split('## Compatibility');
     expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
   });

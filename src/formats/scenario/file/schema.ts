@@ -7,7 +7,7 @@
 import * as v from 'valibot';
 import { COMMAND_HELP } from '../../../sim/commands/help.ts';
 import { SETTING_HELP } from '../../../sim/settings/help.ts';
-import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS } from '../../../raft/disabled-rules/index.ts';
 import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { COMMANDS, OPTIONS, PRESETS, type SettingDefinition, SETTINGS } from '../../../sim/index.ts';
@@ -298,7 +298,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   unsafe: optional(
     withDescription(
       'The rules that are disabled in this scenario. Each id names the deliberate bug that replaces a rule.',
-      listSchema('“unsafe”', keywordSchema('A disabled rule', MUTANT_IDS), 50),
+      listSchema('“unsafe”', keywordSchema('A disabled rule', DISABLED_RULE_IDS), 50),
     ),
   ),
   // Files call this field `settings`.

@@ -3,7 +3,7 @@
  * fired.
  */
 import type { Server } from '../../../raft/index.ts';
-import type { Fired } from '../../../raft/core/reports.ts';
+import type { RuleReport } from '../../../raft/core/reports.ts';
 import type { Entry } from '../../../raft/core/log.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import { eventsFrom, type History } from '../../../history/index.ts';
@@ -54,7 +54,9 @@ function describeEvent(event: SimEvent): string {
     return `do ${commandText}${loss}${rejection === null ? '' : ` refused (${rejection.reason})`}`;
   }
   if (message !== '') return `${message}${loss}`;
-  return kind === 'timeout' ? `${nodeName(server)} ${timer} timeout` : `${nodeName(server)} ${kind}`;
+  return kind === 'timeout'
+    ? `${nodeName(server)} ${timer === 'minElection' ? 'silence' : timer} timeout`
+    : `${nodeName(server)} ${kind}`;
 }
 
 /** The sides of a partition are written like "1,2|3". */
@@ -127,5 +129,4 @@ function describeServerState({ persistent, volatile }: Server): string[] {
   ];
 }
 
-/** The verdict is `acted` if the rule took effect. Otherwise, the rule rejected something. */
-const ruleText = ({ rule, verdict }: Fired): string => (verdict === 'acted' ? rule : `${rule} refuses`);
+const ruleText = ({ rule, verdict }: RuleReport): string => (verdict === 'tookEffect' ? rule : `${rule} refuses`);

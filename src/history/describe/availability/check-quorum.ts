@@ -4,11 +4,11 @@
  * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
  * `findViolation` returns facts only if a disabled rule made the server deviate from the published rule.
  */
-import { leaderExtrasOf } from '../../../raft/core/state.ts';
+import { recentRespondersOf } from '../../../raft/roles/check-quorum.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
+import { didRuleTakeEffect, type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
 export function quorumCheckOutcomes(event: SimEvent): EventOutcome[] {
@@ -21,7 +21,7 @@ export function quorumCheckOutcomes(event: SimEvent): EventOutcome[] {
   const countFields = { responseCount, needed, ...groupField(group), ...leaderExcludedField };
   const term = event.after!.persistent.currentTerm;
   return [
-    report.verdict === 'acted'
+    report.verdict === 'tookEffect'
       ? { what: 'checksQuorum', ...countFields }
       : { what: 'stepsDownWithoutQuorum', ...countFields, term },
   ];
@@ -32,7 +32,7 @@ export function responseTally(context: RuleContext): QuorumTally | null {
   const { before, after } = context;
   const leader = leaderRoleIn(after) ?? leaderRoleIn(before);
   if (leader === null || reportOf(context, 'CQ-1') === undefined) return null;
-  const { heard: respondingServers } = leaderExtrasOf(leaderRoleIn(before)!);
+  const respondingServers = recentRespondersOf(leaderRoleIn(before)!);
   const responsesById = leader.matchIndex.map((_, id) => (id === before.id || respondingServers.includes(id) ? 1 : 0));
   // A server counts if its value is at least 1. `index` is 0, because no log entry is involved.
   return { valuesByServer: responsesById, threshold: 1, index: 0 };
@@ -44,9 +44,9 @@ const leaderNotCounted: FactReader = (context, reportedFacts) =>
 
 export const CHECK_QUORUM_READERS: RuleReaders = {
   'CQ-1': {
-    acted: leaderNotCounted,
-    refused: leaderNotCounted,
+    tookEffect: leaderNotCounted,
+    rejected: leaderNotCounted,
     findViolation: (context, reportedFacts) =>
-      didRuleAct(context, 'CQ-1') ? majorityShortfallFacts(context, reportedFacts, 'heard') : undefined,
+      didRuleTakeEffect(context, 'CQ-1') ? majorityShortfallFacts(context, reportedFacts, 'heard') : undefined,
   },
 };

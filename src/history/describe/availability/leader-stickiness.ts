@@ -36,8 +36,8 @@ export const readSilentLeaderId: FactReader = ({ before }) => ({ leaderId: befor
  */
 export const STICKINESS_READERS: RuleReaders = {
   'CQ-3': {
-    acted: readSilentLeaderId,
-    refused: senderFactReader('candidateId'),
+    tookEffect: readSilentLeaderId,
+    rejected: senderFactReader('candidateId'),
     findViolation: onRequestVote(({ candidateId, transfer }, context) =>
       transfer === true && reportOf(context, 'CQ-3') !== undefined
         ? { candidateId, leaderId: context.before.volatile.leaderId }

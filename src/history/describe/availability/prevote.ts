@@ -1,12 +1,12 @@
 /** PreVote (diss. §9.6), at the pre-candidate and at the voters. */
 import type { PreVoteRequest, PreVoteResponse } from '../../../raft/core/messages.ts';
-import { rules } from '../../../raft/core/rules.ts';
-import { isVoteRejection } from '../../../raft/elections/voter.ts';
+import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
+import { isVoteRejection } from '../../../raft/elections/reports.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, onMessage, reportOf, senderFactReader } from '../core/rule-context.ts';
+import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { readSilentLeaderId } from './leader-stickiness.ts';
 
@@ -73,15 +73,15 @@ const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ c
 // rule took effect or rejected something. `findViolation` returns the values that show that a server broke the rule,
 // and `rejectionDependsOn` names the state that caused a rejection.
 export const PREVOTE_READERS: RuleReaders = {
-  'PV-1': { acted: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
+  'PV-1': { tookEffect: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   'PV-2': {
-    acted: (context, reportedFacts) =>
+    tookEffect: (context, reportedFacts) =>
       requestFacts(context, reportedFacts) ?? readSilentLeaderId(context, reportedFacts),
-    refused: senderFactReader('candidateId'),
+    rejected: senderFactReader('candidateId'),
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term }, context) => {
       const { currentTerm, votedFor } = context.before.persistent;
-      const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return didRuleAct(context, 'PV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
+      const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
+      return didRuleTakeEffect(context, 'PV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
     rejectionDependsOn: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';
@@ -91,12 +91,12 @@ export const PREVOTE_READERS: RuleReaders = {
   'PV-3': {
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, context) => {
       const { term = askedTerm } = reportOf(context, 'PV-2')?.facts ?? {};
-      return didRuleAct(context, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
+      return didRuleTakeEffect(context, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
     }),
   },
   'PV-4': {
     findViolation: (context, reportedFacts) => {
-      if (!didRuleAct(context, 'PV-4')) return undefined;
+      if (!didRuleTakeEffect(context, 'PV-4')) return undefined;
       if (context.envelope?.body.type === 'PreVoteRequest') return { candidateId: context.envelope.from };
       return majorityShortfallFacts(context, reportedFacts, 'votes');
     },

@@ -45,7 +45,7 @@ export function transferTimeoutOutcomes(event: SimEvent): EventOutcome[] {
 export function delayedChangeOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   if ((leaderRoleIn(after)?.extras.transferee ?? NOBODY) === NOBODY) return [];
   return event.firedRules
-    .filter(({ rule, verdict }) => rule === 'MC-6' && verdict === 'acted')
+    .filter(({ rule, verdict }) => rule === 'MC-6' && verdict === 'tookEffect')
     .map(() => ({ what: 'delaysMembershipChange', rule: 'LT-1', index: 0 }));
 }
 
@@ -60,7 +60,7 @@ export const TRANSFER_READERS: RuleReaders = {
   'LT-1': { rejectionDependsOn: () => 'transfer' },
   'LT-2': {
     // A removed leader steps down in the same event (MC-9) and loses matchIndex. The target is up to date in that case.
-    acted: (context) => {
+    tookEffect: (context) => {
       const transferee = targetOf(context);
       const { log } = context.after.persistent;
       return { transferee, matchIndex: leaderRoleIn(context.after)?.matchIndex[transferee] ?? lastIndex(log) };
@@ -68,16 +68,16 @@ export const TRANSFER_READERS: RuleReaders = {
   },
   'LT-3': {
     // This rule fires both at the leader that sends TimeoutNow and at the target that receives it.
-    acted: (context, reportedFacts) =>
+    tookEffect: (context, reportedFacts) =>
       context.envelope?.body.type === 'TimeoutNowRequest'
         ? senderFactReader('leaderId')(context, reportedFacts)
         : { transferee: targetOf(context) },
-    refused: senderFactReader('leaderId'),
+    rejected: senderFactReader('leaderId'),
     rejectionDependsOn: () => 'role',
   },
   'LT-4': {
     // A transfer ends when it times out or when a new transfer replaces it. The `successor` fact is the new target.
-    acted: ({ after, command }) =>
+    tookEffect: ({ after, command }) =>
       command?.name === 'transfer' ? { successor: leaderRoleIn(after)?.extras.transferee ?? 0 } : undefined,
   },
 };

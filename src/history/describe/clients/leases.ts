@@ -4,17 +4,18 @@
  * A rule reader adds facts to a rule's report. `refused` runs if the rule rejected something, and `findViolation`
  * returns facts only if the server broke the rule.
  */
-import { rules } from '../../../raft/core/rules.ts';
-import { hasSentTimeoutNow } from '../../../raft/replication/heartbeat-rounds.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
+import { hasSentTimeoutNow, LEASE_RULES } from '../../../raft/replication/heartbeat-rounds.ts';
+import { RECOVERY_RULES } from '../../../raft/persistence/recovery.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { NoLeaseReason } from '../client-outcome.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct } from '../core/rule-context.ts';
+import { didRuleTakeEffect } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
 export function leaseOutcomes({ firedRules }: SimEvent): EventOutcome[] {
   return firedRules.flatMap(({ rule, verdict, facts }): EventOutcome[] => {
-    if (verdict !== 'acted') return [];
+    if (verdict !== 'tookEffect') return [];
     if (rule === 'LL-1') return [{ what: 'renewsLease', round: facts['round']!, leaseUntil: facts['leaseUntil']! }];
     return rule === 'LL-2' ? [{ what: 'honorsLease' }] : [];
   });
@@ -22,7 +23,7 @@ export function leaseOutcomes({ firedRules }: SimEvent): EventOutcome[] {
 
 /** Why the read that arrived in this event could not use a lease; null if it used one or did not ask for one. */
 export function noLeaseReasonOf({ firedRules, after }: SimEvent): NoLeaseReason | null {
-  const rejection = firedRules.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
+  const rejection = firedRules.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'rejected');
   if (rejection === undefined || after === null) return null;
   if (rejection.rule === 'LL-2') return rejection.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
   if (rejection.rule === 'LL-3') return 'noCommitInTerm';
@@ -31,17 +32,20 @@ export function noLeaseReasonOf({ firedRules, after }: SimEvent): NoLeaseReason 
 }
 
 /** Whether the server began to ignore candidates in this event because a lease may still depend on it (LL-2). */
-export const startsHonoringLease = (event: SimEvent): boolean => didRuleAct(event, 'LL-2');
+export const startsHonoringLease = (event: SimEvent): boolean => didRuleTakeEffect(event, 'LL-2');
 
 export const LEASE_READERS: RuleReaders = {
-  'LL-1': { refused: ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined) },
+  'LL-1': { rejected: ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined) },
   'LL-2': {
     findViolation: (context) => {
       const { leases = false, stickiness = false } = context.options;
       if (context.command?.name === 'restart')
-        return leases && stickiness && !context.options.rules.waitsAfterRestart() ? { restarted: 1 } : undefined;
+        return leases && stickiness && !activeRules(RECOVERY_RULES, context.options).delaysVoteAfterRestart()
+          ? { restarted: 1 }
+          : undefined;
       // Using a lease without leader stickiness breaks the rule. The empty object reports that with no further facts.
-      return (didRuleAct(context, 'LL-1') || didRuleAct(context, 'LL-3')) && !rules.mayLease(stickiness)
+      return (didRuleTakeEffect(context, 'LL-1') || didRuleTakeEffect(context, 'LL-3')) &&
+        !LEASE_RULES.mayUseLease(stickiness)
         ? {}
         : undefined;
     },

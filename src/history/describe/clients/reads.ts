@@ -1,16 +1,15 @@
 /** Reads that wait at a server, and the heartbeat rounds of ReadIndex (diss. §6.4). */
-import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
+import { waitingReadsOf, READ_INDEX_RULES } from '../../../raft/clients/read-index.ts';
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { termAt } from '../../../raft/core/log.ts';
 import type { ReadIndexResponse } from '../../../raft/core/messages.ts';
-import { rules } from '../../../raft/core/rules.ts';
 import { NOBODY, type Server, type WaitingRead } from '../../../raft/core/types.ts';
 import { countRoundAcks } from '../../../raft/replication/heartbeat-rounds.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, senderFactReader } from '../core/rule-context.ts';
+import { didRuleTakeEffect, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
 
@@ -63,7 +62,8 @@ function roundCountOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
   const { term, round = 0 } = envelope.body;
-  if (term !== after.persistent.currentTerm || didRuleAct(event, 'RI-2') || didRuleAct(event, 'RI-3')) return [];
+  if (term !== after.persistent.currentTerm || didRuleTakeEffect(event, 'RI-2') || didRuleTakeEffect(event, 'RI-3'))
+    return [];
   const { agreedCount: responseCount, needed } = countRoundAcks(after, read.round, options);
   return [
     {
@@ -95,7 +95,7 @@ function followerReplyOutcomes(event: SimEvent, before: Server, after: Server): 
         return {
           what: 'repliesToReadIndexRequest',
           follower,
-          readIndex: didRuleAct(event, 'RI-3') ? savedIndex : null,
+          readIndex: didRuleTakeEffect(event, 'RI-3') ? savedIndex : null,
         };
       })
   );
@@ -113,9 +113,9 @@ function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
 export const READ_READERS: RuleReaders = {
   'RI-1': {
     findViolation: (context) => {
-      if (!didRuleAct(context, 'RI-2') && !context.firedRules.some(isLeaseRead)) return undefined;
+      if (!didRuleTakeEffect(context, 'RI-2') && !context.firedRules.some(isLeaseRead)) return undefined;
       const { currentTerm, log } = context.after.persistent;
-      return rules.mayReadIn(currentTerm, termAt(log, context.after.volatile.commitIndex))
+      return READ_INDEX_RULES.hasCommittedInCurrentTerm(currentTerm, termAt(log, context.after.volatile.commitIndex))
         ? undefined
         : { currentTerm };
     },
@@ -123,7 +123,9 @@ export const READ_READERS: RuleReaders = {
   },
   'RI-3': {
     findViolation: (context, { heard: responseCount = 0, needed = 0 }) =>
-      didRuleAct(context, 'RI-3') && !rules.stillLeads(responseCount, needed) ? { needed } : undefined,
+      didRuleTakeEffect(context, 'RI-3') && !READ_INDEX_RULES.isLeadershipConfirmed(responseCount, needed)
+        ? { needed }
+        : undefined,
   },
-  'RI-5': { refused: senderFactReader('follower') },
+  'RI-5': { rejected: senderFactReader('follower') },
 };

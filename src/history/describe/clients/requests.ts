@@ -21,15 +21,15 @@ export function clientRequestOutcomes(delivery: MessageDelivery, { client, comma
  */
 export const REQUEST_READERS: RuleReaders = {
   'LR-1': {
-    acted: newestEntryFacts,
+    tookEffect: newestEntryFacts,
     rejectionDependsOn: () => 'role',
   },
   'LR-2': {
-    acted: ({ before, after }) => {
+    tookEffect: ({ before, after }) => {
       const { lastApplied } = after.volatile;
       // A single-server cluster responds in the same event that delivers the command, so nothing was pending before.
       return { index: leaderRoleIn(before)?.pending[0]?.index ?? lastApplied, lastApplied };
     },
   },
-  'AE-9': { acted: ({ after }) => ({ leaderId: after.volatile.leaderId }) },
+  'AE-9': { tookEffect: ({ after }) => ({ leaderId: after.volatile.leaderId }) },
 };

@@ -7,10 +7,12 @@
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
 import type { Command, Index } from '../../../raft/core/types.ts';
+import { CLIENT_REQUEST_RULES } from '../../../raft/clients/requests.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, onMessage } from '../core/rule-context.ts';
+import { didRuleTakeEffect, onMessage } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
 /** Relies on one rule report, in log order, for each command in the index range that has a sequence number. */
@@ -26,7 +28,7 @@ export function sessionOutcomes(
     if (rule === 'CL-5') return [{ what: 'expiresSession', session }];
     if (rule !== 'CL-3' && rule !== 'CL-4' && rule !== 'CL-7') return [];
     const { value: nextCommand } = commands.next();
-    if (verdict === 'acted' || nextCommand === undefined) return [];
+    if (verdict === 'tookEffect' || nextCommand === undefined) return [];
     return [
       {
         what: 'skipsCommand',
@@ -53,10 +55,13 @@ export function* numberedCommands(
 export const SESSION_READERS: RuleReaders = {
   'CL-3': {
     // The rule is violated if the leader appended the command (LR-1) without its session id and sequence number.
-    // `rules.logged` returns the part of a command that goes into the log.
     findViolation: onMessage('ClientRequest', ({ command }, context) => {
       const serial = serialOf(command);
-      if (serial === null || !didRuleAct(context, 'LR-1') || serialOf(context.options.rules.logged(command)) !== null)
+      if (
+        serial === null ||
+        !didRuleTakeEffect(context, 'LR-1') ||
+        serialOf(activeRules(CLIENT_REQUEST_RULES, context.options).commandToLog(command)) !== null
+      )
         return undefined;
       return { clientId: serial.clientId, sequenceNum: serial.sequenceNum };
     }),

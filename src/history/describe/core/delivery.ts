@@ -1,6 +1,6 @@
 /** Helpers shared by the descriptions of all message deliveries. */
 import type { RuleId } from '../../../raft/catalog/index.ts';
-import type { Fired } from '../../../raft/core/reports.ts';
+import type { RuleReport } from '../../../raft/core/reports.ts';
 import type { Options, Server, ServerId } from '../../../raft/core/types.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -10,7 +10,7 @@ export interface MessageDelivery {
   readonly before: Server;
   readonly after: Server;
   // One report for each rule that was evaluated: its verdict, and the values that it used (`facts`).
-  readonly firedRules: readonly Fired[];
+  readonly firedRules: readonly RuleReport[];
   readonly options: Options;
 }
 
@@ -23,11 +23,11 @@ export function newLeaderOutcomes({ before, after }: MessageDelivery, leader: Se
 
 /** Describes an ignored message by the rule that rejected it. Returns nothing if the message only updated the term. */
 export function ignoredMessageOutcomes(delivery: MessageDelivery): EventOutcome[] {
-  const rejection = delivery.firedRules.find(({ verdict }) => verdict === 'refused');
+  const rejection = delivery.firedRules.find(({ verdict }) => verdict === 'rejected');
   if (rejection === undefined) return [];
   return [{ what: 'ignores', from: delivery.from, rule: rejection.rule, facts: rejection.facts }];
 }
 
-export function rejectionByRules({ firedRules }: MessageDelivery, ...rules: RuleId[]): Fired | null {
-  return firedRules.find(({ rule, verdict }) => verdict === 'refused' && rules.includes(rule)) ?? null;
+export function rejectionByRules({ firedRules }: MessageDelivery, ...rules: RuleId[]): RuleReport | null {
+  return firedRules.find(({ rule, verdict }) => verdict === 'rejected' && rules.includes(rule)) ?? null;
 }

@@ -5,6 +5,8 @@
 import { configurationOf, isVoterIn, majorityOf } from '../../../raft/core/configuration.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
+import { QUORUM_RULES } from '../../../raft/core/quorum.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
 import { type ServerTransition, configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
 
@@ -33,16 +35,16 @@ export interface QuorumTally {
  * for C_old and 0 for C_new.
  */
 export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
-  const { rules } = event.options;
-  const groups = rules.groups(configurationUsedFor(event, index));
+  const rules = activeRules(QUORUM_RULES, event.options);
+  const groups = rules.quorumGroups(configurationUsedFor(event, index));
   // If configurations take effect when applied, joint consensus can begin in the middle of an event. With rule MC-4
   // disabled, it can even begin and end within one event.
   const members =
-    groups[outgoing ?? 0] ?? rules.groups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
+    groups[outgoing ?? 0] ?? rules.quorumGroups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
   const quorumGroup = {
-    countedServers: rules.counted(members, event.before!.id),
+    countedServers: rules.countedServers(members, event.before!.id),
     voterCount: members.length,
-    needed: rules.quorum(members),
+    needed: rules.quorumSize(members),
   };
   return outgoing === undefined ? quorumGroup : { ...quorumGroup, group: outgoing === 1 ? 'old' : 'new' };
 }

@@ -3,7 +3,7 @@
  * returns the facts, or named values, that a rule's explanation mentions.
  */
 import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
-import type { Facts, Fired } from '../../../raft/core/reports.ts';
+import type { Facts, RuleReport } from '../../../raft/core/reports.ts';
 import { lastIndex, type Log } from '../../../raft/core/log.ts';
 import { isCatchUpStep } from '../../../raft/membership/catch-up.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
@@ -23,7 +23,7 @@ export interface RuleContext {
   readonly command: RunCommand | null;
   /** The last log index on disk if the event completed a disk write; otherwise 0. */
   readonly written: Index;
-  readonly firedRules: readonly Fired[];
+  readonly firedRules: readonly RuleReport[];
   readonly outcomes: readonly EventOutcome[];
   readonly options: Options;
 }
@@ -32,10 +32,10 @@ export type FactReader = (context: RuleContext, reportedFacts: Facts) => Facts |
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
 /** Returns the rule's report, or undefined if the rule did not fire. */
-export const reportOf = ({ firedRules }: Pick<RuleContext, 'firedRules'>, rule: RuleId): Fired | undefined =>
+export const reportOf = ({ firedRules }: Pick<RuleContext, 'firedRules'>, rule: RuleId): RuleReport | undefined =>
   firedRules.find((report) => report.rule === rule);
-export const didRuleAct = (context: Pick<RuleContext, 'firedRules'>, rule: RuleId): boolean =>
-  reportOf(context, rule)?.verdict === 'acted';
+export const didRuleTakeEffect = (context: Pick<RuleContext, 'firedRules'>, rule: RuleId): boolean =>
+  reportOf(context, rule)?.verdict === 'tookEffect';
 
 /** Returns a log that still contains `index`. The event may have compacted an entry right after committing it. */
 export const logContainingIndex = ({ after, uncompacted }: RuleContext, index: Index): Log =>

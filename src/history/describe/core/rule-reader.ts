@@ -6,9 +6,9 @@ import type { FactReader } from './rule-context.ts';
 
 export interface RuleReader {
   /** Recovers the values (facts) that a rule's report omits, when the rule took effect. */
-  readonly acted?: FactReader;
+  readonly tookEffect?: FactReader;
   /** Recovers those values when the rule rejected something. */
-  readonly refused?: FactReader;
+  readonly rejected?: FactReader;
   /** The facts that show that a server broke the rule; undefined if the published rule would have done the same. */
   readonly findViolation?: FactReader;
   /** Set if the server reports this rule's decision under another id. A violation of this rule hides that report. */

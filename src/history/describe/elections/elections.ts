@@ -2,14 +2,16 @@
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core/messages.ts';
-import { rules } from '../../../raft/core/rules.ts';
-import type { Server } from '../../../raft/core/types.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
+import { type Server, Vote } from '../../../raft/core/types.ts';
+import { CANDIDATE_RULES } from '../../../raft/elections/candidate.ts';
+import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import {
-  didRuleAct,
+  didRuleTakeEffect,
   type RuleContext,
   newestEntryFacts,
   onRequestVote,
@@ -80,7 +82,7 @@ export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Serv
   }
   const { role } = after.volatile;
   if (role.name === 'leader' && previousRole !== 'leader') {
-    const winReport = firedRules.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
+    const winReport = firedRules.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'tookEffect');
     const { voterCount: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
     // `group` is set only during joint consensus, where the winner has majorities in both C_old and C_new.
     const jointField = group === undefined ? {} : { isJointConsensus: true as const };
@@ -128,11 +130,15 @@ function ballotsIn(context: RuleContext): readonly number[] {
   const earlierVotes = !isNewCampaign && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
   const from = response === null ? before.id : envelope!.from;
   const ballots = Array.from({ length: Math.max(earlierVotes.length, from + 1) }, (_, id) =>
-    earlierVotes[id] === 1 ? 1 : 0,
+    earlierVotes[id] === Vote.granted ? 1 : 0,
   );
-  // `rules.ballot` returns 1 for a granted vote and 2 for a denied one.
   ballots[from] =
-    options.rules.ballot(earlierVotes[from] ?? 0, response === null || response.voteGranted) === 1 ? 1 : 0;
+    activeRules(CANDIDATE_RULES, options).voteAfterResponse(
+      earlierVotes[from] ?? Vote.none,
+      response === null || response.voteGranted,
+    ) === Vote.granted
+      ? 1
+      : 0;
   return ballots;
 }
 
@@ -144,36 +150,36 @@ const candidateReader = senderFactReader('candidateId');
  */
 export const ELECTION_READERS: RuleReaders = {
   'RV-1': {
-    refused: candidateReader,
+    rejected: candidateReader,
     rejectionDependsOn: () => 'term',
   },
   'RV-2': {
-    acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
-    refused: candidateReader,
+    tookEffect: onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
+    rejected: candidateReader,
     findViolation: onRequestVote(({ candidateId, term }, context) => {
       const { votedFor, currentTerm } = context.before.persistent;
-      const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return didRuleAct(context, 'RV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
+      const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
+      return didRuleTakeEffect(context, 'RV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
     rejectionDependsOn: () => 'vote',
   },
   'RV-3': {
-    acted: onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
+    tookEffect: onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
       const { log } = before.persistent;
       const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
       return { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     }),
-    refused: candidateReader,
+    rejected: candidateReader,
     findViolation: (context) => {
       const { body } = context.envelope ?? {};
       if (body?.type !== 'RequestVoteRequest' && body?.type !== 'PreVoteRequest') return undefined;
       const { candidateId, lastLogTerm, lastLogIndex } = body;
       const { log } = context.before.persistent;
       const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
-      const wasDenied = reportOf(context, 'RV-3')?.verdict === 'refused';
+      const wasDenied = reportOf(context, 'RV-3')?.verdict === 'rejected';
       // A server that grants a pre-vote has also compared the logs.
-      if (!wasDenied && !didRuleAct(context, 'RV-3') && !didRuleAct(context, 'PV-2')) return undefined;
-      const upToDate = rules.upToDate(
+      if (!wasDenied && !didRuleTakeEffect(context, 'RV-3') && !didRuleTakeEffect(context, 'PV-2')) return undefined;
+      const upToDate = REQUEST_VOTE_RULES.isAtLeastAsUpToDate(
         lastLogTerm,
         lastLogIndex,
         ownLogFacts.ownLastLogTerm,
@@ -184,18 +190,18 @@ export const ELECTION_READERS: RuleReaders = {
     },
     rejectionDependsOn: () => 'lastEntry',
   },
-  'RV-4': { acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },
+  'RV-4': { tookEffect: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },
   'RV-5': {
-    acted: onRequestVote(({ candidateId }) => ({ candidateId })),
-    refused: candidateReader,
+    tookEffect: onRequestVote(({ candidateId }) => ({ candidateId })),
+    rejected: candidateReader,
     findViolation: onRequestVote((_, context) => {
       const deniesVote = context.outcomes.some(({ what }) => what === 'deniesVote');
-      return deniesVote && didRuleAct(context, 'RV-5') ? {} : undefined;
+      return deniesVote && didRuleTakeEffect(context, 'RV-5') ? {} : undefined;
     }),
   },
   'EL-1': {
     // The election was started by a timer, by TimeoutNow (LT-3) or by a majority of pre-votes (PV-4).
-    acted: ({ after, envelope, firedRules }) => {
+    tookEffect: ({ after, envelope, firedRules }) => {
       const { currentTerm } = after.persistent;
       if (envelope?.body.type === 'TimeoutNowRequest') return { currentTerm, leaderId: envelope.from };
       const { votes } = firedRules.find(({ rule }) => rule === 'PV-4')?.facts ?? {};
@@ -204,23 +210,23 @@ export const ELECTION_READERS: RuleReaders = {
   },
   'EL-3': {
     findViolation: (context, reportedFacts) =>
-      didRuleAct(context, 'EL-3') ? majorityShortfallFacts(context, reportedFacts, 'votes') : undefined,
+      didRuleTakeEffect(context, 'EL-3') ? majorityShortfallFacts(context, reportedFacts, 'votes') : undefined,
   },
   'EL-4': {
-    acted: ({ before, after }) => ({
+    tookEffect: ({ before, after }) => ({
       term: before.persistent.currentTerm,
       currentTerm: after.persistent.currentTerm,
     }),
   },
   'EL-5': {
-    acted: ({ before, after }) => ({
+    tookEffect: ({ before, after }) => ({
       currentTerm: after.persistent.currentTerm,
       nextIndex: lastIndex(before.persistent.log) + 1,
     }),
   },
-  'EL-6': { acted: newestEntryFacts },
+  'EL-6': { tookEffect: newestEntryFacts },
   'EL-8': {
-    acted: ({ before, after }) => ({
+    tookEffect: ({ before, after }) => ({
       leaderId: before.volatile.leaderId,
       currentTerm: after.persistent.currentTerm,
     }),

@@ -9,7 +9,7 @@ import { reportOf, senderFactReader } from '../core/rule-context.ts';
 // and `rejectionDependsOn` names the state that caused a rejection.
 export const TERM_READERS: RuleReaders = {
   'TM-1': {
-    acted: ({ before, envelope }) => {
+    tookEffect: ({ before, envelope }) => {
       if (envelope === null || !('term' in envelope.body)) return undefined;
       return { term: envelope.body.term, currentTerm: before.persistent.currentTerm, sender: envelope.from };
     },
@@ -25,7 +25,7 @@ export const TERM_READERS: RuleReaders = {
     },
   },
   'TM-3': {
-    refused: senderFactReader('sender'),
+    rejected: senderFactReader('sender'),
     findViolation: (context) => {
       const { before, envelope } = context;
       const { currentTerm } = before.persistent;
@@ -39,9 +39,9 @@ export const TERM_READERS: RuleReaders = {
     },
     rejectionDependsOn: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
   },
-  'RO-1': { acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
+  'RO-1': { tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
   'RO-2': {
-    acted: ({ after }) => ({ term: after.persistent.currentTerm, leaderId: after.volatile.leaderId }),
+    tookEffect: ({ after }) => ({ term: after.persistent.currentTerm, leaderId: after.volatile.leaderId }),
     rejectionDependsOn: () => 'election',
   },
 };

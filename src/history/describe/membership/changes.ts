@@ -8,12 +8,16 @@ import {
   sameEntry,
   termAt,
 } from '../../../raft/core/log.ts';
-import type { Facts, Fired } from '../../../raft/core/reports.ts';
-import { rules } from '../../../raft/core/rules.ts';
+import type { Facts, RuleReport } from '../../../raft/core/reports.ts';
 import { leaderExtrasOf } from '../../../raft/core/state.ts';
 import type { Configuration, Index, Server, ServerId, Term } from '../../../raft/core/types.ts';
-import { type ConfigurationStep, configurationStepOf } from '../../../raft/membership/changes.ts';
-import { advancesCommitIndex } from '../../../raft/replication/commitment.ts';
+import {
+  type ConfigurationStep,
+  configurationStepOf,
+  MEMBERSHIP_CHANGE_RULES,
+} from '../../../raft/membership/changes.ts';
+import { hasCompletedCatchUp } from '../../../raft/membership/catch-up.ts';
+import { advancesCommitIndex } from '../../../raft/replication/reports.ts';
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
 import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
@@ -29,7 +33,7 @@ export function membershipOutcomes(event: SimEvent, before: Server, after: Serve
   ];
 }
 
-function describeReport(event: SimEvent, report: Fired, before: Server, after: Server): EventOutcome[] {
+function describeReport(event: SimEvent, report: RuleReport, before: Server, after: Server): EventOutcome[] {
   const { rule, verdict, facts } = report;
   // `upTo` is the last entry of a catch-up round, and `givenUp` is 1 if the leader aborted the change.
   const { index = 0, round = 0, upTo: targetIndex = 0, givenUp } = facts;
@@ -56,7 +60,9 @@ function describeReport(event: SimEvent, report: Fired, before: Server, after: S
       }
       const servers = newServersOf(before) ?? newServersOf(after) ?? [];
       // The verdict is 'acted' if the new servers have caught up.
-      return [{ what: verdict === 'acted' ? 'finishesCatchUp' : 'beginsCatchUpRound', servers, round, targetIndex }];
+      return [
+        { what: verdict === 'tookEffect' ? 'finishesCatchUp' : 'beginsCatchUpRound', servers, round, targetIndex },
+      ];
     }
     case 'MC-9':
       return [{ what: 'stepsDownAfterRemoval', index }];
@@ -110,14 +116,18 @@ export const MEMBERSHIP_READERS: RuleReaders = {
     findViolation: onConfigurationChange(
       ({ index, oldConfiguration, newConfiguration }) =>
         // `needsBoth` says whether the change requires joint consensus.
-        rules.needsBoth(oldConfiguration.voters, newConfiguration.voters) ? { index } : undefined,
+        MEMBERSHIP_CHANGE_RULES.needsJointConsensus(oldConfiguration.voters, newConfiguration.voters)
+          ? { index }
+          : undefined,
       'single',
     ),
   },
   // The previous configuration entry must be committed first.
   'MC-4': {
     findViolation: onConfigurationChange(({ previousIndex, commitIndex }) =>
-      rules.mayChangeAfter(previousIndex, commitIndex) ? undefined : { index: previousIndex, commitIndex },
+      MEMBERSHIP_CHANGE_RULES.isPreviousChangeCommitted(previousIndex, commitIndex)
+        ? undefined
+        : { index: previousIndex, commitIndex },
     ),
     reportedAs: 'JC-2',
   },
@@ -126,7 +136,9 @@ export const MEMBERSHIP_READERS: RuleReaders = {
     findViolation: onConfigurationChange(
       ({ committedTerm }, { after }) => {
         const { currentTerm } = after.persistent;
-        return rules.mayChangeIn(currentTerm, committedTerm) ? undefined : { currentTerm };
+        return MEMBERSHIP_CHANGE_RULES.hasCommittedInCurrentTerm(currentTerm, committedTerm)
+          ? undefined
+          : { currentTerm };
       },
       'single',
       'both',
@@ -134,16 +146,14 @@ export const MEMBERSHIP_READERS: RuleReaders = {
   },
   'MC-7': {
     // The fact `silent` means that the change was aborted because a new server made no progress.
-    refused: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
+    rejected: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
     findViolation: onConfigurationChange(
       ({ oldConfiguration, newConfiguration }, context) => {
         const [newServer] = newConfiguration.voters.filter(
           (server) => server !== context.before.id && !oldConfiguration.voters.includes(server),
         );
         const leader = leaderRoleIn(context.before);
-        // `isLevel` means that the new servers have caught up with the leader's log.
-        const isCaughtUp =
-          (leader && leaderExtrasOf(leader).catchUp?.isLevel) === true || reportOf(context, 'MC-7') !== undefined;
+        const isCaughtUp = (leader !== null && hasCompletedCatchUp(leader)) || reportOf(context, 'MC-7') !== undefined;
         return newServer === undefined || isCaughtUp ? undefined : { server: newServer };
       },
       'single',
@@ -156,7 +166,9 @@ export const MEMBERSHIP_READERS: RuleReaders = {
       if (report === undefined) return undefined;
       const { index = 0 } = report.facts;
       // A leader that removes itself must remain the leader until that entry is committed.
-      return rules.leadsOnRemoved(index, commitIndexAt(context, report)) ? { index } : undefined;
+      return MEMBERSHIP_CHANGE_RULES.remainsLeaderAfterRemoval(index, commitIndexAt(context, report))
+        ? { index }
+        : undefined;
     },
     reportedAs: 'MC-9',
   },
@@ -208,7 +220,7 @@ const logContainingEntry = ({ uncompacted, after }: RuleContext, index: Index): 
     .log;
 
 /** Returns commitIndex at the time of the report, ignoring what the same event committed later. */
-function commitIndexAt({ firedRules, before }: RuleContext, report: Fired): Index {
+function commitIndexAt({ firedRules, before }: RuleContext, report: RuleReport): Index {
   const earlierCommits = firedRules.slice(0, firedRules.indexOf(report)).filter(advancesCommitIndex);
   return earlierCommits.at(-1)?.facts['to'] ?? before.volatile.commitIndex;
 }

@@ -2,9 +2,16 @@
  * Detects violated rules about whose majority counts during a membership change, by counting again with the published
  * rule.
  */
-import { countQuorum, hasQuorum, type QuorumCount } from '../../../raft/core/quorum.ts';
+import {
+  countQuorum,
+  hasQuorum,
+  type QuorumCount,
+  QUORUM_RULES,
+  type QuorumRules,
+  quorumIn,
+} from '../../../raft/core/quorum.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
-import { type Rules, rules } from '../../../raft/core/rules.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import { responseTally } from '../availability/check-quorum.ts';
@@ -16,41 +23,41 @@ import { replicaTally } from '../replication/commitment.ts';
 export const JOINT_QUORUM_READERS: RuleReaders = {
   'JC-1': {
     // With a disabled rule, servers merge C_old and C_new into one group (JC-1), or count only C_new (JC-3).
-    findViolation: (context) => (countsOldVoters(context) ? recount(context, { groups: rules.groups }) : undefined),
+    findViolation: (context) => (countsOldVoters(context) ? recount(context, 'quorumGroups') : undefined),
   },
   'JC-3': {
-    findViolation: (context) => (countsOldVoters(context) ? undefined : recount(context, { groups: rules.groups })),
+    findViolation: (context) => (countsOldVoters(context) ? undefined : recount(context, 'quorumGroups')),
   },
-  // `rules.counted` returns the servers that count toward a majority. A leader that is not a voter must not count.
-  'MC-9': { findViolation: (context) => (recount(context, { counted: rules.counted }) === undefined ? undefined : {}) },
+  'MC-9': { findViolation: (context) => (recount(context, 'countedServers') === undefined ? undefined : {}) },
 };
 
 /** Whether the rules count the voters of C_old during joint consensus, either separately or merged with C_new. */
-const countsOldVoters = ({ options }: RuleContext): boolean => countedVoters(options.rules).includes(OLD_VOTER);
+const countsOldVoters = ({ options }: RuleContext): boolean =>
+  countedVoters(activeRules(QUORUM_RULES, options)).includes(OLD_VOTER);
 
 /** Applies the rules to a sample joint configuration, in which C_old is only `OLD_VOTER` and C_new is only S2. */
-const countedVoters = (ruleSet: Rules): readonly ServerId[] =>
-  ruleSet.groups({ voters: [2], outgoing: [OLD_VOTER], learners: [] }).flat();
+const countedVoters = (rules: QuorumRules): readonly ServerId[] =>
+  rules.quorumGroups({ voters: [2], outgoing: [OLD_VOTER], learners: [] }).flat();
 const OLD_VOTER = 1;
 
 /**
  * Recounts the event's votes, responses or replicas with the published rule. Returns facts only if the outcome differs.
  */
-function recount(context: RuleContext, publishedRules: Partial<Rules>): Facts | undefined {
+function recount(context: RuleContext, publishedRule: keyof QuorumRules): Facts | undefined {
   const tally = replicaTally(context) ?? responseTally(context) ?? voteTally(context);
   if (tally === null) return undefined;
   const members = configurationUsedFor(context, tally.index);
-  const count = (ruleSet: Rules): QuorumCount =>
-    countQuorum(tally.valuesByServer, tally.threshold, ruleSet.groups(members), context.before.id, ruleSet);
-  const publishedCount = count({ ...context.options.rules, ...publishedRules });
-  if (hasQuorum(count(context.options.rules)) === hasQuorum(publishedCount)) return undefined;
+  const count = (rules: QuorumRules): QuorumCount =>
+    countQuorum(quorumIn(members, context.before.id, rules), (id) => tally.valuesByServer[id]! >= tally.threshold);
+  const rulesInUse = activeRules(QUORUM_RULES, context.options);
+  const publishedCount = count({ ...rulesInUse, [publishedRule]: QUORUM_RULES[publishedRule] });
+  if (hasQuorum(count(rulesInUse)) === hasQuorum(publishedCount)) return undefined;
   // `enough: 1` means that the published rule finds a quorum where the server found none.
   if (hasQuorum(publishedCount)) return { enough: 1 };
-  // `groupIndex` is the group that lacks a majority: 1 for C_old (`outgoing`), and 0 for C_new.
-  const { agreedCount, groupIndex } = publishedCount;
+  const { agreedCount, isOldGroup } = publishedCount;
   return {
     agreed: agreedCount,
-    of: (groupIndex === 1 ? members.outgoing : members.voters).length,
-    outgoing: groupIndex,
+    of: (isOldGroup ? members.outgoing : members.voters).length,
+    outgoing: Number(isOldGroup),
   };
 }

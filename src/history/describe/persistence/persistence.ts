@@ -7,27 +7,28 @@
 import { lastIndex } from '../../../raft/core/log.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
+import { isLogDurable, isTermDurable } from '../../../raft/core/state.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
+import { didRuleTakeEffect, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
 
 const lostEntriesReader = onRestart(({ persistent, volatile }, after) => {
   const lastLogIndex = lastIndex(persistent.log);
   // `writes` holds the sequence numbers of the last log write, the last term write and the last completed write.
-  const isTailLost = volatile.writes.log <= volatile.writes.written && lastIndex(after.persistent.log) < lastLogIndex;
+  const isTailLost = isLogDurable(volatile.writes) && lastIndex(after.persistent.log) < lastLogIndex;
   return isTailLost ? { lost: lastLogIndex } : undefined;
 });
 
 export const PERSISTENCE_READERS: RuleReaders = {
   'PS-1': {
-    acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
+    tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
     findViolation: onRestart(({ persistent, volatile }, after) =>
-      volatile.writes.term <= volatile.writes.written && after.persistent.currentTerm < persistent.currentTerm
+      isTermDurable(volatile.writes) && after.persistent.currentTerm < persistent.currentTerm
         ? { term: persistent.currentTerm, currentTerm: after.persistent.currentTerm }
         : undefined,
     ),
   },
   'PS-2': {
-    acted: ({ before, after }) => ({
+    tookEffect: ({ before, after }) => ({
       votedFor: before.persistent.votedFor,
       term: before.persistent.currentTerm,
       currentTerm: after.persistent.currentTerm,
@@ -35,11 +36,11 @@ export const PERSISTENCE_READERS: RuleReaders = {
     findViolation: onRestart(({ persistent, volatile }, after) => {
       const { currentTerm, votedFor } = persistent;
       const isVoteLost = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
-      return volatile.writes.term <= volatile.writes.written && isVoteLost ? { votedFor, currentTerm } : undefined;
+      return isTermDurable(volatile.writes) && isVoteLost ? { votedFor, currentTerm } : undefined;
     }),
   },
   'PS-3': {
-    acted: ({ after }) => {
+    tookEffect: ({ after }) => {
       const leader = leaderRoleIn(after);
       return leader === null
         ? { lastLogIndex: lastIndex(after.persistent.log) }
@@ -47,7 +48,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
     },
     findViolation: (context) => lostEntriesReader(context) ?? findUnpersistedReplica(context),
   },
-  'PS-4': { acted: startupFacts },
+  'PS-4': { tookEffect: startupFacts },
 };
 
 function startupFacts({ after }: RuleContext): Facts {
@@ -69,6 +70,6 @@ function findUnpersistedReplica(context: RuleContext): Facts | undefined {
   const { after, written: lastIndexOnDisk } = context;
   const { writes } = after.volatile;
   const ownMatchIndex = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
-  const isCountedEarly = didRuleAct(context, 'PS-3') && writes.log > writes.written && ownMatchIndex > lastIndexOnDisk;
+  const isCountedEarly = didRuleTakeEffect(context, 'PS-3') && !isLogDurable(writes) && ownMatchIndex > lastIndexOnDisk;
   return isCountedEarly ? { matchIndex: ownMatchIndex } : undefined;
 }

@@ -1,7 +1,7 @@
 /** Committing entries (§5.3, §5.4.2) and applying them. */
 import { type Entry, entryAt, termAt } from '../../../raft/core/log.ts';
-import { rules } from '../../../raft/core/rules.ts';
 import type { Index, Server } from '../../../raft/core/types.ts';
+import { COMMIT_RULES } from '../../../raft/replication/commitment.ts';
 import { matchIndexesIn } from '../../../sim/analysis/quorum-decisions.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
@@ -16,7 +16,7 @@ import {
 } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import {
-  didRuleAct,
+  didRuleTakeEffect,
   type RuleContext,
   leaderRoleIn,
   logContainingIndex,
@@ -59,7 +59,7 @@ export function commitOutcomes(event: SimEvent, before: Server, after: Server): 
   const lastIndex = after.volatile.commitIndex;
   const { role, leaderId } = after.volatile;
   const countReports = firedRules.filter(({ rule }) => rule === 'CM-1');
-  const countFacts = (countReports.find(({ verdict }) => verdict === 'acted') ?? countReports[0])?.facts;
+  const countFacts = (countReports.find(({ verdict }) => verdict === 'tookEffect') ?? countReports[0])?.facts;
   // A leader may step down in the same event, when it commits its own removal (MC-9).
   const wasLeader = before.volatile.role.name === 'leader' && countFacts !== undefined;
   if (lastIndex >= firstIndex) {
@@ -132,28 +132,28 @@ export function replicaTally(context: RuleContext): QuorumTally | null {
  */
 export const COMMITMENT_READERS: RuleReaders = {
   'CM-1': {
-    acted: (context, { to = 0 }) => ({
+    tookEffect: (context, { to = 0 }) => ({
       term: termAt(logContainingIndex(context, to), to),
       currentTerm: context.after.persistent.currentTerm,
     }),
-    refused: ({ after }, { index = 0 }) => {
+    rejected: ({ after }, { index = 0 }) => {
       const { log, currentTerm } = after.persistent;
       const term = termAt(log, index);
       return term === currentTerm ? undefined : { term, currentTerm };
     },
     findViolation: (context, reportedFacts) => {
-      if (!didRuleAct(context, 'CM-1')) return undefined;
+      if (!didRuleTakeEffect(context, 'CM-1')) return undefined;
       const { to = 0, copies = 0 } = reportedFacts;
       const shortfall = majorityShortfallFacts(context, reportedFacts, 'copies', to);
       if (shortfall !== undefined) return { to, ...shortfall };
       const { currentTerm } = context.after.persistent;
       const log = logContainingIndex(context, to);
-      const mayCommit = rules.mayCommit(log, to, currentTerm, context.before.volatile.commitIndex);
+      const mayCommit = COMMIT_RULES.isFromCurrentTerm(log, to, currentTerm, context.before.volatile.commitIndex);
       return mayCommit ? undefined : { to, copies, term: termAt(log, to), currentTerm };
     },
   },
   'CM-2': {
-    acted: ({ before, after }) => {
+    tookEffect: ({ before, after }) => {
       const from = before.volatile.commitIndex + 1;
       const { log, currentTerm } = after.persistent;
       const to = after.volatile.commitIndex;
@@ -162,12 +162,14 @@ export const COMMITMENT_READERS: RuleReaders = {
     },
   },
   'CM-3': {
-    refused: onAppendEntries(({ leaderId }) => ({ leaderId })),
+    rejected: onAppendEntries(({ leaderId }) => ({ leaderId })),
     findViolation: onAppendEntries((_, { before, after }) => {
       const previousCommitIndex = before.volatile.commitIndex;
       const { commitIndex } = after.volatile;
       return commitIndex < previousCommitIndex ? { was: previousCommitIndex, commitIndex } : undefined;
     }),
   },
-  'AP-1': { acted: ({ before, after }) => ({ from: before.volatile.lastApplied + 1, to: after.volatile.lastApplied }) },
+  'AP-1': {
+    tookEffect: ({ before, after }) => ({ from: before.volatile.lastApplied + 1, to: after.volatile.lastApplied }),
+  },
 };

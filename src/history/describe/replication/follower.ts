@@ -7,12 +7,12 @@
  */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
-import { rules } from '../../../raft/core/rules.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
+import { APPEND_ENTRIES_RULES } from '../../../raft/replication/follower.ts';
 import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { didRuleAct, type RuleContext, onAppendEntries, reportOf } from '../core/rule-context.ts';
+import { didRuleTakeEffect, type RuleContext, onAppendEntries, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
 export function appendRequestOutcomes(
@@ -58,23 +58,23 @@ function logChangeOutcomes({ before, after }: MessageDelivery, leader: ServerId)
 
 export const FOLLOWER_READERS: RuleReaders = {
   'AE-1': {
-    refused: onAppendEntries(({ leaderId }) => ({ leaderId })),
+    rejected: onAppendEntries(({ leaderId }) => ({ leaderId })),
     findViolation: onAppendEntries(({ leaderId, term }, context) => {
       const { currentTerm } = context.before.persistent;
-      const mustReject = rules.refusesOldLeader(term, currentTerm);
+      const mustReject = APPEND_ENTRIES_RULES.isStaleRequest(term, currentTerm);
       return mustReject && reportOf(context, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
     }),
     rejectionDependsOn: () => 'term',
   },
   'AE-2': {
-    acted: onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
+    tookEffect: onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
       const { index } = before.persistent.log.base;
       // The consistency check skips entries that a snapshot covers (SN-9).
       return prevLogIndex < index ? { prevLogIndex, lastIncludedIndex: index } : { prevLogIndex, prevLogTerm };
     }),
     findViolation: onAppendEntries((request, context) => {
       const { log } = context.before.persistent;
-      if (!didRuleAct(context, 'AE-2') || rules.consistent(log, request)) return undefined;
+      if (!didRuleTakeEffect(context, 'AE-2') || APPEND_ENTRIES_RULES.containsPrevEntry(log, request)) return undefined;
       const { prevLogIndex, prevLogTerm } = request;
       const ownLastIndex = lastIndex(log);
       return prevLogIndex > ownLastIndex
@@ -92,25 +92,25 @@ export const FOLLOWER_READERS: RuleReaders = {
     }),
   },
   'AE-4': {
-    acted: ({ outcomes }) => {
+    tookEffect: ({ outcomes }) => {
       const storeOutcome = outcomes.find((outcome) => outcome.what === 'storesEntries');
       return storeOutcome && { from: storeOutcome.firstIndex, to: storeOutcome.lastIndex };
     },
     findViolation: onAppendEntries((request, context) =>
-      didRuleAct(context, 'AE-4') && deletesMatchingEntries(request, context)
+      didRuleTakeEffect(context, 'AE-4') && deletesMatchingEntries(request, context)
         ? { from: request.prevLogIndex + 1 }
         : undefined,
     ),
   },
   'AE-5': {
-    acted: onAppendEntries(({ leaderCommit }, { after }) => ({
+    tookEffect: onAppendEntries(({ leaderCommit }, { after }) => ({
       leaderCommit,
       commitIndex: after.volatile.commitIndex,
     })),
     findViolation: onAppendEntries(({ leaderCommit, prevLogIndex, entries }, { before, after }) => {
       const lastVerifiedIndex = prevLogIndex + entries.length;
       const { commitIndex } = after.volatile;
-      const maxCommitIndex = rules.followerCommitIndex(
+      const maxCommitIndex = APPEND_ENTRIES_RULES.newCommitIndex(
         before.volatile.commitIndex,
         leaderCommit,
         lastVerifiedIndex,
@@ -120,24 +120,27 @@ export const FOLLOWER_READERS: RuleReaders = {
     }),
   },
   'AE-8': {
-    acted: onAppendEntries(({ prevLogIndex, entries }) => ({
+    tookEffect: onAppendEntries(({ prevLogIndex, entries }) => ({
       from: prevLogIndex + 1,
       to: prevLogIndex + entries.length,
     })),
     findViolation: onAppendEntries((request, context) => {
       const conflictIndex = undeletedConflictIndex(request, context);
-      return conflictIndex > 0 && didRuleAct(context, 'AE-8') ? { kept: conflictIndex } : undefined;
+      return conflictIndex > 0 && didRuleTakeEffect(context, 'AE-8') ? { kept: conflictIndex } : undefined;
     }),
   },
 };
 
 /** Returns the index of the first conflicting entry that the follower failed to delete, or 0 if there is none. */
 function undeletedConflictIndex(request: AppendEntriesRequest, context: RuleContext): number {
-  if (!didRuleAct(context, 'AE-2') || didRuleAct(context, 'AE-3')) return 0;
-  return rules.conflict(context.before.persistent.log, request);
+  if (!didRuleTakeEffect(context, 'AE-2') || didRuleTakeEffect(context, 'AE-3')) return 0;
+  return APPEND_ENTRIES_RULES.firstConflictIndex(context.before.persistent.log, request);
 }
 
 function deletesMatchingEntries(request: AppendEntriesRequest, context: RuleContext): boolean {
-  if (!didRuleAct(context, 'AE-3')) return false;
-  return reportOf(context, 'AE-3')!.facts['from'] !== rules.conflict(context.before.persistent.log, request);
+  if (!didRuleTakeEffect(context, 'AE-3')) return false;
+  return (
+    reportOf(context, 'AE-3')!.facts['from'] !==
+    APPEND_ENTRIES_RULES.firstConflictIndex(context.before.persistent.log, request)
+  );
 }

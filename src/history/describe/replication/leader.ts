@@ -54,9 +54,9 @@ export function appendResponseOutcomes(
 export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionByRules(delivery, 'MC-8') !== null;
 
 export const LEADER_READERS: RuleReaders = {
-  'AE-6': { acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
+  'AE-6': { tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
   'LR-3': {
-    acted: (context) => {
+    tookEffect: (context) => {
       const leader = leaderRoleIn(context.after);
       if (leader === null) return undefined;
       const { nextIndex, sentIndex } = leader;
@@ -70,7 +70,7 @@ export const LEADER_READERS: RuleReaders = {
     },
   },
   'LR-4': {
-    acted: ({ before, after, envelope }) =>
+    tookEffect: ({ before, after, envelope }) =>
       readFollower(after, envelope, (leader, id) => ({
         follower: id,
         matchIndex: leader.matchIndex[id]!,
@@ -78,10 +78,10 @@ export const LEADER_READERS: RuleReaders = {
       })) ?? finalResponseFacts(before, envelope),
   },
   'LR-5': {
-    acted: backtrackFacts,
-    refused: senderFactReader('follower'),
+    tookEffect: backtrackFacts,
+    rejected: senderFactReader('follower'),
   },
-  'LR-6': { acted: backtrackFacts },
+  'LR-6': { tookEffect: backtrackFacts },
 };
 
 function backtrackFacts({ before, after, envelope }: RuleContext): Facts | undefined {

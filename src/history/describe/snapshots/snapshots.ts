@@ -7,9 +7,10 @@
  */
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
-import { rules } from '../../../raft/core/rules.ts';
 import type { Server } from '../../../raft/core/types.ts';
-import { snapshotInFlightTo } from '../../../raft/replication/snapshot-chunks.ts';
+import { snapshotTransferTo } from '../../../raft/replication/snapshot-chunks.ts';
+import { APPEND_ENTRIES_RULES } from '../../../raft/replication/follower.ts';
+import { INSTALL_SNAPSHOT_RULES } from '../../../raft/snapshots/follower.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { timeoutNowSentOutcomes } from '../availability/transfer.ts';
 import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
@@ -28,7 +29,7 @@ import { isFromNonMember } from '../replication/leader.ts';
 
 /** Describes a log compaction, whether automatic or requested by the user (SN-1). */
 export function compactionOutcomes({ firedRules }: SimEvent, after: Server): EventOutcome[] {
-  const didCompact = firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted');
+  const didCompact = firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'tookEffect');
   return didCompact ? [{ what: 'compacts', lastIndex: after.persistent.log.base.index }] : [];
 }
 
@@ -79,12 +80,12 @@ export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
   const leader = after && leaderRoleIn(after);
   if (before === null || leader === null || firedRules.every(({ rule }) => rule !== 'SN-3')) return [];
   return recipientsOf(event, leader).flatMap((to): EventOutcome[] => {
-    const transfer = snapshotInFlightTo(leader.extras, to);
+    const transfer = snapshotTransferTo(leader, to);
     if (transfer === undefined) return [];
     const { snapshot, offset, size } = transfer;
     const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
-    // `extras.sending` lists the leader's snapshot transfers in progress.
-    const isResend = leaderRoleIn(before)?.extras.sending.includes(transfer) === true;
+    const leaderBefore = leaderRoleIn(before);
+    const isResend = leaderBefore !== null && snapshotTransferTo(leaderBefore, to) === transfer;
     const nextIndex = leader.nextIndex[to]!;
     return [
       {
@@ -101,25 +102,26 @@ export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
 }
 
 export const SNAPSHOT_READERS: RuleReaders = {
-  'SN-3': { acted: chunkFacts },
+  'SN-3': { tookEffect: chunkFacts },
   'SN-4': {
-    acted: onMessage('InstallSnapshotRequest', ({ leaderId, term }) => ({ leaderId, term })),
-    refused: onMessage('InstallSnapshotRequest', ({ leaderId }) => ({ leaderId })),
+    tookEffect: onMessage('InstallSnapshotRequest', ({ leaderId, term }) => ({ leaderId, term })),
+    rejected: onMessage('InstallSnapshotRequest', ({ leaderId }) => ({ leaderId })),
     rejectionDependsOn: () => 'term',
   },
   'SN-5': {
-    acted: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }) => ({ lastIncludedIndex })),
+    tookEffect: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }) => ({ lastIncludedIndex })),
     // The leader ignores the acknowledgment of a chunk that it is no longer waiting for.
-    refused: onMessage('InstallSnapshotResponse', (_, { envelope }) => ({ follower: envelope!.from })),
+    rejected: onMessage('InstallSnapshotResponse', (_, { envelope }) => ({ follower: envelope!.from })),
   },
   'SN-6': {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }, context) => {
       const { commitIndex } = context.before.volatile;
-      const isAccepted = reportOf(context, 'SN-4')?.verdict === 'acted' && reportOf(context, 'SN-6') === undefined;
+      const isAccepted = reportOf(context, 'SN-4')?.verdict === 'tookEffect' && reportOf(context, 'SN-6') === undefined;
       // If the log contains the snapshot's last entry, the follower keeps its log anyway (SN-7).
-      // `rules.installs` says whether the snapshot reaches beyond the follower's commitIndex.
       const isUnnecessary =
-        isAccepted && reportOf(context, 'SN-7') === undefined && !rules.installs(lastIncludedIndex, commitIndex);
+        isAccepted &&
+        reportOf(context, 'SN-7') === undefined &&
+        !INSTALL_SNAPSHOT_RULES.extendsPastCommitIndex(lastIncludedIndex, commitIndex);
       return isUnnecessary ? { lastIncludedIndex, commitIndex } : undefined;
     }),
   },
@@ -127,8 +129,10 @@ export const SNAPSHOT_READERS: RuleReaders = {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex, lastIncludedTerm }, context) => {
       const { persistent, volatile } = context.before;
       const hasAllChunks =
-        reportOf(context, 'SN-5') !== undefined && rules.installs(lastIncludedIndex, volatile.commitIndex);
-      return hasAllChunks && rules.keepsLog(persistent.log, lastIncludedIndex, lastIncludedTerm)
+        reportOf(context, 'SN-5') !== undefined &&
+        INSTALL_SNAPSHOT_RULES.extendsPastCommitIndex(lastIncludedIndex, volatile.commitIndex);
+      return hasAllChunks &&
+        INSTALL_SNAPSHOT_RULES.containsLastIncludedEntry(persistent.log, lastIncludedIndex, lastIncludedTerm)
         ? { lastIncludedIndex }
         : undefined;
     }),
@@ -137,7 +141,8 @@ export const SNAPSHOT_READERS: RuleReaders = {
     findViolation: onAppendEntries((request, context) => {
       const { log } = context.before.persistent;
       const { prevLogIndex } = request;
-      const wronglyRejected = reportOf(context, 'AE-2')?.verdict === 'refused' && rules.consistent(log, request);
+      const wronglyRejected =
+        reportOf(context, 'AE-2')?.verdict === 'rejected' && APPEND_ENTRIES_RULES.containsPrevEntry(log, request);
       return wronglyRejected ? { prevLogIndex, lastIncludedIndex: log.base.index } : undefined;
     }),
     reportedAs: 'AE-2',

@@ -30,8 +30,7 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   if (kind === 'boot' || (command !== null && !isCommand(event, ...COMPLETING_COMMANDS))) return null;
   if (lossReason !== null)
     return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
-  // The 'silence' timer measures the time since the server last heard from a leader.
-  if (timer === 'silence') return causeOfLeaderContactTimeout(history, event);
+  if (timer === 'minElection') return causeOfLeaderContactTimeout(history, event);
   if (timer === 'election')
     return event.before?.volatile.role.name === 'leader'
       ? causeOfLeaderTimeout(history, event)

@@ -5,6 +5,8 @@ import { termAt } from '../../../raft/core/log.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { hasSentTimeoutNow, isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
+import { RECOVERY_RULES } from '../../../raft/persistence/recovery.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { describeEvent } from '../../describe/event-row.ts';
 import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
@@ -87,7 +89,7 @@ function leaseViolationCauses(history: History, read: SimEvent, election: SimEve
   const renewalEventId = lastLeaseRenewal(history, read)?.id ?? 0;
   // The command `silence` makes a server's minimum election timeout expire.
   const commandEvent = lastCommand(history, election.id, ({ name, args }) => {
-    if (name === 'restart') return !read.options.rules.waitsAfterRestart();
+    if (name === 'restart') return !activeRules(RECOVERY_RULES, read.options).delaysVoteAfterRestart();
     return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'silence';
   });
   const drifts = [read.server, election.server].map((server) => activeDriftCommand(history, election.id, server));
@@ -120,7 +122,7 @@ function skippedCommandCauses(history: History, event: SimEvent): Candidates {
   const skipOutcome = describeEvent(event).outcomes.find((outcome) => outcome.what === 'skipsCommand');
   if (skipOutcome === undefined) return [];
   // The reason is `'refuses'` if the session had expired, and 'repeat' if the command was a duplicate.
-  const reason = sessionEventOf({ rule: skipOutcome.rule, verdict: 'refused' });
+  const reason = sessionEventOf({ rule: skipOutcome.rule, verdict: 'rejected' });
   if (reason === 'refuses') {
     const expiresSession = ({ firedRules }: SimEvent) =>
       firedRules.some(

@@ -1,7 +1,7 @@
 /** Finds the earlier events that produced the state a decision depended on, such as a vote or the last log entry. */
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
-import type { Fired } from '../../../raft/core/reports.ts';
+import type { RuleReport } from '../../../raft/core/reports.ts';
 import { startsHonoringLease } from '../../describe/clients/leases.ts';
 import { RULE_READERS } from '../../describe/facts.ts';
 import type { History } from '../../record/history.ts';
@@ -39,13 +39,13 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
 /** For each rule that rejected something in the event, returns the event that produced the state the rule checked. */
 export function findRejectionCauses(history: History, event: SimEvent): SimEvent[] {
   return event.firedRules
-    .filter(({ verdict }) => verdict === 'refused')
+    .filter(({ verdict }) => verdict === 'rejected')
     .map((fired) => causeOfRejection(history, event, fired))
     .filter((other) => other !== null);
 }
 
 /** Returns the earlier event at the same server that produced the state that this rule checked. */
-function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Fired): SimEvent | null {
+function causeOfRejection(history: History, event: SimEvent, { rule, facts }: RuleReport): SimEvent | null {
   const { before, id, server } = event;
   if (before === null) return null;
   const { log, currentTerm, votedFor } = before.persistent;

@@ -3,6 +3,7 @@ import { type Index, NOBODY, type ServerId, type Term } from '../../../raft/core
 import { activeConfigurationIndex } from '../../../raft/core/configuration.ts';
 import { termAt } from '../../../raft/core/log.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
+import { snapshotTransfersOf } from '../../../raft/replication/snapshot-chunks.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import type { CommandName } from '../../../sim/commands/index.ts';
 import type { History } from '../../record/history.ts';
@@ -84,7 +85,7 @@ const isCompacted = ({ world }: History, server: ServerId, index: Index): boolea
 function originOfCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
   const { world } = history;
   const { volatile } = nodeOf(world, server).server;
-  const transfers = volatile.role.name === 'leader' ? volatile.role.extras.sending : [];
+  const transfers = volatile.role.name === 'leader' ? snapshotTransfersOf(volatile.role) : [];
   const activeTransfer = transfers.find(
     ({ to }) => volatile.role.name === 'leader' && volatile.role.nextIndex[to]! <= index,
   );

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { majorityOf } from '../../../raft/core/configuration.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { Configuration, ServerId } from '../../../raft/core/types.ts';
 import { advance, createHistory, eventsBackFrom, type History, issueCommand } from '../../index.ts';
 import { defaultRun, messagesInFlight, toArray, type Violation } from '../../../sim/index.ts';
@@ -11,7 +11,7 @@ import { explain } from '../index.ts';
 import type { QuorumConflict } from '../types.ts';
 
 /** Returns a history with the manual clock, so that the test chooses every event. */
-function manualHistory(servers: number, ...extraDisabledRules: MutantId[]): History {
+function manualHistory(servers: number, ...extraDisabledRules: DisabledRuleId[]): History {
   const run = defaultRun(1, servers);
   const history = createHistory(
     { ...run, clock: 'manual', options: { ...run.options, noop: false } },
@@ -36,7 +36,7 @@ function elect(history: History, server: ServerId, voters: readonly ServerId[]):
 }
 
 /** Returns the first random run in which the disabled rule causes a violation, recorded up to that violation. */
-function firstViolatingRun(disabledRule: MutantId): History {
+function firstViolatingRun(disabledRule: DisabledRuleId): History {
   for (let seed = 1; seed <= 100; seed++) {
     const { run, violations } = simulateFaultRun(seed, { extraDisabledRules: [disabledRule] });
     if (violations.length === 0) continue;
@@ -124,7 +124,7 @@ const hasMajorities = ({ voters, outgoing }: Configuration, agreeingServers: rea
  * The expected reason for each disabled rule. With `losesTail`, a restarted server loses its last entry. `olderLog`
  * means that a server voted for a less up-to-date log, and `noMajority` that a decision had too few servers.
  */
-const REASONS: readonly (readonly [MutantId, string])[] = [
+const REASONS: readonly (readonly [DisabledRuleId, string])[] = [
   ['votesTwice', 'votedTwice'],
   ['votesForAnyLog', 'olderLog'],
   ['losesTail', 'lostEntry'],

@@ -4,8 +4,8 @@
  */
 import { votersAmong, isMajority } from '../../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../../raft/core/log.ts';
-import { rules as paperRules } from '../../../raft/core/rules.ts';
 import type { Index, Persistent, ServerId, Term } from '../../../raft/core/types.ts';
+import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { bySeverity } from '../../../sim/checks/severity.ts';
 import { allLeaders, findTermRecord } from '../../../sim/state/ghost.ts';
 import { leaderAdvancesCommit, type QuorumDecision, quorumDecisionIn } from '../../../sim/analysis/quorum-decisions.ts';
@@ -162,7 +162,7 @@ function voteFor(history: History, voter: ServerId, { event, server, term }: Quo
 function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
   if (envelope?.body.type !== 'RequestVoteRequest') return false;
   const { lastLogTerm, lastLogIndex } = envelope.body;
-  return paperRules.upToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
+  return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
 }
 
 function everHadEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {

@@ -2,14 +2,14 @@
 /** Tests that the causal chain of a safety violation includes the step in which a server deviated from Raft. */
 import { describe, expect, test } from 'vitest';
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { advance, createHistory, eventById, type History, issueCommand } from '../../index.ts';
 import { defaultRun, messagesInFlight, type SimEvent, toArray } from '../../../sim/index.ts';
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { explain } from '../index.ts';
 
 /** Returns the first random run in which the disabled rule causes a violation, recorded up to that violation. */
-function firstViolatingRun(disabledRule: MutantId): History {
+function firstViolatingRun(disabledRule: DisabledRuleId): History {
   for (let seed = 1; seed <= 400; seed++) {
     const options = { extraDisabledRules: [disabledRule] };
     // A small cluster without any extensions changes leaders often enough to expose the disabled rule.
@@ -36,7 +36,7 @@ function chainOfViolation(history: History): SimEvent[] {
 const logOf = (server: SimEvent['before']) => server!.persistent.log;
 
 /** Recognizes the faulty step of each disabled rule, independently of the rule implementations. */
-const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = {
+const IS_FAULTY_STEP: Partial<Record<DisabledRuleId, (event: SimEvent) => boolean>> = {
   votesTwice: ({ before, after }) => {
     const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
     return (
@@ -49,7 +49,7 @@ const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = 
   halfIsEnough: ({ after, before, firedRules }) => {
     const majority = ((after?.volatile.role.name === 'leader' ? after.volatile.role.nextIndex.length : 1) + 1) >>> 1;
     const decisionReport = firedRules.find(
-      ({ rule, verdict }) => (rule === 'EL-3' || rule === 'CM-1') && verdict === 'acted',
+      ({ rule, verdict }) => (rule === 'EL-3' || rule === 'CM-1') && verdict === 'tookEffect',
     );
     return (
       before !== after && (decisionReport?.facts['votes'] ?? decisionReport?.facts['copies'] ?? majority) < majority
@@ -90,7 +90,7 @@ function votesForOlderLog({ envelope, before, after }: SimEvent): boolean {
 }
 
 describe('the causal chain of a violation includes the faulty step', () => {
-  test.each(Object.keys(IS_FAULTY_STEP) as MutantId[])('with disabled rule %s', { timeout: 120_000 }, (name) => {
+  test.each(Object.keys(IS_FAULTY_STEP) as DisabledRuleId[])('with disabled rule %s', { timeout: 120_000 }, (name) => {
     const history = firstViolatingRun(name);
     expect(chainOfViolation(history).filter(IS_FAULTY_STEP[name]!).length).toBeGreaterThan(0);
   });

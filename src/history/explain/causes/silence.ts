@@ -7,7 +7,7 @@
 import { membersOf } from '../../../raft/core/configuration.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
-import { isQuorumLoss } from '../../../raft/roles/check-quorum.ts';
+import { isQuorumLoss, recentRespondersOf } from '../../../raft/roles/check-quorum.ts';
 import type { History } from '../../record/history.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
@@ -77,7 +77,7 @@ export function findMissingResponseCauses(history: History, event: SimEvent): re
   const { before, server, id, waitStartedAt: previousCheckAt, firedRules } = event;
   const role = before?.volatile.role;
   if (role?.name !== 'leader' || !firedRules.some(isQuorumLoss)) return [];
-  const { heard: respondingServers } = role.extras;
+  const respondingServers = recentRespondersOf(role);
   const silentServers = [...role.nextIndex.keys()].filter(
     (other) => other !== 0 && other !== server && !respondingServers.includes(other),
   );

@@ -2,7 +2,7 @@
  * Explains why a follower is sent a snapshot (SN-3): the fault that made it fall behind, the compaction of the entry
  * that it needs, and the command that reconnected it.
  */
-import { snapshotInFlightTo } from '../../../raft/replication/snapshot-chunks.ts';
+import { snapshotTransferTo, snapshotTransfersOf } from '../../../raft/replication/snapshot-chunks.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { History } from '../../record/history.ts';
 import { entryAtEvenIfCompacted } from '../../../sim/analysis/commitment.ts';
@@ -21,7 +21,7 @@ const beginsSending = ({ before, after }: SimEvent, to: ServerId): boolean =>
 
 function isSending(server: SimEvent['after'], to: ServerId): boolean {
   const role = server?.volatile.role;
-  return role?.name === 'leader' && snapshotInFlightTo(role.extras, to) !== undefined;
+  return role?.name === 'leader' && snapshotTransferTo(role, to) !== undefined;
 }
 
 /**
@@ -48,8 +48,7 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
 export function snapshotCauses(history: History, path: readonly SimEvent[]): readonly CausalStep[] {
   for (const [i, event] of path.entries()) {
     const { volatile } = event.after ?? {};
-    // `extras.sending` lists the snapshots that the leader is sending.
-    const transfers = volatile?.role.name === 'leader' ? volatile.role.extras.sending : [];
+    const transfers = volatile?.role.name === 'leader' ? snapshotTransfersOf(volatile.role) : [];
     const to = path[i - 1]?.envelope?.to ?? transfers.find((transfer) => beginsSending(event, transfer.to))?.to;
     if (to !== undefined && beginsSending(event, to)) return causesOfTransfer(history, event, to);
   }

@@ -1,5 +1,5 @@
 /** Whether an entry from the starting logs is safe: no future leader can overwrite it. */
-import { entryAt, lastIndex, type Log } from '../../../raft/core/log.ts';
+import { entryAt, lastIndex, type Log, lastConfigurationEntry } from '../../../raft/core/log.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { type ServerLog, findLogProblems, startingLogs } from '../../../sim/starting-logs/validity.ts';
 import { possibleLeaders } from '../../../sim/starting-logs/future-leaders.ts';
@@ -43,6 +43,5 @@ const termsOf = (log: Log): readonly Term[] =>
 const hasPlainLogs = ({ nodes, run }: World): boolean =>
   nodes.length === run.options.servers &&
   nodes.every(({ durable, server }) =>
-    // `log.base.index` is the snapshot's last index, and `log.change` is the latest configuration entry.
-    [durable.log, server.persistent.log].every((log) => log.base.index === 0 && !log.change),
+    [durable.log, server.persistent.log].every((log) => log.base.index === 0 && lastConfigurationEntry(log) === null),
   );

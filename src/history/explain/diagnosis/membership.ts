@@ -12,7 +12,7 @@ import {
   membersIn,
 } from '../../../raft/core/configuration.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
-import { entryAt, sameEntry, sameConfiguration } from '../../../raft/core/log.ts';
+import { entryAt, sameEntry, sameConfiguration, lastConfigurationEntry } from '../../../raft/core/log.ts';
 import { awaitedEntryOf, changeBlockerOf, commitRuleOf } from '../../../raft/membership/changes.ts';
 import { isCommitted } from '../../../sim/analysis/commitment.ts';
 import { currentConfiguration, newestLeader, memberStatusIn } from '../../../sim/analysis/configuration.ts';
@@ -71,8 +71,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
 
 /** Without a leader, a change is pending if the newest configuration entry in any log is not committed. */
 function waitWithoutLeader(world: World): MembershipChangeWait | null {
-  // `log.change` is the latest configuration entry in a log.
-  const changes = world.nodes.flatMap(({ server }) => server.persistent.log.change ?? []);
+  const changes = world.nodes.flatMap(({ server }) => lastConfigurationEntry(server.persistent.log) ?? []);
   const newestChange = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
   if (newestChange === undefined || isCommitted(world, newestChange)) return null;
   return { leader: 0, rule: 'noLeader', index: newestChange.index, round: 0, servers: [], missing: [] };

@@ -2,9 +2,10 @@
 import { configurationOf, allVotersIn, isVoterIn } from '../../../raft/core/configuration.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
-import { rules as paperRules } from '../../../raft/core/rules.ts';
-import type { Term } from '../../../raft/core/types.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
+import { type Term, Vote } from '../../../raft/core/types.ts';
 import { hasQuorum } from '../../../raft/core/quorum.ts';
+import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { messageTerm } from '../../../sim/network/message-kind.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -22,18 +23,17 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const term = node.server.persistent.currentTerm + (isPreVote ? 1 : 0);
   const members = configurationOf(node.server, world.options);
   const voters = allVotersIn(members);
-  // In `role.votes`, 1 is a granted vote and 2 is a denied one.
   const missing = voters.flatMap((id): MissingVote[] => {
     const voter = nodeOf(world, id);
-    if (id === node.id || role.votes[id] === 1) return [];
+    if (id === node.id || role.votes[id] === Vote.granted) return [];
     const { persistent, volatile } = voter.server;
     const votedFor = persistent.currentTerm === term ? persistent.votedFor : 0;
     const waitReason = isPreVote
-      ? whyNoPreVote(world, node, voter, term, role.votes[voter.id] === 2)
+      ? whyNoPreVote(world, node, voter, term, role.votes[voter.id] === Vote.denied)
       : whyNoVote(world, node, voter, term);
     return [{ server: voter.id, ...waitReason, votedFor, leader: volatile.leaderId }];
   });
-  const grantingVoters = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
+  const grantingVoters = role.votes.flatMap((vote, id) => (vote === Vote.granted ? [id] : []));
   // During joint consensus, `group` says whether the counts refer to C_old or C_new.
   const { agreedCount: votes, needed, group } = quorumStatusAt(world, node, grantingVoters);
   const possibleVoters = missing
@@ -104,7 +104,7 @@ function whyCannotVote(
   node: SimNode,
   term: Term,
 ): WaitReason<MissingVoteReason> | null {
-  const { rules } = world.options;
+  const rules = activeRules(REQUEST_VOTE_RULES, world.options);
   const voterState = node.server.persistent;
   const { log } = candidate.server.persistent;
   if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
@@ -112,11 +112,13 @@ function whyCannotVote(
   const stickyEnd = stickyUntil(world, candidate, node, term);
   if (stickyEnd !== null) return { because: 'leaderStickiness', at: stickyEnd };
   // The reason 'votedFor' means that the server has already voted for another candidate.
-  if (voterState.currentTerm === term && !rules.mayVote(voterState.votedFor, candidate.id))
+  if (voterState.currentTerm === term && !rules.mayVoteFor(voterState.votedFor, candidate.id))
     return indefiniteWait('votedFor');
   const logEnds = [lastTerm(log), lastIndex(log), lastTerm(voterState.log), lastIndex(voterState.log)] as const;
-  if (!rules.upToDate(...logEnds))
-    return indefiniteWait(paperRules.upToDate(...logEnds) ? 'electionRestrictionDisabled' : 'logNotUpToDate');
+  if (!rules.isAtLeastAsUpToDate(...logEnds))
+    return indefiniteWait(
+      REQUEST_VOTE_RULES.isAtLeastAsUpToDate(...logEnds) ? 'electionRestrictionDisabled' : 'logNotUpToDate',
+    );
   return isCut(world, node.id, candidate.id) ? indefiniteWait('returnLinkCut') : null;
 }
 

@@ -17,7 +17,8 @@ import { quorumStatusAt, connectivityOf } from '../../../sim/analysis/connectivi
 import { findElectionDeadlock } from '../../../sim/analysis/election-deadlock.ts';
 import type { History } from '../../record/history.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
-import { hasQuorum } from '../../../raft/core/quorum.ts';
+import { hasQuorum, QUORUM_RULES } from '../../../raft/core/quorum.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
 import { reachabilityOf } from '../../../sim/analysis/reachability.ts';
 import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
 import { entrySafetyOf } from './entry-safety.ts';
@@ -261,7 +262,11 @@ export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnos
   const leader = leaderOf(world);
   const stuckLeader = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
   const nextNode = nextToTimeOut(world, upNodes);
-  const { agreedCount: upCount, needed, group } = clusterQuorumStatus(world, idsOf(upNodes), world.options.rules);
+  const {
+    agreedCount: upCount,
+    needed,
+    group,
+  } = clusterQuorumStatus(world, idsOf(upNodes), activeRules(QUORUM_RULES, world.options));
   const reachableQuorums = upNodes.map((node) =>
     quorumStatusAt(world, node, reachabilityOf(network, node.id).responding),
   );

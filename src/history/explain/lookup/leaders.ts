@@ -2,7 +2,7 @@
 import { allVotersIn, replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import { entryAt, lastIndex, termAt } from '../../../raft/core/log.ts';
 import { type Leader, NOBODY, type ServerId } from '../../../raft/core/types.ts';
-import { type Rules, rules as standardRules } from '../../../raft/core/rules.ts';
+import { QUORUM_RULES, type QuorumRules } from '../../../raft/core/quorum.ts';
 import { type QuorumStatus, quorumStatusOf } from '../../../sim/analysis/quorum-status.ts';
 import { holdersOf } from '../../../sim/analysis/commitment.ts';
 import { currentConfiguration } from '../../../sim/analysis/configuration.ts';
@@ -19,7 +19,7 @@ import type { World } from '../../../sim/state/world.ts';
 export const clusterQuorumStatus = (
   world: World,
   agreed: readonly ServerId[],
-  rules: Rules = standardRules,
+  rules: QuorumRules = QUORUM_RULES,
 ): QuorumStatus => quorumStatusOf(rules, currentConfiguration(world), NOBODY, agreed);
 
 /** Returns the voters of the cluster's current configuration. */

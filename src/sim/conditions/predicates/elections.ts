@@ -1,6 +1,6 @@
 /** Evaluates the conditions about elections and leaders. */
-import { isVoteRejection } from '../../../raft/elections/voter.ts';
 import type { Server } from '../../../raft/index.ts';
+import { isVoteRejection } from '../../../raft/elections/reports.ts';
 import { EventMark } from '../../state/types.ts';
 import { becomesLeader, isEventAtServer, isLeader, reaches } from './event-tests.ts';
 import { isSplitVote } from './split-vote.ts';

@@ -1,7 +1,7 @@
 /** Evaluates the conditions about logs, commitment and membership changes. */
 import { lastIndex, lastTerm, sameConfiguration } from '../../../raft/core/log.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
-import { lacksOwnTermEntry } from '../../../raft/replication/commitment.ts';
+import { lacksOwnTermEntry } from '../../../raft/replication/reports.ts';
 import { EventMark } from '../../state/types.ts';
 import { committedConfigurationChange, isEventAtServer, reaches } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';

@@ -3,7 +3,7 @@ import { ruleSentence, plural, ruleText, sentenceOf, shortCitation } from '../..
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { catalogRuleOf } from '../../../narration/rules/disabled-rules.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { NarrationText } from '../text/NarrationText.tsx';
 import { openRuleLabel } from '../text/rule-label.ts';
@@ -31,7 +31,7 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
         <RuleCard
           key={i}
           rule={firing.rule}
-          footer={firing.verdict === 'refused' && <ReplayLink row={row} rule={firing.rule} />}
+          footer={firing.verdict === 'rejected' && <ReplayLink row={row} rule={firing.rule} />}
         >
           <NarrationText parts={ruleSentence(firing, row)} />
         </RuleCard>
@@ -46,7 +46,7 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
 }
 
 /** The disabled rules that remove a check entirely. Other ways to disable a rule only weaken it. */
-const REMOVED_CHECKS: readonly MutantId[] = [
+const REMOVED_CHECKS: readonly DisabledRuleId[] = [
   'votesTwice',
   'votesForAnyLog',
   'acceptsOldLeader',

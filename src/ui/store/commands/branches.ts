@@ -4,7 +4,7 @@
  */
 import type { BranchId, EventRow, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { BranchChange, MoveRequest } from '../../../workers/simulation/protocol.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
@@ -92,7 +92,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     /** Goes back to just before an event that delivered a message, turns the rule off, and delivers the message again. */
     async replayDeliveryWithoutRule(
       { id: event, message }: Pick<EventRow, 'id' | 'message'>,
-      rule: MutantId,
+      rule: DisabledRuleId,
     ): Promise<void> {
       if (showIfRejected(policy.whyCommandsBlocked())) return;
       if (!(await move({ type: 'seek', to: { kind: 'before', event } }))) return;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLink } from '../../../formats/link/index.ts';
 import { packValue } from '../../../formats/link/pages/packed-value.ts';
-import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
+import { DISABLED_RULE_IDS } from '../../../raft/disabled-rules/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import type { ModelCheckPreset } from '../view/state.ts';
 import { readPreset, writePresetLink } from './model-check-link.ts';
@@ -19,8 +19,12 @@ const logs = [[1, 2], [1], []];
 
 test.each<ModelCheckPreset>([
   { start, question: 'next' },
-  { start: { ...start, disabledRule: MUTANT_IDS[0]! }, question: { kind: 'staleRead' }, bounds: { steps: Infinity } },
-  { start: { kind: 'rule', rule: MUTANT_IDS[0]!, keepsRuleEnabled: true }, bounds: {} },
+  {
+    start: { ...start, disabledRule: DISABLED_RULE_IDS[0]! },
+    question: { kind: 'staleRead' },
+    bounds: { steps: Infinity },
+  },
+  { start: { kind: 'rule', rule: DISABLED_RULE_IDS[0]!, keepsRuleEnabled: true }, bounds: {} },
   { start: { kind: 'logs', logs }, question: { kind: 'logs', logs }, bounds: { term: 4, crashes: 0 } },
   {
     start: { kind: 'moment', run: defaultRun(7, 3), moment: { events: 20, now: 300_000 } },

@@ -11,7 +11,7 @@ import {
   validateQuery,
   variantProblem,
 } from '../../../model-checker/query-validation.ts';
-import { isMutantId } from '../../../raft/mutants/index.ts';
+import { isDisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { isRecord, type ParseResult } from '../../../sim/util/validation.ts';
 import type { ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
@@ -20,7 +20,7 @@ import type { ModelCheckPreset } from '../view/state.ts';
 /** The start states that are not in a run. A link stores a run and its moment separately, in a more compact form. */
 const FIELDS_BY_START: Readonly<Record<Exclude<ModelCheckStart['kind'], 'moment'>, FieldChecks>> = {
   smallCluster: {},
-  rule: { rule: isMutantId, keepsRuleEnabled: optional(isBoolean) },
+  rule: { rule: isDisabledRuleId, keepsRuleEnabled: optional(isBoolean) },
   logs: { logs: isLogList },
   claim: { claim: isClaimId },
 };
@@ -34,7 +34,9 @@ export function writePresetLink(preset: ModelCheckPreset): Promise<string> {
 export function readPreset({ query, startInRun }: LinkedModelCheck): ParseResult<{ preset: ModelCheckPreset }> {
   const { start: rawStart, question: rawQuestion, bounds: rawBounds = {} } = isRecord(query) ? query : {};
   const startsByKind = startInRun ? { moment: {} } : FIELDS_BY_START;
-  const problem = variantProblem('The start state', rawStart, startsByKind, { disabledRule: optional(isMutantId) });
+  const problem = variantProblem('The start state', rawStart, startsByKind, {
+    disabledRule: optional(isDisabledRuleId),
+  });
   if (problem !== null) return { ok: false, problem };
   // This version of the simulator replays the run.
   const run = startInRun && { ...startInRun.run, simulatorVersion: SIMULATOR_VERSION };

@@ -1,7 +1,7 @@
 /** The model checker's form (a start state, a question and bounds) and the output next to it. */
 import { create } from 'zustand';
 import type { ModelCheckBounds, RuleNecessity, NextOutcome, ModelCheckQuery } from '../../../model-checker/types.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type {
   RunDiagram,
   ModelCheckProposal,
@@ -38,7 +38,7 @@ export type ModelCheckOutput =
   /** Explains why a rule is needed, for a rule that the model checker has no search for. */
   | {
       readonly kind: 'ruleNecessity';
-      readonly rule: MutantId;
+      readonly rule: DisabledRuleId;
       readonly necessity: Exclude<RuleNecessity, { kind: 'search' }>;
     }
   | {
@@ -156,7 +156,7 @@ export function createQueryForm(
     /** Defaults to the current moment of the run. */
     setStart: (start?: ModelCheckStart): Promise<void> =>
       enqueue(async () => void (await fillForm(start ?? (await getCurrentStart()), null))),
-    setDisabledRule(disabledRule: MutantId | undefined): Promise<void> {
+    setDisabledRule(disabledRule: DisabledRuleId | undefined): Promise<void> {
       const { form } = getState();
       if (form !== null) changeForm({ start: { ...form.start, disabledRule } });
       return withForm(refreshBounds);

@@ -5,7 +5,7 @@ import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
 import type { Term } from '../../../raft/core/types.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { DEFAULT_OPTIONS, DEFAULT_SETTINGS, type RunCommand } from '../../../sim/index.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
 import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
@@ -45,7 +45,7 @@ export interface RunState {
   /** Whether the client history up to the current moment is linearizable. */
   readonly clientVerdict: ClientVerdict;
   /** Empty for correct Raft. */
-  readonly disabledRules: readonly MutantId[];
+  readonly disabledRules: readonly DisabledRuleId[];
   /** The number of events up to the current moment. */
   readonly eventCount: number;
   /** The last moment that an open lesson lets the user see or reach; null if there is no limit. */

@@ -2,7 +2,7 @@
 import { pluralize, formatClock, formatCount } from '../../../narration/index.ts';
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
 import { definitionFor, queryText, statesText } from '../../../model-checker/text.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type {
   ModelCheckBounds,
   ModelCheckRequest,
@@ -12,7 +12,7 @@ import type {
 
 export const stepCountText = (count: number): string => pluralize(count, 'step', 'steps');
 /** Returns a name such as "election restriction", which can follow "the" in a sentence. */
-export const ruleName = (id: MutantId): string => disabledRuleText(id).requirementName;
+export const ruleName = (id: DisabledRuleId): string => disabledRuleText(id).requirementName;
 
 export const modelCheckerText = {
   title: 'Model checker',
@@ -42,7 +42,7 @@ export const modelCheckerText = {
     maxDelayedMessages === 0
       ? 'Delayed messages, such as a reply that arrives in a later term.'
       : `Runs in which more than ${pluralize(maxDelayedMessages, 'message is', 'messages are')} delayed at the same time.`,
-  isRuleNeeded: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
+  isRuleNeeded: (rule: DisabledRuleId) => `Is the ${ruleName(rule)} needed?`,
   whyRuleIsNeeded: {
     livenessOnly: 'Yes. The five safety properties hold without this rule, but turning it off causes other problems.',
     outsideModel:

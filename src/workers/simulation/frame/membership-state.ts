@@ -12,9 +12,10 @@ import {
 } from '../../../raft/core/configuration.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
 import { catchUpBlockerOf } from '../../../raft/membership/catch-up.ts';
-import { changeBlockerOf } from '../../../raft/membership/changes.ts';
+import { changeBlockerOf, MEMBERSHIP_CHANGE_RULES } from '../../../raft/membership/changes.ts';
 import { leaderExtrasOf } from '../../../raft/core/state.ts';
 import type { Configuration, LeaderExtras, Server } from '../../../raft/core/types.ts';
+import { activeRules } from '../../../raft/core/rules.ts';
 import { currentConfiguration, newestLeader, memberStatusIn, type World } from '../../../sim/index.ts';
 import type { KnownConfiguration, MembershipChangeState, MembershipChangeStep, MembershipState } from './types.ts';
 
@@ -71,7 +72,10 @@ function changeStep(world: World): MembershipChangeStep | null {
     : {
         decidingConfiguration: 'old',
         // `needsBoth` says whether the change requires joint consensus.
-        isJoint: options.rules.needsBoth(activeConfiguration.voters, nextConfiguration.voters),
+        isJoint: activeRules(MEMBERSHIP_CHANGE_RULES, options).needsJointConsensus(
+          activeConfiguration.voters,
+          nextConfiguration.voters,
+        ),
       };
 }
 

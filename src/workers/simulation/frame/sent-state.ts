@@ -1,5 +1,5 @@
 /** Records what has been sent to the page, so that a frame can leave out what has not changed. */
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchInfo } from '../../../history/index.ts';
 import type { RunCommand, SimNode, World } from '../../../sim/index.ts';
@@ -23,7 +23,7 @@ export interface SentState {
   operations: readonly unknown[];
   commands: readonly RunCommand[];
   branches: readonly BranchInfo[] | null;
-  disabledRules: readonly MutantId[] | null;
+  disabledRules: readonly DisabledRuleId[] | null;
   verdict: ClientVerdict | null;
   /** The number of violations sent, or -1 if not even an empty list has been sent. */
   violations: number;

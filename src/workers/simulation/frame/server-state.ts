@@ -9,7 +9,7 @@ import {
   NOBODY,
   type Options,
   type Role,
-  type Sending,
+  type SnapshotTransfer,
   type ServerId,
   snapshotOf,
   termAt,
@@ -100,7 +100,7 @@ function heardBy({ matchIndex, extras }: Leader, id: ServerId): readonly ServerI
   return matchIndex.flatMap((_, server) => (server === id || extras.heard.includes(server) ? [server] : []));
 }
 
-function sendingState({ to, snapshot, offset, size: chunkSize }: Sending): SnapshotTransferState {
+function sendingState({ to, snapshot, offset, size: chunkSize }: SnapshotTransfer): SnapshotTransferState {
   const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / chunkSize));
   return { to, last: snapshot.index, chunkNumber: offset / chunkSize + 1, chunkCount, chunkSize };
 }

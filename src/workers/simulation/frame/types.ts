@@ -6,7 +6,7 @@ import type { CatchUpBlocker } from '../../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../../raft/membership/changes.ts';
 import type { MemberStatus } from '../../../sim/analysis/configuration.ts';
 import type { LogCell } from '../../../sim/analysis/log-cell.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../../raft/core/types.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment, Undoable, EventRow } from '../../../history/index.ts';
@@ -102,7 +102,7 @@ export interface Frame {
   /** Whether the client history so far is linearizable. Null if unchanged. */
   readonly clientVerdict: ClientVerdict | null;
   /** Null if unchanged. */
-  readonly disabledRules: readonly MutantId[] | null;
+  readonly disabledRules: readonly DisabledRuleId[] | null;
   /**
    * Whether a safety property or linearizability was violated since the last frame. Playback stops early at a
    * violation.

@@ -75,10 +75,10 @@ describe('the methods that are loaded on demand', () => {
     const counts = await client.value({ type: 'getRuleCounts' });
     const voteRuleCount = counts.find(({ rule }) => rule === 'RV-3')!;
     // `acted` counts the firings in which the rule did not reject anything.
-    expect(voteRuleCount.acted).toBeGreaterThan(0);
-    const query = { rule: 'RV-3', verdict: 'acted', before: Infinity, limit: 1000 } as const;
+    expect(voteRuleCount.tookEffect).toBeGreaterThan(0);
+    const query = { rule: 'RV-3', verdict: 'tookEffect', before: Infinity, limit: 1000 } as const;
     const rows = await client.value({ type: 'getRuleFirings', query });
-    expect(rows).toHaveLength(Math.min(voteRuleCount.acted, 24));
+    expect(rows).toHaveLength(Math.min(voteRuleCount.tookEffect, 24));
     expect((await client.value({ type: 'getServerKnowledge', server: 2 })).others).toHaveLength(4);
     expect((await client.value({ type: 'getNextEventChoices' })).length).toBeGreaterThan(0);
   });

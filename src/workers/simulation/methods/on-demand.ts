@@ -2,7 +2,7 @@
  * The methods on the open run that the first render doesn't need. This module imports from individual files: anything
  * imported through an `index.ts` that the main chunk also uses would end up in the main chunk.
  */
-import { isMutantId } from '../../../raft/mutants/index.ts';
+import { isDisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { renameBranch } from '../../../history/branches/management.ts';
 import { compareBranches } from '../../../history/branches/comparison.ts';
 import { openCounterexample } from '../../../history/branches/counterexample.ts';
@@ -101,7 +101,7 @@ function runUntilCondition(
 }
 
 function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): MoveResult {
-  if (!isMutantId(id) && !isOptionId(id) && !isReadModeId(id)) {
+  if (!isDisabledRuleId(id) && !isOptionId(id) && !isReadModeId(id)) {
     return moveFailure('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
   }
   const replayResult = replayWith(session.branches, id, isOutOfTime);

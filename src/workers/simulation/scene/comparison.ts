@@ -12,7 +12,7 @@ import {
   momentAfter,
   worldAtTime,
 } from '../../../history/index.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { OptionId, ReadModeId, SimEvent } from '../../../sim/index.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
@@ -27,7 +27,7 @@ export type ComparisonQuery = {
 );
 
 /** What a replay of the first run turns on. `rule` stands for the first rule that is disabled. */
-export type ComparedFeature = 'rule' | MutantId | OptionId | ReadModeId;
+export type ComparedFeature = 'rule' | DisabledRuleId | OptionId | ReadModeId;
 
 /** A history whose present is the moment to show, and the moment from which to show messages and the timeline. */
 export interface ComparedRun {

@@ -1,8 +1,8 @@
 /** What the logs view needs besides the servers' current state: recent changes, and the data in snapshots. */
 import { type Entry, entryAt, lastIndex, type Log, sameEntry, snapshotOf } from '../../../raft/core/log.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
-import { isLogMatch, isLogMismatch } from '../../../raft/replication/follower.ts';
 import { isLogDiscard } from '../../../raft/snapshots/follower.ts';
+import { isLogMatch, isLogMismatch } from '../../../raft/replication/reports.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
 import { itemAt, toArray } from '../../../sim/util/append-only-list.ts';

@@ -4,6 +4,7 @@ import type { History, LeasePeriod } from '../../../history/index.ts';
 import { leasesAsOf } from '../../../history/record/lease-record.ts';
 import type { Server, ServerId } from '../../../raft/core/types.ts';
 import { heartbeatRoundsOf, isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
+import { isFollowerInContact } from '../../../raft/core/state.ts';
 import { isLeader } from '../../../sim/conditions/predicates/event-tests.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
@@ -61,7 +62,7 @@ export function timerPeriodOf(
     : { kind: 'stickiness', at: contact.at, until, isCutShort: end?.command?.name === 'crash' };
 }
 
-const hearsLeader = ({ volatile: { role } }: Server): boolean => role.name === 'follower' && role.hearsLeader === true;
+const hearsLeader = ({ volatile: { role } }: Server): boolean => isFollowerInContact(role);
 
 const endsStickiness = ({ before, after, command }: SimEvent): boolean =>
   command?.name !== 'restart' && hearsLeader(before!) && (command?.name === 'crash' || !hearsLeader(after!));

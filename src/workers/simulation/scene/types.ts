@@ -3,7 +3,7 @@ import type { Focus } from '../../../formats/focus.ts';
 import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
 import type { Moment } from '../../../history/index.ts';
 import type { Term } from '../../../raft/core/types.ts';
-import type { MutantId } from '../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { MessageId, Micros, Run, Violation } from '../../../sim/state/types.ts';
 import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
 import type { LogDetails } from './log-details.ts';
@@ -54,7 +54,7 @@ export interface Scene {
   /** Null if there are no clients, or if the check gave no verdict. */
   readonly linearizability: LinearizabilityResult | null;
   readonly violations: readonly Violation[];
-  readonly disabledRules: readonly MutantId[];
+  readonly disabledRules: readonly DisabledRuleId[];
   /** Set for a split view. */
   readonly comparison?: SceneComparison;
 }

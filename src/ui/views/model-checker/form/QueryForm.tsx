@@ -15,7 +15,7 @@ import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
 const RULES = ruleGroups().flatMap(({ rules }) =>
-  rules.flatMap(({ id }) => waysToDisableRule(id).map((mutant) => mutant.id)),
+  rules.flatMap(({ id }) => waysToDisableRule(id).map((disabledRule) => disabledRule.id)),
 );
 const MAX_LOGS_WIDTH = 245;
 /** The width of the server names and the form's padding, which share a narrow window with the logs. */

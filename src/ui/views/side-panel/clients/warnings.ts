@@ -1,5 +1,5 @@
 /** Warnings about surprising combinations of client settings. */
-import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../../raft/disabled-rules/index.ts';
 import type { SettingId } from '../../../../sim/settings/settings.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { sidePanelText } from '../shared/text.ts';
@@ -31,7 +31,10 @@ export function settingNotes({ settings, options, clients }: NetworkState): Part
 }
 
 /** Returns a warning if leases are wanted but misconfigured, and '' otherwise. */
-export function leaseWarning({ options, defaultReadMode }: NetworkState, disabledRules: readonly MutantId[]): string {
+export function leaseWarning(
+  { options, defaultReadMode }: NetworkState,
+  disabledRules: readonly DisabledRuleId[],
+): string {
   if (!options.leases) return defaultReadMode === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';
   // This id disables the rule that leases require leader stickiness.

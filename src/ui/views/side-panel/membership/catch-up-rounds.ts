@@ -45,7 +45,7 @@ type Facts = Readonly<Record<string, number>>;
 /** Returns the values that the rule reported with a rejection, such as the round number. */
 const factsOf = ({ firedRules }: EventRow): Facts => {
   const firing = firedRules.find(({ rule }) => rule === CATCH_UP_QUERY.rule)!;
-  return firing.verdict === 'refused' ? (firing.facts as Facts) : {};
+  return firing.verdict === 'rejected' ? (firing.facts as Facts) : {};
 };
 
 /** The rule reports a new round as a rejection with an `upTo` fact, because the change has to keep waiting. */

@@ -92,7 +92,7 @@ describe('the membership section', () => {
 describe('catch-up rounds (MC-7)', () => {
   // The verdict is `acted` once the new server has caught up, and `refused` while it hasn't. `upTo` is the round's last
   // index.
-  const row = (at: number, verdict: 'acted' | 'refused', facts: Record<string, number>): EventRow => ({
+  const row = (at: number, verdict: 'tookEffect' | 'rejected', facts: Record<string, number>): EventRow => ({
     ...{
       id: at,
       at,
@@ -107,10 +107,10 @@ describe('catch-up rounds (MC-7)', () => {
     firedRules: [{ rule: 'MC-7', verdict, facts }],
   });
   const firings = [
-    row(90_000, 'refused', { round: 2, upTo: 9 }),
-    row(20_000, 'refused', { round: 1, upTo: 7 }),
-    row(9_000, 'acted', { round: 1, upTo: 3 }),
-    row(5_000, 'refused', { round: 1, upTo: 3 }),
+    row(90_000, 'rejected', { round: 2, upTo: 9 }),
+    row(20_000, 'rejected', { round: 1, upTo: 7 }),
+    row(9_000, 'tookEffect', { round: 1, upTo: 3 }),
+    row(5_000, 'rejected', { round: 1, upTo: 3 }),
   ];
   test('last until the next round starts, and exclude the rounds of an earlier change', () => {
     const { rounds, abortEvent } = lastCatchUp(firings);
@@ -120,10 +120,10 @@ describe('catch-up rounds (MC-7)', () => {
     );
   });
   test('end when the new server has caught up or the leader aborts the change', () => {
-    const completedCatchUp = lastCatchUp([row(95_000, 'acted', { round: 2, upTo: 9 }), ...firings]);
+    const completedCatchUp = lastCatchUp([row(95_000, 'tookEffect', { round: 2, upTo: 9 }), ...firings]);
     expect(completedCatchUp.rounds.at(-1)).toEqual({ number: 2, targetIndex: 9, duration: 5_000 });
     expect(completedCatchUp.abortEvent).toBeNull();
-    const abortedCatchUp = lastCatchUp([row(99_000, 'refused', { round: 2, givenUp: 1 }), ...firings]);
+    const abortedCatchUp = lastCatchUp([row(99_000, 'rejected', { round: 2, givenUp: 1 }), ...firings]);
     expect(abortedCatchUp.rounds.at(-1)!.duration).toBe(9_000);
     expect(abortedCatchUp.abortEvent?.at).toBe(99_000);
   });

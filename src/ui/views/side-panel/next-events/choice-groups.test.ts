@@ -9,11 +9,15 @@ const choice = (subject: NextEventChoice['subject']): NextEventChoice => ({
   preview: {} as NextEventChoice['preview'],
   dueAt: Infinity,
 });
-// `name` is the command that expires the timer. The `silence` timer measures the time since the last leader contact.
+// `name` is the command that expires the timer.
 const timer = (
   server: number,
   timer: TimerKind = 'election',
-  name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence' = timer === 'election' ? 'timeout' : timer,
+  name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence' = timer === 'election'
+    ? 'timeout'
+    : timer === 'heartbeat'
+      ? timer
+      : 'silence',
 ): NextEventChoice => ({
   ...choice({ kind: 'timer', server, timer, fractionRemaining: 0.5 }),
   commands: [{ name, args: { server } }],
@@ -35,7 +39,7 @@ test('groups four timers of one kind into a row of buttons, but lists three sepa
 test('puts every choice in exactly one group', () => {
   const { messages, writes, timers } = groupChoices([message, write, timer(1)]);
   expect([messages, writes, timers]).toEqual([[message], [write], [timer(1)]]);
-  const mixedTimers = [timer(1, 'heartbeat'), timer(1, 'election', 'checkQuorum'), timer(2, 'silence')];
+  const mixedTimers = [timer(1, 'heartbeat'), timer(1, 'election', 'checkQuorum'), timer(2, 'minElection')];
   expect(groupChoices(mixedTimers).timers).toEqual(mixedTimers);
 });
 

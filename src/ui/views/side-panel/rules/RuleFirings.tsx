@@ -13,7 +13,7 @@ const labels = {
   source: (section: string) => `Source: ${fullCitation(section)}`,
   firings: 'Times this rule fired, newest first',
   verdicts: 'Filter by outcome',
-  verdict: { both: 'All', acted: 'Allowed', refused: 'Rejected' },
+  verdict: { both: 'All', tookEffect: 'Allowed', rejected: 'Rejected' },
   none: 'This rule hasn’t fired yet.',
   older: 'Show older',
   stepHint: 'Press [ and ] to step through these events.',
@@ -100,7 +100,7 @@ export function RuleFirings({
             <li key={row.id}>
               <EventButton
                 timeText={formatClock(row.at)}
-                mark={shownFiring.verdict === 'refused' ? 'hollow' : 'solid'}
+                mark={shownFiring.verdict === 'rejected' ? 'hollow' : 'solid'}
                 aria-current={row.id === selectedEvent || undefined}
                 aria-label={`${formatClock(row.at)} s: ${plainText(sentence)}`}
                 onClick={() => actions.seekEvent(row.id)}

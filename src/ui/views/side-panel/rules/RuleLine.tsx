@@ -6,7 +6,7 @@ import { icons } from '../../../kit/controls/index.ts';
 import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
 import { waysToDisableRule, type DisabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
-import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../../raft/disabled-rules/index.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type RuleCount } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
@@ -26,8 +26,8 @@ const labels = {
   dash: '–',
   /** What screen readers announce for a highlighted rule. */
   highlightAnnouncements: {
-    acted: 'fired in this event',
-    refused: 'caused a rejection in this event',
+    tookEffect: 'fired in this event',
+    rejected: 'caused a rejection in this event',
     off: 'not enforced in this event',
   },
   firedAt: (clock: string) => ` at ${clock}: `,
@@ -46,24 +46,23 @@ interface Props {
   readonly firings: EventRow['firedRules'];
   readonly highlightedEvent: EventRow | null;
   readonly isOpen: boolean;
-  readonly disabledRules: readonly MutantId[];
+  readonly disabledRules: readonly DisabledRuleId[];
 }
 
 /** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
 export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disabledRules }: Props) {
   // `line` is the rule's statement. `byConstruction` is set for a rule that no event reports, so it has no count.
   const { id, name, line, byConstruction } = rule;
-  const verdict = firings.some(({ verdict }) => verdict === 'refused')
-    ? 'refused'
+  const verdict = firings.some(({ verdict }) => verdict === 'rejected')
+    ? 'rejected'
     : firings.length > 0
-      ? 'acted'
+      ? 'tookEffect'
       : undefined;
-  const { acted: allowedCount = 0, refused: rejectedCount = 0 } = count ?? {};
-  // A mutant is one way to turn this rule off.
-  const mutants = waysToDisableRule(id);
-  const activeMutants = mutants.filter((mutant) => disabledRules.includes(mutant.id));
+  const { tookEffect: allowedCount = 0, rejected: rejectedCount = 0 } = count ?? {};
+  const variants = waysToDisableRule(id);
+  const activeVariants = variants.filter((variant) => disabledRules.includes(variant.id));
   return (
-    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={activeMutants.length > 0 || undefined}>
+    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={activeVariants.length > 0 || undefined}>
       <TextButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
         <span className={styles.text}>
           <span className={styles.name}>
@@ -78,26 +77,26 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
           )}
         </span>
         <span className={styles.count}>
-          {activeMutants.length > 0 && <b className={styles.off}>{labels.off}</b>}
+          {activeVariants.length > 0 && <b className={styles.off}>{labels.off}</b>}
           <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(allowedCount, rejectedCount)}</span>
           <span className="visually-hidden">
             {byConstruction ? labels.notCounted : labels.spokenCount(allowedCount, rejectedCount)}
           </span>
         </span>
       </TextButton>
-      {mutants.length > 0 && <RuleSwitch rule={id} mutants={mutants} disabledRules={disabledRules} />}
-      {mutants.map(({ id: mutant, requirementName: shortName }) => (
+      {variants.length > 0 && <RuleSwitch rule={id} variants={variants} disabledRules={disabledRules} />}
+      {variants.map(({ id: variant, requirementName: shortName }) => (
         <TextButton
-          key={mutant}
+          key={variant}
           className={styles.needed}
           aria-label={`${labels.isRuleNeeded(shortName)} ${ruleName(id)}`}
-          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: mutant } })}
+          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: variant } })}
         >
           <SubscriptText text={labels.isRuleNeeded(shortName)} />
         </TextButton>
       ))}
-      {activeMutants.map(({ id: mutant, requirementName: shortName, help }) => (
-        <p key={mutant} className={styles.live}>
+      {activeVariants.map(({ id: variant, requirementName: shortName, help }) => (
+        <p key={variant} className={styles.live}>
           <b>
             <SubscriptText text={labels.disabledRuleNotice(shortName)} />
           </b>
@@ -121,13 +120,13 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
 
 interface SwitchProps {
   readonly rule: RuleRow['id'];
-  readonly mutants: readonly DisabledRuleText[];
+  readonly variants: readonly DisabledRuleText[];
   /** All rules that are turned off. */
-  readonly disabledRules: readonly MutantId[];
+  readonly disabledRules: readonly DisabledRuleId[];
 }
 
 /** A menu with one item for each way to turn a rule off, or back on. */
-function RuleSwitch({ rule, mutants, disabledRules }: SwitchProps) {
+function RuleSwitch({ rule, variants, disabledRules }: SwitchProps) {
   const { runCommand, rejection } = useCommand();
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isOff = (id: string) => disabledRules.some((disabledId) => disabledId === id);
@@ -149,7 +148,7 @@ function RuleSwitch({ rule, mutants, disabledRules }: SwitchProps) {
       {menuPosition && (
         <LazyMenu
           label={ruleName(rule)}
-          items={mutants.map(({ id, requirementName: shortName }) => {
+          items={variants.map(({ id, requirementName: shortName }) => {
             const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
@@ -157,7 +156,7 @@ function RuleSwitch({ rule, mutants, disabledRules }: SwitchProps) {
           onChoose={(id) => {
             setMenuPosition(null);
             void runCommand('setRule', {
-              rule: mutants.find((mutant) => mutant.id === id)!.id,
+              rule: variants.find((variant) => variant.id === id)!.id,
               state: isOff(id) ? 'on' : 'off',
             });
           }}

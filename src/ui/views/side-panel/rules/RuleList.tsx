@@ -3,7 +3,7 @@ import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { formatClock, ruleGroups, type RuleRow } from '../../../../narration/index.ts';
-import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../../raft/disabled-rules/index.ts';
 
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type RuleCount } from '../../../store/index.ts';
@@ -90,7 +90,7 @@ interface BoxesProps {
   /** Whether to list only the rules that fired in that event. */
   readonly onlyFired: boolean;
   readonly openRuleId: string;
-  readonly disabledRules: readonly MutantId[];
+  readonly disabledRules: readonly DisabledRuleId[];
 }
 
 export function RuleBoxes({ counts, highlightedEvent, onlyFired, openRuleId, disabledRules }: BoxesProps) {

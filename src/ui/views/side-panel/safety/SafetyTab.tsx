@@ -15,7 +15,7 @@ import {
   violationHeadline,
 } from '../../../../narration/index.ts';
 import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
-import type { MutantId } from '../../../../raft/mutants/index.ts';
+import type { DisabledRuleId } from '../../../../raft/disabled-rules/index.ts';
 import type { EventId, Violation } from '../../../../sim/state/types.ts';
 import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
 import { PanelNote, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
@@ -194,14 +194,14 @@ function withoutViolation<Row extends { readonly outcomes: readonly { readonly w
 }
 
 /** Returns the existing branch that replays the run with the rule on, if there is one. */
-const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo | undefined =>
+const replayOf = (branches: readonly BranchInfo[], rule: DisabledRuleId): BranchInfo | undefined =>
   branches.find(
     ({ firstCommand }) =>
       firstCommand?.name === 'setRule' && firstCommand.args['rule'] === rule && firstCommand.args['state'] === 'on',
   );
 
 /** Describes a disabled rule, and offers to replay the run with the rule enabled. */
-function DisabledRuleCard({ id }: { id: MutantId }) {
+function DisabledRuleCard({ id }: { id: DisabledRuleId }) {
   const branches = useStore((state) => state.branches);
   const { rule, requirementName: shortName, help } = disabledRuleText(id);
   // Without such a branch, the replay creates one. Passing `true` also compares the two runs.

@@ -158,9 +158,9 @@ export const voteDetail: EventDetail = {
 
 /** How often each rule allowed something (`acted`) and rejected something (`refused`). */
 export const sampleRuleCounts: readonly RuleCount[] = [
-  { rule: 'RV-3', acted: 4, refused: 2 },
-  { rule: 'EL-1', acted: 1, refused: 0 },
-  { rule: 'CM-1', acted: 0, refused: 2 },
+  { rule: 'RV-3', tookEffect: 4, rejected: 2 },
+  { rule: 'EL-1', tookEffect: 1, rejected: 0 },
+  { rule: 'CM-1', tookEffect: 0, rejected: 2 },
 ];
 
 const deliveryChoice = (message: number, outcome: EventOutcome, server: number): NextEventChoice => ({

@@ -4,7 +4,7 @@ import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
 import type { History, Moment } from '../../../../history/index.ts';
 import { configurationOf } from '../../../../raft/core/configuration.ts';
 import type { Server } from '../../../../raft/core/types.ts';
-import { heartbeatRoundsOf } from '../../../../raft/replication/heartbeat-rounds.ts';
+import { heartbeatRoundsOf, lastRoundAcknowledgedBy } from '../../../../raft/replication/heartbeat-rounds.ts';
 import { isQuorumLoss } from '../../../../raft/roles/check-quorum.ts';
 import { isLeader } from '../../../../sim/conditions/predicates/event-tests.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
@@ -34,7 +34,7 @@ function tallyOf({ world }: History, leader: Server, hasFailedCheck: boolean): r
   const round = awaitedRound ?? rounds.round;
   if (!isQuorumCheck && round === 0) return [];
   const cells = world.nodes.map(({ id: follower, server }): TallyCell => {
-    const hasReplied = isQuorumCheck ? heard.includes(follower) : (rounds.answered[follower] ?? 0) >= round;
+    const hasReplied = isQuorumCheck ? heard.includes(follower) : lastRoundAcknowledgedBy(rounds, follower) >= round;
     if (hasReplied || follower === id) return { hasAgreed: true };
     const isInNewerTerm = server.persistent.currentTerm > persistent.currentTerm;
     const note = obstacleBetween(world, id, follower) ?? (isInNewerTerm ? 'newerTerm' : 'awaitingReply');

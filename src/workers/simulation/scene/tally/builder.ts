@@ -2,6 +2,7 @@
 import type { Focus } from '../../../../formats/focus.ts';
 import type { History, Moment } from '../../../../history/index.ts';
 import { configurationAt, configurationOf, isJoint, latestConfiguration } from '../../../../raft/core/configuration.ts';
+import { lastConfigurationEntry } from '../../../../raft/core/log.ts';
 import type { World } from '../../../../sim/state/world.ts';
 import { acknowledgmentTallies } from './acknowledgments.ts';
 import { electionTallies } from './elections.ts';
@@ -22,11 +23,12 @@ export function buildTally(history: History, focus: Focus, since: Moment): Tally
 function latestChange({ nodes, options }: World): Tally['change'] {
   const changes = nodes.flatMap(({ server: { persistent } }) => {
     const { log } = persistent;
-    if (!log.change) return [];
+    const entry = lastConfigurationEntry(log);
+    if (entry === null) return [];
     const latest = latestConfiguration(log, options);
-    const previous = isJoint(latest) ? latest : configurationAt(log, log.change.index - 1, options);
+    const previous = isJoint(latest) ? latest : configurationAt(log, entry.index - 1, options);
     return {
-      index: log.change.index,
+      index: entry.index,
       oldVoters: isJoint(previous) ? previous.outgoing : previous.voters,
       newVoters: latest.voters,
     };

@@ -3,7 +3,7 @@ import type { Focus } from '../../../../formats/focus.ts';
 import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '../../../../history/index.ts';
 import { configurationOf, isVoterIn } from '../../../../raft/core/configuration.ts';
-import type { ServerId, Term } from '../../../../raft/core/types.ts';
+import { type ServerId, type Term, Vote } from '../../../../raft/core/types.ts';
 import { quorumDecisionIn } from '../../../../sim/analysis/quorum-decisions.ts';
 import { messagesWaiting, scheduledMessages } from '../../../../sim/network/network.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
@@ -174,7 +174,7 @@ function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTa
   if (role === 'candidate') return isPreVote ? 'won' : 'open';
   // With a disabled rule, a removed server can win and step down in one event, so only the vote count reports the win.
   const hasWon =
-    role === 'leader' || event.firedRules.some(({ verdict, facts }) => verdict === 'acted' && 'votes' in facts);
+    role === 'leader' || event.firedRules.some(({ verdict, facts }) => verdict === 'tookEffect' && 'votes' in facts);
   return hasWon ? 'won' : 'abandoned';
 }
 
@@ -182,14 +182,15 @@ function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTa
 function countedVoters(event: SimEvent, status: ElectionTally['status']): readonly ServerId[] {
   const { role } = event.after!.volatile;
   if (status === 'won') return quorumDecisionIn(event)?.agreeingServers ?? [];
-  // In `votes`, 1 is a granted vote.
-  return status === 'open' && 'votes' in role ? role.votes.flatMap((vote, id) => (vote === 1 ? [id] : [])) : [];
+  return status === 'open' && 'votes' in role
+    ? role.votes.flatMap((vote, id) => (vote === Vote.granted ? [id] : []))
+    : [];
 }
 
 /** Returns a voter's decision on a request. The facts of a denial name the check that failed. */
 function decisionIn({ firedRules }: SimEvent): TallyCell {
   for (const { verdict, facts } of firedRules) {
-    if (verdict !== 'refused') continue;
+    if (verdict !== 'rejected') continue;
     if ('ownLastLogTerm' in facts) return missing('logNotUpToDate');
     if ('votedFor' in facts) return missing('votedFor', facts['votedFor']);
     if ('leaderId' in facts) return missing('hearsLeader');

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { nextIndexAfterRejection } from './backtracking.ts';
-import { appendEntriesResponse } from './messages.ts';
-import { rules } from './rules.ts';
-import { termAt } from './log.ts';
+import { BACKTRACKING_RULES } from './backtracking.ts';
 import { logFromNotation } from '../testing/logs.ts';
+import { termAt } from '../core/log.ts';
+import { appendEntriesRejection } from '../core/messages.ts';
 
-/** Builds a reply with `success` false. Its term and its matchIndex don't matter here. */
+const { nextIndexAfterRejection } = BACKTRACKING_RULES;
+
 const rejectionAt = (prevLogIndex: number, conflictTerm: number, conflictIndex: number) =>
-  appendEntriesResponse(9, false, 0, prevLogIndex, conflictTerm, conflictIndex);
+  appendEntriesRejection({ term: 9, prevLogIndex }, { conflictTerm, conflictIndex });
 
 const anyLog = fc.array(fc.constantFrom(0, 0, 1, 2), { minLength: 1, maxLength: 10 }).map((increments) => {
   let term = 1;
@@ -27,8 +27,8 @@ test('LR-5, LR-6: nextIndex decreases with every rejection and never skips past 
         const prevLogIndex = nextIndex - 1;
         const rejection = rejectionAt(
           prevLogIndex,
-          usesHints ? rules.conflictTerm(followerLog, prevLogIndex) : 0,
-          usesHints ? rules.conflictIndex(followerLog, prevLogIndex) : 0,
+          usesHints ? BACKTRACKING_RULES.conflictTerm(followerLog, prevLogIndex) : 0,
+          usesHints ? BACKTRACKING_RULES.conflictIndex(followerLog, prevLogIndex) : 0,
         );
         const newNextIndex = nextIndexAfterRejection(leaderLog, nextIndex, matchIndex, rejection);
         expect(newNextIndex).toBeLessThan(nextIndex);

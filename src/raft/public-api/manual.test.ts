@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { bootServer, defaultOptions, step } from './index.ts';
-import * as clients from './testing/clients-example.ts';
-import * as example from './testing/example.ts';
-import * as extensions from './testing/extensions-example.ts';
-import * as members from './testing/membership-example.ts';
+import * as clients from '../testing/clients-example.ts';
+import * as example from '../testing/example.ts';
+import * as extensions from '../testing/extensions-example.ts';
+import * as members from '../testing/membership-example.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-const PAGE = '../../docs/package.md';
+const PAGE = '../../../docs/package.md';
 const EXAMPLE_BLOCK = /(<!-- src\/raft\/(\S+) -->\n\n```ts\n).*?```/gs;
 
 // After you change an example, run this test with `-u` to copy it into the page.
@@ -16,7 +16,7 @@ test('docs/package.md shows each example exactly as it is in its file', async ()
   const shownPaths: string[] = [];
   const page = read(PAGE).replaceAll(EXAMPLE_BLOCK, (_, blockOpening: string, path: string) => {
     shownPaths.push(path);
-    return `${blockOpening}${read(path).replace("'../index.ts'", "'raftarium'")}\`\`\``;
+    return `${blockOpening}${read(`../${path}`).replace("'../public-api/index.ts'", "'raftarium'")}\`\`\``;
   });
   expect(shownPaths).toEqual(['testing/example.ts']);
   await expect(page).toMatchFileSnapshot(PAGE);

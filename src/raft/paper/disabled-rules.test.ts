@@ -4,15 +4,17 @@
  */
 import { expect, test } from 'vitest';
 import { disabledRuleText } from '../../narration/rules/disabled-rule-text.ts';
-import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants/index.ts';
-import { CLIENT_MUTANTS } from '../mutants/clients.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES, overridesDisabling } from '../disabled-rules/index.ts';
+import { DISABLED_CLIENT_RULES } from '../disabled-rules/clients.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { SAFETY_COUNTEREXAMPLES, writeAndReplicate } from '../testing/safety-counterexamples.ts';
 import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/membership-counterexamples.ts';
 import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/availability-counterexamples.ts';
+import { activeRules } from '../core/rules.ts';
+import { ELECTION_TIMER_RULES } from '../roles/election-timer.ts';
 
-const titleOf = (disabledRule: MutantId): string =>
-  `${MUTANTS[disabledRule].referenceNumber}: ${disabledRuleText(disabledRule).label}`;
+const titleOf = (disabledRule: DisabledRuleId): string =>
+  `${DISABLED_RULES[disabledRule].referenceNumber}: ${disabledRuleText(disabledRule).label}`;
 
 const safetyCounterexamples = [...SAFETY_COUNTEREXAMPLES, ...MEMBERSHIP_COUNTEREXAMPLES];
 test.each(safetyCounterexamples.map((run) => [titleOf(run.disabledRule), run] as const))(
@@ -23,7 +25,7 @@ test.each(safetyCounterexamples.map((run) => [titleOf(run.disabledRule), run] as
     expect([...correctCluster.safetyOracle.violations]).toEqual([]);
     const clusterWithoutRule = new Cluster({
       ...setup,
-      options: { ...setup.options, rules: rulesWith([disabledRule]) },
+      options: { ...setup.options, ruleOverrides: overridesDisabling([disabledRule]) },
     });
     run(clusterWithoutRule);
     expect([...clusterWithoutRule.safetyOracle.violations]).toContain(violates);
@@ -37,7 +39,10 @@ test.each(availabilityCases)('%s', (_, { disabledRule, setup, run, reachesGoal }
   const correctCluster = new Cluster(setup);
   run(correctCluster);
   expect(reachesGoal(correctCluster)).toBe(true);
-  const clusterWithoutRule = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([disabledRule]) } });
+  const clusterWithoutRule = new Cluster({
+    ...setup,
+    options: { ...setup.options, ruleOverrides: overridesDisabling([disabledRule]) },
+  });
   run(clusterWithoutRule);
   expect(reachesGoal(clusterWithoutRule)).toBe(false);
   for (const { safetyOracle } of [correctCluster, clusterWithoutRule]) expect([...safetyOracle.violations]).toEqual([]);
@@ -45,12 +50,17 @@ test.each(availabilityCases)('%s', (_, { disabledRule, setup, run, reachesGoal }
 
 test(titleOf('fixedTimeouts'), () => {
   // The arguments are the randomly drawn timeout and the minimum timeout, in microseconds.
-  expect(rulesWith(['fixedTimeouts']).electionTimeout(231_000, 150_000)).toBe(150_000);
+  expect(
+    activeRules(ELECTION_TIMER_RULES, { ruleOverrides: overridesDisabling(['fixedTimeouts']) }).electionTimeout(
+      231_000,
+      150_000,
+    ),
+  ).toBe(150_000);
 });
 
 test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but safety holds`, () => {
-  const run = (disabledRules: readonly MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(disabledRules) } });
+  const run = (disabledRules: readonly DisabledRuleId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesDisabling(disabledRules) } });
     cluster.elect(1, 2);
     cluster.elect(2, 3);
     cluster.sendWrite(1);
@@ -64,8 +74,8 @@ test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but
 
 /** The published TLA+ specification allows this. It is safe, but lastApplied ends up above commitIndex. */
 test(`${titleOf('lowersCommitIndex')}: commitIndex drops below lastApplied, but safety holds`, () => {
-  const run = (disabledRules: readonly MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(disabledRules) } });
+  const run = (disabledRules: readonly DisabledRuleId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesDisabling(disabledRules) } });
     cluster.elect(1, 2);
     writeAndReplicate(cluster, 1, 3);
     cluster.sendHeartbeats(1);
@@ -89,6 +99,11 @@ test('every rule that can be disabled has a test, in this file or elsewhere in t
   const harmlessToDisable = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
   // With these rules disabled, a leader commits entries of earlier terms by counting replicas, a voter rejects a log
   // that is only as up-to-date as its own, and denying a vote resets the election timer.
-  const testedInOtherFiles = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENT_MUTANTS)];
-  expect([...testedHere, ...harmlessToDisable, ...testedInOtherFiles].sort()).toEqual([...MUTANT_IDS].sort());
+  const testedInOtherFiles = [
+    'commitsByCount',
+    'wantsLongerLog',
+    'timerHearsRefusals',
+    ...Object.keys(DISABLED_CLIENT_RULES),
+  ];
+  expect([...testedHere, ...harmlessToDisable, ...testedInOtherFiles].sort()).toEqual([...DISABLED_RULE_IDS].sort());
 });

@@ -1,0 +1,13 @@
+/** One way to disable a rule: a deliberate bug that replaces one of the protocol's functions with a faulty one. */
+import type { RuleId } from '../catalog/index.ts';
+import type { RuleReplacement } from '../core/rules.ts';
+
+export interface DisabledRule {
+  readonly rule: RuleId;
+  /** A unique, stable label, such as "M04". */
+  readonly referenceNumber: string;
+  /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
+  readonly requirementName: string;
+  /** Replaces exactly one function. */
+  readonly replacement: RuleReplacement;
+}

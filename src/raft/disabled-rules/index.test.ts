@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { disabledRuleText } from '../../narration/rules/disabled-rule-text.ts';
+import {
+  sortDisabledRules,
+  isDisabledRuleId,
+  DISABLED_RULE_IDS,
+  DISABLED_RULES,
+  conflictingDisabledRule,
+  overridesDisabling,
+} from './index.ts';
+import { RULES } from '../catalog/index.ts';
+import { activeRules, NO_OVERRIDES } from '../core/rules.ts';
+import { REQUEST_VOTE_RULES } from '../elections/voter.ts';
+import { APPEND_ENTRIES_RULES } from '../replication/follower.ts';
+
+test.each(DISABLED_RULE_IDS)('%s replaces one function, breaks an existing rule, and has a description', (id) => {
+  const { group, functions } = DISABLED_RULES[id].replacement;
+  const replacements = Object.entries(functions);
+  expect(replacements).toHaveLength(1);
+  const [name, faultyFunction] = replacements[0]!;
+  expect(faultyFunction).not.toBe(group[name]);
+  expect(Object.keys(RULES)).toContain(DISABLED_RULES[id].rule);
+  const { referenceNumber, requirementName, label, help } = disabledRuleText(id);
+  expect(referenceNumber).toMatch(/^M\d\db?$/);
+  expect(requirementName).toMatch(/^[a-z].{5,}$/);
+  expect(label).toMatch(/^[A-Z].*[^.]$/);
+  expect(help).toMatch(/^.*[a-z]\.$/);
+});
+
+test('reference numbers are unique', () => {
+  expect(new Set(Object.values(DISABLED_RULES).map(({ referenceNumber }) => referenceNumber)).size).toBe(
+    DISABLED_RULE_IDS.length,
+  );
+});
+
+test('disabling rules replaces only their functions, also within one group', () => {
+  expect(overridesDisabling([])).toBe(NO_OVERRIDES);
+  const options = { ruleOverrides: overridesDisabling(['votesTwice', 'votesForAnyLog']) };
+  expect(activeRules(REQUEST_VOTE_RULES, options)).toEqual({
+    ...REQUEST_VOTE_RULES,
+    ...DISABLED_RULES.votesTwice.replacement.functions,
+    ...DISABLED_RULES.votesForAnyLog.replacement.functions,
+  });
+  expect(activeRules(APPEND_ENTRIES_RULES, options)).toBe(APPEND_ENTRIES_RULES);
+});
+
+test('two disabled rules conflict if they replace the same function', () => {
+  expect(conflictingDisabledRule('forgetsVote', ['commitsByCount', 'losesTail'])).toBe('losesTail');
+  expect(conflictingDisabledRule('forgetsVote', ['commitsByCount', 'forgetsVote'])).toBeUndefined();
+  // These replace functions with the same name in different groups.
+  expect(conflictingDisabledRule('countsLateVotes', ['countsLateReplies'])).toBeUndefined();
+});
+
+test('disabled rules are sorted in registry order', () => {
+  expect(sortDisabledRules(['lowersCommitIndex', 'forgetsVote'])).toEqual(['forgetsVote', 'lowersCommitIndex']);
+  expect([isDisabledRuleId('forgetsVote'), isDisabledRuleId('toString'), isDisabledRuleId(7)]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});

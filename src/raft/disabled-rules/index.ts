@@ -1,0 +1,54 @@
+/**
+ * The ways to disable a rule, each named after what servers do instead. To add one, add it to its feature's file in
+ * this folder, and describe it in `narration/rules/disabled-rule-text.ts`. Menus, commands, links, scenario files and
+ * tests pick it up from here.
+ */
+import { overridesOf, type RuleOverrides } from '../core/rules.ts';
+import { DISABLED_AVAILABILITY_RULES } from './availability.ts';
+import { DISABLED_CLIENT_RULES } from './clients.ts';
+import type { DisabledRule } from './define.ts';
+import { DISABLED_FIGURE_2_RULES } from './figure-2.ts';
+import { DISABLED_MEMBERSHIP_RULES } from './membership.ts';
+import { DISABLED_SNAPSHOT_RULES } from './snapshots.ts';
+
+/** The order of this table is the canonical one (see `sortDisabledRules`). */
+export const DISABLED_RULES = {
+  ...DISABLED_FIGURE_2_RULES,
+  ...DISABLED_SNAPSHOT_RULES,
+  ...DISABLED_AVAILABILITY_RULES,
+  ...DISABLED_MEMBERSHIP_RULES,
+  ...DISABLED_CLIENT_RULES,
+} as const satisfies Record<string, DisabledRule>;
+
+export type DisabledRuleId = keyof typeof DISABLED_RULES;
+
+export const DISABLED_RULE_IDS = Object.keys(DISABLED_RULES) as readonly DisabledRuleId[];
+
+export const isDisabledRuleId = (id: unknown): id is DisabledRuleId =>
+  typeof id === 'string' && Object.hasOwn(DISABLED_RULES, id);
+
+/** Sorts disabled rules in registry order, so that equal sets give equal lists. */
+export const sortDisabledRules = (ids: readonly DisabledRuleId[]): readonly DisabledRuleId[] =>
+  DISABLED_RULE_IDS.filter((id) => ids.includes(id));
+
+/**
+ * Returns the value of `Options.ruleOverrides` that disables these rules. A disabled rule never throws. It only leads to
+ * states that the safety checks detect.
+ */
+export const overridesDisabling = (ids: readonly DisabledRuleId[]): RuleOverrides =>
+  overridesOf(ids.map((id) => DISABLED_RULES[id].replacement));
+
+/**
+ * Returns the disabled rule in `ids` that replaces the same function as `id`, if any. The two cannot be used together,
+ * because one would override the other.
+ */
+export function conflictingDisabledRule(
+  id: DisabledRuleId,
+  ids: readonly DisabledRuleId[],
+): DisabledRuleId | undefined {
+  const { group, functions } = DISABLED_RULES[id].replacement;
+  return ids.find((otherId) => {
+    const other = DISABLED_RULES[otherId].replacement;
+    return otherId !== id && other.group === group && Object.keys(other.functions).some((name) => name in functions);
+  });
+}

@@ -1,0 +1,46 @@
+/** The released types that differ from those of the implementation. */
+import type * as sessions from '../clients/sessions.ts';
+import type * as reports from '../core/reports.ts';
+import type * as core from '../core/types.ts';
+import type { Rules } from './rule-table.ts';
+
+/** The `silence` timer lasts the minimum election timeout. */
+export type TimerKind = 'election' | 'heartbeat' | 'silence';
+
+export type Input =
+  | Exclude<core.Input, { type: 'timeout' | 'read' }>
+  | { readonly type: 'timeout'; readonly timer: TimerKind }
+  /** `way` is the read mode, and `seen` is the highest index that the client has seen (RI-6). */
+  | {
+      readonly type: 'read';
+      readonly request: core.RequestId;
+      readonly way: core.ReadMode;
+      readonly seen?: core.Index;
+    };
+
+export type Effect =
+  | Exclude<core.Effect, { type: 'setTimer' | 'clearTimer' }>
+  | { readonly type: 'setTimer'; readonly timer: TimerKind }
+  | { readonly type: 'clearTimer'; readonly timer: TimerKind };
+
+export interface Options extends Omit<core.Options, 'ruleOverrides'> {
+  /** The protocol's decisions. Each one can be replaced individually. */
+  readonly rules: Rules;
+}
+
+export interface RuleReport extends Omit<reports.RuleReport, 'verdict'> {
+  /** Whether the rule took effect, or rejected or delayed something. */
+  readonly verdict: 'acted' | 'refused';
+}
+
+/** The result of one input: the new state, the effects to perform, and a report for each rule that was involved. */
+export interface Step {
+  readonly server: core.Server;
+  readonly effects: readonly Effect[];
+  readonly fired: readonly RuleReport[];
+}
+
+/** The result of applying one entry to the sessions. */
+export interface SessionStep extends Omit<sessions.SessionStep, 'reports'> {
+  readonly fired: readonly RuleReport[];
+}
