@@ -1,10 +1,13 @@
 /** Divides a scene between two views, so that they don't both draw the same thing. */
 import type { FocusField, FocusView } from '../../../formats/focus.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { SERVER_FIELDS } from '../fields/server-fields.ts';
 
 /** These views have a cell for each server and field. */
 const TABLE_VIEWS: readonly FocusView[] = ['logs', 'state'];
-const ELECTION_FIELDS: readonly FocusField[] = ['electionTimer', 'votedFor'];
+
+const prefersCluster = (field: FocusField): boolean =>
+  field === 'electionTimer' || SERVER_FIELDS[field].preferredView === 'cluster';
 
 /** The cluster or the timeline draws the messages and the clients, and a table draws the fields. */
 export function sceneForView(scene: Scene, view: FocusView): Scene {
@@ -12,7 +15,7 @@ export function sceneForView(scene: Scene, view: FocusView): Scene {
   if (view === 'logs' && views.includes('timeline')) return withoutMessages(scene, fields);
   if (!views.includes('cluster') || !views.some((otherView) => TABLE_VIEWS.includes(otherView))) return scene;
   // A state table consists of nothing but fields, so it keeps all of them.
-  const clusterFields = fields.filter((field) => ELECTION_FIELDS.includes(field) && !views.includes('state'));
+  const clusterFields = fields.filter((field) => prefersCluster(field) && !views.includes('state'));
   if (view === 'cluster') return { ...scene, focus: { ...scene.focus, fields: clusterFields } };
   const tableFields = fields.filter((field) => !clusterFields.includes(field));
   return withoutMessages(scene, tableFields);

@@ -5,11 +5,12 @@ import { configurationKnownTo, pluralize, quorumRows, serverNames } from '../../
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import type { LabelLine } from '../../../geometry/picture/cluster/labels.ts';
+import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { clientLabel } from '../parts/client-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
 import { roleLabel } from '../parts/server-text.ts';
 import type { Tone } from '../parts/tones.ts';
-import { FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
+import { fieldValue, printedFields } from '../state/field-values.ts';
 
 export interface ClusterLabelLine extends LabelLine {
   readonly tone?: Tone;
@@ -58,10 +59,9 @@ export function roleLine(server: ServerState): ClusterLabelLine {
 function fieldLines(scene: Scene, server: ServerState): readonly ClusterLabelLine[] {
   return printedFields(scene).flatMap((field) => {
     const { texts, isEmpty } = fieldValue(scene, server, field);
-    const isLeadersField = field === 'nextIndex' || field === 'matchIndex';
-    if (isEmpty && (isLeadersField || field === 'pendingReads')) return [];
+    if (isEmpty && SERVER_FIELDS[field].inClusterPicture === 'unlessEmpty') return [];
     const value = texts.find((text) => text.length <= MAX_VALUE_LENGTH) ?? texts.at(-1);
-    return { text: `${FIELD_TITLES[field]}: ${value}`, draws: `field:${field}:${server.id}` };
+    return { text: `${SERVER_FIELDS[field].title}: ${value}`, draws: `field:${field}:${server.id}` };
   });
 }
 

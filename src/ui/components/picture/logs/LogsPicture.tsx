@@ -2,10 +2,10 @@ import { range } from 'd3';
 import { useContext } from 'react';
 import { columnCenter, INDEX_ROW_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
+import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { OtherHalfContext } from '../split/other-half.ts';
-import { FIELD_TITLES } from '../state/field-values.ts';
 import type { PictureViewProps } from '../types.ts';
 import { CommitBrackets } from './CommitBrackets.tsx';
 import { describeLogs } from './description.ts';
@@ -84,7 +84,7 @@ function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexe
           key={field}
           x={(left + right) / 2}
           y={y}
-          text={FIELD_TITLES[field]}
+          text={SERVER_FIELDS[field].title}
           size={22}
           anchor="middle"
           isBold

@@ -3,8 +3,8 @@ import type { LogDetails } from '../../../../workers/simulation/scene/log-detail
 import { formatEntryRange } from '../../../../narration/index.ts';
 import { lineWidth } from '../../../geometry/picture/text.ts';
 import { type Box, boxAround, boxCenter } from '../../../geometry/plane.ts';
+import { storeTexts } from '../../fields/server-fields.ts';
 import { PictureText } from '../parts/PictureText.tsx';
-import { storeTexts } from '../state/field-values.ts';
 import { entryRangeText } from '../parts/entry-range-text.ts';
 import styles from './logs.module.css';
 import { PictureEntry, rectOf } from './PictureEntry.tsx';

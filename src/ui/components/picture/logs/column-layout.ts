@@ -4,7 +4,8 @@ import type { ServerState } from '../../../../workers/simulation/frame/types.ts'
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { columnRight, extendColumns, type LogColumns, placeLogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
-import { FIELD_TITLES, fieldValue, type PrintedField } from '../state/field-values.ts';
+import { SERVER_FIELDS, type PrintedField } from '../../fields/server-fields.ts';
+import { fieldValue } from '../state/field-values.ts';
 import { conflictText } from './description.ts';
 import { ARROWS_WIDTH } from './MessageArrows.tsx';
 
@@ -86,7 +87,7 @@ function placeFieldColumns(
   const columns: FieldColumn[] = [];
   let used = 0;
   for (const field of fields) {
-    const titleWidth = lineWidth(FIELD_TITLES[field], MIN_TEXT_SIZE, true) + 8;
+    const titleWidth = lineWidth(SERVER_FIELDS[field].title, MIN_TEXT_SIZE, true) + 8;
     const valueWidths = servers.map((server) => lineWidth(fieldValue(scene, server, field).texts[0]!, 24, true) + 18);
     const freeWidth = space.right - space.left - used;
     if (titleWidth > freeWidth) break;

@@ -8,10 +8,11 @@ import { commandTexts, entryAt, entryState, type LogEntryData } from '../../../g
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { selectLatestOperation } from '../../clients/client-status.ts';
 import { ENTRY_LABELS } from '../../log-entry/text.ts';
+import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { clientLabel } from '../parts/client-text.ts';
 import { describeServer } from '../parts/server-text.ts';
 import type { Tone } from '../parts/tones.ts';
-import { describeValue, FIELD_TITLES, fieldValue, printedFields } from '../state/field-values.ts';
+import { describeValue, fieldValue, printedFields } from '../state/field-values.ts';
 import { entryRangeText } from '../parts/entry-range-text.ts';
 import { messageSummaries } from './message-notes.ts';
 
@@ -100,7 +101,9 @@ export function describeLogs(
     return [
       `${describeServer(server)}. Log: ${lastIndex === 0 ? 'empty' : parts.join('; ') || entryRangeText(1, lastIndex)}.`,
       ...(deleted ? [`Now ${deletionLabel(server, details)}: ${deleted}.`] : []),
-      ...printedFields(scene).map((field) => describeValue(FIELD_TITLES[field], fieldValue(scene, server, field))),
+      ...printedFields(scene).map((field) =>
+        describeValue(SERVER_FIELDS[field].title, fieldValue(scene, server, field)),
+      ),
     ];
   });
   const messages = messageSummaries(scene).map(({ text }) => `${text}.`);

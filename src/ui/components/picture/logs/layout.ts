@@ -19,12 +19,13 @@ import {
   rowY,
 } from '../../../geometry/picture/logs/grid.ts';
 import { fittingTextSize, lineHeightOf, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { printedFields } from '../state/field-values.ts';
 import { chooseTableServers, omittedServersText } from '../state/shown-servers.ts';
 import { type ColumnLayout, hasDeletedEntries, layOutColumns } from './column-layout.ts';
 import { logClientLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
 import { messageSummaries } from './message-notes.ts';
-import { POINTER_FIELDS, type RowPointer, rowPointers } from './row-pointers.ts';
+import { pointerShapeOf, type RowPointer, rowPointers } from './row-pointers.ts';
 
 export interface LogsLayout extends ColumnLayout {
   readonly margin: number;
@@ -105,12 +106,13 @@ function layOut(scene: Scene, options: LayoutOptions, namesDeletions: boolean): 
   const hasLabels = rows.pitch >= MIN_PITCH_FOR_LABELS;
   const fields = printedFields(scene);
   const pointerFields = hasLabels
-    ? fields.filter((field) => POINTER_FIELDS.includes(field)).slice(0, isNarrow ? 1 : 2)
+    ? fields.filter((field) => pointerShapeOf(field) !== null).slice(0, isNarrow ? 1 : 2)
     : [];
   const pointers = servers.map((server) => (hasLabels ? rowPointers(scene, server, pointerFields, hidesVerdicts) : []));
 
-  // The snapshot is drawn in the log itself.
-  const columnFields = fields.filter((field) => !pointerFields.includes(field) && field !== 'snapshot');
+  const columnFields = fields.filter(
+    (field) => !pointerFields.includes(field) && SERVER_FIELDS[field].inLogsPicture !== 'partOfLog',
+  );
   // The focus decides whether there is space for messages, so that no entry moves when the first one is sent.
   const hasMessages = (scene.focus.messages ?? []).length > 0;
   const hasArrows = hasMessages && !(isNarrow && columnFields.length > 1);

@@ -1,25 +1,27 @@
 /** The labeled pointers below a log, such as its commitIndex. */
-import type { FocusField } from '../../../../formats/focus.ts';
 import type { Index } from '../../../../raft/core/types.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import { findIncomingSnapshot } from '../../incoming-snapshot.ts';
-import { fieldValue, leaderInFocus, type PrintedField } from '../state/field-values.ts';
+import { type PrintedField, type PointerShape, SERVER_FIELDS } from '../../fields/server-fields.ts';
+import { fieldValue, leaderInFocus } from '../state/field-values.ts';
 import { entryRangeText } from '../parts/entry-range-text.ts';
 
 export interface RowPointer {
   readonly index: Index;
-  /** A bar stands after the entry, and a triangle points at it. */
-  readonly shape: 'bar' | 'filledTriangle' | 'hollowTriangle';
+  readonly shape: PointerShape;
   readonly text: string;
   /** Set if the value has changed since the scene's `since`. */
   readonly isBold: boolean;
   readonly draws?: string;
 }
 
-/** The fields that get a pointer if there is room for it, and otherwise a column beside the logs. */
-export const POINTER_FIELDS: readonly FocusField[] = ['commitIndex', 'lastApplied', 'nextIndex', 'matchIndex', 'disk'];
+/** Returns null for a field that has no pointer. */
+export function pointerShapeOf(field: PrintedField): PointerShape | null {
+  const { inLogsPicture } = SERVER_FIELDS[field];
+  return inLogsPicture === 'column' || inLogsPicture === 'partOfLog' ? null : inLogsPicture;
+}
 
 export function rowPointers(
   scene: Scene,
@@ -36,21 +38,17 @@ export function rowPointers(
 
 function fieldPointer(scene: Scene, server: ServerState, field: PrintedField): RowPointer | null {
   const { texts, isEmpty, earlierText } = fieldValue(scene, server, field);
-  const common = { isBold: earlierText !== null, draws: `field:${field}:${server.id}` };
-  if (field === 'disk') return { ...common, ...diskPointer(server), shape: 'hollowTriangle' };
-  if (server.status === 'down' && (field === 'commitIndex' || field === 'lastApplied')) {
-    const index = server[field];
-    return { ...common, index, shape: 'hollowTriangle', text: `${field} was ${index} before the crash` };
+  const { title, storage } = SERVER_FIELDS[field];
+  const common = { shape: pointerShapeOf(field)!, isBold: earlierText !== null, draws: `field:${field}:${server.id}` };
+  if (field === 'disk') return { ...common, ...diskPointer(server) };
+  if (server.status === 'down' && storage === 'volatile') {
+    const [lostValue] = SERVER_FIELDS[field].texts(server, { membership: scene.membership });
+    const text = `${title} was ${lostValue} before the crash`;
+    return { ...common, index: Number(lostValue), shape: 'hollowTriangle', text };
   }
   if (isEmpty) return null;
-  const isLeaderState = field === 'nextIndex' || field === 'matchIndex';
-  const owner = isLeaderState ? `S${leaderInFocus(scene.servers, scene)!.id}’s ` : '';
-  return {
-    ...common,
-    index: Number(texts[0]),
-    shape: field === 'commitIndex' ? 'bar' : field === 'nextIndex' ? 'hollowTriangle' : 'filledTriangle',
-    text: `${owner}${field} ${texts[0]}`,
-  };
+  const owner = storage === 'onLeader' ? `S${leaderInFocus(scene.servers, scene)!.id}’s ` : '';
+  return { ...common, index: Number(texts[0]), text: `${owner}${title} ${texts[0]}` };
 }
 
 function diskPointer({ lastIndex, durable }: ServerState): Pick<RowPointer, 'index' | 'text'> {

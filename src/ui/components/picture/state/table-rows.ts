@@ -1,15 +1,8 @@
 /** The rows of the state table. */
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import {
-  FIELD_TITLES,
-  type FieldValue,
-  fieldValue,
-  isPersistent,
-  logLengthText,
-  type PrintedField,
-  printedFields,
-} from './field-values.ts';
+import { SERVER_FIELDS, type PrintedField, logLengthText, votedForText } from '../../fields/server-fields.ts';
+import { type FieldValue, fieldValue, isPersistent, printedFields } from './field-values.ts';
 
 export interface TableRow {
   readonly title: string;
@@ -26,7 +19,7 @@ export function tableRows(scene: Scene): readonly TableRow[] {
   const chosenFields = printedFields(scene);
   const fields = chosenFields.length > 0 ? chosenFields : DEFAULT_FIELDS;
   const rowOf = (storage: TableRow['storage']) => (field: PrintedField) => ({
-    title: FIELD_TITLES[field],
+    title: SERVER_FIELDS[field].title,
     storage,
     field,
     valueOf: (server: ServerState) => fieldValue(scene, server, field),
@@ -35,7 +28,7 @@ export function tableRows(scene: Scene): readonly TableRow[] {
   const otherFields = fields.filter((field) => field !== 'disk' && field !== 'votedFor');
   return [
     diskRow(scene, 'currentTerm', 'disk', ({ currentTerm }) => String(currentTerm)),
-    diskRow(scene, 'votedFor', 'votedFor', ({ votedFor }) => (votedFor === 0 ? 'none' : `S${votedFor}`)),
+    diskRow(scene, 'votedFor', 'votedFor', ({ votedFor }) => votedForText(votedFor)),
     diskRow(scene, 'log', 'disk', ({ lastIndex }) => logLengthText(lastIndex)),
     ...otherFields.filter(isPersistent).map(rowOf('On disk')),
     ...otherFields.filter((field) => !isPersistent(field)).map(rowOf('In memory')),

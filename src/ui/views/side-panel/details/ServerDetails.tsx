@@ -4,6 +4,7 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { formatClock, formatDuration, leaderOf, pluralize } from '../../../../narration/index.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
+import { SERVER_FIELDS } from '../../../components/fields/server-fields.ts';
 import { RemovedServerNotice } from '../membership/RemovedServerNotice.tsx';
 import { ReplacementGuide } from '../membership/ReplacementGuide.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -31,7 +32,6 @@ const labels = {
     if (snapshotIndex > 0) return `${entries} after entry ${snapshotIndex}`;
     return lastIndex === 0 ? 'empty' : entries;
   },
-  stateMachine: 'State machine',
   emptyStateMachine: 'empty',
   keyCount: (count: number) => pluralize(count, 'key', 'keys'),
   roleState: (role: string) => `${role} state`,
@@ -63,7 +63,7 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
           <FieldRow name="currentTerm" isVariable changed={currentTerm !== states.previousServer.currentTerm}>
             <TermValue term={currentTerm} />
           </FieldRow>
-          <Variable name="votedFor" getValue={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...states} />
+          <VariableRows storage="persistent" {...states} />
           <Variable name="log[]" getValue={labels.logLength} className={styles.shownInLogs} {...states} />
         </FieldGroup>
         {/* A lesson may ask what a crash erases. */}
@@ -89,11 +89,10 @@ function VolatileState({ showsStateMachine, ...states }: ServerWithPrevious & { 
       className={isDown ? styles.lost : undefined}
       isTitleOptional
     >
-      <Variable name="commitIndex" getValue={({ commitIndex }) => commitIndex} {...states} />
-      <Variable name="lastApplied" getValue={({ lastApplied }) => lastApplied} {...states} />
+      <VariableRows storage="volatile" {...states} />
       {showsStateMachine && (
         <FieldRow
-          name={labels.stateMachine}
+          name={SERVER_FIELDS.stateMachine.title}
           className={styles.shownInLogs}
           changed={String(server.store) !== String(previousServer.store)}
         >
@@ -128,6 +127,15 @@ const Variable = ({ server, previousServer, name, getValue, className }: Variabl
     {getValue(server)}
   </FieldRow>
 );
+
+function VariableRows({ storage, ...states }: ServerWithPrevious & { readonly storage: 'persistent' | 'volatile' }) {
+  const membership = useStore((state) => state.membership);
+  return Object.values(SERVER_FIELDS)
+    .filter((field) => field.storage === storage && field.inDetails === 'variableRow')
+    .map(({ title, texts }) => (
+      <Variable key={title} name={title} getValue={(server) => texts(server, { membership })[0]!} {...states} />
+    ));
+}
 
 /** Includes the follower's nextIndex and matchIndex, which users look for here although the leader stores them. */
 function FollowerState(states: ServerWithPrevious) {

@@ -1,0 +1,195 @@
+/** Defines each server field once: its name, its value as text, and where Details and the pictures show it. */
+import type { FocusField } from '../../../formats/focus.ts';
+import { pluralize, serverSet, shortServerSet } from '../../../narration/index.ts';
+import type { KeyValues, ServerState } from '../../../workers/simulation/frame/types.ts';
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import type { ServerId } from '../../../raft/core/types.ts';
+import { shortConfiguration } from '../../geometry/logs/cells.ts';
+import { pendingReadsTexts } from '../pending-reads.ts';
+import { configurationName } from '../quorum/configuration-names.ts';
+
+/** The election timer has no value to print. Pictures draw it as a ring or a bar. */
+export type PrintedField = Exclude<FocusField, 'electionTimer'>;
+
+/** The parts of the cluster that a field's value may depend on, besides the server itself. */
+export interface FieldContext {
+  readonly membership: Scene['membership'];
+  /** The leader whose nextIndex and matchIndex are shown, if any. */
+  readonly leader?: ServerState | undefined;
+  /** Names a set of voters during a membership change, such as C_old. */
+  readonly nameVoters?: (voters: readonly ServerId[]) => string;
+}
+
+/** A bar stands after the entry, and a triangle points at it. */
+export type PointerShape = 'bar' | 'filledTriangle' | 'hollowTriangle';
+
+interface ServerField {
+  readonly title: string;
+  /** The group of Figure 2. A crash loses `volatile` state, and the leader keeps `onLeader` state for the server. */
+  readonly storage: 'persistent' | 'volatile' | 'onLeader';
+  /** Returns the full text of the value, followed by shorter forms for when it doesn't fit. */
+  readonly texts: (server: ServerState, context: FieldContext) => readonly string[];
+  /** A `variableRow` is added to the field's `storage` group. A `custom` field has its own component in Details. */
+  readonly inDetails: 'variableRow' | 'custom';
+  /** A pointer needs a value that is a log index. It becomes a column if the rows are too low for its label. */
+  readonly inLogsPicture: PointerShape | 'column' | 'partOfLog';
+  readonly inClusterPicture: 'always' | 'unlessEmpty';
+  /** Which of the two shows the field if a picture has both the cluster and the logs. */
+  readonly preferredView: 'cluster' | 'logs';
+}
+
+export const EMPTY_TEXTS = { none: 'none', empty: 'empty', lost: 'lost in crash', notApplicable: '–' } as const;
+
+export const SERVER_FIELDS: Readonly<Record<PrintedField, ServerField>> = {
+  votedFor: {
+    title: 'votedFor',
+    storage: 'persistent',
+    texts: ({ votedFor }) => [votedForText(votedFor)],
+    inDetails: 'variableRow',
+    inLogsPicture: 'column',
+    inClusterPicture: 'always',
+    preferredView: 'cluster',
+  },
+  commitIndex: {
+    title: 'commitIndex',
+    storage: 'volatile',
+    texts: ({ commitIndex }) => [String(commitIndex)],
+    inDetails: 'variableRow',
+    inLogsPicture: 'bar',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  lastApplied: {
+    title: 'lastApplied',
+    storage: 'volatile',
+    texts: ({ lastApplied }) => [String(lastApplied)],
+    inDetails: 'variableRow',
+    inLogsPicture: 'filledTriangle',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  nextIndex: {
+    title: 'nextIndex',
+    storage: 'onLeader',
+    texts: leaderIndexTexts('nextIndex'),
+    inDetails: 'custom',
+    inLogsPicture: 'hollowTriangle',
+    inClusterPicture: 'unlessEmpty',
+    preferredView: 'logs',
+  },
+  matchIndex: {
+    title: 'matchIndex',
+    storage: 'onLeader',
+    texts: leaderIndexTexts('matchIndex'),
+    inDetails: 'custom',
+    inLogsPicture: 'filledTriangle',
+    inClusterPicture: 'unlessEmpty',
+    preferredView: 'logs',
+  },
+  stateMachine: {
+    title: 'State machine',
+    storage: 'volatile',
+    texts: ({ store, storeSize }) => storeTexts(store, storeSize),
+    inDetails: 'custom',
+    inLogsPicture: 'column',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  configuration: {
+    title: 'Configuration',
+    storage: 'persistent',
+    texts: configurationTexts,
+    inDetails: 'custom',
+    inLogsPicture: 'column',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  disk: {
+    title: 'Log on disk',
+    storage: 'persistent',
+    texts: ({ durable }) => [logLengthText(durable.lastIndex)],
+    inDetails: 'custom',
+    inLogsPicture: 'hollowTriangle',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  snapshot: {
+    title: 'Snapshot',
+    storage: 'persistent',
+    texts: ({ snapshotIndex }) => [snapshotIndex === 0 ? EMPTY_TEXTS.none : `up to entry ${snapshotIndex}`],
+    inDetails: 'custom',
+    inLogsPicture: 'partOfLog',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  sessions: {
+    title: 'Sessions',
+    storage: 'volatile',
+    texts: sessionTexts,
+    inDetails: 'custom',
+    inLogsPicture: 'column',
+    inClusterPicture: 'always',
+    preferredView: 'logs',
+  },
+  pendingReads: {
+    title: 'Pending reads',
+    storage: 'volatile',
+    texts: pendingReadTexts,
+    inDetails: 'custom',
+    inLogsPicture: 'column',
+    inClusterPicture: 'unlessEmpty',
+    preferredView: 'logs',
+  },
+};
+
+export const votedForText = (votedFor: number): string => (votedFor === 0 ? EMPTY_TEXTS.none : `S${votedFor}`);
+
+function leaderIndexTexts(variable: 'nextIndex' | 'matchIndex'): ServerField['texts'] {
+  return (server, { leader }) => {
+    const index = leader === server ? undefined : leader?.[variable][server.id];
+    return [String(index ?? EMPTY_TEXTS.notApplicable)];
+  };
+}
+
+/** During a membership change, the list of voters gets the name that the tally uses for it. */
+function configurationTexts({ id }: ServerState, { membership, nameVoters = shortServerSet }: FieldContext): string[] {
+  const name = configurationName(membership, id);
+  const { voters = [], outgoing = [] } =
+    membership.configurationsInUse[membership.configurationByServer[id] ?? -1]?.configuration ?? {};
+  if (voters.length === 0 || outgoing.length > 0) return [name];
+  const list = serverSet(voters);
+  const label = name === list ? nameVoters(voters) : name;
+  return label.startsWith('C_') ? [`${label} = ${shortConfiguration(list)}`, label] : [list, shortConfiguration(list)];
+}
+
+export const logLengthText = (lastIndex: number): string =>
+  lastIndex === 0 ? EMPTY_TEXTS.empty : pluralize(lastIndex, 'entry', 'entries');
+
+/** Lists a key-value store. `size` is its number of keys, of which `store` may have only the first ones. */
+export function storeTexts(store: KeyValues, size: number): string[] {
+  if (size === 0) return [EMPTY_TEXTS.empty];
+  const pairs = store.map((pair) => pair.join('='));
+  const lists = pairs.map((_, omitted) => {
+    const shown = pairs.slice(0, pairs.length - omitted);
+    return shown.join(', ') + (shown.length < size ? ` and ${size - shown.length} more` : '');
+  });
+  return [...lists, pluralize(size, 'key', 'keys')];
+}
+
+function sessionTexts({ sessions }: ServerState): string[] {
+  if (sessions === undefined) return [EMPTY_TEXTS.none];
+  const count = pluralize(sessions.count, 'session', 'sessions');
+  if (sessions.newest.length < sessions.count) return [count];
+  const descriptions = sessions.newest.map(({ client, clientId, sequenceNum, response }) => {
+    const owner = client === 0 ? `Session ${clientId}` : `C${client}`;
+    return sequenceNum === 0 ? `${owner}: no command yet` : `${owner}: command ${sequenceNum} returned ${response}`;
+  });
+  return [descriptions.join('; '), count];
+}
+
+function pendingReadTexts({ pendingReads }: ServerState): string[] {
+  if (pendingReads === undefined) return [EMPTY_TEXTS.none];
+  const [full, short] = pendingReadsTexts(pendingReads);
+  const hasReadIndex = pendingReads.waitsFor === 'round';
+  return [...(hasReadIndex ? [`${full}; readIndex ${pendingReads.readIndex}`] : []), full!, short!];
+}
