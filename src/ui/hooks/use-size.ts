@@ -6,7 +6,7 @@ export interface ElementSize {
 }
 
 /** Tracks an element's inner size in pixels. Returns `initialSize` until the element has been laid out. */
-export function useSize(element: RefObject<HTMLElement | null>, initialSize: ElementSize): ElementSize {
+export function useSize(element: RefObject<Element | null>, initialSize: ElementSize): ElementSize {
   const [size, setSize] = useState(initialSize);
   useLayoutEffect(() => {
     const node = element.current;

@@ -1,129 +1,136 @@
-import type { ReactNode } from 'react';
-import { Lifeline } from '../../../components/timeline/shapes.tsx';
-import { FaultShape, MessageShape, TermBulletShape } from '../../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../../kit/term-colors.ts';
-import type {
-  ModelChoice,
-  RunDiagramCluster,
-  RunDiagramServer,
-  RunDiagramStep,
-} from '../../../store/model-checker/index.ts';
+import { useRef } from 'react';
+import { Lifeline, RowMarks, StrokePaths } from '../../../components/timeline/shapes.tsx';
+import type { Point } from '../../../geometry/plane.ts';
+import { segmentsPath } from '../../../geometry/paths.ts';
+import { diagramRowY } from '../../../geometry/spacetime/rows.ts';
+import { layOutRow } from '../../../geometry/timeline/role-bars.ts';
+import type { StrokePath, StrokeStyle } from '../../../geometry/timeline/strokes.ts';
+import { useSize } from '../../../hooks/use-size.ts';
+import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
+import type { RunDiagramCluster, RunDiagramStep } from '../../../store/model-checker/index.ts';
 import styles from './StepDiagram.module.css';
 
-/**
- * The x positions, as percentages of the step's width, at which a request is sent, the request arrives, and the reply
- * arrives.
- */
-const [REQUEST_SENT_X, REQUEST_ARRIVES_X, REPLY_ARRIVES_X] = [20, 50, 80];
+/** Where things happen, as fractions of the step's width. */
+const [REQUEST_SENT, REQUEST_ARRIVES, REPLY_ARRIVES] = [0.2, 0.5, 0.8];
+const UNDELIVERED_MESSAGE_WIDTH = 0.24;
 
-/** Marks a delayed message, which is drawn between two rows until a later step delivers it. */
-const IN_FLIGHT_MARK = <circle className={styles.late} r={4.5} />;
-const halfRowToward = (from: number, to: number): number => from + Math.sign(to - from) / 2;
+/** All lengths are in pixels. The size is assumed until the step has been measured. */
+const DEFAULT_SIZE = { width: 120, height: 120 };
+const LIFELINE_HEIGHTS = { follower: 3, candidate: 8, leader: 12, paused: 8 };
+const MARK_SIZES = { radius: 10.5, candidateRadius: 10.5, glyphSize: 7 };
+const CRASH_MARK_OFFSET = 22;
 
-/** Draws one step as a slice of a space-time diagram that fills its container. */
-export function StepDiagram(props: {
+interface Props {
   readonly clusterBefore: RunDiagramCluster;
   readonly step: RunDiagramStep;
   readonly serverCount: number;
-}) {
-  const { clusterBefore, serverCount } = props;
-  const { choice, messages, clusterAfter } = props.step;
-  const y = (row: number) => `${((row - 0.5) / serverCount) * 100}%`;
+}
+
+/** Draws one step of a run as a slice of a timeline, with the timeline's own geometry and shapes. */
+export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
+  const root = useRef<SVGSVGElement>(null);
+  const { width, height } = useSize(root, DEFAULT_SIZE);
+  const pointAt = (fraction: number, row: number): Point => ({
+    x: fraction * width,
+    y: diagramRowY(row - 1, height / serverCount),
+  });
+  const { choice, messages, clusterAfter } = step;
   const [request, reply] = messages;
-  const wasDelayed = choice.do === 'deliver' || choice.do === 'duplicate';
-  const xOfStateChange = (id: number) => (id === reply?.to ? REPLY_ARRIVES_X : REQUEST_ARRIVES_X);
-  const hasNewTerm = (id: number) => clusterBefore.servers[id - 1]?.term !== clusterAfter.servers[id - 1]!.term;
-  const mark = (x: number, row: number, shape: ReactNode) => (
-    <svg key={`${x} ${row}`} x={`${x}%`} y={y(row)}>
-      {shape}
-    </svg>
-  );
-  const stroke = (x: number, from: number, toX: number, to: number, term: number) => (
-    <line
-      className={styles.message}
-      data-term={termColorSlot(term)}
-      x1={`${x}%`}
-      y1={y(from)}
-      x2={`${toX}%`}
-      y2={y(to)}
-    />
-  );
-  /** Draws a message that is lost or delayed in this step. */
-  const partialMessage = (x: number, from: number, to: number, isLost: boolean) => {
-    const endRow = halfRowToward(from, to);
-    return (
-      <>
-        {stroke(x, from, x + 24, endRow, clusterAfter.servers[from - 1]!.term)}
-        {mark(x + 24, endRow, isLost ? <FaultShape kind="lost" unit={6} /> : IN_FLIGHT_MARK)}
-      </>
-    );
-  };
+  const isCrash = choice.do === 'crash' || choice.do === 'restart';
+  const rows = clusterAfter.servers.map((after, i) => {
+    const before = clusterBefore.servers[i];
+    const { x, y } = pointAt(after.id === reply?.to ? REPLY_ARRIVES : REQUEST_ARRIVES, after.id);
+    // The earlier state begins left of the step, so that its term gets no bullet.
+    const segments = [...(before ? [{ ...before, at: -Infinity }] : []), { ...after, at: x }];
+    const { bars, termBullets } = layOutRow(segments, { from: 0, to: width, scale: 1 });
+    const faultMarks =
+      isCrash && choice.server === after.id ? [{ x: x - CRASH_MARK_OFFSET, kind: 'crash' as const }] : [];
+    return { y, bars, termBullets, faultMarks };
+  });
+  const lines = messageLinesOf(step, pointAt);
+  const handledMessage = reply ?? request;
   return (
-    <svg className={styles.lanes} aria-hidden="true">
-      {request &&
-        stroke(
-          REQUEST_SENT_X,
-          wasDelayed ? halfRowToward(request.from, request.to) : request.from,
-          REQUEST_ARRIVES_X,
-          request.to,
-          request.term,
+    <svg ref={root} className={styles.lanes} aria-hidden="true">
+      <StrokePaths paths={lines.map(strokePathOf)} classes={styles} />
+      {lines.map(({ looseEnd }, i) => looseEnd && <LooseEndMark key={i} {...looseEnd} />)}
+      <g className={styles.lifelines}>
+        {rows.map(({ bars, y }, row) =>
+          bars.map((bar) => <Lifeline key={`${row} ${bar.x}`} bar={bar} y={y} heights={LIFELINE_HEIGHTS} />),
         )}
-      {request && wasDelayed && mark(REQUEST_SENT_X, halfRowToward(request.from, request.to), IN_FLIGHT_MARK)}
-      {reply && (
-        <g strokeDasharray="4 3">{stroke(REQUEST_ARRIVES_X, reply.from, REPLY_ARRIVES_X, reply.to, reply.term)}</g>
+      </g>
+      {request && handledMessage && rows[request.to - 1]!.termBullets.length === 0 && (
+        <g transform={translationTo(pointAt(REQUEST_ARRIVES, request.to))}>
+          <MessageShape kind={handledMessage.kind} term={handledMessage.term} unit={9} />
+        </g>
       )}
-      {'replyFate' in choice &&
-        choice.replyFate === 'delayed' &&
-        partialMessage(REQUEST_ARRIVES_X, choice.rpc.to, choice.rpc.from, false)}
-      {(choice.do === 'send' || choice.do === 'drop') &&
-        partialMessage(REQUEST_SENT_X, choice.rpc.from, choice.rpc.to, choice.do === 'drop')}
-      {clusterAfter.servers.map((server, i) => (
-        <svg key={server.id} y={y(server.id)}>
-          <StepLifeline server={clusterBefore.servers[i]} from={0} to={xOfStateChange(server.id)} />
-          <StepLifeline server={server} from={xOfStateChange(server.id)} to={100} />
-        </svg>
+      {rows.map((row, i) => (
+        <RowMarks key={i} row={row} y={row.y} {...MARK_SIZES} />
       ))}
-      {request &&
-        !hasNewTerm(request.to) &&
-        mark(
-          REQUEST_ARRIVES_X,
-          request.to,
-          <MessageShape kind={(reply ?? request).kind} term={(reply ?? request).term} unit={9} />,
-        )}
-      {clusterAfter.servers.map(
-        ({ id, term }) => hasNewTerm(id) && mark(xOfStateChange(id), id, <TermBulletShape term={term} radius={10.5} />),
+      {/* A timeout needs no mark, because its effects are already drawn. */}
+      {'server' in choice && !isCrash && choice.do !== 'timeout' && (
+        <path
+          className={styles.actionMark}
+          d="M-7,-20h14l-7,11z"
+          transform={translationTo(pointAt(REQUEST_ARRIVES, choice.server))}
+        />
       )}
-      {'server' in choice && mark(REQUEST_ARRIVES_X, choice.server, <StepAction action={choice.do} />)}
     </svg>
   );
 }
 
-const LIFELINE_HEIGHTS = { follower: 3, candidate: 8, leader: 12, paused: 8 };
-
-/** Draws a server's role as the timeline does. `from` and `to` are percentages, so a long lifeline is clipped to them. */
-function StepLifeline(props: {
-  readonly server: RunDiagramServer | undefined;
-  readonly from: number;
-  readonly to: number;
-}) {
-  const { server, from, to } = props;
-  if (server === undefined) return null;
-  const { role, status, term } = server;
-  const bar = { x: 0, width: 4000, role, term, barStyle: status === 'down' ? status : role };
-  return (
-    <svg className={styles.lifeline} x={`${from}%`} width={`${to - from}%`} y={-10} height={20}>
-      <Lifeline bar={bar} y={10} heights={LIFELINE_HEIGHTS} />
-    </svg>
-  );
+/** The end of a message's line that is between two rows, where the message is lost or waits for a later step. */
+interface LooseEnd {
+  readonly at: Point;
+  readonly isLost: boolean;
 }
 
-/** Marks an action on a server. A timeout needs no mark, because its effects are already drawn. */
-function StepAction({ action }: { readonly action: ModelChoice['do'] }) {
-  if (action === 'timeout') return null;
-  if (action !== 'crash' && action !== 'restart') return <path className={styles.actionMark} d="M-7,-20h14l-7,11z" />;
-  return (
-    <g transform="translate(-22 0)">
-      <FaultShape kind="circledCross" unit={10} />
-    </g>
-  );
+interface MessageLine {
+  readonly a: Point;
+  readonly b: Point;
+  readonly term: number;
+  readonly lineStyle: StrokeStyle;
+  readonly looseEnd?: LooseEnd;
 }
+
+function messageLinesOf(
+  { choice, messages: [request, reply], clusterAfter }: RunDiagramStep,
+  pointAt: (fraction: number, row: number) => Point,
+): readonly MessageLine[] {
+  const halfRowToward = (from: number, to: number): number => from + Math.sign(to - from) / 2;
+  const undelivered = (sentAt: number, from: number, to: number, isLost: boolean): MessageLine => {
+    const b = pointAt(sentAt + UNDELIVERED_MESSAGE_WIDTH, halfRowToward(from, to));
+    const { term } = clusterAfter.servers[from - 1]!;
+    return { a: pointAt(sentAt, from), b, term, lineStyle: 'heavy', looseEnd: { at: b, isLost } };
+  };
+  const lines: MessageLine[] = [];
+  if (request) {
+    const { from, to, term } = request;
+    const wasDelayed = choice.do === 'deliver' || choice.do === 'duplicate';
+    const [a, b] = [pointAt(REQUEST_SENT, wasDelayed ? halfRowToward(from, to) : from), pointAt(REQUEST_ARRIVES, to)];
+    lines.push({ a, b, term, lineStyle: 'heavy', ...(wasDelayed && { looseEnd: { at: a, isLost: false } }) });
+  }
+  if (reply) {
+    const [a, b] = [pointAt(REQUEST_ARRIVES, reply.from), pointAt(REPLY_ARRIVES, reply.to)];
+    lines.push({ a, b, term: reply.term, lineStyle: 'answer' });
+  }
+  if ('replyFate' in choice && choice.replyFate === 'delayed')
+    lines.push(undelivered(REQUEST_ARRIVES, choice.rpc.to, choice.rpc.from, false));
+  if (choice.do === 'send' || choice.do === 'drop')
+    lines.push(undelivered(REQUEST_SENT, choice.rpc.from, choice.rpc.to, choice.do === 'drop'));
+  return lines;
+}
+
+const strokePathOf = (line: MessageLine, position: number): StrokePath => ({
+  ...line,
+  key: String(position),
+  linesPath: segmentsPath([line]),
+  arrivalDotsPath: '',
+});
+
+const translationTo = ({ x, y }: Point): string => `translate(${x} ${y})`;
+
+const LooseEndMark = ({ at, isLost }: LooseEnd) => (
+  <g transform={translationTo(at)}>
+    {isLost ? <FaultShape kind="lost" unit={6} /> : <circle className={styles.delayed} r={4.5} />}
+  </g>
+);
