@@ -1,8 +1,9 @@
-import type { MouseEvent, ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
 import type { LinePosition } from '../../../../log-analysis/observation.ts';
 import type { ObservedLine } from '../../../../log-analysis/timeline/types.ts';
 import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 import { lineLabel } from '../text.ts';
+import { RevealTimelineContext } from './reveal-timeline.ts';
 import styles from './ResultView.module.css';
 
 interface Props {
@@ -16,10 +17,10 @@ interface Props {
 export function LineLink({ line, className = styles.link, format = (label) => label }: Props): ReactNode {
   const label = useYourRaft(({ fileNames }) => lineLabel(line, fileNames));
   const isSelected = useYourRaft(({ selectedObservation }) => selectedObservation === line.observation);
-  const select = ({ currentTarget }: MouseEvent): void => {
+  const revealTimeline = useContext(RevealTimelineContext);
+  const select = (): void => {
     yourRaftActions.selectObservation(line.observation);
-    // The timeline follows the cards, so it can be out of view.
-    currentTarget.closest(`.${styles.run}`)?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    revealTimeline();
   };
   return (
     <button type="button" className={className} aria-current={isSelected} onClick={select}>

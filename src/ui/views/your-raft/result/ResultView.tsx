@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useCallback, useRef } from 'react';
 import type { LogOverview } from '../../../../workers/log-viewer/protocol.ts';
 import { useYourRaft } from '../../../store/your-raft/index.ts';
 import { RunPanel } from '../run/RunPanel.tsx';
@@ -11,6 +11,7 @@ import { ResultHeader } from './ResultHeader.tsx';
 import { StateProblemsCard } from './StateProblemsCard.tsx';
 import { TestCard } from './TestCard.tsx';
 import { VerdictsCard } from './VerdictsCard.tsx';
+import { RevealTimelineContext } from './reveal-timeline.ts';
 import styles from './ResultView.module.css';
 
 /** The page while a log is open: one of its runs, tests or client histories. */
@@ -21,6 +22,8 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
   const finding = useYourRaft((state) => state.finding);
   const diagnosis = useYourRaft((state) => state.diagnosis);
   const viewedLine = useYourRaft((state) => state.viewedLine);
+  const runPanel = useRef<HTMLElement>(null);
+  const revealTimeline = useCallback(() => runPanel.current?.scrollIntoView({ block: 'nearest' }), []);
   const unsuccessfulTest = part.test?.verdict === 'passed' ? null : part.test;
   const hasOtherProblem =
     unsuccessfulTest !== null ||
@@ -34,11 +37,13 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
       {report && report.stateProblems.length > 0 && <StateProblemsCard problems={report.stateProblems} />}
       {report && (
         <div key={report.run} className={styles.run} data-inconclusive={hasOtherProblem || undefined}>
-          {finding && <FindingCard report={report} finding={finding} />}
-          {diagnosis && <DiagnosisCard cluster={report.diagnosis!} shown={diagnosis} />}
-          {!finding && !diagnosis && <LeaderChangesCard report={report} />}
-          <VerdictsCard report={report} />
-          <RunPanel report={report} />
+          <RevealTimelineContext value={revealTimeline}>
+            {finding && <FindingCard report={report} finding={finding} />}
+            {diagnosis && <DiagnosisCard cluster={report.diagnosis!} shown={diagnosis} />}
+            {!finding && !diagnosis && <LeaderChangesCard report={report} />}
+            <VerdictsCard report={report} />
+          </RevealTimelineContext>
+          <RunPanel ref={runPanel} report={report} />
         </div>
       )}
       {history && <HistoryCard key={history.history} report={history} />}

@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, type Ref, useCallback, useEffect, useRef, useState } from 'react';
 import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import type { RunMoment, RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { useIsNarrowWindow, useWindowValue } from '../../../hooks/use-screen.ts';
@@ -14,11 +14,11 @@ import { useLatestReply } from './use-latest-reply.ts';
 import { useStepping } from './use-stepping.ts';
 
 /** The timeline of one run, the servers' logs at the selected line, and the controls that step through the run. */
-export function RunPanel({ report }: { readonly report: RunReport }): ReactNode {
+export function RunPanel({ ref, report }: { readonly ref: Ref<HTMLElement>; readonly report: RunReport }): ReactNode {
   const { run } = report;
   const outline = useLatestReply(useCallback(() => queryLog({ type: 'getRunOutline', run }), [run]));
   return (
-    <section className={styles.panel} aria-label={runText.panel}>
+    <section ref={ref} className={styles.panel} aria-label={runText.panel}>
       {outline && <OutlinedRun report={report} outline={outline} />}
     </section>
   );
