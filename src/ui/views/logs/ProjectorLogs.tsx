@@ -2,8 +2,7 @@ import { range } from 'd3';
 import { type CSSProperties, memo, useMemo, useRef } from 'react';
 import { useSize } from '../../hooks/use-size.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { logColumns } from '../../geometry/logs/columns.ts';
-import { centeredRow } from '../../geometry/logs/rows.ts';
+import { projectorLogColumns, projectorLogRows } from '../../geometry/logs/projector.ts';
 import { LogLegend } from './LogLegend.tsx';
 import { useVisibleLogs } from './use-visible-logs.ts';
 import styles from './ProjectorLogs.module.css';
@@ -14,12 +13,12 @@ import { useSideColumn } from './side-column.ts';
 /** All lengths are in pixels. This size is assumed until the table's space has been measured. */
 const DEFAULT_SIZE = { width: 500, height: 268 };
 const HEADER_HEIGHT = 26;
-const ROW_HEIGHT = { min: 26, max: 52 };
 const ROW_LABEL_WIDTH = 82;
 const MARGIN = 14;
 const LABEL_FONT_SIZE = 15;
-/** The text grows with higher cells, so that five servers have terms of about 48 px on a 1080p projector. */
-const UNSCALED_CELL_HEIGHT = 24;
+const TERM_FONT_SIZE = 17;
+const COMMAND_FONT_SIZE = 13;
+const MIN_ENTRIES_WIDTH = 60;
 
 /** The logs in the projector view, sized to be readable from the back of a classroom. */
 export const ProjectorLogs = memo(function ProjectorLogs() {
@@ -28,26 +27,19 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   const { serverCount, logs: logWindow } = useStoreFields('serverCount', 'logs');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const sideColumn = useSideColumn(LABEL_FONT_SIZE);
-  const showsStateMachines = sideColumn?.kind === 'stateMachine';
-  const availableWidth = Math.max(60, width - ROW_LABEL_WIDTH - MARGIN - (sideColumn?.width ?? 0));
-  const sharedHeight = Math.floor((height - HEADER_HEIGHT) / Math.max(1, serverCount));
-  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, sharedHeight));
-  const rows = useMemo(() => centeredRow(rowHeight, Math.round(0.76 * rowHeight)), [rowHeight]);
-  const { scale, layout } = useMemo(() => {
-    const largest = Math.max(1, rows.cellHeight / UNSCALED_CELL_HEIGHT);
-    const choices = [largest, (largest + 1) / 2, 1].map((scale) => ({
-      scale,
-      layout: logColumns(availableWidth, logWindow, { commands: 'ifAllFit', scale }),
-    }));
-    // The text shrinks before the commands are dropped. Terms alone don't explain a client's response.
-    const commands = showsStateMachines ? 'always' : 'never';
-    const fallback = { scale: largest, layout: logColumns(availableWidth, logWindow, { commands, scale: largest }) };
-    return choices.find(({ layout }) => !layout.termsOnly) ?? fallback;
-  }, [availableWidth, logWindow, rows, showsStateMachines]);
-  const visible = useVisibleLogs(logWindow, layout, 13 * scale);
+  // Terms alone don't explain the values in the state machines.
+  const keepsCommands = sideColumn?.kind === 'stateMachine';
+  const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - ROW_LABEL_WIDTH - MARGIN - (sideColumn?.width ?? 0));
+  const rows = useMemo(() => projectorLogRows(height - HEADER_HEIGHT, serverCount), [height, serverCount]);
+  const { cellHeight } = rows;
+  const { textScale, layout } = useMemo(
+    () => projectorLogColumns(availableWidth, logWindow, { cellHeight, keepsCommands }),
+    [availableWidth, logWindow, cellHeight, keepsCommands],
+  );
+  const visible = useVisibleLogs(logWindow, layout, COMMAND_FONT_SIZE * textScale);
   const fontSizes = {
-    '--term-size': `${17 * scale}px`,
-    '--command-size': `${13 * scale}px`,
+    '--term-size': `${TERM_FONT_SIZE * textScale}px`,
+    '--command-size': `${COMMAND_FONT_SIZE * textScale}px`,
     '--label-size': `${LABEL_FONT_SIZE}px`,
   };
   return (

@@ -1,0 +1,31 @@
+/** The rows, the columns and the text size of the log table in a presentation. All lengths are in pixels. */
+import type { LogWindowData } from './cells.ts';
+import { type LogColumns, logColumns } from './columns.ts';
+import { type LogRowLayout, centeredRow } from './rows.ts';
+
+const ROW_HEIGHT = { min: 26, max: 52 };
+const CELL_SHARE_OF_ROW = 0.76;
+/** The text grows with higher cells, so that five servers have terms of about 48 px on a 1080p projector. */
+const UNSCALED_CELL_HEIGHT = 24;
+
+/** Rows that don't fit at their minimum height scroll. */
+export function projectorLogRows(availableHeight: number, serverCount: number): LogRowLayout {
+  const sharedHeight = Math.floor(availableHeight / Math.max(1, serverCount));
+  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, sharedHeight));
+  return centeredRow(rowHeight, Math.round(CELL_SHARE_OF_ROW * rowHeight));
+}
+
+/** The text shrinks before the commands are dropped. With `keepsCommands`, the logs scroll instead of dropping them. */
+export function projectorLogColumns(
+  availableWidth: number,
+  window: LogWindowData,
+  { cellHeight, keepsCommands }: { readonly cellHeight: number; readonly keepsCommands: boolean },
+): { readonly textScale: number; readonly layout: LogColumns } {
+  const largestScale = Math.max(1, cellHeight / UNSCALED_CELL_HEIGHT);
+  for (const scale of [largestScale, (largestScale + 1) / 2, 1]) {
+    const layout = logColumns(availableWidth, window, { commands: 'ifAllFit', scale });
+    if (!layout.termsOnly) return { textScale: scale, layout };
+  }
+  const commands = keepsCommands ? 'always' : 'never';
+  return { textScale: largestScale, layout: logColumns(availableWidth, window, { commands, scale: largestScale }) };
+}
