@@ -1,7 +1,6 @@
 import { range } from 'd3';
-import { Fragment } from 'react';
-import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { icons } from '../../kit/controls/index.ts';
+import { type SmallLogRow, SmallLogTable } from '../../components/log-entry/SmallLogTable.tsx';
 import { analyzeDraft, createDraftRow } from '../log-editor/draft.ts';
 import { practiceText } from './text.ts';
 import styles from './SamplePuzzle.module.css';
@@ -17,34 +16,23 @@ export function SamplePuzzle() {
   const { electability, safetyRanges } = result!;
   const indexes = range(1, Math.max(...logs.map(({ log }) => log.length)) + 1);
   const lastSafeRange = safetyRanges.findLast(({ status }) => status === 'safe')!;
+  const rows = electability.candidates.map(({ id, voters }): SmallLogRow => {
+    const canWin = electability.winners.includes(id);
+    const terms = indexes.map((index) => logs[id - 1]!.log[index - 1]);
+    return {
+      header: `S${id}`,
+      cells: terms.map((term) => ({ entry: { look: term ? 'unknown' : 'missing', term, className: styles.entry } })),
+      note: (
+        <span className={styles.verdict} data-wins={canWin}>
+          {canWin ? <icons.Check /> : <icons.Cross />}
+          <b>{labels.verdict(canWin)}</b> <span>{labels.votes(voters.length, logs.length)}</span>
+        </span>
+      ),
+    };
+  });
   return (
     <figure className={styles.puzzle} aria-label={labels.sample}>
-      <div className={styles.logs}>
-        <small aria-hidden="true">{labels.index}</small>
-        {indexes.map((index) => (
-          <small key={index} className={styles.index} aria-hidden="true">
-            {index}
-          </small>
-        ))}
-        <small className={styles.verdict}>{labels.canWin}</small>
-        {electability.candidates.map(({ id, voters }) => {
-          const { log } = logs[id - 1]!;
-          const canWin = electability.winners.includes(id);
-          return (
-            <Fragment key={id}>
-              <b>S{id}</b>{' '}
-              {indexes.map((index) => {
-                const term = log[index - 1];
-                return <EntryBox key={index} look={term ? 'unknown' : 'missing'} term={term} />;
-              })}
-              <span className={styles.verdict} data-wins={canWin}>
-                {canWin ? <icons.Check /> : <icons.Cross />}
-                <b>{labels.verdict(canWin)}</b> <span>{labels.votes(voters.length, logs.length)}</span>{' '}
-              </span>
-            </Fragment>
-          );
-        })}
-      </div>
+      <SmallLogTable className={styles.logs} indexes={indexes} rows={rows} noteTitle={labels.canWin} />
       <p>
         <b>{labels.safeEntry(lastSafeRange.lastIndex, lastSafeRange.term)}</b> {labels.safeMeaning}
       </p>

@@ -12,7 +12,6 @@ export const practiceText = {
     enterLogs: 'Enter logs',
     examples: { figure7: 'Figure 7', figure8: 'Figure 8' },
     sample: 'A solved log puzzle',
-    index: 'Index',
     canWin: 'Can it win?',
     verdict: (canWin: boolean) => (canWin ? 'Yes' : 'No'),
     votes: (votes: number, servers: number) => `${votes} of ${servers} votes`,

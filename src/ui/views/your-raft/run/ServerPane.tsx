@@ -39,9 +39,12 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
   const { line } = moment.position;
   const headingId = useId();
   const views = VIEWS.filter(([, feature]) => feature === null || features.has(feature)).map(([choice]) => choice);
-  const rowHeaders = layout.names.map((name, row) => (
+  const serverNames = layout.names.map((name, row) => (
+    <ServerName key={row} row={row} label={serverLabels[row]!} name={name} />
+  ));
+  const rowHeaders = serverNames.map((name, row) => (
     <th key={row} scope="row">
-      <ServerName row={row} label={serverLabels[row]!} name={name} />
+      {name}
     </th>
   ));
   return (
@@ -74,7 +77,7 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
           <AppliedTable {...{ headingId, rowHeaders, moment }} />
         ) : (
           <LogsTable
-            {...{ headingId, rowHeaders, moment, onFirstIndexChange }}
+            {...{ headingId, serverNames, moment, onFirstIndexChange }}
             entryCount={layout.entryCount}
             showsCommands={view === 'commands'}
           />

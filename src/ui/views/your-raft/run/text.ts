@@ -67,7 +67,6 @@ export const runText = {
     `${{ terms: 'Raft logs', commands: 'Raft logs', applied: 'Applied', state: 'State' }[view]} at line ${line}`,
   lastApplied: 'Last applied entries, oldest first',
   nothingApplied: 'nothing since it started',
-  index: 'Index',
   server: 'Server',
   earlierEntries: 'Earlier entries',
   laterEntries: 'Later entries',
@@ -75,7 +74,6 @@ export const runText = {
   snapshotThrough: (index: number) => `Snapshot through index ${index}`,
   entry: (term: number, command: string | null, isFilled: boolean, isApplied: boolean) =>
     `Term ${term}${command ? `, command ${command}` : ''}${isFilled ? ', at or below commitIndex' : ''}${isApplied ? ', at or below the last applied index' : ''}`,
-  noEntry: 'no entry',
   unknown: 'unknown',
   notLogged: 'not logged yet',
   logEnd: (lastIndex: number) => (lastIndex === 0 ? 'empty' : `ends at ${lastIndex}`),
