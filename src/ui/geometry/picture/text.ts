@@ -4,7 +4,9 @@ import { textWidth } from '../text-width.ts';
 /** No text in a picture is smaller than this, not even a subscript. */
 export const MIN_TEXT_SIZE = 22;
 
-export const lineHeightOf = (size: number): number => Math.round(1.22 * size);
+export const LINE_HEIGHT_FACTOR = 1.22;
+
+export const lineHeightOf = (size: number): number => Math.round(LINE_HEIGHT_FACTOR * size);
 
 export const subscriptSizeOf = (size: number): number => Math.max(MIN_TEXT_SIZE, Math.round(0.72 * size));
 

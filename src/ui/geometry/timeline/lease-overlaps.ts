@@ -18,7 +18,7 @@ export const leaseOverlaps = (leases: readonly LeasePeriod[]): readonly LeaseOve
 export const LEASE_TOLERANCE: Micros = 1000;
 
 /** Whether a slow or stopped clock made the lease last longer in real time than it should. */
-export const isStretched = (
+export const lastsTooLong = (
   { renewedAt, until }: { readonly renewedAt: Micros | null; readonly until: Micros },
   { leaseDuration }: { readonly leaseDuration: Micros },
 ): boolean => renewedAt !== null && until - renewedAt > leaseDuration + LEASE_TOLERANCE;

@@ -1,13 +1,14 @@
 import type { ArgumentRow } from '../../../../formats/focus.ts';
 import { formatList } from '../../../../narration/index.ts';
 import { layOutArgument, type RowLayout } from '../../../geometry/picture/argument.ts';
+import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import type { PictureViewProps } from '../types.ts';
 import styles from './argument.module.css';
 
-const TEXT_SIZE = 22;
+const TEXT_SIZE = MIN_TEXT_SIZE;
 const ARROW_THICKNESS = 3;
 
 /** Raft's safety argument: one row for each property, with arrows from the rules and the properties that it rests on. */

@@ -50,11 +50,14 @@ interface ServerProps {
   readonly layout: ClusterLayout;
 }
 
+/** The radius of a timer's ring, in server radii. A diamond or a crown is wider than a follower's circle. */
+const TIMER_RADII = { follower: 1.22, otherRoles: 1.42 };
+
 function Server({ scene: { focus, activity }, server, layout }: ServerProps) {
   const position = layout.positions[server.id - 1]!;
   const isInFocus = isServerInFocus(focus, server.id);
   const timer = isInFocus && focus.fields?.includes('electionTimer') ? activity[server.id - 1]!.electionTimer : null;
-  const timerRadius = (server.role === 'follower' ? 1.22 : 1.42) * layout.radius;
+  const timerRadius = TIMER_RADII[server.role === 'follower' ? 'follower' : 'otherRoles'] * layout.radius;
   return (
     <Dimmed when={!isInFocus}>
       {timer && <TimerRing {...position} radius={timerRadius} shareLeft={timer.timeLeft / timer.timeout} />}

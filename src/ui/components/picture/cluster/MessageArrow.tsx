@@ -4,7 +4,7 @@ import { boxAround } from '../../../geometry/plane.ts';
 import { MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
-import { describeMessage, messageToken } from '../parts/message-text.ts';
+import { describeMessage, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { TONE_CLASSES, toneOfMessage } from '../parts/tones.ts';
@@ -17,7 +17,7 @@ const HEAD_POINTS = 5;
 
 /**
  * A delivered message is an arrow that reaches its recipient. A message in flight is its glyph, with dots for the
- * rest of its way. A lost message ends in a cross.
+ * rest of its route. A lost message ends in a cross.
  */
 export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
   const { id, kind, term, status, entryCount } = message;
@@ -33,12 +33,16 @@ export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
       box={boxAround(pointOnRoute(covered, 0.85), { width: 56, height: 56 })}
     >
       <TermColor term={colorTermOfMessage(kind, term)}>
-        <g className={TONE_CLASSES[tone]} data-draws={messageToken(message)}>
+        <g className={TONE_CLASSES[tone]} data-draws={drawnMessageName(message)}>
           {coveredShare < 1 && (
-            <path className={styles.way} d={routePath(route.slice(covered.length - 1))} {...strokeOf('dotted', 3.5)} />
+            <path
+              className={styles.route}
+              d={routePath(route.slice(covered.length - 1))}
+              {...strokeOf('dotted', 3.5)}
+            />
           )}
           <path
-            className={styles.way}
+            className={styles.route}
             d={routePath(covered.slice(0, headStart + 2))}
             {...strokeOf(lineOfMessage({ kind, status: 'delivered' }), 5)}
           />

@@ -12,9 +12,11 @@ import type { DrawnLinkFault } from './routing.ts';
 export function Network({ scene, drawing }: { readonly scene: Scene; readonly drawing: ClusterDrawing }) {
   const { links, bands, linkFaults, labels } = drawing;
   const labelBoxes = labels.map(({ box }) => box);
-  const linkPath = (isStressed: boolean): string =>
+  const linkPath = (isEmphasized: boolean): string =>
     segmentsPath(
-      links.filter((link) => link.isStressed === isStressed).flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)),
+      links
+        .filter((link) => link.isEmphasized === isEmphasized)
+        .flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)),
     );
   const bandPath = segmentsPath(bands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
   return (

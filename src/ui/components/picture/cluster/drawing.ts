@@ -36,7 +36,7 @@ export interface ClusterDrawing {
 type Request = ClusterLabelRequest<ClusterLabelLine> & { readonly term?: number };
 
 const CORNER_COUNT = 4;
-/** A smaller picture leaves out the labels that say little. */
+/** A smaller picture leaves out optional labels, such as "Follower". */
 const MIN_HEIGHT_FOR_ALL_LABELS = 340;
 const MIN_WIDTH_FOR_ALL_LABELS = 1000;
 
@@ -85,12 +85,14 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   ];
   const routes = messages.map((drawn) => drawn.route);
   const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], bands.length > 0);
-  const barriers = [...bands, ...links.filter(({ isStressed }) => isStressed)].map(({ a, b }) => pointsAlong(a, b));
+  const otherLines = [...bands, ...links.filter(({ isEmphasized }) => isEmphasized)].map(({ a, b }) =>
+    pointsAlong(a, b),
+  );
   const labels = placeClusterLabels(requests, {
     frame: layout.frame,
     symbols,
     routes,
-    barriers: [...barriers, ...messages.filter(({ message }) => message.status === 'inFlight').map(glyphOutline)],
+    otherLines: [...otherLines, ...messages.filter(({ message }) => message.status === 'inFlight').map(glyphOutline)],
     textSize: layout.textSize,
   }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
   return { layout, clients, messages, links, bands, linkFaults, labels };
@@ -102,7 +104,7 @@ function glyphOutline({ route, coveredShare }: DrawnMessage): readonly Point[] {
   return cross([-12, 12], [-12, 12], (dx, dy) => ({ x: x + dx, y: y + dy }));
 }
 
-/** Each client keeps its corner if it can. */
+/** C1 to C4 each have a fixed corner. If a client has a higher id, the corners are assigned in order instead. */
 function clientPositions(ids: readonly number[], layout: ClusterLayout): ReadonlyMap<number, Point> {
   if (layout.shape === 'grid') return new Map();
   const hasOwnCorners = ids.every((id) => id <= CORNER_COUNT);
@@ -169,10 +171,11 @@ function noteRequest(lines: readonly string[], { frame }: ClusterLayout): Reques
   return { subject: { kind: 'points', points }, lines: lines.map(faultLine) };
 }
 
+/** The places along a band that are tried for its label. The ends come first, because messages cross the middle. */
+const BAND_LABEL_FRACTIONS = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.65, 0.35, 0.5];
+
 function faultRequests(bands: readonly PartitionBand[], links: readonly DrawnLinkFault[]): readonly Request[] {
-  const points = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.65, 0.35, 0.5].flatMap((fraction) =>
-    bands.map(({ a, b }) => pointBetween(a, b, fraction)),
-  );
+  const points = BAND_LABEL_FRACTIONS.flatMap((fraction) => bands.map(({ a, b }) => pointBetween(a, b, fraction)));
   const lines = [faultLine('Partition')];
   const bandRequest: Request = { subject: { kind: 'points', points }, lines, detachedLines: lines };
   return [

@@ -20,8 +20,8 @@ export interface LinkFault {
 export interface PlainLink {
   readonly a: Point;
   readonly b: Point;
-  /** If single links are cut, the ones that still connect running servers are the point. */
-  readonly isStressed: boolean;
+  /** Set if other links are cut, so that the picture shows which running servers are still connected. */
+  readonly isEmphasized: boolean;
 }
 
 export interface NetworkFaults {
@@ -32,6 +32,8 @@ export interface NetworkFaults {
 }
 
 const MAX_MARKED_LINKS = 12;
+/** A link stops this many radii from a server's center, because it would show through a dimmed server. */
+const LINK_END_RADII = 1.15;
 
 export const partitionLines = ({ sides }: NetworkState): readonly string[] => [
   'Partition',
@@ -61,16 +63,13 @@ function cutFaults(cuts: NetworkState['cuts']): readonly LinkFault[] {
   const keys = new Set(cuts.map((cut) => cut.join()));
   const oneWayCuts = cuts.filter(([from, to]) => !keys.has(`${to},${from}`));
   const twoWayCuts = cuts.filter(([from, to]) => from < to && keys.has(`${to},${from}`));
-  const commonEnd = (end: 0 | 1): boolean =>
-    oneWayCuts.length > 1 && groups(oneWayCuts, (cut) => cut[end]).length === 1;
-  const oneWayLabel = (from: ServerId, to: ServerId): string =>
-    commonEnd(1)
-      ? `Cut toward S${to}`
-      : commonEnd(0)
-        ? `Cut from S${from}`
-        : oneWayCuts.length > 1
-          ? 'Cut one way'
-          : `Cut from S${from} to S${to}`;
+  const sharesSender = new Set(oneWayCuts.map(([from]) => from)).size === 1;
+  const sharesRecipient = new Set(oneWayCuts.map(([, to]) => to)).size === 1;
+  const oneWayLabel = (from: ServerId, to: ServerId): string => {
+    if (oneWayCuts.length === 1) return `Cut from S${from} to S${to}`;
+    if (sharesRecipient) return `Cut toward S${to}`;
+    return sharesSender ? `Cut from S${from}` : 'Cut one way';
+  };
   return [
     ...twoWayCuts.map(([from, to]) => ({
       kind: 'cut' as const,
@@ -105,9 +104,8 @@ export function plainLinks(
     .filter((link) => !otherLines.some(({ from, to }) => link.includes(from) && link.includes(to)))
     .map(([from, to]) => {
       const [a, b] = [positions[from - 1]!, positions[to - 1]!];
-      // A dimmed server is translucent, so a link stops at its edge.
-      const inset = (1.15 * radius) / distance(a, b);
-      const isStressed = cuts.length > 0 && !hasBands && [from, to].every((id) => servers[id - 1]!.status !== 'down');
-      return { a: pointBetween(a, b, inset), b: pointBetween(b, a, inset), isStressed };
+      const inset = (LINK_END_RADII * radius) / distance(a, b);
+      const isEmphasized = cuts.length > 0 && !hasBands && [from, to].every((id) => servers[id - 1]!.status !== 'down');
+      return { a: pointBetween(a, b, inset), b: pointBetween(b, a, inset), isEmphasized };
     });
 }

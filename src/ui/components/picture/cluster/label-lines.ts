@@ -14,7 +14,7 @@ import { fieldValue, printedFields } from '../state/field-values.ts';
 
 export interface ClusterLabelLine extends LabelLine {
   readonly tone?: Tone;
-  /** The value of `data-draws`. */
+  /** Names what the line shows, such as `field:commitIndex:3`, so that tests can find it. */
   readonly draws?: string;
 }
 
@@ -24,8 +24,8 @@ const ROUTINE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
   'alreadyHasEntries',
   'ignores',
 ]);
-/** The arrow of a reply says nearly the same, so a low picture leaves these out. */
-const DISPENSABLE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
+/** A picture with little height leaves these out, because the label on the reply's arrow says nearly the same. */
+const OUTCOMES_SHOWN_BY_REPLIES: ReadonlySet<EventOutcome['what']> = new Set([
   'storesEntries',
   'rejectsEntries',
   'followsLeader',
@@ -34,6 +34,7 @@ const DISPENSABLE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
 const TIME_ORDER: Readonly<Partial<Record<EventOutcome['what'], number>>> = { adoptsTerm: -1, commits: 1 };
 /** A longer value is replaced by its shorter form, if it has one. */
 const MAX_VALUE_LENGTH = 40;
+const MAX_ACTION_LINES = 2;
 
 /** Returns the lines that follow a server's role: the focus's fields, what it just did, and its votes. */
 export function serverDetailLines(scene: Scene, server: ServerState, isLow = false): readonly ClusterLabelLine[] {
@@ -93,7 +94,7 @@ function actionLines(
     return outcomeLabel(outcome) !== '';
   };
   const allEvents = activity[id - 1]!.recentOutcomes;
-  // The steps of an election are no longer news once the server has won it.
+  // The newest event comes first. Leave out the election that made the server the leader, and everything before it.
   const winPosition = allEvents.findIndex((outcomes) => outcomes.some(({ what }) => what === 'becomesLeader'));
   const events = allEvents
     .slice(0, winPosition < 0 ? undefined : winPosition)
@@ -106,8 +107,8 @@ function actionLines(
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
   return outcomes
-    .filter(({ what }) => !isLow || !DISPENSABLE_OUTCOMES.has(what))
-    .slice(0, 2)
+    .filter(({ what }) => !isLow || !OUTCOMES_SHOWN_BY_REPLIES.has(what))
+    .slice(0, MAX_ACTION_LINES)
     .sort((a, b) => (TIME_ORDER[a.what] ?? 0) - (TIME_ORDER[b.what] ?? 0))
     .map((outcome) => ({ text: labelOf(outcome), isBold: true }));
 }

@@ -41,6 +41,14 @@ type Line = SceneMessage | LinkFault;
 const [LEAVING_SHARE, ARRIVING_SHARE] = [0.45, 0.8];
 /** A held message makes no progress, so it gets a fixed place. */
 const HELD_PROGRESS = 0.4;
+/** The shares of its route at which a lost message stops. */
+const [PAST_MIDDLE, NEAR_RECIPIENT] = [0.6, 0.88];
+/** A blocked message stops this far from the partition's band. */
+const BAND_CLEARANCE = 24;
+/** The places along a link that are tried for the cross of a cut, best first. */
+const CROSS_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3];
+/** A cross that is this far from all other routes can't be mistaken for theirs. */
+const AMPLE_CLEARANCE = 24;
 
 /** Returns the servers and clients by their names, such as S1 and C1. */
 export function endpointsOf(
@@ -88,7 +96,7 @@ export function routeLines(
   };
 }
 
-/** The arrow of such a message already marks the cut. */
+/** Whether the message was lost at this cut, in which case its arrow already marks the cut. */
 const wasLostAt = ({ from, to, lossReason }: SceneMessage, fault: LinkFault): boolean =>
   lossReason === 'cut' &&
   ((from === fault.from && to === fault.to) || (fault.kind === 'cut' && from === fault.to && to === fault.from));
@@ -117,14 +125,16 @@ function coveredShare(
 ): number {
   if (status === 'inFlight') return LEAVING_SHARE + (ARRIVING_SHARE - LEAVING_SHARE) * (progress ?? HELD_PROGRESS);
   if (status !== 'lost') return 1;
-  const atBand = route.findIndex((point) => bands.some(({ a, b }) => distanceToSegment(point, a, b) < 24));
+  const atBand = route.findIndex((point) => bands.some(({ a, b }) => distanceToSegment(point, a, b) < BAND_CLEARANCE));
   if (lossReason === 'cut' && atBand >= 0) return atBand / (route.length - 1);
-  return lossReason === 'down' ? 0.88 : 0.6;
+  return lossReason === 'down' ? NEAR_RECIPIENT : PAST_MIDDLE;
 }
 
 /** Returns a point near the middle of a route that clearly belongs to no other route. */
 function clearestPoint(route: Route, allRoutes: readonly Route[]): Point {
   const otherPoints = allRoutes.filter((other) => other !== route).flat();
-  const candidates = [0.5, 0.6, 0.4, 0.7, 0.3].map((fraction) => pointOnRoute(route, fraction));
-  return greatest(candidates, (point) => Math.min(24, ...otherPoints.map((other) => distance(point, other))))!;
+  const candidates = CROSS_FRACTIONS.map((fraction) => pointOnRoute(route, fraction));
+  return greatest(candidates, (point) =>
+    Math.min(AMPLE_CLEARANCE, ...otherPoints.map((other) => distance(point, other))),
+  )!;
 }

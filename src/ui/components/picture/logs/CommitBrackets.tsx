@@ -4,7 +4,7 @@ import type { ServerState } from '../../../../workers/simulation/frame/types.ts'
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import { columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import styles from './logs.module.css';
 
@@ -67,7 +67,7 @@ interface BracketProps extends Pick<CommitBracketsProps, 'y' | 'width'> {
 
 function Bracket({ left, right, y, width, texts, overflowSide }: BracketProps) {
   const placements = texts.map((text) => {
-    const textWidth = lineWidth(text, 22, true);
+    const textWidth = lineWidth(text, MIN_TEXT_SIZE, true);
     const arm = (right - left - textWidth) / 2 - 4;
     const outsideX = overflowSide === 'left' ? left - 8 - textWidth / 2 : right + 8 + textWidth / 2;
     const fitsOutside = outsideX >= textWidth / 2 && outsideX + textWidth / 2 <= width;
@@ -87,7 +87,7 @@ function Bracket({ left, right, y, width, texts, overflowSide }: BracketProps) {
         x={fits ? (left + right) / 2 : outsideX}
         y={y}
         text={text}
-        size={22}
+        size={MIN_TEXT_SIZE}
         anchor="middle"
         tone="muted"
         isBold

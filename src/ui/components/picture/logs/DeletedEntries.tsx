@@ -1,7 +1,7 @@
 import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
 import { commandTexts } from '../../../geometry/logs/cells.ts';
 import { cellBox, columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { PictureEntry } from './PictureEntry.tsx';
 
@@ -20,7 +20,7 @@ export function DeletedEntries({ entries, label, columns, showsCommands, top, he
   const y = top + height / 2;
   const start = columnLeft(columns, entries[0]!.index) - 10;
   const labelPosition =
-    start - lineWidth(label, 22, true) >= columns.left
+    start - lineWidth(label, MIN_TEXT_SIZE, true) >= columns.left
       ? ({ x: start, anchor: 'end' } as const)
       : { x: columnRight(columns, entries.at(-1)!.index) + 10 };
   return (
@@ -34,7 +34,7 @@ export function DeletedEntries({ entries, label, columns, showsCommands, top, he
           box={cellBox(columns, entry.index, y, height)}
         />
       ))}
-      <PictureText {...labelPosition} y={y} text={label} size={22} tone="danger" isBold />
+      <PictureText {...labelPosition} y={y} text={label} size={MIN_TEXT_SIZE} tone="danger" isBold />
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { useContext } from 'react';
 import { columnCenter, INDEX_ROW_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
@@ -53,7 +53,7 @@ function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexe
   );
   return (
     <>
-      <PictureText x={margin + 4} y={y - 3} text="Index" size={22} tone="muted" />
+      <PictureText x={margin + 4} y={y - 3} text="Index" size={MIN_TEXT_SIZE} tone="muted" />
       {indexes
         .filter((index) => pointedIndexes.includes(index))
         .map((index) => (
@@ -85,7 +85,7 @@ function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexe
           x={(left + right) / 2}
           y={y}
           text={SERVER_FIELDS[field].title}
-          size={22}
+          size={MIN_TEXT_SIZE}
           anchor="middle"
           isBold
         />

@@ -2,7 +2,7 @@ import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
-import { describeMessage, messageToken } from '../parts/message-text.ts';
+import { describeMessage, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { TONE_CLASSES, toneOfMessage } from '../parts/tones.ts';
@@ -20,6 +20,7 @@ interface MessageArrowsProps {
 
 /** The width that the arrows take. */
 export const ARROWS_WIDTH = 78;
+/** How far an arrow extends to the right of the logs. */
 const REQUEST_REACH = 46;
 const REPLY_REACH = 60;
 /** The distance between two arrows that end at the same row. */
@@ -28,18 +29,18 @@ const SPACING = 24;
 /** Arrows from the end of the sender's log to the end of the recipient's. */
 export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
   // All requests from one server share the start of their arrows, and so do all replies to one server.
-  const portOf = (message: SceneMessage, server: ServerId): string =>
+  const attachmentKeyOf = (message: SceneMessage, server: ServerId): string =>
     isReply(message) === (message.to === server) ? String(isReply(message)) : `message ${message.id}`;
   const yOf = (message: SceneMessage, server: ServerId): number | undefined => {
     const rowY = rowYs.get(server);
     // Replies take the outer places, so that their arrows enclose those of the requests.
     const rank = (other: SceneMessage): number => (isReply(other) ? Math.sign(2 * server - other.from - other.to) : 0);
     const own = messages.filter(({ from, to }) => from === server || to === server).sort((a, b) => rank(a) - rank(b));
-    const ports = [...new Set(own.map((other) => portOf(other, server)))];
-    const spacing = Math.min(SPACING, (2 * SPACING) / ports.length);
+    const attachmentKeys = [...new Set(own.map((other) => attachmentKeyOf(other, server)))];
+    const spacing = Math.min(SPACING, (2 * SPACING) / attachmentKeys.length);
     return rowY === undefined
       ? rowY
-      : rowY + (ports.indexOf(portOf(message, server)) - (ports.length - 1) / 2) * spacing;
+      : rowY + (attachmentKeys.indexOf(attachmentKeyOf(message, server)) - (attachmentKeys.length - 1) / 2) * spacing;
   };
   return messages.map((message) => {
     const [fromY, toY] = [yOf(message, message.from), yOf(message, message.to)];
@@ -61,7 +62,7 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
         box={{ left, top: y - 20, right: left + ARROWS_WIDTH - 6, bottom: y + 20 }}
       >
         <TermColor term={colorTermOfMessage(message.kind, message.term)}>
-          <g className={TONE_CLASSES[tone]} data-draws={messageToken(message)}>
+          <g className={TONE_CLASSES[tone]} data-draws={drawnMessageName(message)}>
             {fromY !== undefined && toY !== undefined && (
               <path className={styles.route} d={`M${left + 4},${fromY}H${x}V${toY}h-3`} {...strokeOf(line, 4)} />
             )}

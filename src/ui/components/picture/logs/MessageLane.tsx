@@ -2,7 +2,7 @@ import type { SceneMessage } from '../../../../workers/simulation/scene/messages
 import type { ConsistencyCheck } from '../../../../workers/simulation/scene/log-details.ts';
 import { commandTexts } from '../../../geometry/logs/cells.ts';
 import { cellBox, columnCenter, columnLeft, hasColumn, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
@@ -90,8 +90,10 @@ interface LaneLabelProps extends Pick<MessageLaneProps, 'columns' | 'y'> {
 }
 
 function LaneLabel({ text, start, end, columns, y }: LaneLabelProps) {
-  const width = lineWidth(text, 22) + 8;
+  const width = lineWidth(text, MIN_TEXT_SIZE) + 8;
   if (end + width <= columnLeft(columns, columns.last + 1) && start - width < columns.left)
-    return <PictureText x={end + 8} y={y} text={text} size={22} tone="muted" />;
-  return start - width >= 0 && <PictureText x={start - 8} y={y} text={text} size={22} tone="muted" anchor="end" />;
+    return <PictureText x={end + 8} y={y} text={text} size={MIN_TEXT_SIZE} tone="muted" />;
+  return (
+    start - width >= 0 && <PictureText x={start - 8} y={y} text={text} size={MIN_TEXT_SIZE} tone="muted" anchor="end" />
+  );
 }

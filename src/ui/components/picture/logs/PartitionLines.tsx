@@ -1,5 +1,5 @@
 import { rowY } from '../../../geometry/picture/logs/grid.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import type { LogsLayout } from './layout.ts';
 import styles from './logs.module.css';
@@ -10,11 +10,11 @@ const LABEL = 'Partition';
 export function PartitionLines({ layout: { rows, margin, logsRight } }: { readonly layout: LogsLayout }) {
   return rows.partitionRows.map((row) => {
     const y = rowY(rows, row) - rows.cellHeight / 2 - 18;
-    const end = logsRight - lineWidth(LABEL, 22, true) - 8;
+    const end = logsRight - lineWidth(LABEL, MIN_TEXT_SIZE, true) - 8;
     return (
       <g key={row} data-draws="partition">
         <path className={styles.partition} d={`M${margin + 84},${y}H${end}`} />
-        <PictureText x={logsRight} y={y} text={LABEL} size={22} anchor="end" tone="danger" isBold />
+        <PictureText x={logsRight} y={y} text={LABEL} size={MIN_TEXT_SIZE} anchor="end" tone="danger" isBold />
       </g>
     );
   });

@@ -2,6 +2,7 @@ import { RoleShape } from '../../../kit/glyphs/index.ts';
 import { hasColumn, LABEL_HEIGHT, rowY } from '../../../geometry/picture/logs/grid.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { Dimmed } from '../parts/Dimmed.tsx';
 import { isServerInFocus } from '../parts/focus.ts';
 import { PictureServer } from '../parts/PictureServer.tsx';
@@ -106,7 +107,7 @@ function planSpaceBelow(scene: Scene, { servers, columns, pointers, deletedHeigh
   return { deleted, deletedHeight, height: pointersHeight + (deletedHeight && deletedHeight + DELETED_CLEARANCE) };
 }
 
-/** The lane is on the side of the row that faces the sender, if there is room for it. */
+/** Places the `MessageLane` on the side of the row that faces the sender. Returns null if there is no room for it. */
 function planLane(scene: Scene, layout: LogsLayout, row: number) {
   const { id } = layout.servers[row]!;
   const message = scene.messages.findLast(({ type, to }) => type === 'AppendEntries' && to === id);
@@ -137,7 +138,7 @@ function RowHead({ server, left, y, pitch }: RowHeadProps) {
       <g transform={`translate(${left + 16} ${y})`} aria-hidden="true">
         <RoleShape role={role} status={status} term={currentTerm} radius={12} />
       </g>
-      <PictureText x={left + 38} y={y} text={`S${id}`} size={22} isBold draws={`server:${id}`} />
+      <PictureText x={left + 38} y={y} text={`S${id}`} size={MIN_TEXT_SIZE} isBold draws={`server:${id}`} />
     </Target>
   );
 }

@@ -1,7 +1,7 @@
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import { formatEntryRange } from '../../../../narration/index.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { type Box, boxAround, boxCenter } from '../../../geometry/plane.ts';
 import { storeTexts } from '../../fields/server-fields.ts';
 import { PictureText } from '../parts/PictureText.tsx';
@@ -36,22 +36,25 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
     range,
   ];
   const title = height >= MIN_HEIGHT_FOR_TWO_LINES ? fitting(titles, 26, true) : undefined;
-  const oneLine = fitting([`Snapshot of ${range}: ${content}`, `Snapshot ${range}`, range], 22, true) ?? '';
-  const detail = fitting(details, 22, false) ?? '';
+  const oneLine = fitting([`Snapshot of ${range}: ${content}`, `Snapshot ${range}`, range], MIN_TEXT_SIZE, true) ?? '';
+  const detail = fitting(details, MIN_TEXT_SIZE, false) ?? '';
   const labelSize =
     title === undefined
-      ? { width: lineWidth(oneLine, 22, true), height: Math.min(28, height - 8) }
-      : { width: Math.max(lineWidth(title, 26, true), lineWidth(detail, 22)), height: Math.min(60, height - 8) };
+      ? { width: lineWidth(oneLine, MIN_TEXT_SIZE, true), height: Math.min(28, height - 8) }
+      : {
+          width: Math.max(lineWidth(title, 26, true), lineWidth(detail, MIN_TEXT_SIZE)),
+          height: Math.min(60, height - 8),
+        };
   return (
     <g data-draws={`field:snapshot:${server.id}`}>
       <PictureEntry look="snapshot" box={box} />
       <rect className={styles.backing} {...rectOf(boxAround({ x: x - 2, y: y + 2 }, labelSize))} />
       {title === undefined ? (
-        <PictureText x={x - 2} y={y + 2} text={oneLine} size={22} anchor="middle" isBold />
+        <PictureText x={x - 2} y={y + 2} text={oneLine} size={MIN_TEXT_SIZE} anchor="middle" isBold />
       ) : (
         <>
           <PictureText x={x - 2} y={y - 12} text={title} size={26} anchor="middle" isBold />
-          <PictureText x={x - 2} y={y + 18} text={detail} size={22} anchor="middle" />
+          <PictureText x={x - 2} y={y + 18} text={detail} size={MIN_TEXT_SIZE} anchor="middle" />
         </>
       )}
     </g>

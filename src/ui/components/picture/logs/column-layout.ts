@@ -59,7 +59,7 @@ export function layOutColumns(scene: Scene, { left, right }: Extent, content: Co
   const notesRight = fieldColumns[0] ? fieldColumns[0].left - FIELD_GAP : right;
   const notesWidth = hasNotes && hasArrows && fieldColumns.length === 0 ? PREFERRED_NOTES_WIDTH : minNotesWidth;
   const entryColumns = chooseColumns(scenes, left, notesRight - notesWidth - arrowsWidth);
-  // Until there is something to note, empty slots fill that space.
+  // Empty slots fill the space of the notes while there are none.
   const canExtend = scenes.every(
     (each) =>
       each.messages.length === 0 &&
@@ -109,9 +109,11 @@ function chooseColumns(scenes: readonly Scene[], left: number, right: number): L
   const { logs, focus } = scenes[0]!;
   const pointedIndexes = (focus.entries ?? []).map(({ index }) => index);
   // Two runs can share their columns only if the scenes have all entries for both.
-  const alike = scenes.filter((scene) => scene.logs.first === logs.first);
+  const scenesWithSameStart = scenes.filter((scene) => scene.logs.first === logs.first);
   // A half of a split view has no conclusion below its logs, so it needs a column for the `ConflictTag`.
   const hasTagColumn = scenes.length > 1 && scenes.some((scene) => conflictText(scene) !== '');
-  const last = Math.max(...alike.map(lastWantedIndex)) + (hasTagColumn && logs.last === logs.longestLogLength ? 1 : 0);
+  const last =
+    Math.max(...scenesWithSameStart.map(lastWantedIndex)) +
+    (hasTagColumn && logs.last === logs.longestLogLength ? 1 : 0);
   return placeLogColumns({ left, right }, { first: logs.first, last }, Math.min(...pointedIndexes));
 }

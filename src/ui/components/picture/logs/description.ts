@@ -21,6 +21,7 @@ export interface FooterLine {
   readonly tone?: Tone;
   /** The size in a wide view, if the line is more than a side note. */
   readonly size?: number;
+  /** Names what the line shows, such as `client:1`, so that tests can find it. */
   readonly draws?: string;
 }
 

@@ -85,14 +85,14 @@ const drawsDeletions = (scene: Scene, { servers, columns, deletedHeights }: Logs
   columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES ||
   servers.every((server, row) => deletedHeights[row]! > 0 || !hasDeletedEntries(scene, [server]));
 
-/** With `namesDeletions`, there is space for text about the deleted entries: beside the logs, or else below them. */
-function layOut(scene: Scene, options: LayoutOptions, namesDeletions: boolean): LogsLayout {
+/** Text about deleted entries goes beside the logs, or else below them. */
+function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean): LogsLayout {
   const { width, height, hidesVerdicts, otherScene } = options;
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const [margin, left] = width < HALF_SLIDE_WIDTH ? [8, 104] : isNarrow ? [30, 126] : [32, 140];
   const scenes = otherScene ? [scene, otherScene] : [scene];
-  const { servers, partitionRows, lines } = planRowsAndFooter(scene, options, margin, namesDeletions);
-  const otherLines = otherScene ? planRowsAndFooter(otherScene, options, margin, namesDeletions).lines : [];
+  const { servers, partitionRows, lines } = planRowsAndFooter(scene, options, margin, hasDeletionText);
+  const otherLines = otherScene ? planRowsAndFooter(otherScene, options, margin, hasDeletionText).lines : [];
   const footerHeight = Math.max(footerHeightOf(lines), footerHeightOf(otherLines));
   const footerTop = height - footerHeight - (footerHeight > 0 ? 4 : 8);
   const hasConflict = !hidesVerdicts && scenes.some((each) => conflictText(each) !== '');
@@ -116,7 +116,7 @@ function layOut(scene: Scene, options: LayoutOptions, namesDeletions: boolean): 
   // The focus decides whether there is space for messages, so that no entry moves when the first one is sent.
   const hasMessages = (scene.focus.messages ?? []).length > 0;
   const hasArrows = hasMessages && !(isNarrow && columnFields.length > 1);
-  const hasNotes = !isNarrow && (hasMessages || namesDeletions);
+  const hasNotes = !isNarrow && (hasMessages || hasDeletionText);
   const columnLayout = layOutColumns(
     scene,
     { left, right: width - margin },
@@ -150,7 +150,7 @@ function layOut(scene: Scene, options: LayoutOptions, namesDeletions: boolean): 
   };
 }
 
-function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number, namesDeletions: boolean) {
+function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number, hasDeletionText: boolean) {
   const { width, height, hidesVerdicts, otherScene } = options;
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const maxRowsHeight = height - INDEX_ROW_HEIGHT - footerLineHeight(MIN_TEXT_SIZE);
@@ -166,7 +166,7 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
     ...logClientLines(scene, hidesVerdicts),
-    ...(isNarrow ? [...(namesDeletions ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
+    ...(isNarrow ? [...(hasDeletionText ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
   ];
   const maxWidth = width - 2 * margin;
   const sized = texts.map((line) => ({

@@ -5,7 +5,7 @@ import { pluralize } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { endpointNames, MESSAGE_STATUS_LABELS, messageLines, messageToken } from '../parts/message-text.ts';
+import { endpointNames, MESSAGE_STATUS_LABELS, messageLines, drawnMessageName } from '../parts/message-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
 import type { Tone } from '../parts/tones.ts';
 
@@ -61,7 +61,7 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
   return [...sent, ...others];
 }
 
-/** Tells in order how a server rejected AppendEntries and then accepted one, if the scene has both messages. */
+/** Says that a server rejected AppendEntries and then accepted one, if the scene has both messages. */
 function repairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null {
   const [reply, request, ...others] = scene.messages.filter(({ from, to }) => from === id || to === id);
   if (reply?.type !== 'AppendEntriesResponse' || reply.from !== id || reply.kind === 'stored') return null;
@@ -91,9 +91,10 @@ export function messageSummaries(scene: Scene): readonly { readonly text: string
       .join(' ');
   return groups(scene.messages, labelOf).map(([label, messages]) => {
     const results = groups(messages, resultOf).map(
-      ([result, alike]) => `To ${alike.map((message) => endpointNames(message)[1]).join(', ')}: ${result}`,
+      ([result, withSameResult]) =>
+        `To ${withSameResult.map((message) => endpointNames(message)[1]).join(', ')}: ${result}`,
     );
-    return { text: [label, ...results].join('. '), draws: messages.map(messageToken).join(' ') };
+    return { text: [label, ...results].join('. '), draws: messages.map(drawnMessageName).join(' ') };
   });
 }
 

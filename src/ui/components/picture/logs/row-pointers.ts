@@ -12,8 +12,9 @@ export interface RowPointer {
   readonly index: Index;
   readonly shape: PointerShape;
   readonly text: string;
-  /** Set if the value has changed since the scene's `since`. */
+  /** Set if the value has changed during the time that the scene covers. */
   readonly isBold: boolean;
+  /** Names what the pointer shows, such as `field:commitIndex:3`, so that tests can find it. */
   readonly draws?: string;
 }
 
@@ -59,7 +60,7 @@ function diskPointer({ lastIndex, durable }: ServerState): Pick<RowPointer, 'ind
 }
 
 function incomingSnapshotPointers({ servers, focus }: Scene, { id }: ServerState): readonly RowPointer[] {
-  // `findIncomingSnapshot` takes the servers by id.
+  // A scene's list starts with S1, so it needs a placeholder at position 0 to be indexed by id.
   const incoming = findIncomingSnapshot({ servers: [servers[0]!, ...servers] }, id);
   if (incoming === null || incoming.receivedChunks === 0 || !focus.fields?.includes('snapshot')) return [];
   const text = `${incoming.receivedChunks} of ${incoming.totalChunks} snapshot chunks received`;

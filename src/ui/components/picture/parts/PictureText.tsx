@@ -18,7 +18,7 @@ interface PictureTextProps {
   readonly tone?: Tone;
   /** Longer lines wrap. */
   readonly maxWidth?: number;
-  /** The value of `data-draws`, which names what the text shows, such as `field:commitIndex:3`. */
+  /** Names what the text shows, such as `field:commitIndex:3`, so that tests can find it. */
   readonly draws?: string | undefined;
 }
 

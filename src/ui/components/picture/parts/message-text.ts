@@ -3,6 +3,7 @@ import { formatEntryRange } from '../../../../narration/index.ts';
 import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
 import type { MessageField } from '../../../../workers/simulation/frame/message-fields.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
 import { entryRangeText } from './entry-range-text.ts';
 
 export const MESSAGE_STATUS_LABELS = {
@@ -12,8 +13,8 @@ export const MESSAGE_STATUS_LABELS = {
   lost: 'lost',
 } as const;
 
-/** The value of `data-draws` for a message. */
-export const messageToken = ({ type, from, to }: SceneMessage): string => `message:${type}:${from}:${to}`;
+/** Names a message in `data-draws`, the attribute through which tests find what a picture shows. */
+export const drawnMessageName = ({ type, from, to }: SceneMessage): string => `message:${type}:${from}:${to}`;
 
 /** Returns a message's name, followed by the fields that the focus asks for. */
 export const messageLines = (message: SceneMessage): readonly string[] => [
@@ -21,13 +22,13 @@ export const messageLines = (message: SceneMessage): readonly string[] => [
   ...message.chosenFields.map((field) => fieldText(field, message)),
 ];
 
-/** Names a message's sender and recipient, such as C1 and S3. The id 0 stands for a client. */
+/** Names a message's sender and recipient, such as C1 and S3. */
 export function endpointNames({
   from,
   to,
   client,
 }: Pick<SceneMessage, 'from' | 'to' | 'client'>): readonly [string, string] {
-  const nameOf = (id: number): string => (id === 0 ? `C${client}` : `S${id}`);
+  const nameOf = (id: number): string => (id === CLIENT_ENDPOINT ? `C${client}` : `S${id}`);
   return [nameOf(from), nameOf(to)];
 }
 

@@ -28,7 +28,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
   const shown = halves.filter((_, i) => half === undefined || i === half);
   const isStacked = stacksViews(width);
   const box = isStacked ? { width, height: height / shown.length } : { width: width / shown.length, height };
-  // A term's color depends on the lasting terms, and it must be the same in both halves.
+  // A term's color depends on which other terms the scene shows, and it must be the same in both halves.
   const lastingTerms = [...new Set([...scene.lastingTerms, ...comparison.scene.lastingTerms])].sort((a, b) => a - b);
   const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
   const heading = layOutHeading(halves, box.width - 2 * MARGIN);

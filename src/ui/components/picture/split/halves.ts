@@ -20,8 +20,8 @@ export function halvesOf(first: Scene, { scene: second, outcomes, names }: Scene
     { scene: first, title: firstTitle, outcome: outcomeText(first, outcomes[0], second, outcomes[1]) },
     { scene: second, title: secondTitle, outcome: outcomeText(second, outcomes[1], first, outcomes[0]) },
   ];
-  const hasOnlyMore = extraFeatures(first, second).length > 0 && extraFeatures(second, first).length === 0;
-  return hasOnlyMore ? halves.toReversed() : halves;
+  const hasMoreFeatures = extraFeatures(first, second).length > 0 && extraFeatures(second, first).length === 0;
+  return hasMoreFeatures ? halves.toReversed() : halves;
 }
 
 /** Lists the features that `scene` has and `other` lacks. */

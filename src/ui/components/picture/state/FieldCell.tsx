@@ -7,7 +7,7 @@ import styles from './state.module.css';
 interface FieldCellProps {
   readonly value: FieldValue;
   readonly box: Box;
-  /** The value of `data-draws`. */
+  /** Names what the cell shows, such as `field:commitIndex:3`, so that tests can find it. */
   readonly draws: string;
 }
 

@@ -1,4 +1,4 @@
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { Description } from '../parts/Description.tsx';
 import { Dimmed } from '../parts/Dimmed.tsx';
 import { isServerInFocus } from '../parts/focus.ts';
@@ -12,6 +12,7 @@ import { chooseTableServers, omittedServersText } from './shown-servers.ts';
 import styles from './state.module.css';
 import { tableRows } from './table-rows.ts';
 
+const MIN_WIDE_WIDTH = 900;
 const MIN_COLUMN_PITCH = 90;
 const MAX_COLUMN_PITCH = 400;
 const MIN_ROW_PITCH = 36;
@@ -22,7 +23,7 @@ const STORAGE_WIDTH = 114;
 
 /** A table of variables, with one column for each server. */
 export function StatePicture({ scene, width, height }: PictureViewProps) {
-  const isNarrow = width < 900;
+  const isNarrow = width < MIN_WIDE_WIDTH;
   const [margin, titleSize] = isNarrow ? [8, 22] : [36, 30];
   const allRows = tableRows(scene);
   const radius = allRows.length > 3 ? 30 : 38;
@@ -47,7 +48,7 @@ export function StatePicture({ scene, width, height }: PictureViewProps) {
           x={margin}
           y={top / 2}
           text={omittedServersText(omittedCount)}
-          size={22}
+          size={MIN_TEXT_SIZE}
           tone="muted"
           maxWidth={left - margin}
         />

@@ -9,7 +9,7 @@ export interface FieldValue {
   readonly texts: readonly string[];
   /** Set if the text only says that there is no value. */
   readonly isEmpty: boolean;
-  /** The full text at the scene's `since`, or null if the value hasn't changed. */
+  /** The full text at the start of the time that the scene covers, or null if the value hasn't changed. */
   readonly earlierText: string | null;
 }
 
@@ -27,7 +27,7 @@ export function leaderInFocus(servers: readonly ServerState[], { focus }: Scene)
 export function fieldValue(scene: Scene, server: ServerState, field: PrintedField): FieldValue {
   const texts = fieldTexts(scene, scene.servers, server, field);
   const earlierServer = scene.earlierServers[server.id - 1];
-  // The scene has only the current configurations.
+  // A scene doesn't record earlier configurations, so they can't be compared.
   const canCompare = earlierServer !== undefined && field !== 'configuration' && server.status !== 'down';
   const earlierText = canCompare ? fieldTexts(scene, scene.earlierServers, earlierServer, field)[0]! : texts[0]!;
   const isIncomparable = earlierText === EMPTY_TEXTS.lost || earlierText === EMPTY_TEXTS.notApplicable;

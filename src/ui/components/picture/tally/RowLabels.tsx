@@ -1,5 +1,11 @@
 import { ROW_HEADING_HEIGHT, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
-import { fittingTextSize, lineHeightOf, lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import {
+  fittingTextSize,
+  lineHeightOf,
+  lineWidth,
+  MIN_TEXT_SIZE,
+  LINE_HEIGHT_FACTOR,
+} from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
 import { countText, verdictText } from './description.ts';
@@ -35,7 +41,7 @@ function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
   const hasDetail = detail !== '' && (lines.length + 1) * lineHeightOf(MIN_TEXT_SIZE) <= frameHeight + 12;
   const detailSize = frameHeight > 130 ? 26 : MIN_TEXT_SIZE;
   const detailHeight = hasDetail ? lineHeightOf(detailSize) + 2 : 0;
-  const maxSize = Math.min(32, Math.floor((frameHeight + 6 - detailHeight) / lines.length / 1.22));
+  const maxSize = Math.min(32, Math.floor((frameHeight + 6 - detailHeight) / lines.length / LINE_HEIGHT_FACTOR));
   const size = Math.min(...[...titles, ...group].map((line) => fittingTextSize(line, maxWidth, maxSize, true)));
   const titleY = y - detailHeight / 2;
   const [countSize, verdictSize] = frameHeight < 76 ? [26, MIN_TEXT_SIZE] : [38, 28];

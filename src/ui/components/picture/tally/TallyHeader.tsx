@@ -8,12 +8,14 @@ import { PictureText } from '../parts/PictureText.tsx';
 import { configurationLabelOf } from './description.ts';
 import { collectorOf } from './rows.ts';
 
+const NAME_WIDTH = 48;
+
 /** The servers above their columns, each with the configuration that it uses. */
 export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly layout: TallyLayout }) {
   const { isWide, margin, columnWidth, serverRadius, serverY, configurationY } = layout;
   const collectors = scene.tally.decisions.map(collectorOf);
-  // If the columns are too narrow for every name, the names form a scale.
-  const nameStep = Math.ceil(48 / columnWidth);
+  // If the columns are too narrow for every name, only every nth server is named.
+  const nameStep = Math.ceil(NAME_WIDTH / columnWidth);
   return (
     <>
       {isWide && configurationY !== null && (
@@ -36,7 +38,7 @@ export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly
                   x={x}
                   y={serverY}
                   text={`S${id}`}
-                  size={22}
+                  size={MIN_TEXT_SIZE}
                   anchor="middle"
                   isBold
                   draws={`server:${id}`}

@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { adjacentRuns, columnCenter, columnLeft, type TallyLayout } from '../../../geometry/picture/tally/layout.ts';
-import { lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE, wrapText, LINE_HEIGHT_FACTOR } from '../../../geometry/picture/text.ts';
 import { cx } from '../../../kit/controls/cx.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
@@ -59,7 +59,7 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
         <GapLabel key={gap[0]} {...spanOf(gap)} y={y} height={frameHeight} text={outsiderNote(gap[0])} />
       ))}
       {servers.filter(hasCell).map((id) => (
-        <g key={id} data-draws={tokensOf(row, id)}>
+        <g key={id} data-draws={drawnNameOf(row, id)}>
           <TallyCellShape
             cell={cells[id - 1]!}
             x={columnCenter(layout, id)}
@@ -75,7 +75,7 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   );
 }
 
-function tokensOf({ decision }: TallyRow, server: number): string | undefined {
+function drawnNameOf({ decision }: TallyRow, server: number): string | undefined {
   const { hasAgreed, note } = decision.cells[server - 1]!;
   if (decision.kind === 'replicas') return hasAgreed ? `entry:${server}:${decision.index}` : undefined;
   return decision.kind === 'votes' && (hasAgreed || note === 'votedFor') ? `field:votedFor:${server}` : undefined;
@@ -94,6 +94,6 @@ function GapLabel({ x, y, width, height, text }: GapLabelProps) {
   const size = width > 200 ? 26 : MIN_TEXT_SIZE;
   if (text.split(' ').some((word) => lineWidth(word, size) > width - 12)) return null;
   const lines = wrapText(text, width - 12, size);
-  if (lines.length * 1.22 * size > height) return null;
+  if (lines.length * LINE_HEIGHT_FACTOR * size > height) return null;
   return <PictureText x={x + width / 2} y={y} text={lines} size={size} anchor="middle" tone="muted" />;
 }

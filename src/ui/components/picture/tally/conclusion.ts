@@ -24,7 +24,7 @@ export interface Conclusion {
 /** A longer list of servers is replaced by a count. */
 const MAX_NAMED_SERVERS = 4;
 
-/** Returns null if the rows say everything. */
+/** Returns null if there is nothing to add to the rows. */
 export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusion | null {
   const { decisions } = scene.tally;
   const rowsOf = (decision: TallyDecision) => rows.filter((row) => row.decision === decision);
@@ -38,8 +38,9 @@ export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusio
     return overlapOf(first, second, scene.violations.length > 0);
   const [election] = elections;
   if (election && entries.length > 0) return incompleteLeaderOf(scene, election, entries[0]!);
-  if (election) return elections.length > 1 ? contestOf(elections, rowsOf) : electionResult(election, rowsOf(election));
-  // A majority looks like a commit, so among several entries the conclusion is about one for which that is wrong.
+  if (election)
+    return elections.length > 1 ? rivalElectionsResult(elections, rowsOf) : electionResult(election, rowsOf(election));
+  // Among several entries, point out one that is on a majority but not committed, because it looks committed.
   const entry =
     entries.length > 1
       ? entries.find((other) => other.status === 'uncommitted' && decided.includes(other))
@@ -122,7 +123,7 @@ function formerLeaderOf(elections: readonly ElectionTally[], { servers }: Scene)
   return { text: `S${candidate} won ${terms}, but is no longer the leader`, tone: 'ink' };
 }
 
-function contestOf(
+function rivalElectionsResult(
   elections: readonly ElectionTally[],
   rowsOf: (decision: TallyDecision) => readonly TallyRow[],
 ): Conclusion | null {

@@ -1,6 +1,7 @@
 import { Fragment } from 'react';
 import { type PlacedTimelineLabel, placeTimelineLabels } from '../../../geometry/picture/timeline/labels.ts';
-import { hasPeriods } from './plot.ts';
+import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { hasLeasesOrTimers } from './plot.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
@@ -11,7 +12,8 @@ import { clientHeadLayer, linearizationLayer, missedOperationLayer, operationLay
 import { type TimelineContent, timelineContent } from './content.ts';
 import type { Layer, TimelineLabel } from './layer.ts';
 import { leaseHalfHeight, leaseLayer, overlapLayer, timerLayer } from './lease-layers.tsx';
-import { linkFaultLayers, messageLayer } from './network-layers.tsx';
+import { linkFaultLayers } from './link-fault-layers.tsx';
+import { messageLayer } from './message-layer.tsx';
 import { leaderlessLayer, lifelineLayer, rowHeadLayer, stateMachineLayer, symbolLayer } from './server-layers.tsx';
 import { describeTimeline, LEASE_OVERLAP_LABEL } from './text.ts';
 import styles from './timeline.module.css';
@@ -31,7 +33,9 @@ export function TimelinePicture(props: PictureViewProps) {
   );
   const verdicts = [
     ...(overlaps.length > 0 ? [LEASE_OVERLAP_LABEL] : []),
-    ...operations.filter(({ isWrong }) => isWrong).map(({ client }) => `C${client}’s result is not linearizable`),
+    ...operations
+      .filter(({ isNonLinearizable }) => isNonLinearizable)
+      .map(({ client }) => `C${client}’s result is not linearizable`),
   ];
   return (
     <g>
@@ -47,7 +51,7 @@ export function TimelinePicture(props: PictureViewProps) {
           x={plot.margin}
           y={plot.omittedNoteY}
           text={`and ${plot.omittedCount} more`}
-          size={22}
+          size={MIN_TEXT_SIZE}
           tone="muted"
         />
       )}
@@ -115,7 +119,8 @@ function buildLayers(
   });
   const messages = messageLayer(plot, boxesOf([...operationLayers, ...barLayers, ...symbolLayers]));
   // The time without a leader gets a band only if the picture is about nothing else.
-  const showsLeaderless = rows.length > 0 && plot.axisY !== null && !hasPeriods(timeline) && operations.length === 0;
+  const showsLeaderless =
+    rows.length > 0 && plot.axisY !== null && !hasLeasesOrTimers(timeline) && operations.length === 0;
   const bandLayers = [
     ...overlaps.map((overlap, i) => overlapLayer(plot, overlap, i === 0)),
     ...(showsLeaderless ? [leaderlessLayer(plot)] : []),

@@ -1,5 +1,6 @@
 import { ticks } from 'd3';
-import { lineWidth } from '../../../geometry/picture/text.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { MS, SECOND } from '../../../geometry/time-axis/units.ts';
 import type { TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import { Arrow } from '../parts/Arrow.tsx';
@@ -7,29 +8,33 @@ import { PictureText } from '../parts/PictureText.tsx';
 import type { Layer } from './layer.ts';
 import styles from './timeline.module.css';
 
-const SIZE = 22;
 const MIN_TICK_DISTANCE = 150;
+/** A shorter axis is labeled in milliseconds. */
+const MIN_SPAN_IN_SECONDS = 10 * SECOND;
 const NOW = 'Now';
 
-/** Draws the time axis, or only an arrow if distances don't stand for time. The current time is marked if a lease or a timer extends past it. */
+/**
+ * Draws the time axis, or only an arrow if distances don't stand for time. The current time is marked if a lease or a
+ * timer extends past it.
+ */
 export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
   const { axisY, axisEnd, margin, left, right, timeline, x } = plot;
   if (axisY === null) return {};
   const textY = axisY - 22;
   if (axisEnd === null) {
     const title = 'Order of events';
-    const arrowX = left + lineWidth(title, SIZE) + 8;
+    const arrowX = left + lineWidth(title, MIN_TEXT_SIZE) + 8;
     return {
       shapes: (
         <>
-          <PictureText x={left} y={textY} text={title} size={SIZE} tone="muted" />
+          <PictureText x={left} y={textY} text={title} size={MIN_TEXT_SIZE} tone="muted" />
           <Arrow from={{ x: arrowX, y: textY }} to={{ x: arrowX + 56, y: textY }} tone="muted" thickness={2} />
         </>
       ),
     };
   }
 
-  const isInSeconds = axisEnd - timeline.start.at >= 10_000_000;
+  const isInSeconds = axisEnd - timeline.start.at >= MIN_SPAN_IN_SECONDS;
   const title = `${timeline.leases.length > 0 ? 'Real time' : 'Time'} (${isInSeconds ? 's' : 'ms'})`;
   const nowX = x(timeline.now);
   const showsNow = [...timeline.leases, ...timeline.servers.map(({ timer }) => timer)].some(
@@ -38,16 +43,17 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
   const tickCount = Math.max(2, (x(instantAt(axisEnd)) - left) / MIN_TICK_DISTANCE);
   const marks = ticks(timeline.start.at, axisEnd, tickCount).map((at) => ({
     x: x(instantAt(at)),
-    text: String(at / (isInSeconds ? 1_000_000 : 1000)),
+    text: String(at / (isInSeconds ? SECOND : MS)),
   }));
-  const titleEnd = margin + lineWidth(title, SIZE);
-  const nowLabelX = Math.max(nowX, titleEnd + 10 + lineWidth(NOW, SIZE) / 2);
+  const titleEnd = margin + lineWidth(title, MIN_TEXT_SIZE);
+  const nowLabelX = Math.max(nowX, titleEnd + 10 + lineWidth(NOW, MIN_TEXT_SIZE) / 2);
   const hasRoom = (markX: number, text: string) =>
-    markX - lineWidth(text, SIZE) / 2 > titleEnd + 10 && markX + lineWidth(text, SIZE) / 2 < right + margin;
+    markX - lineWidth(text, MIN_TEXT_SIZE) / 2 > titleEnd + 10 &&
+    markX + lineWidth(text, MIN_TEXT_SIZE) / 2 < right + margin;
   const labeledMarks = marks.filter(
     (mark) =>
       hasRoom(mark.x, mark.text) &&
-      (!showsNow || Math.abs(mark.x - nowLabelX) > lineWidth(mark.text + NOW, SIZE) / 2 + 12),
+      (!showsNow || Math.abs(mark.x - nowLabelX) > lineWidth(mark.text + NOW, MIN_TEXT_SIZE) / 2 + 12),
   );
   return {
     lines: showsNow
@@ -60,16 +66,24 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
       : [],
     shapes: (
       <>
-        <PictureText x={margin} y={textY} text={title} size={SIZE} tone="muted" />
+        <PictureText x={margin} y={textY} text={title} size={MIN_TEXT_SIZE} tone="muted" />
         <path
           className={styles.axis}
           d={`M${left},${axisY}H${right}${marks.map((mark) => `M${mark.x},${axisY}v-8`).join('')}`}
         />
         {labeledMarks.map((mark) => (
-          <PictureText key={mark.text} x={mark.x} y={textY} text={mark.text} size={SIZE} anchor="middle" tone="muted" />
+          <PictureText
+            key={mark.text}
+            x={mark.x}
+            y={textY}
+            text={mark.text}
+            size={MIN_TEXT_SIZE}
+            anchor="middle"
+            tone="muted"
+          />
         ))}
         {showsNow && <path className={styles.now} d={`M${nowX},${axisY - 8}V${nowLineBottom}`} />}
-        {showsNow && <PictureText x={nowLabelX} y={textY} text={NOW} size={SIZE} anchor="middle" isBold />}
+        {showsNow && <PictureText x={nowLabelX} y={textY} text={NOW} size={MIN_TEXT_SIZE} anchor="middle" isBold />}
       </>
     ),
   };

@@ -3,6 +3,7 @@ import type { LinearizabilityConflict } from '../../../../history/client-verdict
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { Instant, TimedOperation } from '../../../../workers/simulation/scene/timeline-types.ts';
 import type { LabelSpot } from '../../../geometry/picture/timeline/labels.ts';
+import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
@@ -16,18 +17,17 @@ import styles from './timeline.module.css';
 const MIN_BAR_WIDTH = 14;
 const LABEL_GAP = 12;
 /** The length of the arrow after a bar whose operation may still take effect. */
-const OPEN_END = 30;
+const OPEN_END_LENGTH = 30;
 
 export const operationEnd = ({ to, event }: TimedOperation, now: Instant): Instant =>
   to === Infinity ? now : { at: to, event };
 
 /** The room that an operation's label needs between the bar and its text. */
 export const labelOffsetOf = ({ outcome }: TimedOperation): number =>
-  LABEL_GAP + (outcome === 'pending' || outcome === 'unknown' ? OPEN_END : 0);
+  LABEL_GAP + (outcome === 'pending' || outcome === 'unknown' ? OPEN_END_LENGTH : 0);
 
-/** `isWrong` marks a result that no single copy of the data could have returned. */
 export interface ShownOperation extends TimedOperation {
-  readonly isWrong: boolean;
+  readonly isNonLinearizable: boolean;
 }
 
 export function clientHeadLayer(
@@ -45,7 +45,7 @@ export function clientHeadLayer(
       <>
         {hasRule && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}
         <g transform={`translate(${margin + width / 2} ${y})`} data-draws={`client:${client}`} aria-hidden="true">
-          <ClientShape id={client} width={width} height={32} fontSize={22} />
+          <ClientShape id={client} width={width} height={32} fontSize={MIN_TEXT_SIZE} />
         </g>
       </>
     ),
@@ -64,17 +64,17 @@ const pointXOf = ({ x }: TimelinePlot, { left, right }: Box, at: number): number
   Math.min(right - 5, Math.max(left + 5, x(instantAt(at))));
 
 export function operationLayer(plot: TimelinePlot, operation: ShownOperation, size: number): Layer {
-  const { outcome, isWrong, linearizationPoint } = operation;
+  const { outcome, isNonLinearizable, linearizationPoint } = operation;
   const box = barBox(plot, operation);
   const { left, right, top, bottom } = box;
   const y = (top + bottom) / 2;
   const isOpen = outcome === 'pending' || outcome === 'unknown';
   const pointX = linearizationPoint === undefined ? null : pointXOf(plot, box, linearizationPoint);
   const markX = right - Math.min(22, (right - left) / 2);
-  const hasMark = isWrong || (outcome === 'done' && pointX === null && right - left >= 32);
+  const hasMark = isNonLinearizable || (outcome === 'done' && pointX === null && right - left >= 32);
   const inside = { ...box, right: pointX ?? (hasMark ? markX - 16 : right - 4) };
   const spots: readonly LabelSpot[] = [
-    ...(isWrong
+    ...(isNonLinearizable
       ? []
       : ([
           { x: left + LABEL_GAP, y, anchor: 'start', verticalAnchor: 'middle', inside },
@@ -94,11 +94,11 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
     texts: singleLines(barLabels(operation)),
     spots: plot.serverIds.length === 0 ? [...spotsAbove, ...spots] : spots,
     size,
-    isBold: isWrong,
-    tone: isWrong ? 'danger' : 'ink',
+    isBold: isNonLinearizable,
+    tone: isNonLinearizable ? 'danger' : 'ink',
   };
   return {
-    boxes: [{ ...box, right: right + (isOpen ? OPEN_END : 0) }],
+    boxes: [{ ...box, right: right + (isOpen ? OPEN_END_LENGTH : 0) }],
     labels: [label],
     shapes: (
       <>
@@ -108,12 +108,16 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
               className={outcome === 'pending' ? styles.pendingOperation : styles.unfinishedOperation}
               d={`M${right},${top}H${left}V${bottom}H${right}`}
             />
-            <Arrow from={{ x: right, y }} to={{ x: right + OPEN_END, y }} thickness={3} />
+            <Arrow from={{ x: right, y }} to={{ x: right + OPEN_END_LENGTH, y }} thickness={3} />
           </>
         ) : (
           <rect
             className={
-              isWrong ? styles.wrongOperation : outcome === 'done' ? styles.operation : styles.unfinishedOperation
+              isNonLinearizable
+                ? styles.wrongOperation
+                : outcome === 'done'
+                  ? styles.operation
+                  : styles.unfinishedOperation
             }
             x={left}
             y={top}
@@ -122,8 +126,8 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
             rx={6}
           />
         )}
-        {hasMark && !isWrong && <VerdictMark kind="tick" x={markX} y={y} size={22} />}
-        {isWrong && <PictureText x={markX} y={y} text="!" size={28} anchor="middle" isBold tone="inverse" />}
+        {hasMark && !isNonLinearizable && <VerdictMark kind="tick" x={markX} y={y} size={22} />}
+        {isNonLinearizable && <PictureText x={markX} y={y} text="!" size={28} anchor="middle" isBold tone="inverse" />}
         {pointX !== null && <path className={styles.linearizationPoint} d={`M${pointX},${top - 4}V${bottom + 14}`} />}
       </>
     ),

@@ -2,15 +2,15 @@
 import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { SceneLease, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
-import { hasPeriods, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
-import { isStretched, type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { hasLeasesOrTimers, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
+import { lastsTooLong, type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
 import type { PictureViewProps } from '../types.ts';
 import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layers.tsx';
 import { STATE_MACHINE_ROOM } from './server-layers.tsx';
 import { clockLines } from './text.ts';
 
-/** While a question is open, there is no conflict, overlap or wrong result. */
+/** With `hidesVerdicts`, the content has no conflict, overlap or wrong result, because they could reveal an answer. */
 export interface TimelineContent {
   readonly plot: TimelinePlot;
   readonly operations: readonly ShownOperation[];
@@ -39,7 +39,7 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
   const operations = timeline.operations.map(({ linearizationPoint, isStale, ...operation }): ShownOperation => ({
     ...operation,
     ...(linearizationPoint !== undefined && showsPoints && { linearizationPoint }),
-    isWrong: !hidesVerdicts && (isStale === true || operation.id === conflict?.offendingOperation.id),
+    isNonLinearizable: !hidesVerdicts && (isStale === true || operation.id === conflict?.offendingOperation.id),
   }));
   const operationLabelSize = !isWide ? 22 : hasServers ? 24 : 28;
   const operationLabels = operations
@@ -47,24 +47,27 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
     .map((operation) => ({
       barStart: operation.requested,
       after: operationEnd(operation, timeline.now),
-      width: labelOffsetOf(operation) + lineWidth(barLabels(operation)[0]!, operationLabelSize, operation.isWrong) + 16,
+      width:
+        labelOffsetOf(operation) +
+        lineWidth(barLabels(operation)[0]!, operationLabelSize, operation.isNonLinearizable) +
+        16,
     }));
 
-  // If only the stretched lease were left out, the picture would claim that its leader has none.
-  const hidesLeases = hidesVerdicts && timeline.leases.some((lease) => isStretched(lease, timeline));
+  // If only the lease that lasts too long were left out, the picture would claim that its leader has none.
+  const hidesLeases = hidesVerdicts && timeline.leases.some((lease) => lastsTooLong(lease, timeline));
   const revealedLeases = hidesLeases ? [] : timeline.leases;
   const hasClockDrift = servers.some(({ clockRate }) => clockRate !== undefined);
   const clockLabels = new Map(hasClockDrift ? servers.map((server) => [server.id, clockLines(server, !isWide)]) : []);
   // Leases and timers extend past the current time, where the state machine would be written.
   const showsStateMachines =
     focus.fields?.includes('stateMachine') === true &&
-    !hasPeriods(timeline) &&
+    !hasLeasesOrTimers(timeline) &&
     height / (servers.length + (focus.clients?.length ?? 0) + 1) >= MIN_STATE_MACHINE_PITCH;
 
   const plot = layOutPlot(scene, timeline, {
     width,
     height,
-    detailsWidth: Math.max(0, ...[...clockLabels.values()].flat().map((line) => lineWidth(line, 22, true))),
+    detailsWidth: Math.max(0, ...[...clockLabels.values()].flat().map((line) => lineWidth(line, MIN_TEXT_SIZE, true))),
     lastTime: lastTimeOf(timeline, revealedLeases.length > 0 && !focus.messages?.length),
     trailingLabels: [
       ...operationLabels,

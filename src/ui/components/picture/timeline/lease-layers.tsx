@@ -2,12 +2,12 @@
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { SceneLease, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
-import { fittingTextSize, lineWidth } from '../../../geometry/picture/text.ts';
+import { fittingTextSize, lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { type LabelSpot, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
-import { isStretched, LEASE_TOLERANCE, type LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
+import { lastsTooLong, LEASE_TOLERANCE, type LeaseOverlap } from '../../../geometry/timeline/lease-overlaps.ts';
 import { timelineText } from '../../timeline/text.ts';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
@@ -24,6 +24,8 @@ interface BarRow {
 
 const THIN_BAR_HEIGHT = 34;
 const MIN_LABELED_BAR = 150;
+/** Rows that are this far apart have room for a second bar and for larger labels. */
+const MIN_ROOMY_PITCH = 100;
 /** The part of a lease before its last renewal is left out if it would be only a sliver at the picture's edge. */
 const MIN_EARLIER_WIDTH = 40;
 /** A shorter timer may have its label above it. */
@@ -109,7 +111,7 @@ export function leaseLayer(
     term: lease.term,
   });
   const renewedAt = lease.renewedAt ?? lease.at;
-  const stretched = isStretched(lease, timeline);
+  const isTooLong = lastsTooLong(lease, timeline);
   const accurateSpan = spanOf(plot, renewedAt, renewedAt + timeline.leaseDuration);
   const draw = (bars: readonly (readonly [Box, string | undefined])[], labels: readonly TimelineLabel[]): Layer => ({
     boxes: bars.map(([box]) => box),
@@ -125,7 +127,7 @@ export function leaseLayer(
     ),
   });
   if (isHidden) {
-    if (!stretched) return {};
+    if (!isTooLong) return {};
     const box = { ...accurateSpan, ...band };
     const texts = [`${name} on an accurate clock: ${duration}`, `${duration} in real time`, duration];
     return draw([[box, styles.accurateLease]], [label(texts, [spotInside(box), spotAbove(box)], 'term')]);
@@ -136,8 +138,9 @@ export function leaseLayer(
   // A lease that was given up early, or that a fast clock shortened, doesn't have the usual length.
   const hasFullLength = lease.renewedAt !== null && lease.until - renewedAt >= timeline.leaseDuration - LEASE_TOLERANCE;
   const showsRenewal = lease === timeline.leases[0] && hasFullLength && lease.at <= renewedAt;
-  const isSlow = (server.clockRate ?? 100) < 100;
-  const lengthTexts = stretched
+  const { clockRate: clockPercent = 100 } = server;
+  const isSlow = clockPercent < 100;
+  const lengthTexts = isTooLong
     ? [`${name}: ${duration} on its ${isSlow ? 'slow' : 'own'} clock`]
     : [`${name}: ${duration} from its last renewal`, `${name}: ${duration}`];
   const renewedTexts = lease.at < renewedAt ? [`${name}, renewed by heartbeats`] : [];
@@ -148,7 +151,7 @@ export function leaseLayer(
   ];
   const labels = [label(texts, spotsOn(main, symbols), 'onTerm')];
   if (showsRenewal && bars[0]![0] === whole) bars.push([renewal, styles.lease]);
-  if (stretched && serverPitch >= 100) {
+  if (isTooLong && serverPitch >= MIN_ROOMY_PITCH) {
     const box = { ...accurateSpan, top: band.top - THIN_BAR_HEIGHT - 5, bottom: band.top - 5 };
     bars.push([box, styles.accurateLease]);
     labels.push(label([`${duration} in real time`, duration], [spotInside(box)], 'term'));
@@ -161,7 +164,12 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, is
   const { left, right } = spanOf(plot, at, until);
   const top = plot.axisY ?? 0;
   const { bottom, clientsTop } = plot;
-  const size = fittingTextSize(LEASE_OVERLAP_LABEL, right - left + 8, plot.serverPitch >= 100 ? 28 : 22, true);
+  const size = fittingTextSize(
+    LEASE_OVERLAP_LABEL,
+    right - left + 8,
+    plot.serverPitch >= MIN_ROOMY_PITCH ? 28 : 22,
+    true,
+  );
   const spotBefore: LabelSpot = { x: left - 8, y: top + 3, anchor: 'end', verticalAnchor: 'top' };
   const isNarrow = lineWidth(LEASE_OVERLAP_LABEL, size, true) > right - left + 16;
   const spots = [...(isNarrow ? [spotBefore] : []), ...spotsInBand(left, right, top, clientsTop)];
@@ -194,7 +202,7 @@ export function timerLayer(plot: TimelinePlot, { history: { server, timer }, y, 
       {
         texts: singleLines(timerLabels(timer)),
         spots: [...spotsOn(box, symbols), ...(box.right - box.left < MIN_LABELED_TIMER ? [spotAbove(box)] : [])],
-        size: 22,
+        size: MIN_TEXT_SIZE,
         isBold: false,
         tone: 'ink',
       },

@@ -10,6 +10,7 @@ import type {
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { partitionBandsOf } from '../../../geometry/timeline/partition-bands.ts';
 import { layOutRows, type TimelineRows } from '../../../geometry/picture/timeline/rows.ts';
+import { MS } from '../../../geometry/time-axis/units.ts';
 import { eventScale, type InstantScale, type Stop, timeScale } from './scale.ts';
 import { rowSymbols } from './symbols.ts';
 
@@ -49,7 +50,9 @@ export interface PlotOptions {
 }
 
 export const MIN_WIDE_PLOT = 900;
-const MIN_DURATION = 5000;
+const MIN_DURATION = 5 * MS;
+const MIN_PITCH_FOR_SYMBOLS = 58;
+const MIN_PITCH_FOR_LARGE_SYMBOLS = 92;
 /** The room before the first instant and after the last one, for their symbols and for messages in flight. */
 const LEAD_IN = 26;
 const LEAD_OUT = 44;
@@ -69,8 +72,8 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   );
 
   const margin = width >= MIN_WIDE_PLOT ? 36 : 20;
-  const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= 58;
-  const serverRadius = !hasSymbols ? null : rows.serverPitch < 92 ? 21 : 30;
+  const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= MIN_PITCH_FOR_SYMBOLS;
+  const serverRadius = !hasSymbols ? null : rows.serverPitch < MIN_PITCH_FOR_LARGE_SYMBOLS ? 21 : 30;
   const serverHeadWidth = serverRadius === null ? 50 : serverRadius + 66 + (detailsWidth && detailsWidth + 10);
   const clientHeadWidth = allLanes.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
   const left = margin + Math.max(serverHeadWidth, clientHeadWidth);
@@ -114,15 +117,17 @@ function lanesOf(client: number, { operations }: SceneTimeline): readonly Client
   return lanes.map((lane) => ({ client, operations: lane }));
 }
 
-/** Whether the timeline has a lease or a timer. */
-export const hasPeriods = ({ leases, servers }: SceneTimeline): boolean =>
+export const hasLeasesOrTimers = ({ leases, servers }: SceneTimeline): boolean =>
   leases.length > 0 || servers.some(({ timer }) => timer !== null);
 
-/** Leases and timers are lengths of time. Messages take so little time that they need the room of an event each. */
+/**
+ * Whether distances stand for time, which leases and timers need. Messages are too short to see on a time axis, so a
+ * picture with messages shows only the order of events.
+ */
 function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): boolean {
   if (timeline.isClockManual) return false;
   if (focus.spacing !== undefined) return focus.spacing === 'time';
-  if (hasPeriods(timeline)) return true;
+  if (hasLeasesOrTimers(timeline)) return true;
   // In a narrow picture, the first few of many timeouts would be on top of each other.
   const isCrowded =
     width < MIN_WIDE_PLOT && timeline.servers.flatMap(rowSymbols).some(({ kind }) => kind === 'ellipsis');
@@ -132,8 +137,13 @@ function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): bo
 /** Chooses one spacing for timelines that are compared. */
 export function commonSpacing(scenes: readonly Scene[], width: number): 'time' | 'events' {
   const timed = scenes.filter((scene) => scene.timeline !== null && showsTime(scene, scene.timeline, width));
-  return timed.length === scenes.length || timed.some(({ timeline }) => hasPeriods(timeline!)) ? 'time' : 'events';
+  return timed.length === scenes.length || timed.some(({ timeline }) => hasLeasesOrTimers(timeline!))
+    ? 'time'
+    : 'events';
 }
+
+/** The relative room that each kind of instant gets if the picture shows only the order of events. */
+const STOP_WEIGHTS = { symbol: 1, outcome: 1.4, linkFault: 0.4, message: 0.5, operation: 0.6, edge: 0.1 };
 
 function stopsOf({ start, now, servers, linkFaults, messages, operations }: SceneTimeline): readonly Stop[] {
   const stops = (instants: readonly (Instant | null)[], weight: number): readonly Stop[] =>
@@ -141,25 +151,27 @@ function stopsOf({ start, now, servers, linkFaults, messages, operations }: Scen
   const isElection = ({ outcome }: SceneTimeline['servers'][number]['outcomes'][number]): boolean =>
     outcome.what === 'startsElection' || outcome.what === 'startsPreVote';
   const inner = [
-    ...stops(servers.flatMap(rowSymbols), 1),
+    ...stops(servers.flatMap(rowSymbols), STOP_WEIGHTS.symbol),
     ...stops(
       servers.flatMap(({ outcomes }) => outcomes.filter((outcome) => !isElection(outcome))),
-      1.4,
+      STOP_WEIGHTS.outcome,
     ),
     ...stops(
       linkFaults.flatMap(({ from, until }) => [from, until]),
-      0.4,
+      STOP_WEIGHTS.linkFault,
     ),
     ...stops(
       messages.flatMap(({ sent, ended }) => [sent, ended]),
-      0.5,
+      STOP_WEIGHTS.message,
     ),
     ...stops(
       operations.flatMap(({ requested, to, event }) => [requested, to === Infinity ? null : { at: to, event }]),
-      0.6,
+      STOP_WEIGHTS.operation,
     ),
   ].filter(({ event }) => event > start.event);
-  return [...inner, ...stops([start], 0.1), ...stops([now], operations.some(({ to }) => to === Infinity) ? 1 : 0.1)];
+  const hasPendingOperation = operations.some(({ to }) => to === Infinity);
+  const nowWeight = hasPendingOperation ? STOP_WEIGHTS.symbol : STOP_WEIGHTS.edge;
+  return [...inner, ...stops([start], STOP_WEIGHTS.edge), ...stops([now], nowWeight)];
 }
 
 /** If not all servers fit, those that are not plain followers come first. */

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Instant, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
-import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
+import { lineWidth, wrapText, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { spotsAround, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
 import type { TimelinePlot } from './plot.ts';
 import { dropCrowdedSymbols, isTimeout, type RowSymbol, rowSymbols } from './symbols.ts';
@@ -32,14 +32,14 @@ const ELECTION_LABELS = /^(Timed out|Elected|Stepped down)$/;
 
 const STATE_MACHINE_TITLE = 'State machine';
 const STATE_MACHINE_OFFSET = 26;
-const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, 22);
+const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, MIN_TEXT_SIZE);
 /** The room that `stateMachineLayer` needs after the current time. */
 export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
 
 /** A term's bullet would cover the name in a small symbol. */
 const hasTermInHead = ({ serverRadius }: TimelinePlot): boolean => serverRadius !== null && serverRadius >= 26;
 
-/** `clockLines` is the text next to the server's symbol. */
+/** Draws the server's symbol or name at the start of its row, with the speed of its clock if that matters. */
 export function rowHeadLayer(
   plot: TimelinePlot,
   server: ServerState,
@@ -75,7 +75,7 @@ export function rowHeadLayer(
             x={margin + serverRadius + 60}
             y={y}
             text={clockLines}
-            size={22}
+            size={MIN_TEXT_SIZE}
             isBold={hasDrift}
             tone={hasDrift ? 'danger' : 'muted'}
           />
@@ -124,7 +124,7 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
     boxes: [{ left, right: left + STATE_MACHINE_WIDTH, top: y - 28, bottom: y + 28 }],
     shapes: (
       <>
-        <PictureText x={left} y={y - 14} text={STATE_MACHINE_TITLE} size={22} tone="muted" />
+        <PictureText x={left} y={y - 14} text={STATE_MACHINE_TITLE} size={MIN_TEXT_SIZE} tone="muted" />
         <PictureText
           x={left}
           y={y + 14}
@@ -138,13 +138,13 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
   };
 }
 
-/** `leaseHalfHeight` is half the height of the leases on the row, which the labels must clear, or 0. */
+/** Draws and labels a server's timeouts, new terms, faults and actions. The labels stay clear of any lease on the row. */
 export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, leaseHalfHeight: number): Layer {
   const { x, serverPitch, left } = plot;
   const { server, segments, outcomes } = history;
   const first = segments[0]!;
   const allSymbols = rowSymbols(history);
-  // A color needs its number. The symbol at the head of the row has only the current term.
+  // A term is never shown by color alone, and the symbol at the head of the row has only the current term's number.
   const needsFirstTerm = !hasTermInHead(plot) || first.term !== segments.at(-1)!.term;
   const firstTerm = { ...first, kind: 'term' as const, x: Math.max(x(first), left + 14), radius: 19 };
   const radiusOf = (symbol: RowSymbol) => (isTimeout(symbol) ? Math.max(22, Math.min(28, serverPitch / 2 - 13)) : 19);
@@ -168,7 +168,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
         .map((text) => (serverPitch < MIN_PITCH_WITHOUT_NAMES ? withServerName(server, text) : text))
         .flatMap(lineBreaksOf),
       spots,
-      size: 22,
+      size: MIN_TEXT_SIZE,
       isBold: false,
       tone: 'ink',
       ...(ELECTION_LABELS.test(texts[0]!) && { topic: texts[0]! }),
@@ -200,7 +200,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
     .map((note) => ({ ...note, texts: outcomeLabels(note.outcome) }))
     .filter(({ texts }, i, all) => all.findIndex((other) => other.texts[0] === texts[0]) === i);
   const dots = notes.filter(({ event }) => allSymbols.every((symbol) => symbol.event !== event));
-  const fieldTokens = outcomes.flatMap(({ field }) => field ?? []);
+  const drawnFields = outcomes.flatMap(({ field }) => field ?? []);
   return {
     boxes: symbols.map((symbol) =>
       boxAround({ x: symbol.x, y }, { width: 1.6 * symbol.radius, height: 2 * symbol.radius }),
@@ -213,7 +213,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
     shapes: (
       <g
         aria-hidden="true"
-        data-draws={[...new Set(fieldTokens)].map((field) => `field:${field}:${server}`).join(' ') || undefined}
+        data-draws={[...new Set(drawnFields)].map((field) => `field:${field}:${server}`).join(' ') || undefined}
       >
         {dots.map((dot) => (
           <circle key={dot.event} className={styles.dot} cx={x(dot)} cy={y} r={7} />
@@ -268,8 +268,8 @@ export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot):
 
 /** A long label is better on two lines, where it is clearer which point it belongs to. */
 function lineBreaksOf(text: string): readonly (readonly string[])[] {
-  const width = lineWidth(text, 22);
-  const wrapped = wrapText(text, Math.max(150, 0.62 * width), 22);
+  const width = lineWidth(text, MIN_TEXT_SIZE);
+  const wrapped = wrapText(text, Math.max(150, 0.62 * width), MIN_TEXT_SIZE);
   return width > 320 ? [wrapped, [text]] : [[text], wrapped];
 }
 
@@ -289,7 +289,7 @@ function SymbolShape({ kind, term, radius }: RowSymbol & { readonly radius: numb
             x={0}
             y={0}
             text={String(term)}
-            size={22}
+            size={MIN_TEXT_SIZE}
             anchor="middle"
             isBold
             tone={kind === 'election' ? 'onTerm' : 'ink'}

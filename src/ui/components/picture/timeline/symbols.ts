@@ -90,7 +90,7 @@ export function dropCrowdedSymbols<Placed extends RowSymbol & { readonly x: numb
   const required = symbols.filter(({ isOptional }) => !isOptional);
   for (const symbol of required.toSorted((a, b) => PRIORITIES[b.kind] - PRIORITIES[a.kind] || b.event - a.event))
     if (hasRoom(symbol)) kept.push(symbol);
-  // The terms before an ellipsis have no gaps.
+  // An optional timeout is kept only if the one before it is, so that the terms before an ellipsis are consecutive.
   symbols.forEach((symbol, i) => {
     if (symbol.isOptional && kept.includes(symbols[i - 1]!) && hasRoom(symbol)) kept.push(symbol);
   });

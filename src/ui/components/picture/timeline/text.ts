@@ -110,6 +110,9 @@ export function linkFaultLabels({ sides, cuts, degradedLinks }: LinkFaults): rea
   return links.length > MAX_NAMED_LINKS ? [summary] : [links.join(', '), summary];
 }
 
+const MAX_DESCRIBED_PER_SERVER = 8;
+const MAX_DESCRIBED_MESSAGES = 12;
+
 /** Describes everything that the picture draws. `verdicts` are the conclusions that it shows. */
 export function describeTimeline(
   { servers, linkFaults, messages, operations }: SceneTimeline,
@@ -118,10 +121,10 @@ export function describeTimeline(
 ): string {
   const serverSentences = servers.flatMap(({ server, segments, outcomes, timer }) => [
     ...segments
-      .slice(-8)
+      .slice(-MAX_DESCRIBED_PER_SERVER)
       .map(({ role, status, term, at }) => timelineText.lifelineSegment(server, role, status, term, at)),
     ...outcomes
-      .slice(-8)
+      .slice(-MAX_DESCRIBED_PER_SERVER)
       .map(({ outcome, at }) => timelineText.mark(withServerName(server, outcomeLabels(outcome)[0]!), at)),
     ...(timer ? [`S${server}: ${timerLabels(timer)[0]}.`] : []),
   ]);
@@ -130,7 +133,7 @@ export function describeTimeline(
     ...serverSentences,
     ...linkFaults.map((faults) => timelineText.mark(linkFaultLabels(faults)[0]!, faults.from.at)),
     ...leases.map(({ server, at, until }) => timelineText.lease(server, at, until)),
-    ...messages.slice(-12).map((message) => `${describeMessage(message)}.`),
+    ...messages.slice(-MAX_DESCRIBED_MESSAGES).map((message) => `${describeMessage(message)}.`),
     ...operations.map((bar) => `${operationSentence(bar)}, ${operationTimesText(bar)}.`),
     ...verdicts.map((verdict) => `${verdict}.`),
   ].join(' ');

@@ -49,8 +49,8 @@ export interface LabelSurroundings {
   readonly frame: Box;
   readonly symbols: readonly Box[];
   readonly routes: readonly Route[];
-  /** Other lines, such as a partition's band. Only a label that goes on one of several points may cover them. */
-  readonly barriers: readonly Route[];
+  /** Lines such as a partition's band. Only a label that goes on one of several points may cover them. */
+  readonly otherLines: readonly Route[];
   readonly textSize: number;
 }
 
@@ -63,6 +63,11 @@ interface Size {
 const WRAP_WIDTHS = [15, 10, 6.8];
 const NO_BREAK_SPACE = '\u00A0';
 const ROUTE_CLEARANCE = 11;
+/** The extra distances that are tried between a label and its route, and between a label and the side of its symbol. */
+const ROUTE_GAPS = [2, 16, 36];
+const SIDE_GAPS = [0, 20, 44];
+/** A label must be this much closer to its subject than to any other symbol or route. */
+const AMBIGUITY_MARGIN = 8;
 const ROUTE_FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 /** The number of places, from the start of the list of candidates, that count as the usual ones for a label. */
 const USUAL_PLACE_COUNT = 18;
@@ -96,7 +101,7 @@ export function placeClusterLabels<Line extends LabelLine>(
   for (const request of requests) {
     if (labels.has(request) || request.detachedLines === undefined) continue;
     const subject = { kind: 'points', points: pointsNear(request.subject, surroundings.frame) } as const;
-    const routes = [...surroundings.routes, ...surroundings.barriers];
+    const routes = [...surroundings.routes, ...surroundings.otherLines];
     const label = placeLabel(
       { subject, lines: request.detachedLines },
       { ...surroundings, routes },
@@ -127,9 +132,9 @@ function placeLabel<Line extends LabelLine>(
   takenBoxes: readonly Box[],
 ): PlacedClusterLabel<Line> | null {
   const { subject } = request;
-  const { frame, symbols, routes, barriers, textSize } = surroundings;
+  const { frame, symbols, routes, otherLines, textSize } = surroundings;
   const obstacles = [...symbols.map((box) => (subject.kind === 'symbol' ? box : insetBox(box, -5))), ...takenBoxes];
-  const linePoints = (subject.kind === 'points' ? routes : [...routes, ...barriers]).flat();
+  const linePoints = (subject.kind === 'points' ? routes : [...routes, ...otherLines]).flat();
   const isFree = (box: Box): boolean => {
     const clearedBox = insetBox(box, -ROUTE_CLEARANCE / Math.SQRT2);
     return (
@@ -142,7 +147,7 @@ function placeLabel<Line extends LabelLine>(
   const isClear = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
   const required = requiredLines(request);
   const attempt = (text: readonly Line[], placeCount: number, accepts = isClear): PlacedClusterLabel<Line> | null => {
-    for (const { lines, size, extent } of text.length > 0 ? formsOf(text, textSize) : []) {
+    for (const { lines, size, extent } of text.length > 0 ? textLayoutsOf(text, textSize) : []) {
       if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
       const centers = candidateCenters(subject, extent).slice(0, placeCount);
       const box = centers.map((center) => boxInFrame(center, extent, frame)).find(accepts);
@@ -164,8 +169,8 @@ function placeLabel<Line extends LabelLine>(
   return label;
 }
 
-/** Yields the ways to set some lines, from wide and large to narrow and small. */
-function* formsOf<Line extends LabelLine>(unwrappedLines: readonly Line[], textSize: number) {
+/** Yields the ways to wrap and size some lines, from wide and large to narrow and small. */
+function* textLayoutsOf<Line extends LabelLine>(unwrappedLines: readonly Line[], textSize: number) {
   let previousLineCount = 0;
   for (const wrapWidth of WRAP_WIDTHS) {
     const lines = unwrappedLines.flatMap((line) => wrapEvenly(line, wrapWidth).map((text) => ({ ...line, text })));
@@ -208,14 +213,14 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
     return DIRECTIONS.toSorted((a, b) => agreement(b) - agreement(a)).flatMap(({ x, y }) => {
       const stretch = 1 / Math.max(Math.abs(x), Math.abs(y));
       // Moving a label a little farther to the side often clears an arrow.
-      const sideGaps = Math.abs(x) > Math.abs(y) ? [0, 20, 44] : [0];
+      const sideGaps = Math.abs(x) > Math.abs(y) ? SIDE_GAPS : [0];
       return sideGaps.map((gap) => ({
         x: center.x + x * stretch * (reachX + gap),
         y: center.y + y * stretch * reachY,
       }));
     });
   }
-  return [2, 16, 36].flatMap((gap) =>
+  return ROUTE_GAPS.flatMap((gap) =>
     ROUTE_FRACTIONS.flatMap((fraction) =>
       subject.routes.flatMap((route) => {
         const [first, last, point] = [route[0]!, route.at(-1)!, pointOnRoute(route, fraction)];
@@ -240,18 +245,20 @@ function boxInFrame({ x, y }: Point, extent: Size, frame: Box): Box {
   return boxAround(center, extent);
 }
 
-function isUnambiguous(box: Box, subject: LabelSubject, { symbols, routes, barriers }: LabelSurroundings): boolean {
+function isUnambiguous(box: Box, subject: LabelSubject, { symbols, routes, otherLines }: LabelSurroundings): boolean {
   if (subject.kind === 'points') return true;
   if (subject.kind === 'symbol') {
     const center = boxCenter(subject.box);
-    if ([...barriers, ...routes].some((line) => segmentsCross(center, boxCenter(box), line[0]!, line.at(-1)!)))
+    if ([...otherLines, ...routes].some((line) => segmentsCross(center, boxCenter(box), line[0]!, line.at(-1)!)))
       return false;
     const ownDistance = distanceToBox(center, box);
-    return symbols.every((other) => other === subject.box || distanceToBox(boxCenter(other), box) > ownDistance + 8);
+    return symbols.every(
+      (other) => other === subject.box || distanceToBox(boxCenter(other), box) > ownDistance + AMBIGUITY_MARGIN,
+    );
   }
   const distanceTo = (route: Route): number => Math.min(...route.map((point) => distanceToBox(point, box)));
   const ownDistance = Math.min(...subject.routes.map(distanceTo));
-  return routes.every((route) => subject.routes.includes(route) || distanceTo(route) > ownDistance + 8);
+  return routes.every((route) => subject.routes.includes(route) || distanceTo(route) > ownDistance + AMBIGUITY_MARGIN);
 }
 
 /** Lines are aligned toward the symbol that they name. */

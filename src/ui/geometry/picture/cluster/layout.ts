@@ -24,39 +24,52 @@ export interface ClusterLayout {
 export const CLIENT_SIZE = { width: 82, height: 68 } as const;
 
 const MAX_RING_SERVERS = 9;
+const LARGE_PICTURE = { width: 1000, height: 340 };
 const MIN_RING_HEIGHT = 200;
+const MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW = 300;
+const MIN_HEIGHT_FOR_LABELS_BELOW = 380;
 const MIN_RADIUS = 20;
 /** The width that a server and the bullet of its term need in a row or a grid. */
 const MIN_CELL_WITH_TERM = 78;
 
+/** A ring with more servers needs more height, and has smaller symbols. */
+const RING_SIZES = [
+  { maxServers: 5, minHeight: MIN_RING_HEIGHT, symbolScale: 1 },
+  { maxServers: 7, minHeight: 280, symbolScale: 0.86 },
+  { maxServers: MAX_RING_SERVERS, minHeight: 340, symbolScale: 0.74 },
+];
+const ringSizeFor = (serverCount: number) => RING_SIZES.find(({ maxServers }) => serverCount <= maxServers)!;
+
 export function layOutCluster(serverCount: number, width: number, height: number, hasClients: boolean): ClusterLayout {
-  const isLarge = width >= 1000 && height >= 340;
+  const isLarge = width >= LARGE_PICTURE.width && height >= LARGE_PICTURE.height;
   const margin = isLarge ? 32 : 24;
   const frame = { left: margin, top: 4, right: width - margin, bottom: height - 4 };
   const shared = { frame, center: { x: width / 2, y: height / 2 }, textSize: isLarge ? 26 : MIN_TEXT_SIZE };
   if (serverCount > MAX_RING_SERVERS) return { ...shared, ...grid(serverCount, frame) };
-  // In a low picture, the clients in the corners are level with the row.
-  const rowWidth = hasClients && height < 300 ? width - 2 * (margin + CLIENT_SIZE.width + 16) : width - 2 * margin;
+  // In a low picture, the clients in the corners take their width from the row.
+  const rowWidth =
+    hasClients && height < MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW
+      ? width - 2 * (margin + CLIENT_SIZE.width + 16)
+      : width - 2 * margin;
   const fitsInRow = rowWidth / serverCount >= MIN_CELL_WITH_TERM;
   if (serverCount < 3 || (height < MIN_RING_HEIGHT && fitsInRow))
     return { ...shared, ...row(serverCount, rowWidth, shared.center) };
-  if (height < (serverCount > 7 ? 340 : serverCount > 5 ? 280 : MIN_RING_HEIGHT))
-    return { ...shared, ...grid(serverCount, frame) };
+  if (height < ringSizeFor(serverCount).minHeight) return { ...shared, ...grid(serverCount, frame) };
   return { ...shared, ...ring(serverCount, width, height) };
 }
 
 type Arrangement = Pick<ClusterLayout, 'shape' | 'radius' | 'positions' | 'hasRoomForTerms'>;
 
 function ring(serverCount: number, width: number, height: number): Arrangement {
-  const crowding = serverCount <= 5 ? 1 : serverCount <= 7 ? 0.86 : 0.74;
-  const radius = Math.round(Math.max(26, crowding * Math.min(46, width / 18, height / 9.4)));
+  const { symbolScale } = ringSizeFor(serverCount);
+  const radius = Math.round(Math.max(26, symbolScale * Math.min(46, width / 18, height / 9.4)));
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
   // A narrow picture has no room for labels beside its lowest servers, so they go below.
-  const labelSpace = width < 1000 && height >= 380 ? 0.11 * height : 0;
+  const labelSpace = width < LARGE_PICTURE.width && height >= MIN_HEIGHT_FOR_LABELS_BELOW ? 0.11 * height : 0;
   const top = 1.5 * radius + 8;
   const bottom = height - Math.max(1.5 * radius, serverBox({ x: 0, y: 0 }, radius).bottom) - 6 - labelSpace;
   const radiusY = (bottom - top) / (1 + Math.max(...angles.map((angle) => -Math.cos(angle))));
-  const halfWidth = Math.min((width < 1000 ? 0.28 : 0.225) * width, 2.6 * radiusY);
+  const halfWidth = Math.min((width < LARGE_PICTURE.width ? 0.28 : 0.225) * width, 2.6 * radiusY);
   const radiusX = halfWidth / Math.max(...angles.map(Math.sin));
   const positions = angles.map((angle) => ({
     x: width / 2 + radiusX * Math.sin(angle),

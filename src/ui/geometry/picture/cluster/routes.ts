@@ -1,4 +1,4 @@
-/** Finds the way for an arrow between two symbols. A route is a list of closely spaced points. */
+/** Finds the route of an arrow between two symbols. A route is a list of closely spaced points. */
 import { least, range } from 'd3';
 import { type Box, distance, distanceToBox, type Point, pointBetween } from '../../plane.ts';
 

@@ -36,7 +36,7 @@ const MIN_COLUMN_PITCH = 33;
 const MAX_ROW_PITCH = 210;
 const MAX_CELL_HEIGHT = 90;
 const MAX_COLUMN_PITCH = 206;
-/** Cells of this pitch still look like the widest ones. Narrower cells get a spare column, so they shrink less often. */
+/** Below this pitch, the number of columns is rounded up to an even one, so that a growing log shrinks its cells less often. */
 const MIN_WIDE_PITCH = 175;
 const MIN_COLUMN_COUNT = 2;
 
@@ -57,12 +57,12 @@ export const rowY = ({ firstY, pitch, partitionRows }: LogRows, row: number): nu
 
 /**
  * Chooses the columns for the indexes in `wanted`. Short logs get empty columns that fill the width, so cells keep their
- * size as the logs grow. If not all indexes fit, the last ones are shown, but no later ones than `keeps` allows.
+ * size as the logs grow. If not all indexes fit, the last ones are shown, but `requiredIndex` stays in view.
  */
 export function placeLogColumns(
   { left, right }: Pick<Box, 'left' | 'right'>,
   wanted: Pick<LogColumns, 'first' | 'last'>,
-  keeps: Index = Infinity,
+  requiredIndex: Index = Infinity,
 ): LogColumns {
   const width = right - left;
   const wantedCount = Math.max(MIN_COLUMN_COUNT, wanted.last - wanted.first + 1);
@@ -76,7 +76,7 @@ export function placeLogColumns(
           wantedCount <= 4 || width / wantedCount >= MIN_WIDE_PITCH ? wantedCount : 2 * Math.ceil(wantedCount / 2),
         );
   const pitch = Math.min(MAX_COLUMN_PITCH, width / count);
-  const first = Math.max(wanted.first, Math.min(keeps, wanted.last - count + 1));
+  const first = Math.max(wanted.first, Math.min(requiredIndex, wanted.last - count + 1));
   return { first, last: first + count - 1, left, pitch, cellWidth: pitch - Math.min(10, Math.round(pitch / 10)) };
 }
 

@@ -1,7 +1,7 @@
 /** Lays out a quorum tally: a column for each server, and a row for each group that needs a majority. */
 import type { PictureSize } from '../picture-size.ts';
 
-export interface TallyShape extends PictureSize {
+export interface TallyLayoutInput extends PictureSize {
   readonly serverCount: number;
   readonly rowCount: number;
   readonly showsConfigurations: boolean;
@@ -31,6 +31,9 @@ export interface TallyLayout {
 }
 
 const MIN_WIDE_WIDTH = 1000;
+/** A lower tally has smaller symbols, and neither configurations nor a conclusion. */
+const MIN_FULL_HEIGHT = 300;
+const MIN_COLUMN_WIDTH_FOR_CONFIGURATION = 100;
 const TITLE_WIDTH = 300;
 const COUNT_WIDTH = 250;
 const MAX_COLUMN_WIDTH = 200;
@@ -42,19 +45,25 @@ export const ROW_HEADING_HEIGHT = 30;
 /** Frames that are high enough give up this much, to separate each heading from the row above it. */
 const HEADING_CLEARANCE = 12;
 
-export function layOutTally({ width, height, serverCount, rowCount, showsConfigurations }: TallyShape): TallyLayout {
-  const isWide = width >= MIN_WIDE_WIDTH && height >= 300;
+export function layOutTally({
+  width,
+  height,
+  serverCount,
+  rowCount,
+  showsConfigurations,
+}: TallyLayoutInput): TallyLayout {
+  const isWide = width >= MIN_WIDE_WIDTH && height >= MIN_FULL_HEIGHT;
   const margin = isWide ? 36 : serverCount <= MAX_SERVERS_WITH_MARGIN ? 30 : 16;
   const [areaLeft, areaRight] = isWide ? [TITLE_WIDTH, width - COUNT_WIDTH] : [margin, width - margin];
   const columnWidth = Math.min(MAX_COLUMN_WIDTH, (areaRight - areaLeft) / serverCount);
   const left = (areaLeft + areaRight - serverCount * columnWidth) / 2;
 
-  const isLow = height < 300;
+  const isLow = height < MIN_FULL_HEIGHT;
   const maxRadius = isWide ? 36 : isLow ? 20 : 26;
   const serverRadius = columnWidth < MIN_COLUMN_WIDTH_FOR_SYMBOL ? 0 : Math.min(maxRadius, 0.26 * columnWidth + 1);
   const serverY = serverRadius === 0 ? 22 : 1.3 * serverRadius + (isWide ? 18 : isLow ? 6 : 12);
   const serversBottom = serverY + (serverRadius === 0 ? 18 : Math.max(serverRadius < 26 ? 29 : 47, 1.4 * serverRadius));
-  const hasConfigurations = showsConfigurations && !isLow && columnWidth >= 100;
+  const hasConfigurations = showsConfigurations && !isLow && columnWidth >= MIN_COLUMN_WIDTH_FOR_CONFIGURATION;
   const headerBottom = serversBottom + (hasConfigurations ? (isWide ? 40 : 32) : 0);
 
   const gap = isWide ? 14 : ROW_HEADING_HEIGHT + 4;

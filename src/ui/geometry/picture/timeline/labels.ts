@@ -46,9 +46,13 @@ export interface Obstacles {
   readonly lines: readonly (readonly [Point, Point])[];
 }
 
+/** The share of a label's width or height that lies before its anchor point. */
 const SHARE_BEFORE = { start: 0, top: 0, middle: 0.5, end: 1, bottom: 1 } as const;
 /** The minimum horizontal distance between two labels. */
 const LABEL_GAP = 10;
+/** How far a label may start beside its point, and where it may be between two rows. The best choice comes first. */
+const SIDEWAYS_OFFSETS = [-8, 14, 28];
+const SHARES_OF_ROW_GAP = [0.5, 0.36, 0.64, 0.25, 0.75];
 
 /** Earlier requests have the first choice. */
 export function placeTimelineLabels<Request extends TimelineLabelRequest>(
@@ -99,7 +103,7 @@ export function spotsAround({ x, y }: Point, gaps: readonly number[], firstChoic
   const spotsOn = (direction: -1 | 1): readonly LabelSpot[] =>
     sides.flatMap((anchor) =>
       gaps.flatMap((gap) =>
-        [-8, 14, 28].map((distance) => ({
+        SIDEWAYS_OFFSETS.map((distance) => ({
           x: x + distance * (1 - 2 * SHARE_BEFORE[anchor]),
           y: y + direction * gap,
           anchor,
@@ -117,7 +121,7 @@ export function spotsAround({ x, y }: Point, gaps: readonly number[], firstChoic
 /** Returns the places on both sides of an arrow, starting near its middle. */
 export function spotsAlong(from: Point, to: Point, rowDistance: number): readonly LabelSpot[] {
   const rowCount = Math.max(1, Math.round(Math.abs(to.y - from.y) / rowDistance));
-  const shares = [0.5, 0.36, 0.64, 0.25, 0.75].flatMap((share) =>
+  const shares = SHARES_OF_ROW_GAP.flatMap((share) =>
     Array.from({ length: rowCount }, (_, row) => (row + share) / rowCount),
   );
   const isSteep = Math.abs(to.x - from.x) < 0.4 * Math.abs(to.y - from.y);

@@ -8,7 +8,7 @@ import type { RunOutcome } from '../../../../workers/simulation/scene/outcome.ts
 import type { TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { isStretched } from '../../../geometry/timeline/lease-overlaps.ts';
+import { lastsTooLong } from '../../../geometry/timeline/lease-overlaps.ts';
 
 const NO_OUTCOME: RunOutcome = { leader: null, electionCount: 0, hasChangedLeader: false };
 
@@ -52,5 +52,5 @@ const timelineWithoutVerdicts = (timeline: SceneTimeline): SceneTimeline => ({
   ...timeline,
   messages: timeline.messages.map(messageWithoutViolations),
   operations: timeline.operations.map(({ isStale: _isStale, linearizationPoint: _point, ...operation }) => operation),
-  leases: timeline.leases.map((lease) => (isStretched(lease, timeline) ? { ...lease, until: Infinity } : lease)),
+  leases: timeline.leases.map((lease) => (lastsTooLong(lease, timeline) ? { ...lease, until: Infinity } : lease)),
 });

@@ -1,95 +1,20 @@
-/** Draws what happens between the rows: partitions, faulty links and messages. */
-import type { LinkFaults, TimedMessage } from '../../../../workers/simulation/scene/timeline-types.ts';
-import { lineWidth, wrapText } from '../../../geometry/picture/text.ts';
+/** Draws the messages of a timeline picture as labeled arrows between the rows. */
+import type { TimedMessage } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { wrapText, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { spotsAlong } from '../../../geometry/picture/timeline/labels.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
 import { partitionBorders, type TimelinePlot } from './plot.ts';
 import { type Box, boxAround, insetBox, type Point, pointBetween } from '../../../geometry/plane.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
 import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
-import { describeMessage, messageLines, messageToken } from '../parts/message-text.ts';
-import { PictureText } from '../parts/PictureText.tsx';
+import { describeMessage, messageLines, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { toneOfMessage } from '../parts/tones.ts';
 import { VerdictMark } from '../parts/VerdictMark.tsx';
-import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
-import { linkFaultLabels } from './text.ts';
+import type { Layer, TimelineLabel } from './layer.ts';
+import { bandYBelow } from './link-fault-layers.tsx';
 import styles from './timeline.module.css';
-
-const BAND_HEIGHT = 14;
-const MIN_PITCH_FOR_LABEL = 54;
-const SIZE = 22;
-
-/** The band is closer to the row above it, because the row below has its labels on that side. */
-const bandY = ({ serverYs, serverPitch }: TimelinePlot, row: number): number =>
-  serverYs[row]! + Math.min(serverPitch / 2, Math.max(44, 0.4 * serverPitch));
-
-/** A hatched band lies between the rows that a partition separates. Other faults get a band above all rows. */
-export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonly Layer[] {
-  if (plot.serverIds.length === 0) return [];
-  const borders = partitionBorders(faults, plot.serverIds);
-  const ys = borders.length > 0 ? borders.map((row) => bandY(plot, row)) : [plot.linkLaneY];
-  const left = plot.x(faults.from);
-  const right = Math.max(left + BAND_HEIGHT, plot.x(faults.until));
-  const texts = borders.length > 0 ? ['Partition'] : linkFaultLabels(faults);
-  const hasRoom = borders.length === 0 || plot.serverPitch >= MIN_PITCH_FOR_LABEL;
-  const text = texts.find((candidate) => hasRoom && lineWidth(candidate, SIZE, true) + 44 <= right - left);
-  const gap = { left: left + 22, right: left + 22 + (text ? lineWidth(text, SIZE, true) + 12 : 0) };
-  const pieces = text
-    ? [
-        { left, right: gap.left },
-        { left: gap.right, right },
-      ]
-    : [{ left, right }];
-  // A band that is too short for its label has it at one end.
-  const labelsBeside = (y: number): readonly TimelineLabel[] => [
-    {
-      texts: singleLines(texts),
-      spots: [
-        { x: right + 8, y, anchor: 'start', verticalAnchor: 'middle' },
-        { x: left - 8, y, anchor: 'end', verticalAnchor: 'middle' },
-      ],
-      size: SIZE,
-      isBold: true,
-      tone: 'danger',
-    },
-  ];
-  return ys.map((y) => ({
-    labels: text ? [] : labelsBeside(y),
-    boxes: [
-      { left: left - 2, right: right + 2, top: y - BAND_HEIGHT / 2, bottom: y + BAND_HEIGHT / 2 },
-      ...(text ? [{ ...gap, top: y - 14, bottom: y + 14 }] : []),
-    ],
-    shapes: (
-      <g data-draws={faults.cuts.length > 0 ? 'partition' : undefined}>
-        {text && (
-          <rect className={styles.labelBackground} x={gap.left} y={y - 13} width={gap.right - gap.left} height={26} />
-        )}
-        {pieces.map((piece) => (
-          <rect
-            key={piece.left}
-            className={styles.band}
-            x={piece.left}
-            y={y - BAND_HEIGHT / 2}
-            width={piece.right - piece.left}
-            height={BAND_HEIGHT}
-          />
-        ))}
-        {text && (
-          <PictureText
-            x={(gap.left + gap.right) / 2}
-            y={y}
-            text={text}
-            size={SIZE}
-            anchor="middle"
-            isBold
-            tone="danger"
-          />
-        )}
-      </g>
-    ),
-  }));
-}
 
 interface MessageArrow {
   readonly message: TimedMessage;
@@ -104,14 +29,30 @@ const REPEAT_DISTANCE = 320;
 /** The cross of a blocked message stays this far from the middle of the band, which may have its label there. */
 const CROSS_CLEARANCE = 22;
 const WRAP_WIDTH = 220;
+/** More arrows than this are drawn thinner. */
+const MAX_THICK_ARROWS = 16;
+const ARROW_SIZES = { normal: { thickness: 3.5, crossSize: 24 }, dense: { thickness: 2, crossSize: 18 } };
+const ARROWHEAD_SIZE = { width: 22, height: 22 };
+/** An arrow that passes this close to an obstacle on its row ends at the obstacle's edge. */
+const OBSTACLE_MARGIN = 4;
+const MIN_DISTANCE_FROM_ROW = 3;
+/** The places of a lost message's cross, as fractions of its arrow. */
+const NEAR_SENDER = 0.1;
+const NEAR_RECEIVER = 0.85;
+/** The cross for a band right next to the sender's row would be before the arrow's start, by up to this fraction. */
+const BAND_AT_SENDER = -0.2;
+/** Just short of the middle between two rows, as a fraction of their distance. */
+const MIDDLE_OF_GAP = 0.45;
+/** Only this many arrows of a group are tried as the place for its label. */
+const MAX_LABEL_ARROWS = 8;
 
 /** An arrow ends at the edge of any of the `obstacles` that lies on its row. */
 export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Layer {
   const arrows = plot.timeline.messages.flatMap((message) => arrowOf(plot, message, obstacles) ?? []);
-  const isDense = arrows.length > 16;
+  const { thickness, crossSize } = ARROW_SIZES[arrows.length > MAX_THICK_ARROWS ? 'dense' : 'normal'];
   return {
     lines: arrows.map(({ from, to }) => [from, to]),
-    boxes: arrows.map(({ to }) => boxAround(to, { width: 22, height: 22 })),
+    boxes: arrows.map(({ to }) => boxAround(to, ARROWHEAD_SIZE)),
     labels: groupArrows(arrows).map((group) => labelOf(plot, group)),
     shapes: arrows.map(({ message, from, to }) => {
       const isLost = message.status === 'lost';
@@ -124,7 +65,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
           box={insetBox(box, -6)}
         >
           <TermColor term={colorTermOfMessage(message.kind, message.term)}>
-            <g data-draws={messageToken(message)}>
+            <g data-draws={drawnMessageName(message)}>
               {isLost ? (
                 <path
                   className={styles.lostMessage}
@@ -136,11 +77,11 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
                   from={from}
                   to={to}
                   tone={toneOfMessage(message)}
-                  thickness={isDense ? 2 : 3.5}
+                  thickness={thickness}
                   line={lineOfMessage(message)}
                 />
               )}
-              {isLost && <VerdictMark kind="cross" {...to} size={isDense ? 18 : 24} />}
+              {isLost && <VerdictMark kind="cross" {...to} size={crossSize} />}
             </g>
           </TermColor>
         </Target>
@@ -162,38 +103,45 @@ function laneOf({ clientLanes }: TimelinePlot, { client, sent, ended }: TimedMes
 
 function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly Box[]): MessageArrow | null {
   const { serverYs, serverIds, clientYs, timeline, x } = plot;
-  // The id 0 stands for a client.
   const [fromY, toY] = [message.from, message.to].map((id) =>
-    id === 0 ? clientYs[laneOf(plot, message)] : serverYs[serverIds.indexOf(id)],
+    id === CLIENT_ENDPOINT ? clientYs[laneOf(plot, message)] : serverYs[serverIds.indexOf(id)],
   );
   if (fromY === undefined || toY === undefined) return null;
   const direction = Math.sign(toY - fromY);
   const edgeOf = (pointX: number, y: number, side: number): Point => {
     const covering = obstacles.filter(
-      (box) => box.left - 4 <= pointX && pointX <= box.right + 4 && box.top < y && y < box.bottom,
+      (box) =>
+        box.left - OBSTACLE_MARGIN <= pointX && pointX <= box.right + OBSTACLE_MARGIN && box.top < y && y < box.bottom,
     );
-    return { x: pointX, y: y + side * Math.max(3, ...covering.map(({ bottom }) => bottom - y)) };
+    return { x: pointX, y: y + side * Math.max(MIN_DISTANCE_FROM_ROW, ...covering.map(({ bottom }) => bottom - y)) };
   };
   const from = edgeOf(x(message.sent), fromY, direction);
   const to = edgeOf(message.ended ? x(message.ended) : x(timeline.now) + IN_FLIGHT_WIDTH, toY, -direction);
   if (message.status !== 'lost') return { message, from, to };
-  const bandYs = timeline.linkFaults
-    .filter(
-      (faults) => faults.until.event > message.sent.event && faults.from.event <= (message.ended ?? timeline.now).event,
-    )
-    .flatMap((faults) => partitionBorders(faults, serverIds).map((row) => bandY(plot, row)));
-  const shares = bandYs
-    .map((y) => (y - direction * CROSS_CLEARANCE - from.y) / (to.y - from.y))
-    .filter((share) => share > -0.2 && share < 1);
-  // The cross stays clear of the rows in between, where it would look like an arrival.
-  const gapShare = Math.min(0.5, (0.45 * plot.serverPitch) / Math.abs(to.y - from.y));
-  const lossShare = message.lossReason === 'down' ? 0.85 : message.to === 0 ? gapShare : 1 - gapShare;
-  const isBlocked = message.lossReason === 'cut' && message.client === undefined && shares.length > 0;
-  return {
-    message,
-    from,
-    to: pointBetween(from, to, isBlocked ? Math.max(0.1, Math.min(...shares)) : lossShare),
-  };
+  return { message, from, to: pointBetween(from, to, lossFraction(plot, { message, from, to }, direction)) };
+}
+
+/** Returns how far along its arrow a lost message gets its cross. `direction` is 1 for an arrow that points down. */
+function lossFraction(plot: TimelinePlot, { message, from, to }: MessageArrow, direction: number): number {
+  if (message.lossReason === 'down') return NEAR_RECEIVER;
+  const height = to.y - from.y;
+  if (message.lossReason === 'cut' && message.client === undefined) {
+    const bandFractions = bandYsDuring(plot, message)
+      .map((y) => (y - direction * CROSS_CLEARANCE - from.y) / height)
+      .filter((fraction) => fraction > BAND_AT_SENDER && fraction < 1);
+    if (bandFractions.length > 0) return Math.max(NEAR_SENDER, Math.min(...bandFractions));
+  }
+  // The cross goes between two rows, because on a row it would look like an arrival.
+  const firstGap = Math.min(0.5, (MIDDLE_OF_GAP * plot.serverPitch) / Math.abs(height));
+  return message.to === CLIENT_ENDPOINT ? firstGap : 1 - firstGap;
+}
+
+/** Returns the y of each partition's band that exists while the message is in flight. */
+function bandYsDuring(plot: TimelinePlot, { sent, ended }: TimedMessage): readonly number[] {
+  const { linkFaults, now } = plot.timeline;
+  return linkFaults
+    .filter(({ from, until }) => until.event > sent.event && from.event <= (ended ?? now).event)
+    .flatMap((faults) => partitionBorders(faults, plot.serverIds).map((row) => bandYBelow(plot, row)));
 }
 
 const linesOf = (message: TimedMessage): readonly string[] => {
@@ -224,16 +172,16 @@ function labelOf({ serverPitch }: TimelinePlot, group: readonly MessageArrow[]):
     texts: [
       lines,
       [lines.join(', ')],
-      lines.flatMap((line) => wrapText(line, WRAP_WIDTH, SIZE, true)),
+      lines.flatMap((line) => wrapText(line, WRAP_WIDTH, MIN_TEXT_SIZE, true)),
       lines.slice(0, 1),
     ],
     // A response is labeled near its client, where there are fewer other messages.
     spots: group
-      .slice(0, 8)
+      .slice(0, MAX_LABEL_ARROWS)
       .flatMap(({ from, to }) =>
         message.kind === 'clientAnswer' ? spotsAlong(to, from, serverPitch) : spotsAlong(from, to, serverPitch),
       ),
-    size: SIZE,
+    size: MIN_TEXT_SIZE,
     isBold: true,
     tone: toneOfMessage(message),
     term: colorTermOfMessage(message.kind, message.term),

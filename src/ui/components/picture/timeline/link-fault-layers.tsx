@@ -1,0 +1,98 @@
+/** Draws partitions and faulty links as hatched bands in a timeline picture. */
+import type { LinkFaults } from '../../../../workers/simulation/scene/timeline-types.ts';
+import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
+import { partitionBorders, type TimelinePlot } from './plot.ts';
+import type { Box } from '../../../geometry/plane.ts';
+import { PictureText } from '../parts/PictureText.tsx';
+import { type Layer, singleLines } from './layer.ts';
+import { linkFaultLabels } from './text.ts';
+import styles from './timeline.module.css';
+
+const BAND_HEIGHT = 14;
+/** Between closer rows, a label on the band would touch them. */
+const MIN_PITCH_FOR_LABEL = 54;
+/** A label interrupts its band, this far from the band's start. */
+const LABEL_INDENT = 22;
+const LABEL_PADDING = 6;
+const LABEL_HEIGHT = 26;
+const GAP_BESIDE_BAND = 8;
+/** The distance from a row down to its band, if the rows are far enough apart for a choice. */
+const BAND_DISTANCE = { min: 44, shareOfPitch: 0.4 };
+
+/** Returns the y of the band below a row. It is closer to that row, because the next row has its labels above it. */
+export const bandYBelow = ({ serverYs, serverPitch }: TimelinePlot, row: number): number =>
+  serverYs[row]! + Math.min(serverPitch / 2, Math.max(BAND_DISTANCE.min, BAND_DISTANCE.shareOfPitch * serverPitch));
+
+/** A band lies between the rows that a partition separates. Other faults get a band above all rows. */
+export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonly Layer[] {
+  if (plot.serverIds.length === 0) return [];
+  const borders = partitionBorders(faults, plot.serverIds);
+  const isBetweenRows = borders.length > 0;
+  const left = plot.x(faults.from);
+  const band = {
+    left,
+    right: Math.max(left + BAND_HEIGHT, plot.x(faults.until)),
+    texts: isBetweenRows ? ['Partition'] : linkFaultLabels(faults),
+    hasRoomForLabel: !isBetweenRows || plot.serverPitch >= MIN_PITCH_FOR_LABEL,
+    hasCuts: faults.cuts.length > 0,
+  };
+  const ys = isBetweenRows ? borders.map((row) => bandYBelow(plot, row)) : [plot.linkLaneY];
+  return ys.map((y) => bandLayer(band, y));
+}
+
+interface Band extends Pick<Box, 'left' | 'right'> {
+  /** The label, followed by its shorter forms. */
+  readonly texts: readonly string[];
+  readonly hasRoomForLabel: boolean;
+  readonly hasCuts: boolean;
+}
+
+function bandLayer({ left, right, texts, hasRoomForLabel, hasCuts }: Band, y: number): Layer {
+  const widthOf = (text: string): number => lineWidth(text, MIN_TEXT_SIZE, true);
+  const [top, bottom] = [y - BAND_HEIGHT / 2, y + BAND_HEIGHT / 2];
+  const bandBox = { left: left - 2, right: right + 2, top, bottom };
+  const hatching = (from: number, to: number) => (
+    <rect className={styles.band} x={from} y={top} width={to - from} height={BAND_HEIGHT} />
+  );
+  const draws = hasCuts ? 'partition' : undefined;
+  const text = texts.find((candidate) => hasRoomForLabel && widthOf(candidate) + 2 * LABEL_INDENT <= right - left);
+  if (text === undefined) {
+    const spots = [
+      { x: right + GAP_BESIDE_BAND, y, anchor: 'start', verticalAnchor: 'middle' },
+      { x: left - GAP_BESIDE_BAND, y, anchor: 'end', verticalAnchor: 'middle' },
+    ] as const;
+    return {
+      labels: [{ texts: singleLines(texts), spots, size: MIN_TEXT_SIZE, isBold: true, tone: 'danger' }],
+      boxes: [bandBox],
+      shapes: <g data-draws={draws}>{hatching(left, right)}</g>,
+    };
+  }
+  const labelLeft = left + LABEL_INDENT;
+  const labelRight = labelLeft + widthOf(text) + 2 * LABEL_PADDING;
+  const labelTop = y - LABEL_HEIGHT / 2;
+  return {
+    boxes: [bandBox, { left: labelLeft, right: labelRight, top: labelTop - 1, bottom: labelTop + LABEL_HEIGHT + 1 }],
+    shapes: (
+      <g data-draws={draws}>
+        <rect
+          className={styles.labelBackground}
+          x={labelLeft}
+          y={labelTop}
+          width={labelRight - labelLeft}
+          height={LABEL_HEIGHT}
+        />
+        {hatching(left, labelLeft)}
+        {hatching(labelRight, right)}
+        <PictureText
+          x={(labelLeft + labelRight) / 2}
+          y={y}
+          text={text}
+          size={MIN_TEXT_SIZE}
+          anchor="middle"
+          isBold
+          tone="danger"
+        />
+      </g>
+    ),
+  };
+}

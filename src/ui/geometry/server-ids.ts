@@ -1,0 +1,10 @@
+/** Server ids start at 1, so the id 0 can stand for a client or for no server. */
+import { CLIENT } from '../../sim/state/types.ts';
+
+/** The `from` or `to` of a message from or to any client. */
+export const CLIENT_ENDPOINT = CLIENT;
+export const NO_SERVER = 0;
+
+/** Whether "View as" is on for another server, which can't know the state of server `id`. */
+export const isOutsideViewpoint = (id: number, viewpointServer: number): boolean =>
+  viewpointServer !== NO_SERVER && viewpointServer !== id;
