@@ -114,7 +114,7 @@ function findWrongOption(options: Element[], prompt: AnswerPrompt): number {
  */
 async function inspectStep({ step, phase }: Position): Promise<{ outOfView: string[]; drawn: string[] }> {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
-  const pictureSelector = phase === 'doingTask' ? '[data-thing^=server]' : '[aria-busy=false] svg[data-picture]';
+  const pictureSelector = phase === 'doingTask' ? '[data-target^=server]' : '[aria-busy=false] svg[data-picture]';
   const hasArrived = () =>
     all(`[data-lesson=${phase}] ${pictureSelector}`).length > 0 &&
     all(`[aria-current=step][aria-label^="Step ${step},"]`).length > 0;

@@ -8,7 +8,7 @@ test.use({ viewport: { width: 1366, height: 657 }, hasTouch: true });
 /** Servers, messages and log entries don't count, and the skip link is visible only while it has the focus. */
 const controlsOf = (page: Page) =>
   page
-    .locator(':is(button, a[href], select, input, [role=slider]):not([data-thing], [role=grid] *)')
+    .locator(':is(button, a[href], select, input, [role=slider]):not([data-target], [role=grid] *)')
     .filter({ visible: true, hasNotText: /^Skip to/ });
 
 test('after the welcome, the Playground has at most 28 controls besides the steps of the explanation', async ({

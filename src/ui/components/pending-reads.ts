@@ -1,13 +1,12 @@
 import { pluralize } from '../../narration/index.ts';
 import type { ServerState } from '../store/index.ts';
 
-/** Says how many reads are pending at a server and what they wait for. The longest text comes first. */
+/** Says how many reads are pending at a server and what the oldest waits for. The longest text comes first. */
 export function pendingReadsTexts({
   count,
   waitsFor,
   readIndex,
 }: NonNullable<ServerState['pendingReads']>): readonly string[] {
-  // `waitsFor` is what the oldest pending read is waiting for.
   const awaitedText = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
     waitsFor
   ];

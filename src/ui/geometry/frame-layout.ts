@@ -11,17 +11,24 @@ export interface WindowSize {
   readonly height: number;
 }
 
+const MIN_WIDTHS = { short: 560, tablet: 600, medium: 900, wide: 1280 };
+const MIN_HEIGHT_WITH_SHEET = 640;
+const MIN_HEIGHT_WITH_SIDE_PANEL = 520;
+const MIN_HEIGHT_FOR_OPEN_TIMELINE = 800;
+
 export function layoutOf({ width, height }: WindowSize): Layout {
-  if (width >= 560 && width > height && height < (width < 900 ? 640 : 520)) return 'short';
-  if (width < 600) return 'phone';
-  if (width < 900) return 'tablet';
-  return width < 1280 ? 'medium' : 'wide';
+  const minHeight = width < MIN_WIDTHS.medium ? MIN_HEIGHT_WITH_SHEET : MIN_HEIGHT_WITH_SIDE_PANEL;
+  if (width >= MIN_WIDTHS.short && width > height && height < minHeight) return 'short';
+  if (width < MIN_WIDTHS.tablet) return 'phone';
+  if (width < MIN_WIDTHS.medium) return 'tablet';
+  return width < MIN_WIDTHS.wide ? 'medium' : 'wide';
 }
 
 export const hasBottomSheet = (layout: Layout): boolean => layout === 'tablet' || layout === 'phone';
 
 /** On a phone the timeline takes the place of the logs, so it opens only on request. */
-export const startsWithTimelineOpen = (size: WindowSize): boolean => size.height >= 800 && layoutOf(size) !== 'phone';
+export const startsWithTimelineOpen = (size: WindowSize): boolean =>
+  size.height >= MIN_HEIGHT_FOR_OPEN_TIMELINE && layoutOf(size) !== 'phone';
 
 /** The combined height of the app bar, the headline and the playback controls, and on a phone the bottom navigation. */
 const BARS_HEIGHT = 196;
@@ -48,11 +55,13 @@ export const TASK_BAR_HEIGHT = 96;
 /** A collapsed sheet shows only the panel's tabs. */
 export const COLLAPSED_SHEET_HEIGHT = 45;
 const PHONE_SHEET_HEIGHT = 218;
+/** The share of the window's height that a half-open sheet takes. */
+const SHEET_SHARES = { normal: 0.31, tall: 0.38 };
 
 /** Returns the height of the half-open bottom sheet. `isTall` makes room for a lesson's text and questions. */
 export function halfSheetHeight(size: WindowSize, isTall: boolean): number {
-  if (isTall) return Math.round(0.38 * size.height);
-  const height = Math.round(0.31 * size.height);
+  if (isTall) return Math.round(SHEET_SHARES.tall * size.height);
+  const height = Math.round(SHEET_SHARES.normal * size.height);
   return layoutOf(size) === 'phone' ? Math.min(PHONE_SHEET_HEIGHT, height) : height;
 }
 

@@ -3,8 +3,10 @@
  * come last.
  */
 import { sort } from 'd3';
+import type { MessageKind } from '../../sim/index.ts';
 
 const MAX_LABELS = 6;
+const LOWEST_PRIORITY = 9;
 
 interface LabelCandidate {
   readonly kind: string;
@@ -16,7 +18,8 @@ export const byLabelPriority = <M extends LabelCandidate>(messages: readonly M[]
   sort(messages, labelPriorityOf, ({ deliverAt }) => deliverAt);
 
 /** A lower number means a higher priority. */
-export const labelPriorityOf = ({ kind }: { readonly kind: string }): number => PRIORITY_BY_KIND[kind] ?? 9;
+export const labelPriorityOf = ({ kind }: { readonly kind: string }): number =>
+  PRIORITY_BY_KIND[kind] ?? LOWEST_PRIORITY;
 
 /**
  * 'stored', 'mismatch' and 'oldTerm' are AppendEntries replies: a success, a log mismatch and a stale term.
@@ -73,3 +76,6 @@ export function chooseLabeledMessages(
       .map(({ id }) => id),
   );
 }
+
+/** Whether a message is a heartbeat, or a successful AppendEntries reply such as the reply to a heartbeat. */
+export const isHeartbeatTraffic = (kind: MessageKind): boolean => kind === 'heartbeat' || kind === 'stored';

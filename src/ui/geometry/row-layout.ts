@@ -8,14 +8,14 @@ export interface RowLayout {
   readonly screen: ScreenClass;
   /** The height of a row. All lengths here are in pixels. */
   readonly rowHeight: number;
-  /** The height of the header above the rows. `axisHeight` is the height of the time axis below them. */
+  /** The heights of the header above the rows, and of the time axis below them. */
   readonly headerHeight: number;
   readonly axisHeight: number;
   /** The width of the column of row headers to the left of the timeline. */
   readonly gutterWidth: number;
   /** The number of server rows that are visible at a time. */
   readonly visibleRowCount: number;
-  /** The number of client rows below the server rows. `clientRowHeight` is the height of each. */
+  /** The client rows are below the server rows. */
   readonly clientRowCount: number;
   readonly clientRowHeight: number;
   /** The part of `axisHeight` that holds the legend of the client rows; 0 if there is no legend. */

@@ -104,7 +104,7 @@ function EmbedHeadline() {
   const { term, text, isViolation } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
   return (
-    <header className={styles.headline} data-broken={isViolation || undefined}>
+    <header className={styles.headline} data-violation={isViolation || undefined}>
       <TermBullet term={term} size={34} label={`term ${term}`} />
       <h1>
         <SubscriptText text={text || appText.loading} />

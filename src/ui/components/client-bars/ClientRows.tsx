@@ -64,7 +64,7 @@ export const ClientRows = memo(function ClientRows({
   const conflictingOperations = useStore(selectConflictingOperations);
   const showsVerdicts = useStore(selectShowsVerdicts);
   const selectedClient = useStore(selectSelectedClient);
-  const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
+  const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
   // The bars are dimmed while "View as" shows only what one server knows.
   const isDimmed = useStore((state) => state.viewAsServer !== 0);
 
@@ -228,7 +228,7 @@ function HiddenClientsButton({ visibleClients }: { readonly visibleClients: read
   return (
     <button
       type="button"
-      className={styles.folded}
+      className={styles.hiddenClients}
       aria-label={label}
       title={label}
       onClick={() => actions.select({ kind: 'client', client })}

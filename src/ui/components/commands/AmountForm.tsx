@@ -1,6 +1,7 @@
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import { NumberForm } from '../../kit/controls/NumberForm.tsx';
 import { actions, type CatalogCommand } from '../../store/index.ts';
+import { MS } from '../../geometry/time-axis/units.ts';
 import { findMissingParameter } from './available-commands.ts';
 
 interface Props {
@@ -23,7 +24,7 @@ export function AmountForm({ command, args, onDone }: Props) {
   const runCommand = async (amount: number) => {
     const error = await actions.command(command.id, {
       ...args,
-      [param.name]: isDuration ? Math.round(amount * 1000) : amount,
+      [param.name]: isDuration ? Math.round(amount * MS) : amount,
     });
     if (error === '') onDone();
     return error;
@@ -35,7 +36,7 @@ export function AmountForm({ command, args, onDone }: Props) {
       label={
         hasOneWordLabel ? `${command.label} ${param.label.toLowerCase()}` : param.label.replace(PERCENT_SUFFIX, '')
       }
-      initialValue={(param.default ?? param.min) / (isDuration ? 1000 : 1)}
+      initialValue={(param.default ?? param.min) / (isDuration ? MS : 1)}
       unit={isDuration ? 'ms' : PERCENT_SUFFIX.test(param.label) ? '%' : ''}
       submitLabel={hasOneWordLabel ? command.label : 'Set'}
       onSubmit={runCommand}

@@ -12,6 +12,7 @@ import {
   type NetworkState,
   type ServerState,
 } from '../../store/index.ts';
+import { MS } from '../../geometry/time-axis/units.ts';
 
 export const findCommand = (name: string): CatalogCommand | undefined => catalog.commands.find(({ id }) => id === name);
 
@@ -112,4 +113,4 @@ export const findDegradedDirection = (
 
 /** Returns a label such as `50% loss, +100 ms`. */
 export const describeDegradation = ({ loss, delay }: DegradedLink): string =>
-  [loss > 0 && `${loss}% loss`, delay > 0 && `+${delay / 1000} ms`].filter(Boolean).join(', ');
+  [loss > 0 && `${loss}% loss`, delay > 0 && `+${delay / MS} ms`].filter(Boolean).join(', ');

@@ -3,6 +3,7 @@ import type { OfferedCondition } from '../../../narration/navigation/run-until.t
 import type { NamedCondition } from '../../../sim/conditions/parse.ts';
 import type { CommandArgs, CommandParam } from '../../../sim/index.ts';
 import { catalog, MAX_CLIENTS } from '../../store/index.ts';
+import { MS } from '../../geometry/time-axis/units.ts';
 
 const CHOICE_LABELS: Readonly<Record<string, string>> = {
   voteRequest: 'RequestVote',
@@ -64,7 +65,7 @@ export function initialParameterValue(param: CommandParam): string {
   if (param.type === 'server' || param.type === 'client') return '1';
   if (param.type === 'integer') return String(Math.max(1, param.min));
   if (param.type === 'choice' || param.type === 'text') return param.default;
-  return param.type === 'duration' ? String(param.default / 1000) : '0';
+  return param.type === 'duration' ? String(param.default / MS) : '0';
 }
 
 const nameOfChoice = (choice: string): string =>

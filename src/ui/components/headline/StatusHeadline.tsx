@@ -48,7 +48,7 @@ export function StatusHeadline({ term, text, detail, isViolation = false }: Prop
     };
   }, [text, detail]);
   return (
-    <div className={styles.headline} data-broken={isViolation || undefined}>
+    <div className={styles.headline} data-violation={isViolation || undefined}>
       <span className={styles.bullet}>
         <TermBullet term={term} size={40} label={`term ${term}`} />
       </span>

@@ -99,7 +99,7 @@ function backgroundFill(style: CSSStyleDeclaration, context: ExportContext): str
   const direction = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[firstArgument ?? ''];
   const [x1, y1, x2, y2] = direction ?? [0, 0, 0, 1];
   const stops = direction ? otherArguments : [firstArgument ?? '', ...otherArguments];
-  const id = `ground-${++context.lastId}`;
+  const id = `background-${++context.lastId}`;
   const element = createSvgElement('linearGradient', { id, x1: x1!, y1: y1!, x2: x2!, y2: y2! });
   stops.forEach((stop, i) => {
     const [, color = '', offset = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];

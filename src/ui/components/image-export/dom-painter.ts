@@ -37,15 +37,17 @@ export function paintElement(element: HTMLElement, parent: SVGElement, context: 
   else parent.append(...group.childNodes);
 }
 
+/** Unpositioned nodes are painted above a negative z-index and below positioned elements. */
+const UNPOSITIONED_LEVEL = -0.5;
+
 /**
- * Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need. Unpositioned
- * nodes get level -0.5, which is above a negative z-index and below positioned elements.
+ * Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need.
  */
 function inPaintOrder(element: HTMLElement): readonly Node[] {
   const stackLevel = (node: Node): number => {
-    if (!(node instanceof Element)) return -0.5;
+    if (!(node instanceof Element)) return UNPOSITIONED_LEVEL;
     const { zIndex, position } = getComputedStyle(node);
-    return zIndex === 'auto' ? (position === 'static' ? -0.5 : 0) : Number(zIndex);
+    return zIndex === 'auto' ? (position === 'static' ? UNPOSITIONED_LEVEL : 0) : Number(zIndex);
   };
   return [...element.childNodes]
     .map((node) => ({ node, level: stackLevel(node) }))

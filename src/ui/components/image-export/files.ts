@@ -49,6 +49,8 @@ export async function createPngFile(picture: SVGSVGElement): Promise<Blob> {
   );
 }
 
+const REVOKE_DELAY_MS = 60_000;
+
 /** Starts a download of the file. */
 export function saveFile(file: Blob, name: string): void {
   const anchor = document.createElement('a');
@@ -56,7 +58,7 @@ export function saveFile(file: Blob, name: string): void {
   anchor.download = name;
   anchor.click();
   // Safari doesn't start reading the URL until some time after the click.
-  setTimeout(() => URL.revokeObjectURL(anchor.href), 60_000);
+  setTimeout(() => URL.revokeObjectURL(anchor.href), REVOKE_DELAY_MS);
 }
 
 /**
@@ -87,6 +89,8 @@ function runName({ scenario, run, serverCount }: Pick<State, 'scenario' | 'run' 
   );
 }
 
+const MAX_SLUG_LENGTH = 48;
+
 /** Reduces text to lowercase letters, digits and hyphens. A long result is shortened at a word boundary. */
 export function slugify(text: string): string {
   const slug = text
@@ -95,7 +99,7 @@ export function slugify(text: string): string {
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '');
-  return slug.length <= 48 ? slug : slug.slice(0, 48).replace(/-[^-]*$/, '');
+  return slug.length <= MAX_SLUG_LENGTH ? slug : slug.slice(0, MAX_SLUG_LENGTH).replace(/-[^-]*$/, '');
 }
 
 async function fontFaces(): Promise<string> {

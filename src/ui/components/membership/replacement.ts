@@ -19,20 +19,18 @@ type ReplacementState = Pick<State, 'run' | 'clock' | 'eventsAtNow' | 'servers' 
 export function currentReplacement(state: ReplacementState): ServerReplacement | null {
   const request = findLastReplacementRequest(state);
   if (request === null) return null;
-  // `change` is the unfinished request at the leader, and `step` is the phase of the change in progress. Either may be
-  // null.
-  const { change, step } = state.membership;
+  const { change: unfinishedRequest, step: activePhase } = state.membership;
   // The status 'none' means that a server is not a member.
   const isMember = (id: number): boolean => state.servers[id]?.nonVoterStatus !== 'none';
   const atStep = (currentStep: ReplacementStep): ServerReplacement => ({
     ...request,
     step: currentStep,
-    isAbandoned: currentStep !== 'done' && change === null && step === null,
+    isAbandoned: currentStep !== 'done' && unfinishedRequest === null && activePhase === null,
   });
   if (!isMember(request.newServer)) return atStep('catchingUp');
   if (isMember(request.oldServer))
-    return atStep(step?.decidingConfiguration === 'new' ? 'addingNewServer' : 'removingOldServer');
-  return atStep(step === null ? 'done' : 'removingOldServer');
+    return atStep(activePhase?.decidingConfiguration === 'new' ? 'addingNewServer' : 'removingOldServer');
+  return atStep(activePhase === null ? 'done' : 'removingOldServer');
 }
 
 /**

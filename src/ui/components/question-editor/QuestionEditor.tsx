@@ -24,8 +24,8 @@ interface Props {
   /** Says where the explanation appears. */
   readonly explanationLabel: string;
   readonly hasPictureField?: boolean;
-  /** `picture` is a link, or ''. Returns '', or the reason why the question was rejected. */
-  readonly onSave: (question: EditedQuestion, picture: string) => string | Promise<string>;
+  /** Returns '', or the reason why the question was rejected. The link is '' if the question has no picture. */
+  readonly onSave: (question: EditedQuestion, pictureLink: string) => string | Promise<string>;
   readonly onClose: () => void;
 }
 

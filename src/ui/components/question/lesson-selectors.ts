@@ -44,16 +44,15 @@ export const selectPickedAnswer = ({ lesson }: State) =>
   lesson ? (lesson.answerDraft ?? lesson.position.answer) : null;
 
 /**
- * Creates a selector for the highlighted and chosen entries in one server's log, such as "pick 2,hi 3" (entry 2 is
- * chosen and entry 3 is highlighted). The result is a string, so that a row renders again only when its own marks
- * change.
+ * Creates a selector for the highlighted and chosen entries in one server's log, such as "chosen 2,highlighted 3".
+ * The result is a string, so that a row renders again only when its own marks change.
  */
 export const createEntryMarksSelector = (server: number) => (state: State) => {
   if (state.lesson === null) return '';
   const answer = selectPickedAnswer(state);
-  const answerMark = answer?.kind === 'entry' && answer.server === server ? `pick ${answer.index}` : '';
+  const answerMark = answer?.kind === 'entry' && answer.server === server ? `chosen ${answer.index}` : '';
   const highlightMarks = (selectHighlightedFocus(state)?.entries ?? [])
     .filter((entry) => (entry.server ?? server) === server)
-    .map(({ index }) => `hi ${index}`);
+    .map(({ index }) => `highlighted ${index}`);
   return [answerMark, ...highlightMarks].filter(Boolean).join(',');
 };

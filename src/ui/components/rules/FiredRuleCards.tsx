@@ -54,13 +54,15 @@ const REMOVED_CHECKS: readonly DisabledRuleId[] = [
   'commitsByCount',
 ];
 
+const NO_MESSAGE = 0;
+
 /** Offers to repeat the delivery of a message on a new branch, without the rule that rejected something. */
 function ReplayLink({ row, rule }: { readonly row: EventRow; readonly rule: RuleId }) {
   const removedCheck = REMOVED_CHECKS.find((id) => catalogRuleOf(id) === rule);
   const isAvailable = useStore(
     (state) => state.lesson === null && !state.disabledRules.some((id) => catalogRuleOf(id) === rule),
   );
-  if (removedCheck === undefined || !isAvailable || row.message === 0) return null;
+  if (removedCheck === undefined || !isAvailable || row.message === NO_MESSAGE) return null;
   return (
     <button
       type="button"

@@ -99,12 +99,11 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
 /** The arrow keys move within the row. For a keyboard user, Escape returns to the selection in the cluster view. */
 function onRowKeyDown(event: KeyboardEvent<HTMLElement>): void {
   if (moveRovingFocus(event, 'button', 'horizontal') || event.key !== 'Escape') return;
-  // `data-thing` marks the button of a server, client, message or link in the cluster view.
-  const selected = document.querySelector<HTMLElement>('[data-thing][data-selected]');
-  if (!selected || hasPassiveFocus(event.target as Element)) return;
+  const selectedInClusterView = document.querySelector<HTMLElement>('[data-target][data-selected]');
+  if (!selectedInClusterView || hasPassiveFocus(event.target as Element)) return;
   event.preventDefault();
   event.stopPropagation();
-  selected.focus();
+  selectedInClusterView.focus();
 }
 
 interface ActionButtonProps extends ComponentProps<'button'> {

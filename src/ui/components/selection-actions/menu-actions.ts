@@ -1,6 +1,7 @@
 /** The items of the menu that a right click or the More button opens. */
 import { unsafeVariants } from '../../../narration/rules/unsafe-variants.ts';
 import { actions, type MessageRecord } from '../../store/index.ts';
+import { CLIENT_ENDPOINT, NO_SERVER } from '../../geometry/server-ids.ts';
 import { toggleClientLinkArgs } from '../clients/client-settings.ts';
 import { commandsForMessage, commandsForServer } from '../commands/available-commands.ts';
 import {
@@ -47,8 +48,7 @@ export function menuActionsFor(target: ActionTarget, context: ActionContext): Se
 /** Returns what remains to be done with a message that has been delivered or lost. */
 export const endedMessageActions = ({ from, to, sentAt }: MessageRecord): SelectionAction[] => [
   { id: 'rewind', label: actionText.rewind, effect: viewEffect(() => actions.seek(sentAt)) },
-  // The id 0 stands for a client.
-  ...[from, to].filter((server) => server !== 0).map(selectServerAction),
+  ...[from, to].filter((server) => server !== CLIENT_ENDPOINT).map(selectServerAction),
 ];
 
 /** Includes the variants that break Raft's assumptions, such as a restart that loses disk state. */
@@ -79,7 +79,7 @@ function viewAsAction(server: number, { viewAsServer }: ActionContext): Selectio
   return {
     id: 'viewAs',
     label: (isActive ? actionText.stopViewingAs : actionText.viewAs)(server),
-    effect: viewEffect(() => actions.setViewAsServer(isActive ? 0 : server)),
+    effect: viewEffect(() => actions.setViewAsServer(isActive ? NO_SERVER : server)),
   };
 }
 

@@ -68,7 +68,11 @@ export function SlideHeader({
         !(hasLongDetail && candidate > 36),
     ) ?? WRAPPED_HEADLINE_SIZE;
   return (
-    <header className={styles.header} data-broken={isViolation || undefined} style={{ minHeight: HEADER_HEIGHT[form] }}>
+    <header
+      className={styles.header}
+      data-violation={isViolation || undefined}
+      style={{ minHeight: HEADER_HEIGHT[form] }}
+    >
       <div className={styles.text}>
         <h1 style={{ fontSize }}>
           <SlideText text={headline} />

@@ -73,7 +73,7 @@ test('the header reports a violation only if the picture shows it and no questio
   rerender(slideView({ scene, slide: question! }));
   expect(textOf('header')).not.toContain('violated');
   rerender(slideView({ scene, slide: answer! }));
-  expect(textOf('header[data-broken]')).toContain('Election Safety is violated');
+  expect(textOf('header[data-violation]')).toContain('Election Safety is violated');
 });
 
 test('a slide states nothing while the run is still playing toward it', () => {

@@ -30,6 +30,7 @@ const WIDTH_CORRECTION = 0.95;
 export const slideTextWidth = (text: string, fontSize: number, isBold = false): number =>
   WIDTH_CORRECTION * lineWidth(proseToPlainText(text), fontSize, isBold);
 
+/** A part of a paragraph that has one style. */
 export interface TextRun {
   readonly text: string;
   readonly isBold?: boolean;
@@ -91,6 +92,7 @@ const MIN_OPTION_HEIGHT = 50;
 
 const MAX_LINES_IN_A_ROW = 4;
 const MIN_FOOTER_HEIGHT = 108;
+const MAX_FOOTER_SHARE = 0.6;
 const MAX_PICTURE_WIDTH = 1440;
 /** The side panel's width, and its height on a phone. They match SlideSurface.module.css. */
 const SIDE_PANEL_WIDTH = 420;
@@ -128,10 +130,10 @@ export function layOutFooter({ paragraphs, options, isSplit = false }: FooterCon
   ];
   const fittingAttempt = attempts.find(({ fontSize, maxHeight }) => layOut(fontSize).height <= maxHeight);
   const layout = layOut((fittingAttempt ?? attempts.at(-1)!).fontSize);
-  return { ...layout, height: Math.min(Math.max(layout.height, MIN_FOOTER_HEIGHT), size.height * 0.6) };
+  return { ...layout, height: Math.min(Math.max(layout.height, MIN_FOOTER_HEIGHT), size.height * MAX_FOOTER_SHARE) };
 }
 
-/** The spaces in such an option are widened, so that it doesn't read as one number. */
+/** Whether an option is a log such as "1 1 2". Its spaces are widened, so that it doesn't read as one number. */
 export const isListOfTerms = (text: string): boolean => /^\d+( \d+)+$/.test(text);
 
 /** Puts the options in one row with as few lines as possible, or below each other if that takes too many. */

@@ -34,12 +34,11 @@ export function pollHeadingsOf(lesson: Lesson, slide: Slide): PollHeadings {
   return { headline: question, captionTitle: hasOwnHeadline ? asSentence(slide.headline) : '', question: '' };
 }
 
-/** `counts` are those of the last round. */
 export function pollTextOf(
   slide: Slide,
   { headline, captionTitle, question }: PollHeadings,
   choices: readonly AnswerOption[],
-  counts: readonly number[],
+  lastRoundCounts: readonly number[],
 ): Pick<PollContent, 'headline' | 'caption' | 'paragraphs'> {
   const { text, prompt } = slide.question!;
   const isRevealed = slide.kind === 'answer';
@@ -48,13 +47,16 @@ export function pollTextOf(
   return {
     headline,
     caption: [{ text: captionTitle, isBold: true }, { text: sentences.filter(Boolean).join(' ') }],
-    paragraphs: [[{ text: question, isBold: true }], ...(isRevealed ? describeCommonMistake(choices, counts) : [])],
+    paragraphs: [
+      [{ text: question, isBold: true }],
+      ...(isRevealed ? describeCommonMistake(choices, lastRoundCounts) : []),
+    ],
   };
 }
 
 /** Returns one paragraph about the wrong option with the most answers, or none if there is nothing to say. */
-function describeCommonMistake(choices: readonly AnswerOption[], counts: readonly number[]): TextRun[][] {
-  const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (counts[i] ?? 0)));
+function describeCommonMistake(choices: readonly AnswerOption[], lastRoundCounts: readonly number[]): TextRun[][] {
+  const wrongCounts = choices.map(({ right }, i) => (right ? 0 : (lastRoundCounts[i] ?? 0)));
   const highestCount = max(wrongCounts) ?? 0;
   if (highestCount === 0) return [];
   const option = wrongCounts.indexOf(highestCount);

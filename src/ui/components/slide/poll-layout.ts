@@ -45,6 +45,10 @@ const MIN_SIDE_BY_SIDE_WIDTH = 1200;
 const MIN_PICTURE_WIDTH = 600;
 /** A wider picture would put its views side by side. */
 const MAX_PICTURE_WIDTH = 900;
+/** The picture's share of the width next to the panel. */
+const PICTURE_SHARE = 0.56;
+/** Keeps an option from wrapping if its width is underestimated. */
+const LABEL_WIDTH_RESERVE = 1.08;
 const MIN_BARS_WIDTH = 180;
 const TEXT_SIZE = 22;
 const MAX_SIZE_NEXT_TO_PICTURE = 26;
@@ -64,7 +68,7 @@ export function layOutPoll(
   const pictureWidth = Math.round(
     isStacked
       ? size.width
-      : Math.min(MAX_PICTURE_WIDTH, Math.max(MIN_PICTURE_WIDTH, (size.width - PANEL_WIDTH) * 0.56)),
+      : Math.min(MAX_PICTURE_WIDTH, Math.max(MIN_PICTURE_WIDTH, (size.width - PANEL_WIDTH) * PICTURE_SHARE)),
   );
   const captionHeight = heightOf(caption, pictureWidth - 2 * PADDING, TEXT_SIZE) + PADDING;
   const isCaptionBelowPicture = partCount === 1 && height - captionHeight >= MIN_VIEW_HEIGHT;
@@ -83,7 +87,8 @@ export function layOutPoll(
   const sizes = OPTION_TEXT_SIZES.filter((fontSize) => partCount === 0 || fontSize <= MAX_SIZE_NEXT_TO_PICTURE);
   const attempts = sizes.flatMap((optionTextSize) => {
     const textSize = Math.min(partCount === 0 ? TEXT_SIZE_WITHOUT_PICTURE : TEXT_SIZE, optionTextSize);
-    const longestLabel = Math.ceil(1.08 * max(options, (text) => slideTextWidth(text, optionTextSize, true))!) + 12;
+    const longestLabel =
+      Math.ceil(LABEL_WIDTH_RESERVE * max(options, (text) => slideTextWidth(text, optionTextSize, true))!) + 12;
     const labelWidth = longestLabel <= width - LETTER_WIDTH - Math.max(MIN_BARS_WIDTH, width / 3) ? longestLabel : null;
     const labelHeightOf = (text: string) =>
       labelWidth === null ? heightOf([{ text, isBold: true }], width - LETTER_WIDTH, optionTextSize) : 0;

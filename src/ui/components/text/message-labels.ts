@@ -5,9 +5,8 @@ import type { MessageInFlight } from '../../store/index.ts';
 
 const LABELS = STATE_TEXT.nameParts.message;
 
-/** `count` is the number of entries in an AppendEntries RPC. */
-export const messageLabel = (kind: MessageKind, count: number): string =>
-  kind === 'append' ? `${LABELS.append} +${count}` : LABELS[kind];
+export const messageLabel = (kind: MessageKind, entryCount: number): string =>
+  kind === 'append' ? `${LABELS.append} +${entryCount}` : LABELS[kind];
 
 const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 

@@ -2,6 +2,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { MS } from '../../geometry/time-axis/units.ts';
 
 export interface TimeSlider {
   readonly label: string;
@@ -29,7 +30,7 @@ export function useSliderPosition(): Pick<TimeSlider, 'clock' | 'end'> {
 }
 
 /** The Up and Down keys move by 1% of the run, but by at least this much. */
-const MIN_STEP: Micros = 1000;
+const MIN_STEP: Micros = MS;
 
 /**
  * Returns the slider's ARIA attributes and key handler. Left and Right step by one event, Up and Down by 1% of the run,
@@ -59,8 +60,8 @@ export function timeSliderProps({ label, clock, end, positionText }: TimeSlider)
     tabIndex: 0,
     'aria-label': label,
     'aria-valuemin': 0,
-    'aria-valuemax': Math.round(end / 1000),
-    'aria-valuenow': Math.round(clock / 1000),
+    'aria-valuemax': Math.round(end / MS),
+    'aria-valuenow': Math.round(clock / MS),
     'aria-valuetext': positionText,
     onKeyDown,
   } as const;

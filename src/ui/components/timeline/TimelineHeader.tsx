@@ -37,7 +37,7 @@ interface Props {
   readonly scale: number;
   /** The time at x = 0. */
   readonly originTime: number;
-  /** The height of the header, in pixels. `rowsHeight` is the height of the rows below it. */
+  /** The heights of the header and of the rows below it, in pixels. */
   readonly height: number;
   readonly rowsHeight: number;
   /** Whether to omit the labels, as on a phone. */
@@ -148,6 +148,20 @@ export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
   ));
 });
 
+/** Where marks or their labels would overlap, the higher priority wins. */
+const PRIORITIES = {
+  violation: 9,
+  bookmark: 8,
+  configuration: 7,
+  fault: 6,
+  leader: 5,
+  timeout: 4,
+  command: 3,
+  client: 1,
+  snapshot: 1,
+  crowded: 0,
+};
+
 /** A mark in the header. */
 interface HeaderItem {
   readonly at: number;
@@ -173,7 +187,7 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
     return {
       at: mark.at,
       label: isSmall ? '' : (addedServersLabel(mark, tiles) ?? markLabel(mark, leaderlessTimes.get(mark.event))),
-      priority: isSmall ? 0 : priorityOf(mark),
+      priority: isSmall ? PRIORITIES.crowded : priorityOf(mark),
       shape: (
         <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} glyphSize={isSmall ? SMALL_MARK_RADIUS : 7} />
       ),
@@ -211,7 +225,7 @@ const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderI
     const label = configurationLabel(configuration, spans[i - 1]?.configuration);
     // The shape matches a configuration entry in the logs.
     const shape = <path className={styles.configurationMark} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
-    return [{ at, label, priority: 7, shape, isSmall: false }];
+    return [{ at, label, priority: PRIORITIES.configuration, shape, isSmall: false }];
   });
 
 /**
@@ -242,25 +256,23 @@ function ConfigurationSpans({
 /** The gap between the lines of two consecutive configurations, in pixels. */
 const SPAN_GAP = 5;
 
-/** A bookmark's label has priority over all others except a safety violation. */
 const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   at: now,
   label: note,
-  priority: 8,
+  priority: PRIORITIES.bookmark,
   shape: <path className={styles.bookmark} d="M-4.5,-7h9v13l-4.5,-4.2l-4.5,4.2z" />,
   isSmall: false,
 });
 
-/** The class `keyed` fills a shape with its term's color. */
 function MarkShape({ mark, term, glyphSize }: { mark: TimelineMark; term: number; glyphSize: number }) {
   switch (mark.name === 'timeout' ? 'timeout' : isSnapshot(mark) ? 'snapshot' : mark.kind) {
     case 'timeout':
-      return <path data-term={termColorSlot(term)} className={styles.keyed} d={outlinePath('diamond', 5.2)} />;
+      return <path data-term={termColorSlot(term)} className={styles.termColored} d={outlinePath('diamond', 5.2)} />;
     case 'leader':
       return (
         <path
           data-term={termColorSlot(term)}
-          className={styles.keyed}
+          className={styles.termColored}
           d={outlinePath('crown', 6.2)}
           transform="translate(0 1.5)"
         />
@@ -303,7 +315,6 @@ export function markLabel(mark: TimelineMark, leaderlessTime?: Micros): string {
 }
 
 function priorityOf({ kind, name, args }: TimelineMark): number {
-  if (kind === 'violation') return 9;
-  if (kind === 'command') return isFault(name, args) ? 6 : 3;
-  return kind === 'leader' ? 5 : kind === 'timeout' ? 4 : 1;
+  if (kind === 'command') return isFault(name, args) ? PRIORITIES.fault : PRIORITIES.command;
+  return PRIORITIES[kind];
 }

@@ -1,4 +1,4 @@
-/** The server rows that the timeline and the logs share: their order, height, scrolling and headers. */
+/** The server rows of the timeline: their order, height, scrolling and headers. */
 import { range } from 'd3';
 import { memo, type ReactNode, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -6,6 +6,7 @@ import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { type RowLayout, rowLayout, type ScreenClass, chooseVisibleRows } from '../../geometry/row-layout.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { useTimelineHeight } from '../../hooks/use-screen.ts';
+import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
@@ -48,7 +49,7 @@ export function useServerRows(screen: ScreenClass): ServerRows {
   }, [serverCount, screen, availableHeight, clientCount, pinnedIdList, firstRow]);
 }
 
-/** Scrolls the timeline and the logs by a number of rows. */
+/** Scrolls the timeline by a number of rows. */
 export function scrollRows(rowCount: number, { hiddenCount }: ServerRows): void {
   actions.scrollServerRows(rowCount, hiddenCount);
 }
@@ -75,14 +76,12 @@ const selectRowHeader = (id: number) => (state: State) => {
   const side = network.sides.findIndex((members) => members.includes(id));
   return {
     role: server?.role ?? 'follower',
-    // The membership status, such as 'learner'. It is undefined for a voter.
     membership: server?.nonVoterStatus,
     status: server?.status ?? 'up',
     term: server?.currentTerm ?? 0,
     partitionSideLetter: letterOfSide(side),
     selected: selection.kind === 'server' && selection.server === id,
-    /** While the user views the cluster as another server, this server's role is unknown. */
-    isRoleUnknown: viewAsServer !== 0 && viewAsServer !== id,
+    isRoleUnknown: isOutsideViewpoint(id, viewAsServer),
   };
 };
 
@@ -107,7 +106,7 @@ export const RowHeader = memo(function RowHeader({
       className={styles.head}
       data-selected={selected || undefined}
       data-small={isSmall || undefined}
-      data-unknown={isRoleUnknown || undefined}
+      data-outside-viewpoint={isRoleUnknown || undefined}
     >
       <span className="visually-hidden">
         {timelineText.server(id, membership === 'learner' ? membership : role, status, term, partitionSideLetter)}

@@ -170,7 +170,7 @@ export const HeartbeatRounds = memo(function HeartbeatRounds({
   return (
     <>
       {rounds.ticks.map(({ term, path }) => (
-        <path key={term} className={styles.beat} d={path} />
+        <path key={term} className={styles.heartbeatTick} d={path} />
       ))}
       {rounds.brackets.map((bracket) => {
         const y = bracket.y - bracketOffset;

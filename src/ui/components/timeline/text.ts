@@ -1,9 +1,10 @@
 /** The text of the timeline. */
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
+import { MS, SECOND } from '../../geometry/time-axis/units.ts';
 
 const roles = STATE_TEXT.nameParts.role;
-const seconds = (at: number) => `${(at / 1_000_000).toFixed(3)} s`;
+const seconds = (at: number) => `${(at / SECOND).toFixed(3)} s`;
 
 export const timelineText = {
   timeline: 'Timeline: the history of each server',
@@ -14,7 +15,7 @@ export const timelineText = {
   shownOf: (shownCount: number, totalCount: number) => `${shownCount} of ${totalCount}`,
   elected: (id: number) => `S${id} elected`,
   electedAfterTransfer: (id: number, leaderlessTime: number) =>
-    `S${id} elected after ${Math.round(leaderlessTime / 1000)} ms without a leader`,
+    `S${id} elected after ${Math.round(leaderlessTime / MS)} ms without a leader`,
   timesOut: (id: number) => `S${id} times out`,
   violation: 'Violation',
   configuration: (members: string) => `Configuration ${members}`,

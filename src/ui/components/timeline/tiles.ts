@@ -49,7 +49,10 @@ export class TileCache {
    * Set `drawsPassingMessages` if a message is drawn by every tile that it passes through, not only by the tile in which it was
    * sent.
    */
-  constructor(fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>, drawsPassingMessages = false) {
+  constructor(
+    fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>,
+    { drawsPassingMessages = false } = {},
+  ) {
     this.fetchTimeline = fetchTimeline;
     this.drawsPassingMessages = drawsPassingMessages;
   }
@@ -69,7 +72,7 @@ export class TileCache {
         this.cachedTiles.delete(key);
   }
 
-  tiles({ tileDuration, firstTile, lastTile }: Tiling, fillsMissingTiles = true): readonly TimelineTile[] {
+  tiles({ tileDuration, firstTile, lastTile }: Tiling, { fillsMissingTiles = true } = {}): readonly TimelineTile[] {
     const tiles: TimelineTile[] = [];
     for (let index = firstTile; index <= lastTile; index++) {
       const cachedTile = this.cachedTiles.get(`${tileDuration} ${index}`);

@@ -2,9 +2,10 @@
 import { type RoleSegment, segmentAfter } from '../../geometry/timeline/role-bars.ts';
 import type { EventId, Micros } from '../../../sim/state/types.ts';
 import type { TimelineMark } from '../../store/index.ts';
+import { SECOND } from '../../geometry/time-axis/units.ts';
 
 /** A transfer that takes longer than this has failed, so the next leader comes from an ordinary election. */
-const MAX_TRANSFER_TIME = 1_000_000;
+const MAX_TRANSFER_TIME = SECOND;
 
 /**
  * Maps each event in which a transfer's target became leader to the preceding time without a leader. `marks` must be

@@ -36,5 +36,5 @@ function serverThenCrashButton({ servers, selection }: State, matches: (server: 
   const server = servers.slice(1).find(matches);
   if (server === undefined) return [];
   const isSelected = selection.kind === 'server' && selection.server === server.id;
-  return [isSelected ? control('crash') : `[data-thing="server ${server.id}"]`];
+  return [isSelected ? control('crash') : `[data-target="server ${server.id}"]`];
 }

@@ -21,6 +21,8 @@ export interface ClusterHitAreas {
 }
 
 const GLYPH_RADIUS = 14;
+/** A server's shape includes its timer ring, which ends this many radii from the center. */
+const SERVER_HIT_RADII = 1.3;
 
 /**
  * Returns all targets at `p`, most likely first: targets directly under the pointer, then nearby targets, and then
@@ -36,7 +38,7 @@ export function targetsAt(
     .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
     .sort((a, b) => a.message.deliverAt - b.message.deliverAt);
   const serverHits = servers
-    .map((server) => ({ server, edgeDistance: distance(p, server.at) - serverRadius * 1.3 }))
+    .map((server) => ({ server, edgeDistance: distance(p, server.at) - serverRadius * SERVER_HIT_RADII }))
     .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
     .sort((a, b) => a.edgeDistance - b.edgeDistance);
   const clientHits = clients

@@ -27,6 +27,8 @@ const LABEL_HEIGHT = 14;
 const MAX_FLAT_SLOPE = 0.34;
 /** The distance between collision checks along the route, in pixels. */
 const STEP = 4;
+/** The points along the route at which two candidate positions are compared. */
+const SAMPLED_FRACTIONS = [0.15, 0.35, 0.5, 0.65, 0.85];
 export const messageLabelCandidates = {
   above: { x: 0, y: -20, anchor: 'middle' },
   below: { x: 0, y: 30, anchor: 'middle' },
@@ -55,7 +57,7 @@ export function placeMessageLabel(
         : [messageLabelCandidates.left, messageLabelCandidates.lowerRight];
   const countCollisions = (spot: LabelOffset) => {
     let count = 0;
-    for (const fraction of [0.15, 0.35, 0.5, 0.65, 0.85]) {
+    for (const fraction of SAMPLED_FRACTIONS) {
       const box = messageLabelBox(pointOnRoute(route, route.length * fraction), spot, width);
       count += boxes.filter((other) => boxesOverlap(box, other)).length;
       count += serverPositions.filter((center) => distanceToBox(center, box) < serverClearanceRadius).length;

@@ -27,7 +27,7 @@ const GLYPH_SPACING = 27;
  * the half that is closer to its receiver. The oldest messages are collapsed first, because they are mostly from past
  * terms. The message with id `selectedId` is never collapsed.
  */
-export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId: number): MessageQueueLayout {
+export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId?: number): MessageQueueLayout {
   const routeFractions = new Map<number, number>();
   const collapsedCounts = new Map<number, number>();
   const collapsedIds = new Set<number>();
@@ -38,7 +38,7 @@ export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId
     const capacity = Math.max(2, Math.floor(((1 - startFraction) * routeLength) / GLYPH_SPACING));
     const overflow = queue.length <= capacity ? 0 : queue.length - capacity + 1;
     const hiddenIds = new Set(queue.slice(0, overflow).map(({ id }) => id));
-    if (hiddenIds.delete(selectedId)) hiddenIds.add(queue[overflow]!.id);
+    if (selectedId !== undefined && hiddenIds.delete(selectedId)) hiddenIds.add(queue[overflow]!.id);
     const visibleMessages = queue.filter(({ id }) => !hiddenIds.has(id));
     const slotCount = visibleMessages.length + Math.sign(overflow);
     const fractionOf = (slot: number) => startFraction + ((1 - startFraction) * (slot + 1)) / (slotCount + 1);

@@ -79,6 +79,7 @@ export function trimBand({ a, b }: PartitionBand, obstacles: readonly Box[]): Pa
 const HEAL_BUTTON_SIZE = { width: 56, height: 44 };
 /** How far the button's center can be beyond the end of the band, in pixels. */
 const HEAL_BUTTON_OVERHANG = 16;
+const BAND_END_FRACTION = 0.2;
 
 /** Returns the free place on a band that is closest to its lower right end, or null if there is none. */
 export function placeHealButton(
@@ -94,7 +95,10 @@ export function placeHealButton(
   const [start, end] = a.x + a.y > b.x + b.y ? [a, b] : [b, a];
   // The button can extend past an end of the band. The ends come before the middle, because messages cross there.
   const fromEnd = range(-HEAL_BUTTON_OVERHANG / distance(a, b), 0.5, 0.015);
-  const boxes = [fromEnd.filter((fraction) => fraction < 0.2), fromEnd.filter((fraction) => fraction >= 0.2)]
+  const boxes = [
+    fromEnd.filter((fraction) => fraction < BAND_END_FRACTION),
+    fromEnd.filter((fraction) => fraction >= BAND_END_FRACTION),
+  ]
     .flatMap((fractions) => [...fractions, ...fractions.map((fraction) => 1 - fraction)])
     .map((fraction) => boxAround(pointBetween(start, end, fraction), HEAL_BUTTON_SIZE));
   const isFree = (box: Box) =>
@@ -147,6 +151,11 @@ export interface LinkSegment {
   readonly to: Point;
 }
 export const STOP_SIGN_RADIUS = 9;
+/** A link is searched for a stop sign's position in this many steps. */
+const SIGN_STEPS = 20;
+/** More free space than this doesn't make a position better. */
+const AMPLE_CLEARANCE = 60;
+const OFF_CENTER_COST = 6;
 
 /**
  * Places one stop sign on each link, as far as possible from servers, labels and earlier signs. Returns each position
@@ -162,17 +171,17 @@ export function placeStopSigns(
   return links.map(({ from, to }) => {
     const length = distance(from, to);
     const margin = Math.min(0.45, (serverClearanceRadius + STOP_SIGN_RADIUS + 4) / length);
-    const fractions = range(21).map((step) => margin + ((1 - 2 * margin) * step) / 20);
+    const fractions = range(SIGN_STEPS + 1).map((step) => margin + ((1 - 2 * margin) * step) / SIGN_STEPS);
     const best = greatest(fractions, (fraction) => {
       const p = pointBetween(from, to, fraction);
       const freeDistance = Math.min(
-        60,
+        AMPLE_CLEARANCE,
         ...serverPositions.map((server) => distance(server, p) - serverClearanceRadius),
         ...placedSigns.map((placedSign) => distance(placedSign, p) - STOP_SIGN_RADIUS),
         ...boxes.map((box) => distanceToBox(p, box)),
       );
       // Other things being equal, prefer the middle of the link.
-      return freeDistance - Math.abs(fraction - 0.5) * 6;
+      return freeDistance - Math.abs(fraction - 0.5) * OFF_CENTER_COST;
     })!;
     placedSigns.push(pointBetween(from, to, best));
     return best;

@@ -5,10 +5,16 @@
 import { bisectLeft, cumsum, range } from 'd3';
 import type { Box, Point } from '../plane.ts';
 
+export const MAX_LABELED_SERVERS = 9;
+export const MAX_RING_SERVERS = 25;
+
 /** The maximum ratio of the ellipse's width to its height. */
 export const MAX_RING_ASPECT = 1.9;
 /** The space that a server icon needs around its center, in radii. This fits a candidate's timer ring. */
 export const SERVER_CLEARANCE_RADII = 1.7;
+const DENSE_CLEARANCE_RADII = 1.45;
+/** The maximum ratio of the ellipse's height to its width. */
+const MAX_UPRIGHT_ASPECT = 1.15;
 
 /** The grid starts below a hint and the Tools button. A ring leaves that corner free anyway. */
 const GRID_TOP = 52;
@@ -37,10 +43,10 @@ export interface RingLayout {
 export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
-  if (serverCount > 25) return grid(serverCount, { ...frame, top: frame.top + GRID_TOP });
+  if (serverCount > MAX_RING_SERVERS) return grid(serverCount, { ...frame, top: frame.top + GRID_TOP });
   const serverRadius = chooseServerRadius(serverCount, width, height);
-  const mode = serverCount > 9 ? 'denseRing' : 'ring';
-  const clearance = serverRadius * (mode === 'ring' ? SERVER_CLEARANCE_RADII : 1.45);
+  const mode = serverCount > MAX_LABELED_SERVERS ? 'denseRing' : 'ring';
+  const clearance = serverRadius * (mode === 'ring' ? SERVER_CLEARANCE_RADII : DENSE_CLEARANCE_RADII);
 
   // Fit the frame to the lowest server. With an odd number of servers, that server is above the bottom of the ellipse.
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
@@ -54,7 +60,7 @@ export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const maxRx = Math.max(serverRadius, mode === 'ring' ? labeledRx : width / 2 - clearance - 12);
   const ry = Math.max(serverRadius, usableHeight / (1 + lowestServerDepth));
   const rx = Math.min(maxRx, MAX_RING_ASPECT * ry);
-  const limitedRy = Math.min(ry, 1.15 * rx);
+  const limitedRy = Math.min(ry, MAX_UPRIGHT_ASPECT * rx);
   const spareHeight = usableHeight - limitedRy * (1 + lowestServerDepth);
   const center = {
     x: frame.left + width / 2,
@@ -74,7 +80,7 @@ const NORMAL_RADIUS = 31;
 const MAX_RADIUS = 40;
 
 function chooseServerRadius(serverCount: number, width: number, height: number): number {
-  if (serverCount > 9) return Math.min(22, Math.max(11, (width + height) / (serverCount * 2.6)));
+  if (serverCount > MAX_LABELED_SERVERS) return Math.min(22, Math.max(11, (width + height) / (serverCount * 2.6)));
   // Icons shrink with a small view, have their normal size in a laptop's, and grow again in a much larger one.
   const roomyRadius = Math.min(MAX_RADIUS, Math.max(NORMAL_RADIUS, Math.min(width / 24, height / 16)));
   const sizeFactor = serverCount <= 5 ? 1 : serverCount <= 7 ? 0.86 : 0.74;

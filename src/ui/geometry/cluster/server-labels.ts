@@ -34,7 +34,7 @@ interface LabelPlacementInput {
   /** The ids of the servers that need a label. */
   readonly ids: readonly number[];
   /** The servers whose labels need several lines, even if the label then covers a link. */
-  readonly tallIds?: readonly number[];
+  readonly multilineIds?: readonly number[];
   /** The positions of all servers, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
   readonly serverRadius: number;
@@ -84,7 +84,7 @@ const COST = {
   onClientLine: 40,
   onLink: 110,
   onOutline: 80,
-  missingLineOfTallLabel: 160,
+  missingLineOfMultilineLabel: 160,
 };
 
 interface SlotSize {
@@ -156,7 +156,7 @@ function createSlotFinder(id: number, input: LabelPlacementInput) {
 /** Returns Infinity for a slot that the server couldn't have even if there were no other labels. */
 function totalCostOf(id: number, { slot, baseCost }: Candidate, input: LabelPlacementInput): number {
   if (!isFree(slot, input)) return Infinity;
-  const { positions, center, serverRadius, tallIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
+  const { positions, center, serverRadius, multilineIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
   const server = positions[id]!;
   const peers = positions.filter((_, other) => other !== 0 && other !== id);
   if (!looksAttached(slot, server, peers)) return Infinity;
@@ -171,7 +171,7 @@ function totalCostOf(id: number, { slot, baseCost }: Candidate, input: LabelPlac
     (isNearLink(0) ? COST.onLink : 0) +
     (isOnClientLine ? COST.onClientLine : 0) +
     (isOnOutline ? COST.onOutline : 0) +
-    (tallIds.includes(id) ? COST.missingLineOfTallLabel * (3 - slot.lineCount) : 0)
+    (multilineIds.includes(id) ? COST.missingLineOfMultilineLabel * (3 - slot.lineCount) : 0)
   );
 }
 

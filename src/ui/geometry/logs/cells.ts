@@ -69,6 +69,7 @@ export function commandTexts({ command, kind, jointPhase, duplicateOfIndex }: En
 export const entryState = ({ committed, isCommitStatusUnknown }: LogEntryData): EntryState =>
   committed ? 'committed' : isCommitStatusUnknown ? 'unknown' : 'uncommitted';
 
+/** Returns undefined if the server has no entry at the index, or the index is outside the window. */
 export function entryAt(window: LogWindowData, server: ServerId, index: Index): LogEntryData | undefined {
   if (index < window.first || index > window.last) return undefined;
   return window.entries[window.rows[server]?.[index - window.first] ?? -1];

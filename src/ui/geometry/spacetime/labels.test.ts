@@ -8,7 +8,7 @@ const strokeBetween = (ax: number, ay: number, bx: number, by: number): PlacedSt
   message: { id: ax } as TimelineMessage,
   a: { x: ax, y: ay },
   b: { x: bx, y: by },
-  lineStyle: 'heavy',
+  lineStyle: 'default',
 });
 const frame: Box = { left: 0, right: 1000, top: 0, bottom: 500 };
 const labelRequest = (changes: Partial<LabelRequest> = {}): LabelRequest => ({

@@ -1,3 +1,5 @@
+import { CLIENT_ENDPOINT } from '../server-ids.ts';
+
 /** The row heights and shape sizes of the space-time diagram, in pixels. */
 export interface DiagramLayout {
   /** The height above the first row, which holds the time labels and the playhead's flag. */
@@ -26,13 +28,15 @@ export interface DiagramLayout {
 }
 
 /** A placeholder server id for the client's row. */
-export const CLIENT_ROW_ID = 0;
+export const CLIENT_ROW_ID = CLIENT_ENDPOINT;
 
 const MAX_ROW_HEIGHT = 108;
 /** Above this height, rows may grow taller, so that they fill the screen. */
 const TALL_VIEW_HEIGHT = 780;
 const TALL_VIEW_ROW_HEIGHT = 132;
 const MIN_ROW_HEIGHT = 24;
+/** A gutter up to this width has room only for the servers' symbols. */
+export const MAX_COMPACT_GUTTER_WIDTH = 80;
 const CLIENT_ROW_HEIGHT = 36;
 const SMALL_CLIENT_ROW_HEIGHT = 32;
 

@@ -39,7 +39,7 @@ const place = (messages: readonly TimelineMessage[], changes: Partial<StrokePlac
 
 test('draws a message from its sender at the send time to its receiver at the arrival time', () => {
   const [placed] = place([stroke({})]).strokes;
-  expect(placed).toMatchObject({ a: { x: 10, y: 50 }, b: { x: 110, y: 150 }, lineStyle: 'heavy' });
+  expect(placed).toMatchObject({ a: { x: 10, y: 50 }, b: { x: 110, y: 150 }, lineStyle: 'default' });
 });
 
 test('ends a lost message at the point where it was lost', () => {
@@ -94,7 +94,7 @@ describe('message paths', () => {
   ]);
 
   test('are grouped by style and term', () =>
-    expect(strokePaths(strokes).map(({ key }) => key)).toEqual(['heavy 3', 'heavy 4', 'lost 3']));
+    expect(strokePaths(strokes).map(({ key }) => key)).toEqual(['default 3', 'default 4', 'lost 3']));
 
   test('have a dot where a message arrived, and a cross where a message was lost', () => {
     const countSubpaths = (text: string) => text.split('M').length - 1;

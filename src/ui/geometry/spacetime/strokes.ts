@@ -7,7 +7,6 @@ import { distanceToSegment, type Point } from '../plane.ts';
 import { type CollapsedHeartbeats, collapseHeartbeats, areHeartbeatsCrowded } from '../timeline/heartbeat-rounds.ts';
 import {
   lostMessageEndY,
-  isHeartbeatTraffic,
   strokeStyleOf,
   type BlockedMessageEndY,
   StrokeGroups,
@@ -15,6 +14,7 @@ import {
   type StrokeStyle,
   type StrokePath,
 } from '../timeline/strokes.ts';
+import { isHeartbeatTraffic } from '../message-priority.ts';
 
 export interface PlacedStroke<Message extends StrokeMessage = TimelineMessage> {
   readonly message: Message;

@@ -13,9 +13,11 @@ export const DEFAULT_ZOOM_LEVEL = 5;
 export const MANUAL_CLOCK_ZOOM_LEVEL = 1;
 /** The playhead should cross the window in about this much wall-clock time, in microseconds. */
 const CROSSING_TIME = 3_500_000;
+/** A level is kept while the ideal width is at most these factors above or below its own. */
+const KEPT_RANGE = { above: 2.1, below: 3 };
 
 /**
- * Returns the index in `ZOOM_LEVEL_SPANS` for a speed. The current level is kept while it is within a factor of about two,
+ * Returns the index in `ZOOM_LEVEL_SPANS` for a speed. The current level is kept while it is close enough,
  * so that small changes in speed don't make the timeline jump.
  */
 export function zoomLevelForSpeed(speed: number, currentLevel: number | null): number {
@@ -24,8 +26,8 @@ export function zoomLevelForSpeed(speed: number, currentLevel: number | null): n
   if (
     currentWidth !== undefined &&
     currentLevel! >= DEFAULT_ZOOM_LEVEL &&
-    idealWidth <= currentWidth * 2.1 &&
-    (idealWidth >= currentWidth / 3 || currentLevel === DEFAULT_ZOOM_LEVEL)
+    idealWidth <= currentWidth * KEPT_RANGE.above &&
+    (idealWidth >= currentWidth / KEPT_RANGE.below || currentLevel === DEFAULT_ZOOM_LEVEL)
   )
     return currentLevel!;
   return nearestZoomLevel(ZOOM_LEVEL_SPANS, Math.log(idealWidth), DEFAULT_ZOOM_LEVEL);

@@ -37,13 +37,12 @@ export function layOutBranchLanes(
 ): readonly BranchLane[] {
   const laneY = (i: number) => (i + 0.5) * laneHeight;
   const ifVisible = (x: number) => (x >= minX && x <= maxX ? x : null);
-  // `fork.now` and `end.now` are the times at which a branch starts and ends.
-  return branches.map(({ id, parent, fork: { now: forkAt }, end, firstLeader }, i) => {
+  return branches.map(({ id, parent, fork: { now: forkAt }, end: { now: endAt }, firstLeader }, i) => {
     const y = laneY(i);
     const parentIndex = branches.findIndex((other) => other.id === parent);
     const startX = (forkAt - originTime) * scale;
     const parentY = parentIndex < 0 ? null : laneY(parentIndex);
-    const stopX = Math.max((end.now - originTime) * scale, parentY === null ? startX : startX + COMMAND_OFFSET);
+    const stopX = Math.max((endAt - originTime) * scale, parentY === null ? startX : startX + COMMAND_OFFSET);
     const isBent = parentY !== null && startX >= minX;
     const [from, to] = [Math.max(startX, minX), Math.min(stopX, maxX)];
     return {

@@ -3,8 +3,8 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { type RoleSegment, segmentAfter, segmentAt } from './role-bars.ts';
 
 interface EdgeTerms {
-  /** The term to show in each row, or -1 for no bullet. */
-  readonly terms: readonly number[];
+  /** The term to show in each row, or null for no bullet. */
+  readonly terms: readonly (number | null)[];
   /** The terms stay the same while the edge is at or after `from`, and before `until`. */
   readonly from: Micros;
   readonly until: Micros;
@@ -17,8 +17,8 @@ export function edgeTermsAt(rows: readonly (readonly RoleSegment[])[], edgeTime:
     const [current, next] = [segmentAt(segments, edgeTime), segmentAfter(segments, edgeTime)];
     if (current) changeTimes.push(current.at);
     if (next) changeTimes.push(next.at - clearance, next.at);
-    if (!current || current.status === 'down') return -1;
-    return next && next.term !== current.term && next.at - clearance <= edgeTime ? -1 : current.term;
+    if (!current || current.status === 'down') return null;
+    return next && next.term !== current.term && next.at - clearance <= edgeTime ? null : current.term;
   });
   return {
     terms,

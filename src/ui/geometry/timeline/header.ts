@@ -31,7 +31,7 @@ export function chooseLabelSides(
   marks: readonly HeaderMark[],
   obstacle: HeaderObstacle | null = null,
 ): ReadonlyMap<number, HeaderLabelSide> {
-  const occupiedSpans: (HeaderObstacle & { readonly key: number })[] = obstacle ? [{ ...obstacle, key: -1 }] : [];
+  const occupiedSpans: (HeaderObstacle & { key: number | null })[] = obstacle ? [{ ...obstacle, key: null }] : [];
   for (const { key, x, priority } of marks)
     if (priority > 0) occupiedSpans.push({ from: x - MARK_HALF_WIDTH, to: x + MARK_HALF_WIDTH, key });
   const isFree = (from: number, to: number, key: number) =>
@@ -46,7 +46,7 @@ export function chooseLabelSides(
         return isFree(from, to, mark.key);
       }) ?? 'none';
     sides.set(mark.key, side);
-    if (side !== 'none') occupiedSpans.push({ ...headerLabelSpan(mark, side), key: -1 });
+    if (side !== 'none') occupiedSpans.push({ ...headerLabelSpan(mark, side), key: null });
   }
   return sides;
 }
@@ -79,12 +79,12 @@ const CROWD_DISTANCE = 80;
  */
 export function findCrowdedMarks(xs: readonly number[]): ReadonlySet<number> {
   const crowdedXs = new Set<number>();
-  let cluster: number[] = [];
+  let crowd: number[] = [];
   for (const x of [...xs, Infinity]) {
-    if (cluster.length > 0 && x - cluster.at(-1)! <= CROWD_DISTANCE) cluster.push(x);
+    if (crowd.length > 0 && x - crowd.at(-1)! <= CROWD_DISTANCE) crowd.push(x);
     else {
-      if (cluster.length > MAX_UNCROWDED) for (const crowdedX of cluster) crowdedXs.add(crowdedX);
-      cluster = [x];
+      if (crowd.length > MAX_UNCROWDED) for (const crowdedX of crowd) crowdedXs.add(crowdedX);
+      crowd = [x];
     }
   }
   return crowdedXs;

@@ -3,8 +3,8 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import type { TimelineMessage } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { distanceToSegment, nearestFraction, type Point } from '../plane.ts';
+import { isHeartbeatTraffic } from '../message-priority.ts';
 import { areHeartbeatsCrowded, type RowY } from './heartbeat-rounds.ts';
-import { isHeartbeatTraffic } from './strokes.ts';
 
 /** The maximum distance from the pointer to a message's line, in pixels. */
 const MAX_POINTER_DISTANCE = 6;

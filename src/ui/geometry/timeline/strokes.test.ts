@@ -28,11 +28,17 @@ const draw = (...strokes: TimelineMessage[]) => layOutTileStrokes(strokes, timeR
 describe('message lines', () => {
   test('run from the sender’s row to the receiver’s row, and end in a dot', () =>
     expect(draw(stroke({})).paths).toEqual([
-      { key: 'heavy 3', lineStyle: 'heavy', term: 3, linesPath: 'M100,20L130,60', arrivalDotsPath: 'M130,60L130,60' },
+      {
+        key: 'default 3',
+        lineStyle: 'default',
+        term: 3,
+        linesPath: 'M100,20L130,60',
+        arrivalDotsPath: 'M130,60L130,60',
+      },
     ]));
 
   test('are thick for snapshots, and use the sender’s current term for PreVote', () => {
-    // A path's key is its line style and its term. The style 'asked' is for PreVote, and 'answer' for other replies.
+    // A path's key is its line style and its term.
     // A 'snapshotPart' message is the reply to a snapshot chunk.
     const { paths } = draw(
       stroke({ kind: 'snapshot' }),
@@ -40,7 +46,7 @@ describe('message lines', () => {
       stroke({ kind: 'preVoteRequest', term: 4 }),
       stroke({ kind: 'preVoteRefused', term: 3 }),
     );
-    expect(paths.map(({ key }) => key)).toEqual(['thick 3', 'answer 3', 'asked 3']);
+    expect(paths.map(({ key }) => key)).toEqual(['snapshot 3', 'reply 3', 'preVote 3']);
   });
 
   test('end in a hollow dot if the request was ignored', () => {
@@ -66,7 +72,7 @@ describe('message lines', () => {
       stroke({ kind: 'stored' }),
       stroke({ kind: 'voteRequest', term: 4 }),
     );
-    expect(paths.map(({ key }) => key)).toEqual(['heavy 3', 'light 3', 'answer 3', 'heavy 4']);
+    expect(paths.map(({ key }) => key)).toEqual(['default 3', 'heartbeat 3', 'reply 3', 'default 4']);
   });
 
   test('are drawn only by the tile in which they were sent', () =>
@@ -110,7 +116,7 @@ describe('message lines', () => {
       [2, 3].map((to) => stroke({ to, kind: 'heartbeat', sentAt: i * 2, endAt: i * 2 + 1 })),
     ).flat();
     const { paths, heartbeatRounds } = draw(...heartbeats, stroke({ kind: 'stored' }), stroke({ kind: 'voteRequest' }));
-    expect(paths.map(({ lineStyle }) => lineStyle)).toEqual(['heavy']);
+    expect(paths.map(({ lineStyle }) => lineStyle)).toEqual(['default']);
     expect(heartbeatRounds.ticks.length + heartbeatRounds.brackets.length).toBeGreaterThan(0);
   });
 });

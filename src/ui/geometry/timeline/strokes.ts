@@ -6,14 +6,12 @@ import type { TimelineMessage } from '../../../history/index.ts';
 import type { LossReason, MessageKind, Micros } from '../../../sim/index.ts';
 import { addSegment, crossesPath, newPath } from '../paths.ts';
 import type { Point } from '../plane.ts';
+import { isHeartbeatTraffic } from '../message-priority.ts';
 import { type CollapsedHeartbeats, collapseHeartbeats, areHeartbeatsCrowded, type RowY } from './heartbeat-rounds.ts';
 import type { ScaledTimeRange } from './role-bars.ts';
 
-/**
- * The line styles: 'thick' for snapshots, 'asked' for PreVote, 'light' for heartbeats, 'answer' for replies to
- * AppendEntries and InstallSnapshot, 'lost' for undelivered messages, and 'heavy' for everything else.
- */
-export type StrokeStyle = 'heavy' | 'thick' | 'asked' | 'light' | 'answer' | 'lost';
+/** `reply` is for the replies to AppendEntries and InstallSnapshot. Votes have the `default` style. */
+export type StrokeStyle = 'default' | 'snapshot' | 'preVote' | 'heartbeat' | 'reply' | 'lost';
 
 /** The part of a message that decides how its line looks. */
 export type StrokeMessage = Pick<TimelineMessage, 'kind' | 'term' | 'end'> & Partial<Pick<TimelineMessage, 'ignored'>>;
@@ -43,6 +41,7 @@ export type BlockedMessageEndY = (fromY: number, toY: number, at: Micros) => num
 
 /** A successful reply that spans fewer pixels than this is omitted, because it would overlap its request. */
 const MIN_REPLY_WIDTH = 2;
+const HELD_MESSAGE_WIDTH = 12;
 /** The fraction of its path at which a randomly lost or dropped message ends. */
 const LOSS_FRACTION = 0.6;
 /** Half the height of a cross, and half the height of a tick. */
@@ -77,7 +76,7 @@ export function layOutTileStrokes(
       ? lostMessageEndY(stroke.end as LossReason, y0, y1, blockedMessageEndY(y0, y1, stroke.sentAt))
       : y1;
     // A held message has no arrival time, so its line has a short, fixed width.
-    const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
+    const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + HELD_MESSAGE_WIDTH;
     // 'stored' is a successful AppendEntries reply.
     if (stroke.kind === 'stored' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
     const lineStyle = isLost ? 'lost' : strokeStyleOf(stroke.kind);
@@ -165,19 +164,17 @@ export function lostMessageEndY(reason: LossReason, y0: number, y1: number, stop
   return y0 + (y1 - y0) * LOSS_FRACTION;
 }
 
-export const isHeartbeatTraffic = (kind: MessageKind) => kind === 'heartbeat' || kind === 'stored';
-
 export function strokeStyleOf(kind: MessageKind): StrokeStyle {
-  return STYLE_BY_KIND[kind] ?? 'heavy';
+  return STYLE_BY_KIND[kind] ?? 'default';
 }
 const STYLE_BY_KIND: Partial<Record<MessageKind, StrokeStyle>> = {
-  heartbeat: 'light',
-  stored: 'answer',
-  mismatch: 'answer',
-  oldTerm: 'answer',
-  snapshot: 'thick',
-  snapshotPart: 'answer',
-  preVoteRequest: 'asked',
-  preVoteGranted: 'asked',
-  preVoteRefused: 'asked',
+  heartbeat: 'heartbeat',
+  stored: 'reply',
+  mismatch: 'reply',
+  oldTerm: 'reply',
+  snapshot: 'snapshot',
+  snapshotPart: 'reply',
+  preVoteRequest: 'preVote',
+  preVoteGranted: 'preVote',
+  preVoteRefused: 'preVote',
 };

@@ -14,7 +14,10 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import type { Point } from '../../geometry/plane.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { toolbarFormFor, type ToolbarForm } from './layout/arrangement.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
+import { selectPausedTime } from '../../components/paused-time.ts';
+import { MAX_RING_SERVERS } from '../../geometry/cluster/ring.ts';
+import { toolbarFormFor, type ToolbarForm } from './layout/cluster-layout.ts';
 import { isClientMessage } from './layout/message-routes.ts';
 import { useClusterLayout } from './layout/use-cluster-layout.ts';
 import { SideCaptions } from './SideCaptions.tsx';
@@ -25,10 +28,10 @@ import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
 import { clusterForLabels, useServerGroups } from './membership/groups.ts';
 import { createClusterAnimator, useManualTimers } from './layout/animator.ts';
 import { MessagePiles, useMessagePiles } from './network/MessagePiles.tsx';
-import { Scene } from './Scene.tsx';
+import { ClusterLayers } from './ClusterLayers.tsx';
 import { plannedChangeLabels } from './servers/membership-status.ts';
 import styles from './ClusterView.module.css';
-import { useThrottledRoles, useTimerRingLayout } from './servers/tokens.tsx';
+import { useThrottledRoles, useTimerRingLayout } from './servers/server-icons.tsx';
 import { useSnapshotLabels } from './servers/SnapshotTransfers.tsx';
 import { isSelected, runDefaultAction, type ClusterTarget, type ClusterActionContext } from './controls/targets.ts';
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
@@ -38,12 +41,7 @@ import { useBlockedMessages } from './network/links.tsx';
 import { useUnansweredRequests } from './servers/UnansweredRequests.tsx';
 import { useServerPerspective } from './servers/use-server-perspective.ts';
 import { useGestures } from './controls/use-gestures.ts';
-import {
-  selectAnimatesRoles,
-  selectMessageDisplayMode,
-  selectPausedTime,
-  useVisibleMessages,
-} from './network/use-messages.ts';
+import { selectAnimatesRoles, selectMessageDisplayMode, useVisibleMessages } from './network/use-messages.ts';
 import { clusterText } from './text.ts';
 
 const LessonMarks = lazyComponent(async () => (await import('./LessonMarks.tsx')).LessonMarks);
@@ -74,8 +72,9 @@ const DEFAULT_SIZE = { width: 596, height: 460 };
 const selectPlannedConfiguration = ({ membership }: State) => plannedConfiguration(membership);
 const NO_GROUPS: readonly never[] = [];
 const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
-/** With this many servers or more, only the selected server's messages are drawn. */
-const LARGE_CLUSTER = 26;
+
+/** In a larger cluster, only the selected server's messages are drawn. */
+const showsAllMessages = (serverCount: number): boolean => serverCount <= MAX_RING_SERVERS;
 
 /** An embed that is narrower than this many pixels has no room for tools. */
 const MIN_EMBED_WIDTH_FOR_TOOLS = 500;
@@ -110,12 +109,12 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
   const [animator] = useState(createClusterAnimator);
   useManualTimers(animator);
   const { servers, serverCount, network } = cluster;
-  const [draggedServers, setDraggedServers] = useState({ size: serverCount, positions: NO_MOVED_SERVERS });
+  const [draggedServers, setDraggedServers] = useState({ serverCount, positions: NO_MOVED_SERVERS });
   const [menu, setMenu] = useState<{ target: ClusterTarget; at: Point } | null>(null);
   const [draftConfiguration, setDraftConfiguration] = useState<PlannedConfiguration | null>(null);
   const isMembershipTool = pointerTool === 'members';
 
-  const draggedPositions = draggedServers.size === serverCount ? draggedServers.positions : NO_MOVED_SERVERS;
+  const draggedPositions = draggedServers.serverCount === serverCount ? draggedServers.positions : NO_MOVED_SERVERS;
   // A client's first message can arrive in an animation frame before the store knows about the client.
   const knownClientCount = Math.max(
     useStore(selectDisplayedClientCount),
@@ -128,8 +127,8 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
   const baseLayout = useClusterLayout({ width, height, toolbar, draggedPositions, groups, clientCount });
   const inFlight = useMemo(() => {
     if (isWelcomeOpen) return allMessages.filter((message) => !isClientMessage(message));
-    if (serverCount < LARGE_CLUSTER) return allMessages;
-    const selectedServer = selection.kind === 'server' ? selection.server : 0;
+    if (showsAllMessages(serverCount)) return allMessages;
+    const selectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
     return allMessages.filter(
       ({ id, from, to }) =>
         from === selectedServer || to === selectedServer || isSelected({ kind: 'message', message: id }, selection),
@@ -147,7 +146,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     cluster,
     selection,
   );
-  const outlinedGroups = perspective.viewAs === 0 ? groups : NO_GROUPS;
+  const outlinedGroups = perspective.viewpointServer === NO_SERVER ? groups : NO_GROUPS;
   const { disjointLabels, clusterLayout: layoutWithGroups } = useDisjointLabels(outlinedGroups, layoutWithSnapshots);
   const {
     messages: messagesInFlight,
@@ -180,11 +179,10 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
 
   const gestures = useGestures({
     ...content,
-    onMove: (server, to) =>
-      setDraggedServers({ size: serverCount, positions: new Map(draggedPositions).set(server, to) }),
+    onMove: (server, to) => setDraggedServers({ serverCount, positions: new Map(draggedPositions).set(server, to) }),
     onDefaultAction: (target, at) =>
       void runDefaultAction(target, context, { at, clusterLayout, playing }).then(showRejection),
-    onResetPositions: () => setDraggedServers({ size: serverCount, positions: NO_MOVED_SERVERS }),
+    onResetPositions: () => setDraggedServers({ serverCount, positions: NO_MOVED_SERVERS }),
     onMenu: (target, at) => setMenu({ target, at }),
     onToggleMember: (server) => setDraftConfiguration(toggleVoter(draftConfiguration ?? currentPlan, server)),
     showError: showRejection,
@@ -201,21 +199,20 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     pointerTool === 'select' &&
     selection.kind !== 'none' &&
     selection.kind !== 'event';
-  // `data-picture` marks the view for image export. `data-morphs` and `data-grows` turn on the animations for role
-  // changes and for a change of cluster size.
   return (
     <section
       ref={root}
+      // Marks the view for image export.
       data-picture="cluster"
       aria-label={clusterText.cluster}
       className={styles.cluster}
       data-tool={pointerTool}
-      data-morphs={useStore(selectAnimatesRoles)}
-      data-grows={useIsResizing(serverCount) || undefined}
+      data-animates-roles={useStore(selectAnimatesRoles)}
+      data-resizing={useIsResizing(serverCount) || undefined}
       {...gestures.handlers}
     >
       {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
-      <Scene
+      <ClusterLayers
         {...content}
         allMessagesInFlight={inFlight}
         endedMessage={endedMessage === 'notSent' ? null : endedMessage}
@@ -235,12 +232,12 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
           <polyline className={styles.stroke} data-drawing={gestures.drawingTool} points={pointsOf(gestures.stroke)} />
         </svg>
       )}
-      {serverCount >= LARGE_CLUSTER && selection.kind !== 'server' && (
+      {!showsAllMessages(serverCount) && selection.kind !== 'server' && (
         <p className={styles.hint}>{clusterText.selectionOnly}</p>
       )}
       {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
-      {perspective.viewAs === 0 && <SideCaptions clusterLayout={clusterLayout} cluster={cluster} />}
-      {perspective.viewAs === 0 && clusterLayout.jointTallies && (
+      {perspective.viewpointServer === NO_SERVER && <SideCaptions clusterLayout={clusterLayout} cluster={cluster} />}
+      {perspective.viewpointServer === NO_SERVER && clusterLayout.jointTallies && (
         <JointTallies box={clusterLayout.jointTallies} cluster={cluster} />
       )}
       <KeyboardTargets
@@ -288,6 +285,7 @@ const RESIZE_DURATION = 700;
 
 /** Whether the number of servers has just changed. */
 function useIsResizing(size: number): boolean {
+  // The size is 0 until the run has loaded, and the servers then appear without an animation.
   const [settledSize, setSettledSize] = useState(size);
   useEffect(() => {
     const timer = setTimeout(() => setSettledSize(size), settledSize === 0 ? 0 : RESIZE_DURATION);

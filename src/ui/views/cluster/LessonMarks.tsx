@@ -3,13 +3,14 @@ import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts
 import { findMessage } from '../../components/question/answers.ts';
 import { selectHighlightedFocus, selectPickedAnswer } from '../../components/question/lesson-selectors.ts';
 import { useStore } from '../../store/index.ts';
-import { timerRingRadius } from './layout/arrangement.ts';
+import { timerRingRadius } from './layout/cluster-layout.ts';
 import type { ClusterAnimator } from './layout/animator.ts';
-import type { ClusterViewContent } from './Scene.tsx';
+import type { ClusterViewContent } from './ClusterLayers.tsx';
 import styles from './ClusterView.module.css';
 
-/** A halo marks what a lesson highlights, and a ring marks the student's chosen answer. */
-type MarkKind = 'halo' | 'pick';
+/** How far each kind of mark extends beyond a server's timer ring, in server radii. */
+const MARK_MARGINS = { lessonHighlight: 0.52, chosenAnswer: 0.32 };
+type MarkKind = keyof typeof MARK_MARGINS;
 
 /** Draws a lesson's highlights under the servers and messages. */
 export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewContent) {
@@ -19,7 +20,7 @@ export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewCo
   const serverMark = (markKind: MarkKind, id: number) => {
     const { x, y } = positions[id] ?? ring.center;
     // Large enough to clear the background circle that hides the links near a server.
-    const scale = timerRingRadius(wideRingServers.includes(id)) + (markKind === 'halo' ? 0.52 : 0.32);
+    const scale = timerRingRadius(wideRingServers.includes(id)) + MARK_MARGINS[markKind];
     return (
       <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.serverRadius * scale} />
     );
@@ -27,8 +28,8 @@ export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewCo
   const pickedMessage = pickedAnswer?.kind === 'message' && findMessage(messages, pickedAnswer.message);
   return (
     <svg className={styles.layer} aria-hidden="true">
-      {highlightedServers.map((id) => serverMark('halo', id))}
-      {pickedAnswer?.kind === 'server' && pickedAnswer.servers.map((id) => serverMark('pick', id))}
+      {highlightedServers.map((id) => serverMark('lessonHighlight', id))}
+      {pickedAnswer?.kind === 'server' && pickedAnswer.servers.map((id) => serverMark('chosenAnswer', id))}
       {pickedMessage && <MessageRing key={pickedMessage.id} id={pickedMessage.id} animator={animator} />}
     </svg>
   );
@@ -47,5 +48,5 @@ function MessageRing({ id, animator }: { readonly id: number; readonly animator:
     [id, animator],
   );
   useLayoutEffect(wakeAnimationLoop);
-  return <circle ref={circle} className={styles.pick} r={22} />;
+  return <circle ref={circle} className={styles.chosenAnswer} r={22} />;
 }

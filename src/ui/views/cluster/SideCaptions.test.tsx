@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { renderView } from '../../testing/render-view.ts';
 import { makeServer, sampleServers, sampleState } from '../../testing/scene.ts';
-import { layOutClusterView } from './layout/arrangement.ts';
+import { layOutClusterView } from './layout/cluster-layout.ts';
 import type { DisplayedCluster } from './servers/status-lines.ts';
 import { SideCaptions } from './SideCaptions.tsx';
 
 // In `sampleState`, a partition separates S1 and S2 from the rest.
 function titlesOf(changes: Partial<DisplayedCluster> = {}): string[] {
-  const view = { width: 596, height: 460, size: 5, draggedPositions: new Map(), labeledServers: [] };
+  const view = { width: 596, height: 460, serverCount: 5, draggedPositions: new Map(), labeledServers: [] };
   const clusterLayout = layOutClusterView({ ...view, ...sampleState.network });
   const captions = renderView(<SideCaptions clusterLayout={clusterLayout} cluster={{ ...sampleState, ...changes }} />);
   return [...captions.querySelectorAll('b')].map(({ textContent }) => textContent);

@@ -1,8 +1,8 @@
 import { memo } from 'react';
 import { isJoint } from '../../../narration/index.ts';
 import { quorumStatusForCluster } from '../../../narration/state/cluster-view.ts';
-import { CAPTION_SIZE, sideLetter } from './layout/arrangement.ts';
-import type { ClusterViewContent } from './Scene.tsx';
+import { CAPTION_SIZE, sideLetter } from './layout/cluster-layout.ts';
+import type { ClusterViewContent } from './ClusterLayers.tsx';
 import styles from './ClusterView.module.css';
 import { partitionSideLine } from './servers/status-lines.ts';
 import { clusterText } from './text.ts';

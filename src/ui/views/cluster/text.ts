@@ -159,16 +159,15 @@ export const clusterText = {
   nothingToUndo: 'Nothing to undo',
   newRun: 'New run',
   settings: { options: 'Protocol options…', network: 'Network settings…' },
-  /** For a wide view and for a narrow one. */
   instructions: {
-    select: ['', ''],
-    partition: [
-      'Draw around the servers on one side, or draw a line between the two sides.',
-      'Draw a line between the two sides.',
-    ],
-    cut: ['Click a link, or drag across several links.', 'Tap a link to cut it.'],
-    members: ['', ''],
-  } as const,
+    select: { long: '', short: '' },
+    partition: {
+      long: 'Draw around the servers on one side, or draw a line between the two sides.',
+      short: 'Draw a line between the two sides.',
+    },
+    cut: { long: 'Click a link, or drag across several links.', short: 'Tap a link to cut it.' },
+    members: { long: '', short: '' },
+  },
   nothingDrawn: {
     partition: 'No partition was created. Draw around some of the servers, or draw a line between them.',
     cut: 'No link was cut. Drag across a line between two servers.',

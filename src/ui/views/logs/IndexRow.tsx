@@ -23,7 +23,6 @@ const DIGIT_WIDTH = 9;
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
 export function IndexRow({ visible, drawnFirst, originIndex, layout, hasSpareColumn, cellProps }: IndexRowProps) {
   const { cellWidth } = layout;
-  // `mergedColumnCount` is the number of columns at the left that summarize all earlier entries as one block.
   const { first: firstIndex, last: lastIndex, mergedColumnCount, columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;

@@ -47,7 +47,6 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     showsApplied = true,
     hasNotes = false,
   } = props;
-  // `mergedColumnCount` is the number of columns at the left into which all earlier entries are merged.
   const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const { columnCount, columnPitch } = layout;
   /** All merged entries together count as one cell at the start of the row. */
@@ -121,7 +120,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             key={id}
             id={id}
             rowNumber={i + 1}
-            tabStopColumn={activeCell.row === i + 1 ? activeCell.column : -1}
+            tabStopColumn={activeCell.row === i + 1 ? activeCell.column : null}
             {...rowProps}
           />
         ))}

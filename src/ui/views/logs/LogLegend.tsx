@@ -14,7 +14,7 @@ interface LegendProps extends LegendSource {
 }
 
 /** These items explain a text in a cell, so their label includes the mark. */
-const TEXT_ITEMS: readonly LegendItem[] = ['register', 'duplicate'];
+const TEXT_ITEMS: readonly LegendItem[] = ['registerClient', 'duplicate'];
 /** The footer of the logs always has room for this many lines. */
 const RESERVED_LINES = 3;
 const ENTRY_LOOKS: Readonly<Partial<Record<LegendItem, EntryLook>>> = {

@@ -9,6 +9,7 @@ import { configurationText, configurationKnownTo } from '../../../narration/inde
 import { type State, useStore } from '../../store/index.ts';
 import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import { type LogRowLayout, spaceBelowCells } from '../../geometry/logs/rows.ts';
+import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
 import styles from './LogTable.module.css';
 import { diskStatusLines, selectShowsDiskStatus } from './row-notes.ts';
@@ -21,9 +22,10 @@ import { logsText } from './text.ts';
 interface LogRowProps {
   readonly visible: VisibleLogs;
   readonly id: number;
-  /** The row's position in the grid. `tabStopColumn` is -1 if another row has the tab stop. */
+  /** The row's position in the grid. */
   readonly rowNumber: number;
-  readonly tabStopColumn: number;
+  /** Null if another row has the tab stop. */
+  readonly tabStopColumn: number | null;
   /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
   /** The log index of the cell at x = 0 of the horizontally scrolling row. */
@@ -47,8 +49,7 @@ const selectDiskStatus = (id: number) => (state: State) => {
   const server = state.servers[id];
   return server && server.status !== 'down' && selectShowsDiskStatus(state) ? diskStatusLines(server).join(' ') : '';
 };
-const selectIsHiddenByPerspective = (id: number) => (state: State) =>
-  state.viewAsServer > 0 && state.viewAsServer !== id;
+const selectIsOutsideViewpoint = (id: number) => (state: State) => isOutsideViewpoint(id, state.viewAsServer);
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
@@ -57,8 +58,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const progress = useLogProgress(id, window);
   const { commitIndex, lastApplied, status, isCommitUnsafe, isShown } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
-  // A lesson's marks: "hi 3" highlights entry 3, and "pick 2" is entry 2 chosen as an answer.
-  const marks = useStore(createEntryMarksSelector(id)).split(',');
+  const lessonMarks = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   // False while a lesson question is open, so that the cells don't reveal which entries will be overwritten.
   const showsVerdicts = useStore(selectShowsVerdicts);
@@ -75,7 +75,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const tabIndexFor = (column: number) => (tabStopColumn === column ? 0 : -1);
 
   return (
-    <div role="row" className={styles.row} data-unknown={useStore(selectIsHiddenByPerspective(id)) || undefined}>
+    <div role="row" className={styles.row} data-outside-viewpoint={useStore(selectIsOutsideViewpoint(id)) || undefined}>
       <span
         role="rowheader"
         className={styles.hiddenHead}
@@ -100,12 +100,11 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           gridPosition: index < first ? '' : `${rowNumber}:${column}`,
           tabIndex: tabIndexFor(column),
         };
-        // A crashed server has lost lastApplied, so its applied markers are drawn as outlines.
-        const applied = index > lastApplied || !showsApplied ? 'no' : isDown ? 'hollow' : 'yes';
+        const applied = index > lastApplied || !showsApplied ? 'no' : isDown ? 'beforeCrash' : 'yes';
         const styleProps = {
-          ...({ applied, isHighlighted: marks.includes(`hi ${index}`) } as const),
+          ...({ applied, isHighlighted: lessonMarks.includes(`highlighted ${index}`) } as const),
           selected:
-            marks.includes(`pick ${index}`) ||
+            lessonMarks.includes(`chosen ${index}`) ||
             (index >= first &&
               index === selectedEntry?.index &&
               entryAt(window, id, index)?.term === selectedEntry.term),

@@ -48,9 +48,9 @@ export function LogTable({ inset, glyphSize = 22, sideColumn, children, ...grid 
   );
 }
 
-function SideCell({ text = '', isStrong, width }: Partial<SideColumn['cells'][number]> & { readonly width: number }) {
+function SideCell({ text = '', isBold, width }: Partial<SideColumn['cells'][number]> & { readonly width: number }) {
   return (
-    <span className={styles.sideCell} style={{ width }} data-strong={isStrong || undefined}>
+    <span className={styles.sideCell} style={{ width }} data-strong={isBold || undefined}>
       <SubscriptText text={text} />
     </span>
   );

@@ -88,7 +88,9 @@ describe('the logs', () => {
   test('show that a crash keeps the log, but not commitIndex and lastApplied', () => {
     show({ servers: withCrashedServer });
     expect(screen.getByText(/The log stays on disk/)).toBeVisible();
-    expect(screen.getAllByRole('row')[5]!.querySelector('i, [data-applied="yes"], [data-applied="hollow"]')).toBeNull();
+    expect(
+      screen.getAllByRole('row')[5]!.querySelector('i, [data-applied="yes"], [data-applied="beforeCrash"]'),
+    ).toBeNull();
   });
 
   test('give the indexes as numbers after a violation, and outline those that a crash has erased', () => {
@@ -103,7 +105,7 @@ describe('the logs', () => {
     } as const;
     show({ servers: withCrashedServer, violations: [violation] });
     expect(screen.getAllByText(wholeText(/commitIndex \d, lastApplied \d$/))).toHaveLength(4);
-    expect(count('[data-applied="hollow"]')).toBe(4);
+    expect(count('[data-applied="beforeCrash"]')).toBe(4);
     expect(screen.getByText('Before the crash')).toBeVisible();
   });
 
@@ -370,7 +372,7 @@ describe('the logs with branches, the manual clock or one server’s perspective
 
   test('dim the other rows and show matchIndex when viewing as the leader', () => {
     show({ viewAsServer: 1 });
-    expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-unknown'))).toHaveLength(4);
+    expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-outside-viewpoint'))).toHaveLength(4);
     expect(shownText()).toContain('S1’s matchIndex');
   });
 });

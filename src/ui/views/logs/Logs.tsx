@@ -5,6 +5,7 @@ import { type LogRowLayout, logRows, spaceBelowCells } from '../../geometry/logs
 import { useSize } from '../../hooks/use-size.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { type State, useStore } from '../../store/index.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { LogControls } from './LogControls.tsx';
 import { LogLegend } from './LogLegend.tsx';
 import styles from './Logs.module.css';
@@ -30,10 +31,11 @@ const MARGINS = {
 /** The space that the applied line needs below the cells. */
 const APPLIED_LINE_SPACE = 5;
 const MAX_TERM_CELL_HEIGHT = 36;
+const MIN_ENTRIES_WIDTH = 60;
 
 /** Returns the leader whose nextIndex and matchIndex are shown, or 0 for none. */
 function selectInspectedLeader({ selection, servers, viewAsServer }: State): number {
-  const server = servers[viewAsServer || (selection.kind === 'server' ? selection.server : 0)];
+  const server = servers[viewAsServer || (selection.kind === 'server' ? selection.server : NO_SERVER)];
   return server?.role === 'leader' && server.status !== 'down' ? server.id : 0;
 }
 
@@ -55,7 +57,7 @@ export const Logs = memo(function Logs() {
   const [chosenCommands, setChosenCommands] = useState<CommandPolicy | null>(null);
   // Terms alone explain neither a membership change nor a client's response.
   const commands = chosenCommands ?? (sideColumn ? 'preferred' : 'ifAllFit');
-  const availableWidth = Math.max(60, width - left - right - (sideColumn?.width ?? 0));
+  const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - left - right - (sideColumn?.width ?? 0));
   const fullRows = useMemo(() => logRows(height - indexRow, serverCount), [height, indexRow, serverCount]);
   const { isStacked } = fullRows;
   const reservedWidth = notes.size > 0 && !isMinimal ? ROW_NOTE_WIDTH : 0;
@@ -71,7 +73,7 @@ export const Logs = memo(function Logs() {
   const inspectedLeader = useStore(selectInspectedLeader);
   const leader = isMinimal ? 0 : inspectedLeader;
 
-  const selectedServer = useStore(({ selection }) => ('server' in selection ? selection.server : 0));
+  const selectedServer = useStore(({ selection }) => ('server' in selection ? selection.server : NO_SERVER));
   useEffect(() => {
     if (selectedServer > 0) revealRow(scroller.current!, selectedServer, rows.rowHeight, indexRow);
   }, [selectedServer, rows.rowHeight, indexRow]);

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
+import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import styles from './LogTable.module.css';
 
 const selectHead = (id: number) => (state: State) => {
@@ -13,8 +14,7 @@ const selectHead = (id: number) => (state: State) => {
     term: server?.currentTerm ?? 0,
     membership: server?.nonVoterStatus,
     isSelected: selection.kind === 'server' && selection.server === id,
-    // While the user views the cluster as another server, this server's role is unknown.
-    isUnknown: viewAsServer !== 0 && viewAsServer !== id,
+    isRoleUnknown: isOutsideViewpoint(id, viewAsServer),
   };
 };
 
@@ -27,13 +27,13 @@ interface ServerHeadProps {
 
 /** The background of a server's row, with its role and id. The grid's row header is the equivalent for the keyboard. */
 export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
-  const { isSelected, isUnknown, ...glyph } = useStore(useShallow(selectHead(id)));
+  const { isSelected, isRoleUnknown, ...glyph } = useStore(useShallow(selectHead(id)));
   return (
     <div className={styles.server} data-current={isSelected || undefined}>
       <span
         className={styles.name}
         role="presentation"
-        data-unknown={isUnknown || undefined}
+        data-outside-viewpoint={isRoleUnknown || undefined}
         onClick={() => actions.select({ kind: 'server', server: id })}
       >
         <RoleGlyph {...glyph} size={glyphSize} />S{id}

@@ -1,3 +1,4 @@
+/** The cells of the log grid: an entry, a place without one, and a place that a block covers. */
 import { memo } from 'react';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';
@@ -30,8 +31,8 @@ interface EntryCellProps extends GridCellProps {
   readonly height: number;
   readonly state: EntryState;
   readonly willBeOverwritten: boolean;
-  /** 'hollow' means that the server applied the entry, but then lost its state machine in a crash. */
-  readonly applied: 'no' | 'yes' | 'hollow';
+  /** A crash loses the state machine, so an entry that was applied before it gets a hollow mark. */
+  readonly applied: 'no' | 'yes' | 'beforeCrash';
   /** Whether the user selected the entry, either to inspect it or to answer a question. */
   readonly selected: boolean;
   /** Whether a lesson highlights the entry. */
@@ -45,7 +46,7 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
     <div
       {...gridCell(props)}
       aria-selected={selected}
-      data-lit={isHighlighted || undefined}
+      data-highlighted={isHighlighted || undefined}
       data-state={state}
       data-applied={applied}
     >
@@ -70,7 +71,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
     <div
       {...gridCell(props)}
       aria-selected={selected}
-      data-lit={isHighlighted || undefined}
+      data-highlighted={isHighlighted || undefined}
       data-state="covered"
       data-applied={applied}
     >

@@ -14,10 +14,10 @@ import type { VisibleLogs } from './use-visible-logs.ts';
 /** The items that mark how far a log has progressed, as opposed to those that describe its entries. */
 export const PROGRESS_ITEMS = ['commitIndex', 'unsafeCommitIndex', 'lostInCrash', 'applied', 'match', 'next'] as const;
 
-/** The legend's items, in order. `register` is the command that starts a client session. */
+/** The legend's items, in order. */
 const LEGEND_ITEMS = [
   ...(['committed', 'uncommitted', 'unknown', 'overwritten', 'missing', 'configuration', 'snapshot'] as const),
-  ...(['arriving', 'register', 'duplicate'] as const),
+  ...(['arriving', 'registerClient', 'duplicate'] as const),
   ...PROGRESS_ITEMS,
 ];
 export type LegendItem = (typeof LEGEND_ITEMS)[number];
@@ -63,8 +63,8 @@ export function useLegend(source: LegendSource): readonly { readonly item: Legen
   for (const id of serverIds) {
     const snapshotIndex = visible.snapshotIndexes[id] ?? 0;
     const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, visible.first) : null;
-    // A snapshot block needs a legend item only if it is too narrow for its `whole` label.
-    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).whole) add('snapshot');
+    // A snapshot block needs a legend item only if it is too narrow for the word "snapshot".
+    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).fitsFullLabel) add('snapshot');
     const log = logOfServer(visible.window, id, snapshotIndex);
     for (const { state, entry } of logRowCells(log, visible, showsVerdicts)) {
       if (state !== 'snapshot') add(state, entry?.term);
@@ -72,7 +72,7 @@ export function useLegend(source: LegendSource): readonly { readonly item: Legen
       const command = layout.commandOf(entry);
       if (entry.willBeOverwritten) add('overwritten', entry.term);
       if (entry.kind === 'configuration') add('configuration', entry.term);
-      if (command === 'reg') add('register');
+      if (command === 'reg') add('registerClient');
       if (command !== '' && entry.duplicateOfIndex !== undefined) add('duplicate');
     }
   }

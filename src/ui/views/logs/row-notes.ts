@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { actions, type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
+import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import { logsText } from './text.ts';
 
 export interface RowNote {
@@ -49,7 +50,7 @@ function useComparedServers(): readonly number[] {
 
 function noteOf(state: State, server: ServerState, window: LogWindow, isCompared: boolean): RowNote | null {
   const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
-  if (state.viewAsServer !== 0 && state.viewAsServer !== id) return null;
+  if (isOutsideViewpoint(id, state.viewAsServer)) return null;
   if (isCompared) return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
   if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
   if (state.violations.length > 0) {

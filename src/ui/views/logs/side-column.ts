@@ -11,12 +11,13 @@ import { configurationName, selectHasMembershipChanged } from '../../components/
 import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { firstThatFits, textWidth } from '../../geometry/text-width.ts';
 import { type State, useStore } from '../../store/index.ts';
+import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import { logsText } from './text.ts';
 
 export interface SideColumn {
   readonly kind: 'configuration' | 'stateMachine';
-  /** One cell for each server, starting with S1. An outdated configuration isn't strong. */
-  readonly cells: readonly { readonly text: string; readonly isStrong: boolean }[];
+  /** One cell for each server, starting with S1. An outdated configuration isn't bold. */
+  readonly cells: readonly { readonly text: string; readonly isBold: boolean }[];
   /** In pixels. */
   readonly width: number;
 }
@@ -41,13 +42,13 @@ const selectKey = (state: State): string =>
  */
 export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
-  if (!server || server.status === 'down' || (state.viewAsServer !== 0 && state.viewAsServer !== id)) return '';
+  if (!server || server.status === 'down' || isOutsideViewpoint(id, state.viewAsServer)) return '';
   // The value could give away the answer to a lesson question.
   if (!selectShowsVerdicts(state)) return '';
   const key = selectKey(state);
-  // `store` has the key-value pairs that the worker sent, and `storeSize` is the total number of keys.
   const pair = server.store.find(([name]) => name === key);
-  return pair?.join('=') ?? (server.store.length === server.storeSize ? logsText.noValue(key) : '');
+  const hasAllKeys = server.store.length === server.storeSize;
+  return pair?.join('=') ?? (hasAllKeys ? logsText.noValue(key) : '');
 }
 
 const selectStoredValues = (state: State): readonly string[] | null =>
@@ -66,7 +67,7 @@ function configurationCells(membership: State['membership']): SideColumn['cells'
     const name = shortConfiguration(configurationName(membership, i + 1));
     return {
       text: firstThatFits([name, logsText.voterCount(voterCount)], MAX_TEXT_WIDTH, 1, true),
-      isStrong: known?.index === newestIndex && voterCount > 0,
+      isBold: known?.index === newestIndex && voterCount > 0,
     };
   });
 }
@@ -81,7 +82,7 @@ export function useSideColumn(fontSize = 13): SideColumn | null {
       ? configurationCells(membership)
       : storedValues?.map((value) => ({
           text: firstThatFits([value, logsText.longValue], MAX_TEXT_WIDTH, 1, true),
-          isStrong: true,
+          isBold: true,
         }));
     if (!cells) return null;
     // The minimum width already fits the names with subscripts, which the estimate would overstate.

@@ -1,3 +1,4 @@
+/** Draws the snapshot at the start of a log, and the progress of a snapshot that is arriving. */
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
@@ -14,10 +15,10 @@ import { logsText } from './text.ts';
 /** The width of hatching that must stay visible around the label, as a multiple of the font size. */
 const LABEL_PADDING = 1.7;
 
-/** Returns the label for a snapshot block of the given width. `whole` is true if the word "snapshot" fits too. */
+/** Returns the label for a snapshot block of the given width. */
 export function snapshotBlockText(lastIndex: number, width: number, fontSize: number) {
   const fitsFullLabel = textWidth(logsText.snapshot(lastIndex), fontSize, true) <= width - LABEL_PADDING * fontSize;
-  return { text: fitsFullLabel ? logsText.snapshot(lastIndex) : formatEntryRange(lastIndex), whole: fitsFullLabel };
+  return { text: fitsFullLabel ? logsText.snapshot(lastIndex) : formatEntryRange(lastIndex), fitsFullLabel };
 }
 
 /** Identifies a log row. `originIndex` is the log index at x = 0. */
@@ -46,7 +47,6 @@ export function LogPrefix({
   height,
   ...cell
 }: LogPrefixProps) {
-  // `mergedColumnCount` is the number of columns that summarize the entries before index `first`.
   const { first, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, originIndex) : null;
@@ -64,7 +64,6 @@ export function LogPrefix({
   if (mergedColumnCount === 0) return snapshot;
   const lastHidden = Math.min(first - 1, lastIndex);
   const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
-  // A crashed server's mark is 'hollow': the server applied the entries, but then lost its state machine.
   const isApplied = showsApplied && lastHidden > 0 && lastApplied >= lastHidden;
   const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlierEntries(id);
   return (
@@ -78,7 +77,7 @@ export function LogPrefix({
         {...cell}
         {...bounds}
         accessibleName={block ? logsText.inSnapshot(snapshotIndex) : name}
-        applied={isApplied ? (status === 'down' ? 'hollow' : 'yes') : 'no'}
+        applied={isApplied ? (status === 'down' ? 'beforeCrash' : 'yes') : 'no'}
       />
     </>
   );

@@ -88,7 +88,7 @@ export const logsText = {
     ...ENTRY_LABELS,
     configuration: 'Configuration',
     duplicate: '* Duplicate, not executed',
-    register: 'reg: New session',
+    registerClient: 'reg: New session',
     missing: 'Missing',
     snapshot: 'Snapshot',
     arriving: 'Snapshot arriving',

@@ -1,14 +1,15 @@
 import { type PointerEvent, useEffect, useRef, type RefObject, type MouseEvent } from 'react';
 import { actions, useStore } from '../../store/index.ts';
 
+const FOLLOW_NEWEST_ENTRIES = 0;
+
 /**
  * Scrolls so that index `end` is in the last column. At the end of the longest log, the view follows new entries again.
  */
 export function scrollLogsTo(end: number, columns: number): void {
   const { longestLogLength } = useStore.getState().logs;
   const clampedEnd = Math.max(Math.min(columns, longestLogLength), end);
-  // 0 makes the view follow the newest entries.
-  actions.setLastVisibleLogIndex(clampedEnd >= longestLogLength ? 0 : clampedEnd);
+  actions.setLastVisibleLogIndex(clampedEnd >= longestLogLength ? FOLLOW_NEWEST_ENTRIES : clampedEnd);
 }
 
 /** Scrolls the logs horizontally with the wheel or by dragging. Returns the pointer handlers for the view. */

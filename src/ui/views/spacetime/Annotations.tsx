@@ -11,9 +11,9 @@ import {
   type LabelRequest,
 } from '../../geometry/spacetime/labels.ts';
 import { CLIENT_ROW_ID, clientLineY, diagramRowY } from '../../geometry/spacetime/rows.ts';
-import { labelPriorityOf } from '../../geometry/message-priority.ts';
+import { labelPriorityOf, isHeartbeatTraffic } from '../../geometry/message-priority.ts';
 import type { PlacedStroke } from '../../geometry/spacetime/strokes.ts';
-import { placePreVoteMarks, isHeartbeatTraffic } from '../../geometry/timeline/strokes.ts';
+import { placePreVoteMarks } from '../../geometry/timeline/strokes.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
@@ -22,6 +22,7 @@ import { messageLabel } from '../../components/text/message-labels.ts';
 import { transferGaps } from '../../components/timeline/transfer-gaps.ts';
 import { markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { IgnoredRequestMarks } from '../../components/timeline/shapes.tsx';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
 import { LifelineCommitFlags } from './lifelines.tsx';
 import styles from './SpaceTime.module.css';
@@ -37,6 +38,10 @@ interface AnnotationsProps extends AnnotatedLayerProps {
 
 /** More message glyphs than this would clutter the diagram. */
 const MAX_GLYPHS = 40;
+/** The y of a label that belongs to no server. */
+const Y_ABOVE_ROWS = -14;
+const PARTITION_LABEL_WIDTH = 250;
+const PLAYHEAD_NOTE_WIDTH = 210;
 
 /** Draws the glyphs on messages, the labels of messages and events, and the ring around the selected event. */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
@@ -106,14 +111,14 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     scale,
     visibleFrom,
     visibleTo,
-    at,
-    viewAs,
+    currentTime,
+    viewpointServer,
     compact,
     hidesLabels,
     firstWriteTime,
   } = props;
   const { glyphHalfHeight: glyphSize, bulletRadius, rowHeight } = layout;
-  const nowX = (at - originTime) * scale;
+  const nowX = (currentTime - originTime) * scale;
   const frame: Box = {
     left: (visibleFrom - originTime) * scale + 4,
     right: (visibleTo - originTime) * scale - 4,
@@ -121,11 +126,10 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     bottom: rowHeight * ids.length + 20,
   };
   const clientY = clientLineY(layout, ids.length);
-  // `a` and `b` are the start and end points of a message's line.
-  const inView = ({ a, b }: PlacedStroke) => b.x > frame.left && a.x < frame.right;
+  const inView = ({ a: start, b: end }: PlacedStroke) => end.x > frame.left && start.x < frame.right;
   const pointAt = (server: number, time: Micros): Point => ({
     x: (time - originTime) * scale,
-    y: ids.includes(server) ? diagramRowY(ids.indexOf(server), rowHeight) : -14,
+    y: ids.includes(server) ? diagramRowY(ids.indexOf(server), rowHeight) : Y_ABOVE_ROWS,
   });
   const occupiedBoxes: Box[] = bulletPositions(props).map((point) => boxAround(point, bulletRadius));
   // The requests that their receivers have ignored because of leader stickiness.
@@ -146,19 +150,19 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   for (let i = 0; i < ids.length; i++)
     occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.partitionBands)
-    occupiedBoxes.push({ left: frame.left, right: frame.left + 250, top: y - 24, bottom: y - 4 });
+    occupiedBoxes.push({ left: frame.left, right: frame.left + PARTITION_LABEL_WIDTH, top: y - 24, bottom: y - 4 });
 
-  if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + 210, top: -6, bottom: 36 });
+  if (!compact) occupiedBoxes.push({ left: nowX + 10, right: nowX + PLAYHEAD_NOTE_WIDTH, top: -6, bottom: 36 });
 
   const horizontalPlacement = { verticalClearance: layout.leaderThickness / 2, slope: 0 as const };
-  const rows = causalChain
+  const chainEvents = causalChain
     ? [...causalChain.events.values()].sort((a, b) => Number(b === causalChain.event) - Number(a === causalChain.event))
     : [];
-  const events = rows
+  const events = chainEvents
     .filter((item) => item.at >= visibleFrom && item.at <= visibleTo)
     .map((item) => ({
       key: `event ${item.id}`,
-      strong: item.id === causalChain?.event?.id,
+      isEmphasized: item.id === causalChain?.event?.id,
       text: plainText(sentenceOf(item).headline),
       at: isClientEvent(item) ? diagramPointOf(props, timelineEventOf(props, item)) : pointAt(item.server, item.at),
       shapeRadius: item.id === causalChain?.event?.id ? bulletRadius * 1.8 : bulletRadius,
@@ -166,14 +170,21 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     }));
   // For the labels of leadership transfers: how long the cluster had no leader, by event id.
   const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lifelines.get(server) ?? []);
-  const labeledEvents = new Set(rows.map(({ id }) => id));
+  const labeledEvents = new Set(chainEvents.map(({ id }) => id));
   const markLabels = props.diagram.marks
-    .filter((mark) => mark.at >= visibleFrom && mark.at <= Math.min(visibleTo, at) && !labeledEvents.has(mark.event))
+    .filter(
+      (mark) => mark.at >= visibleFrom && mark.at <= Math.min(visibleTo, currentTime) && !labeledEvents.has(mark.event),
+    )
     // Client writes are labeled on the client's own row.
-    .filter((mark) => mark.kind !== 'client' && !isManualStep(mark) && (viewAs === 0 || rowOf(mark) === viewAs))
+    .filter(
+      (mark) =>
+        mark.kind !== 'client' &&
+        !isManualStep(mark) &&
+        (viewpointServer === NO_SERVER || rowOf(mark) === viewpointServer),
+    )
     .map((mark) => ({
       key: `mark ${mark.event} ${mark.kind}`,
-      strong: false,
+      isEmphasized: false,
       text: markLabel(mark, gaps.get(mark.event)),
       at: pointAt(rowOf(mark), mark.at),
       shapeRadius: bulletRadius,
@@ -183,9 +194,11 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     occupiedBoxes.push(boxAround(pointAt(causalChain.event.server, causalChain.event.at), bulletRadius * 1.7));
 
   const texts: PlacedLabel[] = [];
-  const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
+  const placeLabels = (
+    requests: readonly (LabelRequest & { readonly key: string; readonly isEmphasized: boolean })[],
+  ) =>
     placeDiagramLabels(requests, { fontSize, occupiedBoxes, lifelines: obstacles, frame }).forEach((position, i) => {
-      const { key, text, strong: isEmphasized } = requests[i]!;
+      const { key, text, isEmphasized } = requests[i]!;
       if (position && text !== '') texts.push({ key, text, position, isEmphasized });
     });
   const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
@@ -209,7 +222,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
         text: spaceTimeText.noReply,
         at: b,
         shapeRadius: 6,
-        strong: false,
+        isEmphasized: false,
         ...horizontalPlacement,
       })),
     );
@@ -241,7 +254,7 @@ function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
         slope,
         // The label of a message that is still in flight goes in front of the message.
         prefersRight: isAtPlayhead,
-        strong: false,
+        isEmphasized: false,
       },
     ];
   });

@@ -5,6 +5,7 @@ import { firstThatFits } from '../../geometry/text-width.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { ClientShape } from '../../kit/glyphs/index.ts';
 import { type State, useStore } from '../../store/index.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import type { DiagramLayerProps } from './diagram.ts';
 import styles from './SpaceTime.module.css';
 
@@ -29,9 +30,7 @@ interface ClientRowProps extends DiagramLayerProps {
  * confirms the write.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
-  // `viewAs` is the server whose perspective is shown, or 0. `data-unknown` dims what that server can't know, and
-  // `data-spoiler` hides text during a lesson question.
-  const { diagram, ids, layout, originTime, scale, viewAs, hidesLabels } = props;
+  const { diagram, ids, layout, originTime, scale, viewpointServer, hidesLabels } = props;
   const clientEvents = diagram.events.flatMap(({ event, at, newClientStatus }) =>
     newClientStatus ? [{ event, x: (at - originTime) * scale, client: newClientStatus }] : [],
   );
@@ -39,12 +38,12 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
     <g
       className={styles.client}
       transform={`translate(0 ${clientLineY(layout, ids.length)})`}
-      data-unknown={viewAs > 0 || undefined}
+      data-outside-viewpoint={viewpointServer !== NO_SERVER || undefined}
     >
       {clientEvents.map(({ event, x, client }, i) => (
         <g key={event} transform={`translate(${x} 0)`}>
           <circle r="5" data-state={client.state} />
-          {!hidesLabels && viewAs === 0 && (
+          {!hidesLabels && viewpointServer === NO_SERVER && (
             <text x="9" y="18" fontSize={FONT_SIZE} data-spoiler="">
               {firstThatFits(clientStatusLine(client), (clientEvents[i + 1]?.x ?? Infinity) - x - GAP, FONT_SIZE)}
             </text>

@@ -3,7 +3,7 @@ import { memo, useEffect, useMemo } from 'react';
 import { RoleShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { isKeyEvent } from '../../geometry/spacetime/event-marks.ts';
-import { CLIENT_ROW_ID, type DiagramLayout } from '../../geometry/spacetime/rows.ts';
+import { CLIENT_ROW_ID, type DiagramLayout, MAX_COMPACT_GUTTER_WIDTH } from '../../geometry/spacetime/rows.ts';
 import { plainText, sentenceOf, spokenSentence } from '../../../narration/index.ts';
 import { actions, type TimelineEvent, type Selection, useStore } from '../../store/index.ts';
 import { type RovingCell, useSparseRovingGrid } from '../../hooks/use-roving-grid.ts';
@@ -53,7 +53,7 @@ const byEvent = bisector((timelineEvent: TimelineEvent) => timelineEvent.event);
  * time.
  */
 export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSideLetters, onFocusEvent }: Props) {
-  const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : null));
   const maxCells = useStore((state) => state.playing) ? MAX_CELLS_WHILE_PLAYING : MAX_CELLS;
   const rows = useMemo(() => cellsOf(diagram.events, ids, maxCells), [diagram, ids, maxCells]);
   const { hasFocus, gridProps, cellProps, ...roving } = useSparseRovingGrid(
@@ -209,19 +209,19 @@ const ServerHeader = memo(function ServerHeader(props: {
     <>
       <span className="visually-hidden">{timelineText.server(id, role, status, term, '')}</span>
       <svg width={gutter} height={row} aria-hidden="true">
-        {showsSideLetters && partitionSideLetter !== '' && gutter > 80 && (
+        {showsSideLetters && partitionSideLetter !== '' && gutter > MAX_COMPACT_GUTTER_WIDTH && (
           <text className={styles.side} x="10" y={row / 2 + 5}>
             {partitionSideLetter}
           </text>
         )}
         <g transform={`translate(${gutter / 2} ${row / 2})`} data-term={termColorSlot(term)}>
           {selected && <circle className={styles.focus} r={serverRadius * 1.45} />}
-          <g data-unknown={isRoleUnknown || undefined}>
+          <g data-outside-viewpoint={isRoleUnknown || undefined}>
             <RoleShape role={role} membership={membership} status={status} term={term} radius={serverRadius} />
           </g>
           {status !== 'up' && (
             <rect
-              className={styles.plate}
+              className={styles.nameBackground}
               x={-0.7 * serverRadius}
               y={-0.42 * serverRadius}
               width={1.4 * serverRadius}

@@ -6,6 +6,8 @@ import { wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { PartitionBands } from '../../components/timeline/shapes.tsx';
 import { windowRange } from '../../geometry/spacetime/window.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
+import { MAX_COMPACT_GUTTER_WIDTH } from '../../geometry/spacetime/rows.ts';
 import { diagramOf, useStrokePlacement } from './diagram.ts';
 import { type LifelineLayout, Lifelines } from './lifelines.tsx';
 import { panDiagramBy, getVisibleDiagramWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
@@ -27,6 +29,9 @@ interface Props {
 /** The maximum height of all rows together, in pixels. */
 const MAX_HEIGHT = 66;
 const MAX_ROW_HEIGHT = 13;
+const VERTICAL_PADDING = 7;
+/** Some space stays free to the right of the run's end. */
+const RUN_SHARE_OF_WIDTH = 0.86;
 /** A narrower frame would be too hard to drag. */
 const MIN_FRAME_WIDTH = 10;
 
@@ -35,8 +40,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: 
   const endTime = useStore((state) => Math.max(state.recordedEnd.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
   const positionText = spaceTimeText.sliderValue(formatClock(clock), formatClock(endTime));
-  // Leave some space to the right of the run's end.
-  const scale = (width * 0.86) / endTime;
+  const scale = (width * RUN_SHARE_OF_WIDTH) / endTime;
   const rowHeight = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
   const frameWidth = Math.max(MIN_FRAME_WIDTH, Math.min(width, span * scale));
   const maxFrameX = width - frameWidth;
@@ -56,9 +60,9 @@ export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: 
     else if (at < from || at > to) panDiagramBy(at - (from + to) / 2);
   };
   return (
-    <div className={styles.miniMap} style={{ height: rowHeight * ids.length + 14 }}>
+    <div className={styles.miniMap} style={{ height: rowHeight * ids.length + 2 * VERTICAL_PADDING }}>
       <span className={styles.label} style={{ width: gutterWidth }}>
-        {gutterWidth > 80 && (
+        {gutterWidth > MAX_COMPACT_GUTTER_WIDTH && (
           <>
             {spaceTimeText.wholeRun}
             <br />
@@ -75,7 +79,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: 
           ids={ids}
           width={width}
           rowHeight={rowHeight}
-          verticalPadding={7}
+          verticalPadding={VERTICAL_PADDING}
           endTime={endTime}
           scale={scale}
         />
@@ -136,7 +140,7 @@ export const RunThumbnail = memo(function RunThumbnail({
           originTime={0}
           scale={scale}
           endTime={endTime}
-          viewAs={0}
+          viewpointServer={NO_SERVER}
         />
       </g>
     </svg>

@@ -143,9 +143,9 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
     scale,
     axis: { scale, originX: 528, width: 880 },
     fixedOrigin: 1294 * MS,
-    at: 1288 * MS,
+    currentTime: 1288 * MS,
     // The server whose perspective is shown, or 0 for none.
-    viewAs: 0,
+    viewpointServer: 0,
     hidesLabels: false,
     compact: false,
     focusRing: null,
@@ -216,12 +216,12 @@ describe('the plot', () => {
   });
 
   test("from S3's perspective, dims the other servers and the messages that S3 has not received", () => {
-    const html = plot({ viewAs: 3 });
+    const html = plot({ viewpointServer: 3 });
     expect(html).toMatch(/data-emphasis="unknown"[^>]*><g data-term="3"/);
     expect(html).toMatch(/data-emphasis="plain"[^>]*><g data-term="4"/);
     expect(html).not.toContain('S4 times out');
     expect(html).not.toContain(spaceTimeText.partition);
-    expect(html).toContain('data-unknown="true"');
+    expect(html).toContain('data-outside-viewpoint="true"');
   });
 
   test('explains the faded part when the run is already recorded past the current time', () => {

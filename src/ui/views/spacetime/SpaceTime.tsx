@@ -5,11 +5,12 @@ import { CLIENT_ROW_ID, clientMessageY, clientRowCount, diagramLayout } from '..
 import { placedStrokeAt } from '../../geometry/spacetime/strokes.ts';
 import { diagramScale } from '../../geometry/spacetime/window.ts';
 import { ZOOM_LEVEL_SPANS } from '../../geometry/time-axis/zoom-steps.ts';
-import { useAutomaticZoomStep } from '../../components/time-axis/use-automatic-step.ts';
+import { useAutomaticZoomLevel } from '../../components/time-axis/use-automatic-zoom-level.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { ClientRows } from '../../components/client-bars/ClientRows.tsx';
 import { useVisibleClients } from '../../components/client-bars/visible-clients.ts';
 import { stripOrigin } from '../../components/timeline/tiles.ts';
+import { MANUAL_STEP_TIME } from '../../geometry/time-axis/units.ts';
 import { selectFirstWriteTime } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, useDiagram, useStrokePlacement } from './diagram.ts';
 import { EventGrid } from './EventGrid.tsx';
@@ -38,10 +39,9 @@ const MIN_DEFAULT_SPAN = 20_000;
 /** Below this width, the diagram uses smaller text and a narrower gutter. */
 const COMPACT_WIDTH = 600;
 const MARGIN = 20;
+const MIN_PLOT_WIDTH = 120;
 /** With more messages than this in view, heartbeats are always collapsed. */
 const MAX_UNCOLLAPSED_MESSAGES = 700;
-/** Each step of the manual clock takes this many microseconds. */
-const MANUAL_STEP = 1000;
 /** A click within this many pixels of an event or a message selects it. */
 const HIT_RADIUS = 14;
 
@@ -52,38 +52,41 @@ const HIT_RADIUS = 14;
 export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { readonly isEmbedded?: boolean }) {
   const scroller = useRef<HTMLDivElement>(null);
   const { width: totalWidth, height } = useSize(scroller, DEFAULT_SIZE);
-  const size = useStore((state) => state.serverCount);
-  const viewAs = useStore((state) => state.viewAsServer);
-  const manual = useStore((state) => state.isManualClock);
+  const serverCount = useStore((state) => state.serverCount);
+  const viewpointServer = useStore((state) => state.viewAsServer);
+  const isManualClock = useStore((state) => state.isManualClock);
   const compact = isEmbedded || totalWidth < COMPACT_WIDTH;
-  const ids = useMemo(() => range(1, size + 1), [size]);
+  const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const firstWriteTime = useStore(selectFirstWriteTime);
   const hasClient = firstWriteTime !== null;
   const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
   const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.clientVerdict.clientCount)));
-  const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
-  const width = Math.max(120, totalWidth - layout.gutterWidth - (compact ? 8 : MARGIN));
+  const layout = useMemo(
+    () => diagramLayout(serverCount, height - 8, compact, clients),
+    [serverCount, height, compact, clients],
+  );
+  const width = Math.max(MIN_PLOT_WIDTH, totalWidth - layout.gutterWidth - (compact ? 8 : MARGIN));
 
-  const defaultSpan = Math.max(MIN_DEFAULT_SPAN, ZOOM_LEVEL_SPANS[useAutomaticZoomStep()]! / ZOOM_OVER_TIMELINE);
+  const defaultSpan = Math.max(MIN_DEFAULT_SPAN, ZOOM_LEVEL_SPANS[useAutomaticZoomLevel()]! / ZOOM_OVER_TIMELINE);
   useEffect(() => setAutomaticSpan(defaultSpan), [defaultSpan]);
-  // `fixedWindow` is the time range that the user has panned to, or null while the view follows the playhead.
-  const { window: fixedWindow, span, areHeartbeatsCollapsed } = useDiagramViewport();
+  const { window: pannedWindow, span, areHeartbeatsCollapsed } = useDiagramViewport();
   useFollowPlayhead();
-  const { diagram, tileDuration, at: currentTime } = useDiagram();
-  const visibleSpan = fixedWindow?.span ?? span ?? defaultSpan;
+  const { diagram, tileDuration, currentTime } = useDiagram();
+  const visibleSpan = pannedWindow?.span ?? span ?? defaultSpan;
   const axis = useMemo(() => diagramScale(visibleSpan, width), [visibleSpan, width]);
   const { scale } = axis;
   /** Null while the axis follows the playhead, which moves between renders. */
-  const fixedOrigin = fixedWindow?.origin ?? null;
+  const fixedOrigin = pannedWindow?.origin ?? null;
   const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
   const originTime = stripOrigin(diagram.from, tileDuration);
 
   const causalChain = useCausalChain();
   const collapsesHeartbeats = areHeartbeatsCollapsed || diagram.messages.length > MAX_UNCOLLAPSED_MESSAGES;
-  const [rowHeight, nextStepTime] = [layout.rowHeight, manual ? currentTime + MANUAL_STEP : null];
+  const [rowHeight, nextStepTime] = [layout.rowHeight, isManualClock ? currentTime + MANUAL_STEP_TIME : null];
   const clientY = useCallback(
-    (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
-    [hasClient, layout, size],
+    (client: number) =>
+      hasClient || layout.clients.length > 0 ? clientMessageY(layout, serverCount, client) : undefined,
+    [hasClient, layout, serverCount],
   );
   const { bands: partitionBands, placed: placedStrokes } = useStrokePlacement({
     diagram,
@@ -105,7 +108,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const hitTest = ({ x, y }: Point) => {
     const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - originTime;
     const point = { x: x + leftOffset * scale, y: y - layout.headerHeight };
-    const server = rows[Math.min(size, Math.floor(point.y / layout.rowHeight))] ?? -1;
+    const server = rows[Math.min(serverCount, Math.floor(point.y / layout.rowHeight))] ?? -1;
     const time = originTime + point.x / scale;
     const { y: rowCenterY } = diagramPointOf({ ids, layout, originTime, scale }, { server, at: time });
     const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.rowHeight * 0.2);
@@ -143,7 +146,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
       className={styles.spaceTime}
       aria-label={spaceTimeText.diagram}
       data-compact={compact || undefined}
-      data-bare={isEmbedded || undefined}
+      data-embedded={isEmbedded || undefined}
       // Marks the view for image export.
       data-picture="spaceTime"
     >
@@ -161,10 +164,10 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
               layout,
               originTime,
               scale,
-              viewAs,
+              viewpointServer,
               partitionBands,
               causalChain,
-              at: currentTime,
+              currentTime,
               compact,
               hidesLabels: isEmbedded,
               firstWriteTime,
@@ -185,7 +188,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
             <ClientRows
               rowCount={clients.length}
               rowHeight={layout.clientRowHeight}
-              top={layout.headerHeight + size * rowHeight}
+              top={layout.headerHeight + serverCount * rowHeight}
               gutterWidth={layout.gutterWidth}
               width={width}
               scale={scale}

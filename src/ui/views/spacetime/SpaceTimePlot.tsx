@@ -11,6 +11,7 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { live, useStore } from '../../store/index.ts';
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
 import { type AxisScale, leftEdge, rightEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { ClientRow } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
 import { Annotations } from './Annotations.tsx';
@@ -34,9 +35,7 @@ const NOTE_WIDTH = 220;
 
 /**
  * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `EventGrid` instead.
- * A stroke is the line of one message, a lifeline is a server's row, and a strip is a layer that slides with time. `at`
- * is the current time. The class `known` fades recorded events after the playhead, and `data-beyond` lets a lesson hide
- * them.
+ * Its layers are strips that slide with time. A lesson can hide the recorded events after the playhead (`data-future`).
  */
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placedStrokes, axis, fixedOrigin, focusRing } = props;
@@ -49,8 +48,8 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     layout,
     originTime,
     scale,
-    at,
-    viewAs,
+    currentTime,
+    viewpointServer,
     compact,
     hidesLabels,
     firstWriteTime,
@@ -60,32 +59,52 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   const end = useStore((state) => state.recordedEnd.now);
   const hasRecordedFuture = useStore((state) => !state.playing && state.eventCount < state.recordedEnd.events);
   const { chainStrokes, otherStrokes, unknownStrokes } = useMemo(
-    () => groupStrokes(placedStrokes.strokes, causalChain, viewAs, at),
-    [placedStrokes, causalChain, viewAs, at],
+    () => groupStrokes(placedStrokes.strokes, causalChain, viewpointServer, currentTime),
+    [placedStrokes, causalChain, viewpointServer, currentTime],
   );
 
   const coordinates = { ids, layout, originTime, scale };
-  const layerProps = { ...coordinates, diagram, viewAs };
-  const annotationProps = { ...layerProps, partitionBands, causalChain, at, compact, hidesLabels, firstWriteTime };
+  const layerProps = { ...coordinates, diagram, viewpointServer };
+  const annotationProps = {
+    ...layerProps,
+    partitionBands,
+    causalChain,
+    currentTime,
+    compact,
+    hidesLabels,
+    firstWriteTime,
+  };
   const clientY = firstWriteTime === null ? null : clientLineY(layout, ids.length);
   const focus = focusRing && diagramPointOf(coordinates, focusRing);
-  const [visibleFrom, visibleTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
+  const [visibleFrom, visibleTo] = [
+    leftEdge(fixedOrigin ?? currentTime, axis),
+    rightEdge(fixedOrigin ?? currentTime, axis),
+  ];
   // Dim the other messages only if the causal chain is in view.
   const isChainVisible = causalChain !== null && isInView(causalChain, chainStrokes, visibleFrom, visibleTo);
   const labeledBands =
-    viewAs === 0 && !hidesLabels && rowHeight >= MIN_ROW_HEIGHT_FOR_PARTITION_LABEL ? partitionBands : NO_BANDS;
+    viewpointServer === NO_SERVER && !hidesLabels && rowHeight >= MIN_ROW_HEIGHT_FOR_PARTITION_LABEL
+      ? partitionBands
+      : NO_BANDS;
   // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
   const drawnTo = Math.max(diagram.to, visibleTo + (visibleTo - visibleFrom));
   const bandLayer = (
-    <g transform={`translate(${(diagram.from - originTime) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
+    <g
+      transform={`translate(${(diagram.from - originTime) * scale} 0)`}
+      data-outside-viewpoint={viewpointServer !== NO_SERVER || undefined}
+    >
       <PartitionBands bands={partitionBands} from={diagram.from} to={drawnTo} scale={scale} rowHeight={rowHeight} />
     </g>
   );
-  const strokeLayers = (isAhead: boolean) => (
+  const strokeLayers = (isAfterPlayhead: boolean) => (
     <>
-      <MessageStrokes strokes={unknownStrokes} emphasis="unknown" isAfterPlayhead={isAhead} />
-      <MessageStrokes strokes={otherStrokes} emphasis={isChainVisible ? 'faint' : 'plain'} isAfterPlayhead={isAhead} />
-      <MessageStrokes strokes={chainStrokes} emphasis="chain" isAfterPlayhead={isAhead} />
+      <MessageStrokes strokes={unknownStrokes} emphasis="unknown" isAfterPlayhead={isAfterPlayhead} />
+      <MessageStrokes
+        strokes={otherStrokes}
+        emphasis={isChainVisible ? 'faint' : 'plain'}
+        isAfterPlayhead={isAfterPlayhead}
+      />
+      <MessageStrokes strokes={chainStrokes} emphasis="chain" isAfterPlayhead={isAfterPlayhead} />
     </>
   );
   return (
@@ -118,11 +137,11 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           <HeartbeatRounds rounds={placedStrokes.heartbeatRounds} bracketOffset={layout.leaderThickness / 2 + 2} />
         </SlidingStrip>
       </div>
-      <div className={styles.clip} ref={futureClip} data-beyond="">
+      <div className={styles.clip} ref={futureClip} data-future="">
         <SlidingStrip stripRef={futureStrip} top={headerHeight}>
           {bandLayer}
           {hasRecordedFuture && (
-            <g className={styles.known}>
+            <g className={styles.recordedFuture}>
               <Lifelines {...layerProps} endTime={Math.min(end, drawnTo)} />
             </g>
           )}
@@ -137,12 +156,12 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           width={width}
           hasRecordedFuture={hasRecordedFuture}
           compact={compact}
-          hasRoomForNote={(visibleTo - at) * scale > NOTE_WIDTH}
+          hasRoomForNote={(visibleTo - currentTime) * scale > NOTE_WIDTH}
         />
       </div>
       <SlidingStrip stripRef={unclippedStrip} top={headerHeight}>
         <CausalChainHalo {...coordinates} chainStrokes={chainStrokes} chain={causalChain} />
-        <ElectionTimerLines {...coordinates} chain={causalChain} at={at} />
+        <ElectionTimerLines {...coordinates} chain={causalChain} at={currentTime} />
         <LifelineMarks {...layerProps} />
         {clientY !== null && <ClientRow {...layerProps} hidesLabels={hidesLabels} />}
         <PartitionLabels
@@ -158,7 +177,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
         />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bulletRadius * 1.3} />}
       </SlidingStrip>
-      <svg className={shapeStyles.still} width={1} height={layout.height}>
+      <svg className={shapeStyles.fixedLayer} width={1} height={layout.height}>
         <g transform={`translate(0 ${headerHeight})`}>
           <PartitionLabels
             bands={labeledBands.filter(({ at: cutAt, until }) => cutAt <= visibleFrom && until > visibleFrom)}
@@ -166,7 +185,14 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           />
         </g>
       </svg>
-      <EdgeTerms diagram={diagram} ids={ids} layout={layout} leftEdgeTime={visibleFrom} scale={scale} viewAs={viewAs} />
+      <EdgeTerms
+        diagram={diagram}
+        ids={ids}
+        layout={layout}
+        leftEdgeTime={visibleFrom}
+        scale={scale}
+        viewpointServer={viewpointServer}
+      />
     </div>
   );
 });
@@ -229,7 +255,7 @@ interface PlayheadProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'com
 function Playhead({ layout, ids, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: PlayheadProps) {
   const { headerHeight, rowHeight, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
-  const manual = useStore((state) => state.isManualClock);
+  const isManualClock = useStore((state) => state.isManualClock);
   const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);
   return (
     <svg width="1" height={height}>
@@ -241,13 +267,13 @@ function Playhead({ layout, ids, clientY, width, hasRecordedFuture, compact, has
       <path className={styles.now} d={`M0,${compact ? 4 : headerHeight - 4}V${height + 6}`} />
       <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={flagWidth} height={compact ? 20 : 26} rx="3" />
       <text className={styles.flagText} x={flagWidth / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
-        {compact ? spaceTimeText.now('').replace(/ +s$/, '') : spaceTimeText.now(clock)}
+        {compact ? spaceTimeText.shortNow : spaceTimeText.now(clock)}
       </text>
       {!compact && hasRoomForNote && (
         <text className={styles.note} x="18" y={headerHeight + 12}>
           {(hasRecordedFuture
             ? spaceTimeText.recordedNote
-            : manual
+            : isManualClock
               ? spaceTimeText.manualClockNote
               : spaceTimeText.futureNote
           ).map((text, i) => (
@@ -276,16 +302,23 @@ function isInView(
 }
 
 /**
- * Groups the messages into those in the causal chain, those that the `viewAs` server can't know about, and
- * the others. `viewAs` is the server whose perspective is shown, or 0 for the global view.
+ * Groups the messages into those in the causal chain, those that `viewpointServer` can't know about, and the others.
  */
-function groupStrokes(strokes: readonly PlacedStroke[], chain: HighlightedChain | null, viewAs: number, at: Micros) {
+function groupStrokes(
+  strokes: readonly PlacedStroke[],
+  chain: HighlightedChain | null,
+  viewpointServer: number,
+  currentTime: Micros,
+) {
   const chainStrokes: PlacedStroke[] = [];
   const otherStrokes: PlacedStroke[] = [];
   const unknownStrokes: PlacedStroke[] = [];
   for (const placed of strokes) {
     const { from, to, end, endAt } = placed.message;
-    const isKnown = viewAs === 0 || from === viewAs || (to === viewAs && end === 'arrived' && endAt <= at);
+    const isKnown =
+      viewpointServer === NO_SERVER ||
+      from === viewpointServer ||
+      (to === viewpointServer && end === 'arrived' && endAt <= currentTime);
     if (!isKnown) unknownStrokes.push(placed);
     else if (chain && isInChain(chain, placed.message)) chainStrokes.push(placed);
     else otherStrokes.push(placed);

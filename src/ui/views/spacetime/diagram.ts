@@ -73,15 +73,15 @@ export interface DiagramEvent {
 
 export interface DiagramLayerProps extends DiagramCoordinates {
   readonly diagram: SpaceTimeData;
-  /** The server whose perspective is shown, or 0 for the global view. */
-  readonly viewAs: number;
+  /** The server that was chosen with "View as", or `NO_SERVER`. */
+  readonly viewpointServer: number;
 }
 /** The props for layers that draw labels. */
 export interface AnnotatedLayerProps extends DiagramLayerProps {
   readonly partitionBands: readonly TimelinePartitionBand[];
   readonly causalChain: HighlightedChain | null;
-  /** The current time when the data was fetched. */
-  readonly at: Micros;
+  /** The time of the playhead when the data was fetched. */
+  readonly currentTime: Micros;
   readonly compact: boolean;
   /** The time from which the single client has a row, or null if it has none. */
   readonly firstWriteTime: Micros | null;
@@ -134,23 +134,25 @@ const isSameMoment = (a: State, b: State) =>
   a.recordedEnd.now === b.recordedEnd.now;
 const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MAX_MESSAGES, MAX_EVENTS);
 
-/** Fetches the data for the viewport and keeps it up to date. `at` is the current time. */
-export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tileDuration: Micros; readonly at: Micros } {
-  // `historyVersion` changes whenever another run or branch is shown, which invalidates the cached tiles.
+/** Fetches the data for the viewport and keeps it up to date. */
+export function useDiagram(): {
+  readonly diagram: SpaceTimeData;
+  readonly tileDuration: Micros;
+  readonly currentTime: Micros;
+} {
+  // Start a new cache when another run or branch is shown.
   const historyVersion = useStore((state) => state.historyVersion);
   const [{ tiles, at }, setFetchedTiles] = useState(NO_TILES);
   const latestTiles = useRef(NO_TILES);
 
   useEffect(() => {
-    // `true` makes a message count for every tile that it passes through, not only the tile in which it was sent.
-    const cache = new TileCache(fetchTile, true);
+    const cache = new TileCache(fetchTile, { drawsPassingMessages: true });
     const refresh = async (isStopped: () => boolean) => {
       const { clock, recordedEnd } = useStore.getState();
       await cache.refresh(diagramTiling(getVisibleDiagramWindow()), Math.max(clock, recordedEnd.now));
       if (isStopped()) return;
-      // `false` leaves out missing tiles, instead of filling them in by extending the previous tile.
       const fetchedTiles = {
-        tiles: cache.tiles(diagramTiling(getVisibleDiagramWindow()), false),
+        tiles: cache.tiles(diagramTiling(getVisibleDiagramWindow()), { fillsMissingTiles: false }),
         at: useStore.getState().clock,
       };
       const previousTiles = latestTiles.current;
@@ -179,7 +181,7 @@ export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tileDu
   }, [historyVersion]);
 
   const diagram = useMemo(() => diagramOf(tiles.map(({ from, to, timeline }) => ({ ...timeline, from, to }))), [tiles]);
-  return { diagram, tileDuration: tiles[0] ? tiles[0].to - tiles[0].from : 1, at };
+  return { diagram, tileDuration: tiles[0] ? tiles[0].to - tiles[0].from : 1, currentTime: at };
 }
 
 interface StrokePlacementOptions extends Omit<StrokePlacementInput, 'messages' | 'rowY' | 'blockedMessageEndY'> {

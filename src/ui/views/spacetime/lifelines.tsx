@@ -1,7 +1,4 @@
-/**
- * A lifeline is a server's horizontal line in the space-time diagram. `viewAs` is the server whose point of view is
- * shown, or 0 for none.
- */
+/** Draws each server's horizontal line in the space-time diagram, and the marks on it. */
 import { memo } from 'react';
 import { termBulletHalfWidth, TermBulletShape } from '../../kit/glyphs/index.ts';
 import type { Box } from '../../geometry/plane.ts';
@@ -14,14 +11,16 @@ import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { PreVoteMarks, Lifeline, CompactionMarks, RowMarks } from '../../components/timeline/shapes.tsx';
 import { isSnapshot } from '../../components/timeline/tiles.ts';
+import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import type { DiagramLayerProps } from './diagram.ts';
 import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
-/** Returns the attribute that dims a server's row when the view shows another server's perspective. */
-const dimIfUnknown = (id: number, viewAs: number) => ({ 'data-unknown': (viewAs > 0 && viewAs !== id) || undefined });
+const dimOutsideViewpoint = (id: number, viewpointServer: number) => ({
+  'data-outside-viewpoint': isOutsideViewpoint(id, viewpointServer) || undefined,
+});
 
 export type LifelineLayout = Pick<
   DiagramLayout,
@@ -35,14 +34,14 @@ interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
 
 /** Draws each server's roles over time. */
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
-  const { diagram, ids, layout, originTime, scale, endTime, viewAs } = props;
+  const { diagram, ids, layout, originTime, scale, endTime, viewpointServer } = props;
   const { from, lifelines } = diagram;
   const { leaderThickness: leader, candidateThickness: candidate, followerThickness: follower } = layout;
   const heights = { leader, candidate, follower, paused: candidate / 2 };
   return (
     <g className={styles.lifelines} transform={`translate(${(from - originTime) * scale} 0)`}>
       {ids.map((id, i) => (
-        <g key={id} {...dimIfUnknown(id, viewAs)}>
+        <g key={id} {...dimOutsideViewpoint(id, viewpointServer)}>
           {layOutRow(lifelines.get(id) ?? [], { from, to: endTime, scale }).bars.map((bar, j) => (
             <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.rowHeight)} heights={heights} />
           ))}
@@ -59,14 +58,14 @@ export const LifelineMarks = memo(function LifelineMarks({
   layout,
   originTime,
   scale,
-  viewAs,
+  viewpointServer,
 }: DiagramLayerProps) {
   const { from, to, lifelines, marks, messages } = diagram;
   const { bulletRadius, rowHeight } = layout;
   const x = (at: Micros) => (at - originTime) * scale;
   const snapshots = marks.filter(isSnapshot);
   return ids.map((id, i) => (
-    <g key={id} {...dimIfUnknown(id, viewAs)}>
+    <g key={id} {...dimOutsideViewpoint(id, viewpointServer)}>
       <PreVoteMarks
         preVotes={placePreVoteMarks(messages, x, (server) => (server === id ? diagramRowY(i, rowHeight) : undefined))}
         radius={bulletRadius}
@@ -95,7 +94,8 @@ export const LifelineMarks = memo(function LifelineMarks({
 
 /** With more commit flags than this, the flags get no labels. */
 const MAX_LABELED_FLAGS = 24;
-const FLAG_SIZE = 13;
+const FLAG_FONT_SIZE = 13;
+const MIN_ROW_HEIGHT_FOR_LABELS = 40;
 
 interface CommitsProps extends DiagramLayerProps {
   /** The areas occupied by glyphs and labels that have priority. */
@@ -109,7 +109,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   layout,
   originTime,
   scale,
-  viewAs,
+  viewpointServer,
   occupiedBoxes,
 }: CommitsProps) {
   const commits = diagram.events.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
@@ -124,21 +124,23 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
     const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + baseline;
     return { event, server, x: (at - originTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });
-  const hasRoomForLabel = chooseUnobstructedFlags(flags, FLAG_SIZE, occupiedBoxes);
+  const hasRoomForLabel = chooseUnobstructedFlags(flags, FLAG_FONT_SIZE, occupiedBoxes);
   return flags.map(({ event, server, x, text }, i) => {
     return (
       <g
         key={event}
         className={styles.commit}
         transform={`translate(${x} ${diagramRowY(ids.indexOf(server), layout.rowHeight)})`}
-        {...dimIfUnknown(server, viewAs)}
+        {...dimOutsideViewpoint(server, viewpointServer)}
       >
         <path d={`M0,${top}v${layout.rowHeight * 0.14}`} />
-        {hasRoomForLabel[i] && layout.rowHeight >= 40 && (viewAs === 0 || viewAs === server) && (
-          <text x={FLAG_GAP} y={baseline}>
-            {text}
-          </text>
-        )}
+        {hasRoomForLabel[i] &&
+          layout.rowHeight >= MIN_ROW_HEIGHT_FOR_LABELS &&
+          !isOutsideViewpoint(server, viewpointServer) && (
+            <text x={FLAG_GAP} y={baseline}>
+              {text}
+            </text>
+          )}
       </g>
     );
   });
@@ -158,20 +160,21 @@ const EDGE_INSET = 21;
 export const EdgeTerms = memo(function EdgeTerms(
   props: Omit<DiagramLayerProps, 'originTime'> & { readonly leftEdgeTime: Micros },
 ) {
-  const { diagram, ids, layout, leftEdgeTime, scale, viewAs } = props;
+  const { diagram, ids, layout, leftEdgeTime, scale, viewpointServer } = props;
   const { bulletRadius, headerHeight, height, rowHeight } = layout;
+  const minBulletDistance = 2.2 * bulletRadius;
   const edgeTime = leftEdgeTime + EDGE_INSET / scale;
   return (
-    <svg className={shapeStyles.still} width={EDGE_INSET * 4} height={height}>
+    <svg className={shapeStyles.fixedLayer} width={EDGE_INSET * 4} height={height}>
       {ids.map((id, i) => {
         const segments = diagram.lifelines.get(id) ?? [];
         const segment = segmentAt(segments, edgeTime);
         const nextSegment = segmentAfter(segments, edgeTime);
-        const changesNearby = nextSegment && (nextSegment.at - edgeTime) * scale < 2.2 * bulletRadius;
-        const startsNearby = segment && (edgeTime - segment.at) * scale < 2.2 * bulletRadius;
+        const changesNearby = nextSegment && (nextSegment.at - edgeTime) * scale < minBulletDistance;
+        const startsNearby = segment && (edgeTime - segment.at) * scale < minBulletDistance;
         if (!segment || segment.status === 'down' || changesNearby || startsNearby) return null;
         return (
-          <g key={id} {...dimIfUnknown(id, viewAs)}>
+          <g key={id} {...dimOutsideViewpoint(id, viewpointServer)}>
             <TermBulletShape
               term={segment.term}
               radius={bulletRadius}

@@ -4,8 +4,10 @@ import { diagramRowY } from '../../geometry/spacetime/rows.ts';
 import { type PlacedStroke, lostMessageCrossesPath, strokePaths } from '../../geometry/spacetime/strokes.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
-import { live, type State, useStore } from '../../store/index.ts';
+import { type State, useStore } from '../../store/index.ts';
 import { LostMessageMarks, StrokePaths } from '../../components/timeline/shapes.tsx';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
+import { liveTimerOf } from '../../components/live-timer.ts';
 import { type DiagramCoordinates, diagramPointOf } from './diagram.ts';
 import styles from './SpaceTime.module.css';
 import type { HighlightedChain } from './use-causal-chain.ts';
@@ -54,6 +56,9 @@ export const CausalChainHalo = memo(function CausalChainHalo(
   );
 });
 
+const MIN_ROW_HEIGHT_FOR_LABELS = 60;
+const MIN_WIDTH_FOR_TWO_LABELS = 160;
+
 interface Timer {
   readonly server: number;
   readonly setAt: Micros;
@@ -61,7 +66,7 @@ interface Timer {
   readonly expired: boolean;
 }
 
-const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : 0);
+const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : NO_SERVER);
 
 /**
  * Draws election timers below the lifelines, from when each was set to when it expires. It covers the selected server
@@ -92,10 +97,10 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
             <path className={styles.timerAhead} d={`M${Math.max(x0, (at - originTime) * scale)},${y}H${x1}`} />
           )}
           <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
-          {layout.rowHeight >= 60 && chain === null && (
+          {layout.rowHeight >= MIN_ROW_HEIGHT_FOR_LABELS && chain === null && (
             <>
               <text x={x0 + 5} y={y + 14}>
-                {x1 - x0 > 160 ? spaceTimeText.timerSet : ''}
+                {x1 - x0 > MIN_WIDTH_FOR_TWO_LABELS ? spaceTimeText.timerSet : ''}
               </text>
               <text x={x1 - 6} y={y + 14} textAnchor="end">
                 {expired ? spaceTimeText.timerExpired : spaceTimeText.expiresAt(endsAt)}
@@ -122,10 +127,8 @@ function useRunningTimer(server: number, at: Micros): Timer | null {
   const [timer, setTimer] = useState<Timer | null>(null);
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
-      // `live.timers` is a flat array with two times for each server, starting with S1: when its timer was set and when it ends.
-      const [setAt, endsAt] = [live.timers[2 * (server - 1)], live.timers[2 * (server - 1) + 1]];
-      const isRunning =
-        setAt !== undefined && endsAt !== undefined && Number.isFinite(setAt) && Number.isFinite(endsAt);
+      const { setAt, deadline: endsAt } = liveTimerOf(server);
+      const isRunning = Number.isFinite(setAt) && Number.isFinite(endsAt);
       setTimer(isRunning ? { server, setAt, endsAt, expired: false } : null);
     });
     return () => cancelAnimationFrame(frame);

@@ -2,6 +2,7 @@
 import { CLIENT_ROW_ID } from '../../geometry/spacetime/rows.ts';
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
+import { SECOND } from '../../geometry/time-axis/units.ts';
 
 const seconds = (at: Micros) => `${formatClock(at)} s`;
 
@@ -16,6 +17,7 @@ export const spaceTimeText = {
   back: 'Back to cluster',
   backToNow: 'Back to now',
   now: (clock: string) => `Now ${clock} s`,
+  shortNow: 'Now',
   futureNote: ['Dotted: will arrive', 'if nothing changes'],
   manualClockNote: ['Dotted: in flight', 'until you deliver it'],
   recordedNote: ['Faded: already recorded,', 'up to the end of this branch'],
@@ -26,7 +28,7 @@ export const spaceTimeText = {
   heartbeatsCollapsed: 'At this zoom level, heartbeats are drawn as tick marks.',
   tooManyEvents: 'This time range has too many events to select individually. Zoom in.',
   wholeRun: 'Whole run',
-  runDuration: (end: number) => `${(end / 1_000_000).toFixed(2)} s`,
+  runDuration: (end: number) => `${(end / SECOND).toFixed(2)} s`,
   sliderValue: (clock: string, end: string) => `${clock} s of ${end} s`,
   commit: (index: number) => `commitIndex ${index}`,
   timerSet: 'timer set',

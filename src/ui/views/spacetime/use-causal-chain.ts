@@ -52,7 +52,7 @@ const MAX_CACHED = 400;
 
 /** Fetches the details of some events, and returns those that have loaded so far. */
 export function useEventRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
-  // `historyVersion` changes whenever another run or branch is shown, which invalidates the cache.
+  // Start a new cache when another run or branch is shown.
   const historyVersion = useStore((state) => state.historyVersion);
   const [cache, setCache] = useState({ historyVersion, rows: NO_ROWS });
   const rows = cache.historyVersion === historyVersion ? cache.rows : NO_ROWS;

@@ -7,8 +7,9 @@ import { textWidth } from '../../geometry/text-width.ts';
 import { leaseOverlaps } from '../../geometry/timeline/lease-overlaps.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { useStore } from '../../store/index.ts';
+import { selectPausedTime } from '../../components/paused-time.ts';
 import styles from '../../components/timeline/leases.module.css';
-import { selectPausedTime, type TimelineLayerProps } from './overlays.tsx';
+import { type TimelineLayerProps } from './overlays.tsx';
 
 interface Props extends TimelineLayerProps {
   /** The height of all server and client rows, in pixels. */
@@ -17,6 +18,8 @@ interface Props extends TimelineLayerProps {
 
 const FONT_SIZE = 13;
 const LABEL_INSET = 6;
+/** A lease's name is repeated only this many pixels after its start. */
+const MIN_NAME_DISTANCE = 280;
 
 /** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
 export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids, rowHeight, height }: Props) {
@@ -41,11 +44,11 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
         // While paused, a name ends before the playhead.
         const fits = (text: string, left: number) =>
           left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <=
-          x(x(pausedTime) > left ? Math.min(pausedTime, until) : until);
+          x(pausedTime !== null && x(pausedTime) > left ? Math.min(pausedTime, until) : until);
         const text = texts.find((candidate) => fits(candidate, x(at)));
         // The start of a long lease scrolls out of view, so its name is repeated in every other tile.
         const repeatXs = tiles
-          .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + 280 && fits(name, x(from)))
+          .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + MIN_NAME_DISTANCE && fits(name, x(from)))
           .map(({ from }) => x(from));
         return (
           <g key={event} data-term={termColorSlot(term)} transform={`translate(0 ${y})`}>

@@ -102,8 +102,7 @@ beforeEach(() => loadSampleState());
 describe('a tile', () => {
   test('draws a line for a follower, bars for a leader and a candidate, and a gap for a crashed server', () => {
     const html = renderToStaticMarkup(<TileLines {...props} />);
-    // 'light' is the line style of a heartbeat.
-    expect(html).toContain('data-look="light"');
+    expect(html).toContain('data-look="heartbeat"');
     expect(html).toContain('data-look="lost"');
     expect(html).toContain('_cross_');
     // One bar is the leader's, and the other is the candidate's.

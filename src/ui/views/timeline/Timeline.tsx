@@ -8,7 +8,7 @@ import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
 import { clampZoomLevel, heartbeatZoomLevel } from '../../geometry/time-axis/zoom-steps.ts';
 import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
-import { useAutomaticZoomStep } from '../../components/time-axis/use-automatic-step.ts';
+import { useAutomaticZoomLevel } from '../../components/time-axis/use-automatic-zoom-level.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore } from '../../store/index.ts';
 import { useScreenClass } from '../../hooks/use-screen.ts';
@@ -26,6 +26,7 @@ import {
 } from '../../store/viewports/timeline.ts';
 import { commitsOf, headerMarksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
+import { CLIENT_ENDPOINT } from '../../geometry/server-ids.ts';
 import { type HighlightRing, useSelectedEventChain } from './overlays.tsx';
 import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
@@ -35,6 +36,7 @@ import styles from '../../components/timeline/Timeline.module.css';
 
 /** The margin to the right of the plot. */
 const MARGIN = 20;
+const MIN_PLOT_WIDTH = 120;
 /**
  * In a presentation or on a phone, the timeline can be narrow. This many pixels are reserved so that the playhead's flag isn't
  * clipped.
@@ -54,8 +56,8 @@ export const Timeline = memo(function Timeline() {
   const width = useWidth(element, DEFAULT_WIDTH);
   const zoom = useTimelineViewport(selectZoom);
   const margin = screen === 'phone' ? 12 : MARGIN;
-  const plotWidth = Math.max(120, width - layout.gutterWidth - margin);
-  const automaticZoomLevel = useAutomaticZoomStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
+  const plotWidth = Math.max(MIN_PLOT_WIDTH, width - layout.gutterWidth - margin);
+  const automaticZoomLevel = useAutomaticZoomLevel() - (plotWidth < NARROW_WIDTH ? 1 : 0);
   // A higher zoom level shows a longer time span.
   const zoomLevel = clampZoomLevel(automaticZoomLevel + zoom);
   const reservedWidth = screen === 'presentation' || screen === 'phone' ? FLAG_WIDTH : 0;
@@ -103,7 +105,7 @@ export const Timeline = memo(function Timeline() {
     sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.rowHeight).length === 0;
 
   return (
-    <div className={styles.dock} data-picture="timeline">
+    <div className={styles.container} data-picture="timeline">
       {showsBranches && (
         <BranchStrip
           layout={layout}
@@ -186,7 +188,6 @@ function useSelectedRing(
 ) {
   const selection = useStore((state) => state.selection);
   const eventRows = useStore((state) => state.eventList.rows);
-  // Whether client operations are drawn as bars. Client events have server id 0.
   const hasClientBars = useStore((state) => state.clientVerdict.clientCount > 0);
   return useMemo((): HighlightRing | null => {
     if (selection.kind !== 'event') return null;
@@ -194,7 +195,7 @@ function useSelectedRing(
     const mark = [...headerMarksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
     const selectedEvent = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
     // A client's event has no mark in the header, so its operation bar gets the ring instead.
-    if (hasClientBars && !mark && selectedEvent?.server === 0) return null;
+    if (hasClientBars && !mark && selectedEvent?.server === CLIENT_ENDPOINT) return null;
     return selectedEvent ? { key: 'selected', row: ids.indexOf(selectedEvent.server), at: selectedEvent.at } : null;
   }, [selection, eventRows, tiles, ids, chain, hasClientBars]);
 }

@@ -33,6 +33,8 @@ import {
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
+import { selectPausedTime } from '../../components/paused-time.ts';
 import {
   CausalChainOverlay,
   TimelineCommitFlags,
@@ -40,7 +42,6 @@ import {
   type HighlightRing,
   HighlightRings,
   SelectedMessageOverlay,
-  selectPausedTime,
 } from './overlays.tsx';
 import {
   EDGE_INSET,
@@ -74,6 +75,8 @@ const BULLET_WIDTH = 20;
 
 /** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
 const FLAG_CLEARANCE = 34;
+/** A lower axis has no room for the labels of ticks. */
+const MIN_RULER_HEIGHT = 20;
 
 /**
  * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `TimelineGrid`
@@ -141,21 +144,23 @@ export const TimelinePlot = memo(function TimelinePlot({
   const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), serverIds, rowHeight });
   const pausedTime = useStore(selectPausedTime);
   // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
-  const overlayTiles = useStore((state) => state.viewAsServer !== 0) ? [] : tiles;
-  const until = Number.isNaN(pausedTime) ? Infinity : pausedTime;
+  const overlayTiles = useStore((state) => state.viewAsServer !== NO_SERVER) ? [] : tiles;
+  const until = pausedTime ?? Infinity;
   const flagMovesAside = useMemo(
     () =>
+      pausedTime !== null &&
       [...headerMarksOf(tiles), ...configurationSpansOf(tiles)].some(
         ({ at }) => at <= pausedTime && at > pausedTime - FLAG_CLEARANCE / scale,
       ),
     [tiles, pausedTime, scale],
   );
   const flag = useMemo(() => {
+    if (pausedTime === null) return null;
     const nowX = (pausedTime - originTime) * scale;
     const flagX = nowX + playheadFlagOffset(layout, flagMovesAside);
-    return Number.isNaN(pausedTime) ? null : { from: Math.min(nowX - 2, flagX), to: flagX + playheadFlagWidth(layout) };
+    return { from: Math.min(nowX - 2, flagX), to: flagX + playheadFlagWidth(layout) };
   }, [pausedTime, originTime, scale, layout, flagMovesAside]);
-  const ruler = axisHeight >= 20 && (
+  const ruler = axisHeight >= MIN_RULER_HEIGHT && (
     <TimeTicks
       originTime={originTime}
       from={from}
@@ -172,8 +177,7 @@ export const TimelinePlot = memo(function TimelinePlot({
     </g>
   );
   const layerStyle = { left: 0, width };
-  // Style sheets select three layers by attribute: `data-veil` is the overlay that dims the future, `data-beyond` is
-  // the area after the end of the recording, and `data-just` has the latest marks, on top of the playhead.
+  // A lesson's style sheet hides or changes the layers that have `data-future` attributes or `data-latest-marks`.
   return (
     <div
       className={styles.plot}
@@ -183,7 +187,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       aria-hidden="true"
       data-scrolls=""
     >
-      <div className={styles.part} data-scrolls="" ref={strips.recordedClip} style={layerStyle}>
+      <div className={styles.clip} data-scrolls="" ref={strips.recordedClip} style={layerStyle}>
         <SlidingStrip stripRef={strips.recordedStrip} isDimmed={isChainVisible}>
           {ruler}
           <ForkLine originTime={originTime} scale={scale} height={bottom} />
@@ -216,10 +220,10 @@ export const TimelinePlot = memo(function TimelinePlot({
       <div
         className={styles.ahead}
         ref={strips.dimOverlay}
-        data-veil=""
+        data-future-overlay=""
         style={{ ...layerStyle, top: headerHeight, height: rowsHeight }}
       />
-      <div className={styles.part} data-scrolls="" ref={strips.pendingClip} style={layerStyle} data-beyond="">
+      <div className={styles.clip} data-scrolls="" ref={strips.pendingClip} style={layerStyle} data-future="">
         <FutureRows layout={layout} width={width} />
         <SlidingStrip stripRef={strips.pendingStrip}>
           {ruler}
@@ -233,7 +237,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       </div>
       {/* Fade out labels at the edges, because a clipped number would read as a different number. */}
       <i className={styles.fadeLeft} style={{ top: 0, height: headerHeight }} />
-      {axisHeight >= 20 && (
+      {axisHeight >= MIN_RULER_HEIGHT && (
         <>
           <i className={styles.fadeLeft} style={{ top: bottom + 4, height: axisHeight }} />
           <i className={styles.fadeRight} style={{ top: bottom + 4, height: axisHeight }} />
@@ -243,10 +247,10 @@ export const TimelinePlot = memo(function TimelinePlot({
       <DimmedRows layout={layout} ids={serverIds} width={width} />
       <Playhead layout={layout} elementRef={strips.playhead} flagMovesAside={flagMovesAside} />
       <div
-        className={styles.part}
+        className={styles.clip}
         data-scrolls=""
         ref={strips.latestMarksClip}
-        data-just=""
+        data-latest-marks=""
         data-opaque=""
         style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
       >

@@ -1,9 +1,11 @@
+/** The timeline's layers that don't scroll: the terms at the left edge, dimming, and the playhead. */
 import { memo, type RefCallback } from 'react';
 import { termBulletHalfWidth, TermBulletShape } from '../../kit/glyphs/index.ts';
 import { allRowsHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { deepEqual } from '../../store/deep-equal.ts';
 import { useStore } from '../../store/index.ts';
 import { bulletRadius } from '../../components/timeline/tile-layers.tsx';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 import { timelineText } from '../../components/timeline/text.ts';
@@ -11,18 +13,18 @@ import { timelineText } from '../../components/timeline/text.ts';
 /** The distance in pixels from the left edge to the term bullets, where the rows appear to start. */
 export const EDGE_INSET = 16;
 
-/** Shows each row's term at the left edge, on top of the scrolling plot. A term of -1 means no bullet. */
+/** Shows each row's term at the left edge, on top of the scrolling plot. */
 export const EdgeTermBullets = memo(function EdgeTermBullets({
   layout,
   edgeTerms,
 }: {
   layout: RowLayout;
-  edgeTerms: readonly number[];
+  edgeTerms: readonly (number | null)[];
 }) {
   const { rowHeight, headerHeight } = layout;
   const radius = bulletRadius(rowHeight);
   return (
-    <svg className={shapeStyles.still} width="60" height={layout.height} data-opaque="">
+    <svg className={shapeStyles.fixedLayer} width="60" height={layout.height} data-opaque="">
       <rect
         className={styles.edgeCover}
         x={-1}
@@ -32,7 +34,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
       />
       {edgeTerms.map(
         (term, i) =>
-          term >= 0 && (
+          term !== null && (
             <TermBulletShape
               key={i}
               term={term}
@@ -54,16 +56,16 @@ export const DimmedRows = memo(function DimmedRows(props: {
 }) {
   const { layout, ids, width } = props;
   const { rowHeight, headerHeight, height } = layout;
-  const viewAs = useStore((state) => state.viewAsServer);
-  if (viewAs === 0) return null;
+  const viewpointServer = useStore((state) => state.viewAsServer);
+  if (viewpointServer === NO_SERVER) return null;
   return (
-    <svg className={shapeStyles.still} width={width} height={height}>
+    <svg className={shapeStyles.fixedLayer} width={width} height={height}>
       {ids.map(
         (id, i) =>
-          id !== viewAs && (
+          id !== viewpointServer && (
             <rect
               key={id}
-              className={styles.unseen}
+              className={styles.outsideViewpoint}
               y={headerHeight + i * rowHeight}
               width={width}
               height={rowHeight}
@@ -78,7 +80,7 @@ export const DimmedRows = memo(function DimmedRows(props: {
 export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
   const { rowHeight, headerHeight, visibleRowCount: visibleRows, height } = layout;
   return (
-    <svg className={shapeStyles.still} width={width} height={height}>
+    <svg className={shapeStyles.fixedLayer} width={width} height={height}>
       {Array.from({ length: visibleRows }, (_, i) => (
         <path key={i} className={shapeStyles.dotted} d={`M0,${headerHeight + (i + 0.5) * rowHeight}H${width}`} />
       ))}

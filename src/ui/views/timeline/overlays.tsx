@@ -25,9 +25,6 @@ export interface TimelineLayerProps {
   readonly rowHeight: number;
 }
 
-/** Selects the current time while paused, and NaN during playback. */
-export const selectPausedTime = ({ playing, clock }: State): number => (playing ? NaN : clock);
-
 const FLAG_HEIGHT = 6;
 const FONT_SIZE = 13;
 /** Shorter rows have no room for labels below a leader's bar. */
@@ -68,9 +65,10 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   );
 });
 
-/** A ring around a point in a row, or around a period if `until` is set. Row -1 is the header. */
+/** A ring around a point in a row, or around a period if `until` is set. */
 export interface HighlightRing {
   readonly key: string;
+  /** The row's position, starting at 0. A negative position stands for the header. */
   readonly row: number;
   readonly at: Micros;
   readonly until?: Micros;
@@ -84,9 +82,10 @@ interface RingsProps extends Pick<TimelineLayerProps, 'originTime' | 'scale' | '
 export const HighlightRings = memo(function TimelineRings({ rings, originTime, scale, rowHeight }: RingsProps) {
   return rings.map((ring) => {
     const x = (ring.at - originTime) * scale;
-    const y = ring.row < 0 ? -13 : (ring.row + 0.5) * rowHeight;
+    const isInHeader = ring.row < 0;
+    const y = isInHeader ? -13 : (ring.row + 0.5) * rowHeight;
     if (ring.until === undefined)
-      return <circle key={ring.key} className={styles.ring} cx={x} cy={y} r={ring.row < 0 ? 11 : 13} />;
+      return <circle key={ring.key} className={styles.ring} cx={x} cy={y} r={isInHeader ? 11 : 13} />;
     return (
       <rect
         key={ring.key}
@@ -102,21 +101,21 @@ export const HighlightRings = memo(function TimelineRings({ rings, originTime, s
 });
 
 /**
- * Selects the time at which the two compared branches diverge, or -1 if there is no comparison or neither is the
+ * Selects the time at which the two compared branches diverge, or null if there is no comparison or neither is the
  * other's parent.
  */
-const selectForkTime = ({ branch, branches, comparedBranch }: State): Micros => {
-  if (comparedBranch === 0) return -1;
+const selectForkTime = ({ branch, branches, comparedBranch }: State): Micros | null => {
+  if (comparedBranch === 0) return null;
   const [currentBranch, otherBranch] = [branch, comparedBranch].map((id) => branches.find((item) => item.id === id));
   if (currentBranch?.parent === comparedBranch) return currentBranch.fork.now;
-  return otherBranch?.parent === branch ? otherBranch.fork.now : -1;
+  return otherBranch?.parent === branch ? otherBranch.fork.now : null;
 };
 
 /** Draws a vertical line where the compared branches diverge. `originTime` is the time at x = 0. */
 export const ForkLine = memo(function ForkLine(props: { originTime: Micros; scale: number; height: number }) {
   const { originTime, scale, height } = props;
   const fork = useStore(selectForkTime);
-  if (fork < 0) return null;
+  if (fork === null) return null;
   return <path className={styles.forkLine} d={`M${(fork - originTime) * scale},0V${height}`} />;
 });
 
@@ -173,8 +172,8 @@ export const SelectedMessageOverlay = memo(function SelectedMessageOverlay(props
 
 /** Returns the causes and effects of the selected event, or null if no event is selected or they haven't loaded. */
 export function useSelectedEventChain(): readonly EventRow[] | null {
-  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const query = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
+  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : null));
+  const query = useMemo((): ExplanationQuery | null => (event === null ? null : { about: 'event', event }), [event]);
   const explanation = useWorkerQuery(actions.fetchExplanation, query);
   return useMemo(
     () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),

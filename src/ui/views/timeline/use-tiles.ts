@@ -11,9 +11,8 @@ import {
   type TimelineTile,
   TileCache,
 } from '../../components/timeline/tiles.ts';
+import { MANUAL_STEP_TIME } from '../../geometry/time-axis/units.ts';
 
-/** Each step of the manual clock takes this many microseconds. */
-const MANUAL_STEP = 1000;
 /** A tile with more messages than this is drawn without them. */
 const MAX_MESSAGES = 1000;
 
@@ -31,7 +30,7 @@ const NO_TILES: ViewportTiles = { messageTiles: [], tiles: [] };
 
 /** Returns the tiles for the viewport, and refreshes them a few times a second. */
 export function useTiles(axis: TimelineScale): ViewportTiles {
-  // `historyVersion` changes whenever another run or branch is shown, which invalidates the cached tiles.
+  // Start a new cache when another run or branch is shown.
   const historyVersion = useStore((state) => state.historyVersion);
   const [viewportTiles, setViewportTiles] = useState(NO_TILES);
   const shownTiles = useRef(NO_TILES);
@@ -88,7 +87,7 @@ async function fetchTile(from: Micros, to: Micros): Promise<TimelineData> {
   const timeline = await actions.fetchTimeline(from, to, MAX_MESSAGES);
   const { isManualClock, recordedEnd } = useStore.getState();
   if (!isManualClock) return timeline;
-  const endAt = recordedEnd.now + MANUAL_STEP;
+  const endAt = recordedEnd.now + MANUAL_STEP_TIME;
   const isHeld = (stroke: TimelineMessage) => stroke.end === 'inFlight' && !Number.isFinite(stroke.endAt);
   return { ...timeline, messages: timeline.messages.map((stroke) => (isHeld(stroke) ? { ...stroke, endAt } : stroke)) };
 }

@@ -138,7 +138,7 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
   };
 }
 
-/** Draws and labels a server's timeouts, new terms, faults and actions. The labels stay clear of any lease on the row. */
+/** Draws and labels a server's timeouts, new terms, faults and actions. The labels avoid any lease on the row. */
 export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, leaseHalfHeight: number): Layer {
   const { x, serverPitch, left } = plot;
   const { server, segments, outcomes } = history;

@@ -36,7 +36,7 @@ const MIN_COLUMN_PITCH = 33;
 const MAX_ROW_PITCH = 210;
 const MAX_CELL_HEIGHT = 90;
 const MAX_COLUMN_PITCH = 206;
-/** Below this pitch, the number of columns is rounded up to an even one, so that a growing log shrinks its cells less often. */
+/** Below this pitch, the number of columns is even, so that a growing log shrinks its cells less often. */
 const MIN_WIDE_PITCH = 175;
 const MIN_COLUMN_COUNT = 2;
 

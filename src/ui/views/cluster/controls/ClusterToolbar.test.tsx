@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { type State, useStore } from '../../../store/index.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import { sampleState } from '../../../testing/scene.ts';
-import type { ToolbarForm } from '../layout/arrangement.ts';
+import type { ToolbarForm } from '../layout/cluster-layout.ts';
 import { ClusterToolbar } from './ClusterToolbar.tsx';
 import { toolMenuItems } from './tool-menu.ts';
 
@@ -50,7 +50,7 @@ test('shows the instructions of the active tool until the user is done', async (
 
 test('puts everything in the Tools menu of a small view', () => {
   expect(buttonsOf({}, 'menu', 390)).toEqual(['Tools']);
-  const idsOf = (holdsEverything: boolean) => toolMenuItems(sampleState, holdsEverything).map(({ id }) => id);
+  const idsOf = (replacesToolbar: boolean) => toolMenuItems(sampleState, replacesToolbar).map(({ id }) => id);
   expect(idsOf(false)).toEqual([
     'read',
     'cut',

@@ -6,7 +6,8 @@ import { Button, icons } from '../../../kit/controls/index.ts';
 import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import type { ViewportPoint } from '../../../kit/controls/use-point-anchor.ts';
 import { actions, type State, useStore } from '../../../store/index.ts';
-import type { ToolbarForm } from '../layout/arrangement.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
+import type { ToolbarForm } from '../layout/cluster-layout.ts';
 import { clusterText } from '../text.ts';
 import styles from './ClusterToolbar.module.css';
 import { selectOffersNewRun, toolMenuItems } from './tool-menu.ts';
@@ -25,23 +26,23 @@ export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: Clus
   const { pointerTool, viewAsServer, isWelcomeOpen } = useStoreFields('pointerTool', 'viewAsServer', 'isWelcomeOpen');
   const hasTools = useStore(selectOffersTools) && form !== 'none';
   const hasRow = hasTools && form === 'row';
-  const instructions = clusterText.instructions[pointerTool][form === 'row' ? 0 : 1];
-  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewAsServer === 0;
+  const instructions = clusterText.instructions[pointerTool][form === 'row' ? 'long' : 'short'];
+  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewAsServer === NO_SERVER;
   return (
     <div className={styles.toolbar} data-form={form} data-control="">
       {hasTools && (
         <div role="group" aria-label={clusterText.toolbar} className={styles.buttons}>
           {hasRow && <MainButtons />}
-          <ToolsButton holdsEverything={!hasRow} />
+          <ToolsButton replacesToolbar={!hasRow} />
         </div>
       )}
       <p role="status" className={styles.instructions}>
         {instructions}
       </p>
-      {viewAsServer !== 0 && instructions === '' && (
+      {viewAsServer !== NO_SERVER && instructions === '' && (
         <div className={styles.perspective}>
           <b>{clusterText.viewingAs(viewAsServer)}</b>
-          <Button onClick={() => actions.setViewAsServer(0)}>{clusterText.showEverything}</Button>
+          <Button onClick={() => actions.setViewAsServer(NO_SERVER)}>{clusterText.showEverything}</Button>
         </div>
       )}
       {showsRunButtons && <RunButtons width={width} />}
@@ -69,16 +70,16 @@ function MainButtons() {
 }
 
 /** Opens the menu of tools. While a tool from that menu is active, the button ends it instead. */
-function ToolsButton({ holdsEverything }: { readonly holdsEverything: boolean }) {
+function ToolsButton({ replacesToolbar }: { readonly replacesToolbar: boolean }) {
   const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly items: ReturnType<typeof toolMenuItems> }>();
   const pointerTool = useStore((state) => state.pointerTool);
-  const isToolActive = pointerTool !== 'select' && (holdsEverything || pointerTool !== 'partition');
+  const isToolActive = pointerTool !== 'select' && (replacesToolbar || pointerTool !== 'partition');
   const close = () => setMenu(undefined);
   const open = (button: HTMLElement) => {
     const { left: x, top, bottom } = button.getBoundingClientRect();
     setMenu({
-      at: holdsEverything ? { x, y: bottom + 4 } : { x, y: top - 4, opensUpward: true },
-      items: toolMenuItems(useStore.getState(), holdsEverything),
+      at: replacesToolbar ? { x, y: bottom + 4 } : { x, y: top - 4, opensUpward: true },
+      items: toolMenuItems(useStore.getState(), replacesToolbar),
     });
   };
   return (

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../store/index.ts';
 import { renderView } from '../../../testing/render-view.ts';
 import { sampleState } from '../../../testing/scene.ts';
-import { layOutClusterView } from '../layout/arrangement.ts';
+import { layOutClusterView } from '../layout/cluster-layout.ts';
 import { HealButtons } from './HealButtons.tsx';
 
 function showCutLink(state: Partial<State> = {}): HTMLElement {
   const network = { ...sampleState.network, cuts: [[2, 4] as const], sides: [] };
-  const view = { width: 596, height: 460, size: 5, draggedPositions: new Map(), labeledServers: [] };
+  const view = { width: 596, height: 460, serverCount: 5, draggedPositions: new Map(), labeledServers: [] };
   const clusterLayout = layOutClusterView({ ...view, ...network });
   const buttons = <HealButtons clusterLayout={clusterLayout} linkFaults={[]} showError={() => undefined} />;
   return renderView(buttons, { network, ...state });

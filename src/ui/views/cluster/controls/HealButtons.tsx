@@ -1,9 +1,9 @@
 import { memo, useEffect, useMemo, useRef } from 'react';
 import { Button, recoverFocus } from '../../../kit/controls/index.ts';
 import { actions, type State, useStore, whyCommandsBlocked } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
-import { type FaultGroup, groupFaults } from './barriers.ts';
+import { type FaultGroup, groupFaults } from './fault-groups.ts';
 import styles from './HealButtons.module.css';
 import { clusterText } from '../text.ts';
 

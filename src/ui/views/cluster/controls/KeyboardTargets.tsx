@@ -8,13 +8,16 @@ import { pointBetween, boxCenter, type Point } from '../../../geometry/plane.ts'
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
 import { messageAccessibleName, serverAccessibleName } from '../../../../narration/index.ts';
 import { live, type ServerState, useStore } from '../../../store/index.ts';
-import type { ClusterViewContent } from '../Scene.tsx';
+import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { selectPausedTime } from '../../../components/paused-time.ts';
+import { liveTimerOf } from '../../../components/live-timer.ts';
+import type { ClusterViewContent } from '../ClusterLayers.tsx';
 import styles from '../ClusterView.module.css';
 import { isSelected, type ClusterTarget, targetFromKey, targetKey } from './targets.ts';
-import { selectPausedTime, type MessageDisplayMode } from '../network/use-messages.ts';
+import { type MessageDisplayMode } from '../network/use-messages.ts';
 import { clusterText } from '../text.ts';
 
-const arrows: Readonly<Record<string, Point>> = {
+const ARROW_DIRECTIONS: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
   ArrowRight: { x: 1, y: 0 },
   ArrowUp: { x: 0, y: -1 },
@@ -48,10 +51,9 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const focusedButton = event.target as HTMLElement;
-    // `data-thing` holds the key of the button's target.
-    const target = targetFromKey(focusedButton.dataset['thing']);
+    const target = targetFromKey(focusedButton.dataset['target']);
     if (!target || event.ctrlKey || event.metaKey || event.altKey) return;
-    const direction = arrows[event.key];
+    const direction = ARROW_DIRECTIONS[event.key];
     // In a presentation, the period key blanks the screen, because presentation remotes send that key.
     const isPeriodKey = event.key === '.' && !useStore.getState().presenting;
     if (isPeriodKey || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) {
@@ -77,7 +79,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
           key={keys[i]}
           {...{ name, width, height, animator }}
           {...at}
-          targetId={keys[i]!}
+          keyOfTarget={keys[i]!}
           messageId={target.kind === 'message' ? target.message : null}
           isSelected={isSelected(target, selection)}
           isTabStop={keys[i] === tabStop}
@@ -90,17 +92,16 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
 
 interface TargetButtonProps
   extends Point, Pick<NamedTarget, 'name' | 'width' | 'height'>, Pick<ClusterViewContent, 'animator'> {
-  /** The target's key. */
-  readonly targetId: string;
+  readonly keyOfTarget: string;
   /** The message that the button follows, or null if it stays in place. */
   readonly messageId: number | null;
   readonly isSelected: boolean;
   readonly isTabStop: boolean;
-  readonly onFocus: (targetId: string) => void;
+  readonly onFocus: (keyOfTarget: string) => void;
 }
 
 const TargetButton = memo(function TargetButton(props: TargetButtonProps) {
-  const { targetId, messageId, name, x, y, width, height, animator } = props;
+  const { keyOfTarget, messageId, name, x, y, width, height, animator } = props;
   const followMessage = useCallback(
     (element: HTMLElement | null) => void (messageId !== null && animator.setMessageButton(messageId, element)),
     [animator, messageId],
@@ -110,13 +111,13 @@ const TargetButton = memo(function TargetButton(props: TargetButtonProps) {
       ref={followMessage}
       type="button"
       className={styles.target}
-      data-thing={targetId}
+      data-target={keyOfTarget}
       data-selected={props.isSelected || undefined}
       aria-label={name}
       aria-pressed={props.isSelected}
       tabIndex={props.isTabStop ? 0 : -1}
       style={{ width, height, left: x - width / 2, top: y - height / 2 }}
-      onFocus={() => props.onFocus(targetId)}
+      onFocus={() => props.onFocus(keyOfTarget)}
     />
   );
 });
@@ -142,17 +143,18 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
     messages,
     selection,
     messageDisplayMode,
-    perspective: { viewAs },
+    perspective: { viewpointServer },
   } = props;
   const pausedTime = useStore(selectPausedTime);
   const targets = [...useServerAndClientTargets(props, pausedTime)];
-  const visibleMessages = viewAs === 0 ? messages : messages.filter(({ from }) => from === viewAs);
+  const visibleMessages =
+    viewpointServer === NO_SERVER ? messages : messages.filter(({ from }) => from === viewpointServer);
   for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
     const target: ClusterTarget = { kind: 'message', message: message.id };
     if (messageDisplayMode === 'clickableGlyphs' || isSelected(target, selection))
       targets.push({
         target,
-        name: messageAccessibleName(message, Number.isNaN(pausedTime) ? null : pausedTime),
+        name: messageAccessibleName(message, pausedTime),
         at: ORIGIN,
         ...MESSAGE_BUTTON,
       });
@@ -172,7 +174,7 @@ function useNamedTargets(props: KeyboardTargetsProps): readonly NamedTarget[] {
 
 function useServerAndClientTargets(
   { clusterLayout, cluster, perspective }: ClusterViewContent,
-  pausedTime: number,
+  pausedTime: number | null,
 ): readonly NamedTarget[] {
   const timerFractions = useTimerFractions(pausedTime, cluster.servers);
   const clientNames = useStore(
@@ -181,14 +183,13 @@ function useServerAndClientTargets(
   return useMemo(() => {
     const { positions, ring, clients } = clusterLayout;
     // When viewing as one server, the names reveal only what that server knows.
-    const { viewAs, beliefs } = perspective;
+    const { viewpointServer, beliefs } = perspective;
     const targets = cluster.servers.slice(1).map((server): NamedTarget => {
       const { id } = server;
       const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
-      const name =
-        viewAs === 0 || viewAs === id
-          ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
-          : clusterText.believedName(id, roleVariants[0], statusVariants[0]);
+      const name = !isOutsideViewpoint(id, viewpointServer)
+        ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
+        : clusterText.believedName(id, roleVariants[0], statusVariants[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * 2.7);
       const target: ClusterTarget = { kind: 'server', server: id };
       return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };
@@ -212,22 +213,22 @@ const NO_TIMERS: readonly (number | null)[] = [];
 
 /**
  * Returns the remaining fraction of each timer for the accessible names. It is empty during playback, because a value
- * would be stale before a screen reader finished saying it. `live.timers` holds two numbers per server: the time the
- * timer was set, and its deadline.
+ * would be stale before a screen reader finished saying it.
  */
-function useTimerFractions(pausedTime: number, servers: readonly ServerState[]): readonly (number | null)[] {
+function useTimerFractions(pausedTime: number | null, servers: readonly ServerState[]): readonly (number | null)[] {
   const [fractions, setFractions] = useState(NO_TIMERS);
   useEffect(() => {
-    if (Number.isNaN(pausedTime)) return;
+    if (pausedTime === null) return;
     const frame = requestAnimationFrame(() =>
       setFractions(
-        range(live.timers.length / 2).map((i) => {
-          const fractionLeft = timerFractionLeft(live.timers[2 * i]!, live.timers[2 * i + 1]!, live.playhead);
+        range(1, servers.length).map((id) => {
+          const { setAt, deadline } = liveTimerOf(id);
+          const fractionLeft = timerFractionLeft(setAt, deadline, live.playhead);
           return Number.isNaN(fractionLeft) ? null : fractionLeft;
         }),
       ),
     );
     return () => cancelAnimationFrame(frame);
   }, [pausedTime, servers]);
-  return Number.isNaN(pausedTime) ? NO_TIMERS : fractions;
+  return pausedTime === null ? NO_TIMERS : fractions;
 }

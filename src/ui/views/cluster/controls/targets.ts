@@ -3,7 +3,7 @@ import type { ClusterTarget } from '../../../geometry/cluster/hit-testing.ts';
 import { distance, type Point } from '../../../geometry/plane.ts';
 import { actions, type Selection, type State } from '../../../store/index.ts';
 import { isOfferedForServer } from '../../../components/commands/available-commands.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 
 export type { ClusterTarget };
 

@@ -16,8 +16,8 @@ export const selectOffersNewRun = ({ lesson, embedded }: State): boolean => less
 /** Reports why a command was rejected. An empty message means that it succeeded. */
 export const showRejection = (message: string): void => void (message !== '' && actions.showNotice(message));
 
-/** With `holdsEverything`, the menu also has the actions that otherwise have their own buttons. */
-export function toolMenuItems(state: State, holdsEverything: boolean): readonly ToolMenuItem[] {
+/** A menu that replaces the toolbar also has the actions that otherwise have their own buttons. */
+export function toolMenuItems(state: State, replacesToolbar: boolean): readonly ToolMenuItem[] {
   const { network, undoLabel, isWelcomeOpen } = state;
   const hasFaults =
     network.cuts.length > 0 || network.degradedLinks.length > 0 || network.clients.some(({ cutFrom }) => cutFrom);
@@ -60,11 +60,11 @@ export function toolMenuItems(state: State, holdsEverything: boolean): readonly 
       actions.openPanel(id);
     },
   });
-  const offersRunItems = holdsEverything && !isWelcomeOpen;
+  const offersRunItems = replacesToolbar && !isWelcomeOpen;
   return [
-    holdsEverything && dialogItem('write', 'W'),
+    replacesToolbar && dialogItem('write', 'W'),
     dialogItem('read', 'R'),
-    holdsEverything && toolItem('partition', 'L'),
+    replacesToolbar && toolItem('partition', 'L'),
     toolItem('cut', 'K'),
     heal,
     addServer,

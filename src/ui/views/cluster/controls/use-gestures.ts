@@ -9,8 +9,10 @@ import { targetsAt } from '../../../geometry/cluster/hit-testing.ts';
 import { distance, type Point } from '../../../geometry/plane.ts';
 import { type DrawnPartition, linksCrossed, partitionFromGesture } from '../../../geometry/cluster/tool-gestures.ts';
 import { actions } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
-import type { ClusterViewContent } from '../Scene.tsx';
+import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
+import type { ClusterViewContent } from '../ClusterLayers.tsx';
 import { isSelected, targetFromKey, type ClusterTarget } from './targets.ts';
 import { clusterText } from '../text.ts';
 
@@ -40,13 +42,12 @@ interface Press {
   readonly start: Point;
   readonly id: number;
   readonly drawingTool: 'partition' | 'cut' | null;
-  /** The server under the pointer, or 0 for none. */
+  /** The server under the pointer, or `NO_SERVER`. */
   readonly server: number;
   /** The offset from the pointer to that server's center. */
   readonly grabOffset: Point;
   moved: boolean;
-  /** The id of the long-press timeout, or 0 for none. */
-  timer: number;
+  longPressTimer: number | undefined;
 }
 
 export function useGestures(input: GestureInput) {
@@ -55,13 +56,13 @@ export function useGestures(input: GestureInput) {
   const press = useRef<Press | null>(null);
   /** Whether to ignore the click event that follows a drag or a long press. */
   const ignoreClick = useRef(false);
-  const lastClick = useRef<{ at: Point; target: ClusterTarget | null }>({ at: { x: -99, y: -99 }, target: null });
+  const lastClick = useRef<{ at: Point; target: ClusterTarget | null } | null>(null);
   const { clusterLayout, messages, selection, animator } = input;
   const { pointerTool } = useStoreFields('pointerTool');
   const { positions, ring, links } = clusterLayout;
 
   const targetsUnder = (at: Point, { nativeEvent }: MouseEvent): ClusterTarget[] => {
-    const slack =
+    const maxHitMargin =
       (nativeEvent as globalThis.PointerEvent).pointerType === 'touch' ? TOUCH_HIT_MARGIN : MOUSE_HIT_MARGIN;
     return targetsAt(at, {
       servers: positions.slice(1).map((p, i) => ({ id: i + 1, at: p })),
@@ -73,7 +74,7 @@ export function useGestures(input: GestureInput) {
         return place ? [{ id, at: place, deliverAt }] : [];
       }),
       links,
-      hitMargin: Math.min(slack, Math.max(8, ring.serverRadius)),
+      hitMargin: Math.min(maxHitMargin, Math.max(8, ring.serverRadius)),
     });
   };
   const choose = (target: ClusterTarget | null) => {
@@ -82,9 +83,8 @@ export function useGestures(input: GestureInput) {
     else if (pointerTool === 'cut' && target?.kind === 'link') void cutAll([target]).then(input.showError);
     else actions.select(target ?? { kind: 'none' });
   };
-  // Each invisible keyboard button stores its target in `data-thing`.
-  const buttonTarget = (event: MouseEvent): ClusterTarget | null =>
-    event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['thing']) : null;
+  const keyboardButtonTarget = (event: MouseEvent): ClusterTarget | null =>
+    event.target instanceof HTMLElement ? targetFromKey(event.target.dataset['target']) : null;
 
   const { frame } = clusterLayout;
   const { outline, servers: lassoedServers } =
@@ -100,7 +100,7 @@ export function useGestures(input: GestureInput) {
       : NO_LINKS;
 
   const endGesture = () => {
-    if (press.current) clearTimeout(press.current.timer);
+    if (press.current) clearTimeout(press.current.longPressTimer);
     press.current = null;
     setStroke([]);
     setDrawing(null);
@@ -112,7 +112,7 @@ export function useGestures(input: GestureInput) {
       if (event.button !== 0 || !event.isPrimary || isControl(event)) return;
       const at = pointerPositionIn(event);
       const topTarget = targetsUnder(at, event)[0] ?? null;
-      const server = topTarget?.kind === 'server' ? topTarget.server : 0;
+      const server = topTarget?.kind === 'server' ? topTarget.server : NO_SERVER;
       const position = positions[server] ?? at;
       const mode = event.shiftKey
         ? 'partition'
@@ -127,9 +127,9 @@ export function useGestures(input: GestureInput) {
         server,
         grabOffset: { x: position.x - at.x, y: position.y - at.y },
         moved: false,
-        timer:
+        longPressTimer:
           event.pointerType === 'mouse' || !topTarget
-            ? 0
+            ? undefined
             : window.setTimeout(() => {
                 ignoreClick.current = true;
                 endGesture();
@@ -144,13 +144,13 @@ export function useGestures(input: GestureInput) {
       if (!currentPress.moved && distance(currentPress.start, at) < CLICK_TOLERANCE) return;
       if (!currentPress.moved) {
         currentPress.moved = true;
-        clearTimeout(currentPress.timer);
+        clearTimeout(currentPress.longPressTimer);
         event.currentTarget.setPointerCapture(currentPress.id);
         if (currentPress.drawingTool) setDrawing(currentPress.drawingTool);
       }
       if (currentPress.drawingTool)
         setStroke((points) => [...(points.length === 0 ? [currentPress.start] : points), at]);
-      else if (currentPress.server > 0)
+      else if (currentPress.server !== NO_SERVER)
         input.onMove(
           currentPress.server,
           clampToFrame({ x: at.x + currentPress.grabOffset.x, y: at.y + currentPress.grabOffset.y }, clusterLayout),
@@ -186,10 +186,10 @@ export function useGestures(input: GestureInput) {
       // The Cut tool looks through messages to the link that carries them.
       const targets = targetsUnder(at, event).filter(({ kind }) => pointerTool !== 'cut' || kind !== 'message');
       // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
-      const buttonsOwnTarget = buttonTarget(event);
+      const buttonsOwnTarget = keyboardButtonTarget(event);
       if (event.detail === 0 && buttonsOwnTarget) return choose(buttonsOwnTarget);
       if (event.detail > 1) return;
-      const isRepeatClick = distance(at, lastClick.current.at) < CLICK_TOLERANCE;
+      const isRepeatClick = lastClick.current !== null && distance(at, lastClick.current.at) < CLICK_TOLERANCE;
       const selectedIndex = targets.findIndex((target) => isSelected(target, selection));
       const overlappingMessages = targets.filter(({ kind }) => kind === 'message');
       const nextTarget =
@@ -202,8 +202,7 @@ export function useGestures(input: GestureInput) {
     onDoubleClick(event: MouseEvent<HTMLElement>) {
       // With these tools, the first click has already toggled a server or cut a link.
       if (isControl(event) || pointerTool === 'members' || pointerTool === 'cut') return;
-      const { target } = lastClick.current;
-      const hit = target ?? targetsUnder(pointerPositionIn(event), event)[0];
+      const hit = lastClick.current?.target ?? targetsUnder(pointerPositionIn(event), event)[0];
       if (hit) input.onDefaultAction(hit, pointerPositionIn(event));
       else input.onResetPositions();
     },
@@ -213,7 +212,7 @@ export function useGestures(input: GestureInput) {
       // A right click applies to what is under the pointer. The menu key applies to the focused button.
       const isRightClick = event.nativeEvent.isTrusted && event.button === 2;
       const hit =
-        (isRightClick ? null : buttonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
+        (isRightClick ? null : keyboardButtonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
       if (!hit || ignoreClick.current) return;
       actions.dismissHint();
       actions.select(hit);
@@ -237,7 +236,7 @@ function isControl({ target, currentTarget }: MouseEvent): boolean {
 
 /** Clamps a dragged server's position to the cluster view. */
 function clampToFrame(p: Point, { frame, ring }: ClusterViewLayout): Point {
-  const margin = ring.serverRadius * 1.7;
+  const margin = ring.serverRadius * SERVER_CLEARANCE_RADII;
   return {
     x: Math.min(Math.max(p.x, frame.left + margin), frame.right - margin),
     y: Math.min(Math.max(p.y, frame.top + margin), frame.bottom - margin),

@@ -82,8 +82,8 @@ test('drains a timer ring, and shows its thick arc only in the last fifth', () =
   const animator = createClusterAnimator();
   const arcs = [fakeElement(), fakeElement()] as const;
   Object.assign(live, { timers: Float64Array.of(0, 100) });
-  animator.timerRings.setArc(1, 'rest', arcs[0]);
-  animator.timerRings.setArc(1, 'last', arcs[1]);
+  animator.timerRings.setArc(1, 'remaining', arcs[0]);
+  animator.timerRings.setArc(1, 'warning', arcs[1]);
   const offsetsAt = (playhead: number) => {
     drawAt(animator, playhead);
     return arcs.map(({ written }) => Number(written['stroke-dashoffset']));

@@ -39,7 +39,7 @@ interface Trail {
   readonly line: SVGElement;
   readonly isDashed: boolean;
 }
-/** The drawn distances along the route are `HIDDEN` outside the message's flight, and NaN to force a redraw. */
+/** A message and what has been drawn of it. A distance along the route can also be `HIDDEN` or `NOT_DRAWN`. */
 interface MessageEntry {
   readonly message: AnimatedMessage;
   readonly elements: MessageElements;
@@ -54,7 +54,7 @@ interface MessageEntry {
 
 export interface ClusterAnimator {
   readonly timerRings: TimerRings;
-  addMessage(id: number, flight: AnimatedMessage, elements: MessageElements): void;
+  addMessage(id: number, message: AnimatedMessage, elements: MessageElements): void;
   removeMessage(id: number): void;
   /** Registers a message's trail, or removes it if `trail` is null. */
   setMessageTrail(id: number, trail: Trail | null): void;
@@ -66,7 +66,10 @@ export interface ClusterAnimator {
   messagePosition(id: number): Point | null;
 }
 
+/** The distance of a message that is not in flight. */
 const HIDDEN = -Infinity;
+/** Differs from every distance, so that the next frame draws the message again. */
+const NOT_DRAWN = Number.NaN;
 /** Changes smaller than this many pixels aren't visible, so they are skipped. */
 const MIN_CHANGE = 0.3;
 /** Half the size of a message glyph, in pixels. */
@@ -134,7 +137,7 @@ export function createClusterAnimator(): ClusterAnimator {
   function redraw(id: number): void {
     const entry = entries.get(id);
     if (!entry) return;
-    entry.glyphDistance = entry.trailDistance = Number.NaN;
+    entry.glyphDistance = entry.trailDistance = NOT_DRAWN;
     drawGlyph(entry, id);
     drawTrail(entry, id);
   }
@@ -159,7 +162,7 @@ export function createClusterAnimator(): ClusterAnimator {
       if (!covered) shownBoxes.push(box);
       if (covered === entry.isLabelCovered) continue;
       entry.isLabelCovered = covered;
-      entry.glyphDistance = Number.NaN;
+      entry.glyphDistance = NOT_DRAWN;
     }
   }
 
@@ -167,7 +170,7 @@ export function createClusterAnimator(): ClusterAnimator {
     const shouldUseLayers = live.playing && entries.size <= MAX_LAYERED_MESSAGES;
     if (shouldUseLayers === usesLayers) return;
     usesLayers = shouldUseLayers;
-    for (const entry of entries.values()) entry.glyphDistance = Number.NaN;
+    for (const entry of entries.values()) entry.glyphDistance = NOT_DRAWN;
   }
 
   return {
@@ -179,8 +182,8 @@ export function createClusterAnimator(): ClusterAnimator {
         glyph: createRouteFollower(elements.glyph, message.route),
         label: elements.label && createRouteFollower(elements.label, message.route),
         button: null,
-        glyphDistance: Number.NaN,
-        trailDistance: Number.NaN,
+        glyphDistance: NOT_DRAWN,
+        trailDistance: NOT_DRAWN,
         isLabelCovered: false,
       });
       chooseLayers();
@@ -212,8 +215,8 @@ export function createClusterAnimator(): ClusterAnimator {
       return live.playing;
     },
     messagePosition(id) {
-      const flight = entries.get(id)?.message;
-      return flight ? positionOf(flight) : null;
+      const message = entries.get(id)?.message;
+      return message ? positionOf(message) : null;
     },
   };
 }

@@ -3,10 +3,13 @@ import { isDirectionCut } from '../../../components/commands/available-commands.
 import { type PartitionBand, placeStopSigns } from '../../../geometry/cluster/partition.ts';
 import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
-import type { ClusterViewLayoutInput, LinkShape } from './arrangement.ts';
+import type { ClusterViewLayoutInput, LinkShape } from './cluster-layout.ts';
+
+/** The stop sign of a one-way cut is near the server whose messages it blocks. */
+const ONE_WAY_SIGN_FRACTION = 0.3;
 
 export function linkShapes(
-  { size, cuts, sides }: ClusterViewLayoutInput,
+  { serverCount, cuts, sides }: ClusterViewLayoutInput,
   positions: readonly Point[],
   occupiedBoxes: readonly Box[],
   band: PartitionBand | null,
@@ -14,18 +17,17 @@ export function linkShapes(
 ): LinkShape[] {
   const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
   const shapes: LinkShape[] = [];
-  for (let i = 1; i <= size; i++) {
-    for (let j = i + 1; j <= size; j++) {
+  for (let i = 1; i <= serverCount; i++) {
+    for (let j = i + 1; j <= serverCount; j++) {
       const [forwardCut, backwardCut] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
       const [from, to] = backwardCut && !forwardCut ? [j, i] : [i, j];
-      // 'crossing' is a cut link that the partition band crosses, so it needs no stop sign.
       const state =
         forwardCut && backwardCut
           ? band && sideOf(i) !== sideOf(j)
-            ? 'crossing'
+            ? 'cutByPartitionBand'
             : 'cut'
           : forwardCut || backwardCut
-            ? 'oneWay'
+            ? 'oneWayCut'
             : 'open';
       shapes.push({ from, to, a: positions[from]!, b: positions[to]!, state, stopSign: null });
     }
@@ -40,6 +42,8 @@ export function linkShapes(
   return shapes.map((shape) => {
     const i = cutShapes.indexOf(shape);
     if (i >= 0) return { ...shape, stopSign: pointBetween(shape.a, shape.b, stopFractions[i]!) };
-    return shape.state === 'oneWay' ? { ...shape, stopSign: pointBetween(shape.a, shape.b, 0.3) } : shape;
+    return shape.state === 'oneWayCut'
+      ? { ...shape, stopSign: pointBetween(shape.a, shape.b, ONE_WAY_SIGN_FRACTION) }
+      : shape;
   });
 }

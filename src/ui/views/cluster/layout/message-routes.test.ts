@@ -2,11 +2,11 @@ import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { distance, distanceToSegment, segmentIntersectsBox } from '../../../geometry/plane.ts';
 import { routeSegments, pointOnRoute } from '../../../geometry/cluster/routes.ts';
-import { layOutClusterView, serverClearance } from './arrangement.ts';
+import { layOutClusterView, serverClearance } from './cluster-layout.ts';
 import { routeBetween } from './message-routes.ts';
 
 const HEALTHY_CLUSTER = {
-  size: 5,
+  serverCount: 5,
   cuts: [],
   sides: [],
   draggedPositions: new Map(),

@@ -4,7 +4,8 @@ import type { ClientPlacement } from '../../../geometry/cluster/client-placement
 import { findDetour, reverseDetour } from '../../../geometry/cluster/detour.ts';
 import { createRoute, type MessageRoute, ROUTE_MIDPOINT, shortenRoute } from '../../../geometry/cluster/routes.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
-import { type ClusterViewLayout, serverClearance } from './arrangement.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
+import { type ClusterViewLayout, serverClearance } from './cluster-layout.ts';
 
 /** Half the height of a message glyph. */
 export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
@@ -14,12 +15,15 @@ const LANE_OFFSET = 6;
 const CLIENT_GAP = 6;
 /** A duplicate travels this many pixels beside its original. */
 const DUPLICATE_OFFSET = 10;
+/** A route that leaves a client downward at a steeper slope would cross its status line. */
+const MIN_SLOPE_THROUGH_STATUS = 0.22;
+/** The directions to try for a client that has no room, in radians from straight out of the ring. */
+const OUTWARD_ANGLES = [0, -0.7, 0.7, -1.2, 1.2];
 
 type RouteEnds = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
 
 /**
- * Returns a message's route between two servers, or a server and a client. The id 0 in `from` or `to` stands for the
- * client. Returns null if an endpoint doesn't exist.
+ * Returns a message's route between two servers, or a server and a client. Returns null if an endpoint doesn't exist.
  */
 export function routeBetween(
   { from, to, fate, duplicate, client: clientId = 1 }: RouteEnds,
@@ -36,13 +40,13 @@ export function routeBetween(
       ? (cachedDetour(client, from, to, clusterLayout) ??
         shortenRoute(
           createRoute(a, b, 0, offset),
-          from === 0 ? edgeOfClient(client, a, b) : fromClearance,
-          to === 0 ? edgeOfClient(client, b, a) : toClearance,
+          from === CLIENT_ENDPOINT ? edgeOfClient(client, a, b) : fromClearance,
+          to === CLIENT_ENDPOINT ? edgeOfClient(client, b, a) : toClearance,
         ))
       : shortenRoute(
           createRoute(a, b, 0),
-          from === 0 ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
-          to === 0 ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
+          from === CLIENT_ENDPOINT ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
+          to === CLIENT_ENDPOINT ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
         );
   // A message that will be lost ends halfway.
   return fate === 'lose' ? { ...fullRoute, length: fullRoute.length * ROUTE_MIDPOINT } : fullRoute;
@@ -60,10 +64,11 @@ function cachedDetour(
 ): MessageRoute | null {
   const cache = detourCache.get(clusterLayout) ?? new Map<string, MessageRoute | null>();
   detourCache.set(clusterLayout, cache);
-  const key = `${client.id} ${from || to}`;
-  if (!cache.has(key)) cache.set(key, detourTo(from || to, client, clusterLayout));
+  const server = from === CLIENT_ENDPOINT ? to : from;
+  const key = `${client.id} ${server}`;
+  if (!cache.has(key)) cache.set(key, detourTo(server, client, clusterLayout));
   const route = cache.get(key) ?? null;
-  return route && to === 0 ? reverseDetour(route) : route;
+  return route && to === CLIENT_ENDPOINT ? reverseDetour(route) : route;
 }
 
 function detourTo(server: number, client: ClientPlacement, clusterLayout: ClusterViewLayout): MessageRoute | null {
@@ -92,7 +97,7 @@ function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point,
   // A client in a list has a fixed point where its messages start and end.
   if (clientBox.messageAnchor) return 0;
   const [dx, dy] = [to.x - center.x, to.y - center.y];
-  const { left, right, top, bottom } = dy > 0.22 * Math.abs(dx) ? clientBox : nameBox;
+  const { left, right, top, bottom } = dy > MIN_SLOPE_THROUGH_STATUS * Math.abs(dx) ? clientBox : nameBox;
   const horizontalScale = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
   const verticalScale = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);
   return Math.min(horizontalScale, verticalScale) * Math.hypot(dx, dy);
@@ -108,18 +113,19 @@ function endpointPosition(
   { positions, ring, frame }: ClusterViewLayout,
   client?: ClientPlacement,
 ): Point | undefined {
-  if (id !== 0) return positions[id];
+  if (id !== CLIENT_ENDPOINT) return positions[id];
   if (client) return client.messageAnchor ?? boxCenter(client.nameBox);
   const p = positions[other] ?? ring.center;
   const outwardAngle = Math.atan2(p.y - ring.center.y, p.x - ring.center.x);
   const reach = ring.serverRadius * 3;
   const inFrame = ({ x, y }: Point) =>
     x > frame.left + 8 && x < frame.right - 8 && y > frame.top + 8 && y < frame.bottom - 8;
-  const spots = [0, -0.7, 0.7, -1.2, 1.2].map((angleOffset) => ({
+  const spots = OUTWARD_ANGLES.map((angleOffset) => ({
     x: p.x + Math.cos(outwardAngle + angleOffset) * reach,
     y: p.y + Math.sin(outwardAngle + angleOffset) * reach,
   }));
   return spots.find(inFrame) ?? { x: p.x, y: p.y + reach };
 }
 
-export const isClientMessage = ({ from, to }: Pick<RouteEnds, 'from' | 'to'>): boolean => from === 0 || to === 0;
+export const isClientMessage = ({ from, to }: Pick<RouteEnds, 'from' | 'to'>): boolean =>
+  from === CLIENT_ENDPOINT || to === CLIENT_ENDPOINT;

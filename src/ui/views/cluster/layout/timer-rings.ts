@@ -1,13 +1,15 @@
 /** Shortens the servers' timer rings as the playhead advances. */
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
 import { live } from '../../../store/index.ts';
+import { liveTimerOf } from '../../../components/live-timer.ts';
+import { MAX_RING_SERVERS } from '../../../geometry/cluster/ring.ts';
 
-/** A timer ring has two arcs: 'rest' for the remaining time, and the thicker 'last' for the final fifth. */
-type Arc = 'rest' | 'last';
+/** A timer ring has two arcs: one for all of the remaining time, and a thicker one that warns of the final fifth. */
+type Arc = 'remaining' | 'warning';
 
 interface Ring {
-  rest: SVGGeometryElement | null;
-  last: SVGGeometryElement | null;
+  remaining: SVGGeometryElement | null;
+  warning: SVGGeometryElement | null;
   /** NaN until the ring is first drawn. */
   drawnPercent: number;
 }
@@ -22,11 +24,13 @@ export interface TimerRings {
   draw(): void;
 }
 
+const MAX_SPEEDS = { ring: 20, grid: 0.5 };
+
 /** The highest speed at which rings are drawn, since they only flicker above it. It is lower for large clusters. */
-const maxSpeed = (ringCount: number): number => (ringCount > 25 ? 0.5 : 20);
+const maxSpeed = (ringCount: number): number => (ringCount > MAX_RING_SERVERS ? MAX_SPEEDS.grid : MAX_SPEEDS.ring);
 /** A change of fewer percent than this isn't visible. */
 const MIN_CHANGE = 0.3;
-const LAST_ARC_PERCENT = 20;
+const WARNING_PERCENT = 20;
 
 export function createTimerRings(): TimerRings {
   const rings = new Map<number, Ring>();
@@ -34,9 +38,7 @@ export function createTimerRings(): TimerRings {
 
   /** Returns NaN without a running timer. The ring then keeps its last value, so a paused server's ring is frozen. */
   function percentLeftOf(server: number): number {
-    // `live.timers` holds two numbers per server, starting with S1: the time the timer was set, and its deadline.
-    const setAt = live.timers[2 * (server - 1)] ?? Number.NaN;
-    const deadline = live.timers[2 * (server - 1) + 1] ?? Number.NaN;
+    const { setAt, deadline } = liveTimerOf(server);
     if (Number.isNaN(setAt)) return Number.NaN;
     if (live.playing && live.speed > maxSpeed(rings.size)) return 0;
     return (
@@ -47,17 +49,23 @@ export function createTimerRings(): TimerRings {
   function drawRing(ring: Ring, server: number): void {
     const percentLeft = percentLeftOf(server);
     if (Number.isNaN(percentLeft) || Math.abs(percentLeft - ring.drawnPercent) < MIN_CHANGE) return;
-    ring.rest?.setAttribute('stroke-dashoffset', (100 - percentLeft).toFixed(1));
-    const staysHidden = Math.min(percentLeft, ring.drawnPercent) >= LAST_ARC_PERCENT;
-    const lastArcOffset = LAST_ARC_PERCENT - (percentLeft < LAST_ARC_PERCENT ? percentLeft : 0);
-    if (!staysHidden) ring.last?.setAttribute('stroke-dashoffset', lastArcOffset.toFixed(1));
+    ring.remaining?.setAttribute('stroke-dashoffset', (100 - percentLeft).toFixed(1));
+    const staysHidden = Math.min(percentLeft, ring.drawnPercent) >= WARNING_PERCENT;
+    const warningOffset = WARNING_PERCENT - (percentLeft < WARNING_PERCENT ? percentLeft : 0);
+    if (!staysHidden) ring.warning?.setAttribute('stroke-dashoffset', warningOffset.toFixed(1));
     ring.drawnPercent = percentLeft;
   }
 
   return {
     setArc(server, arc, element) {
-      const ring: Ring = { rest: null, last: null, ...rings.get(server), [arc]: element, drawnPercent: Number.NaN };
-      if (!ring.rest && !ring.last) return void rings.delete(server);
+      const ring: Ring = {
+        remaining: null,
+        warning: null,
+        ...rings.get(server),
+        [arc]: element,
+        drawnPercent: Number.NaN,
+      };
+      if (!ring.remaining && !ring.warning) return void rings.delete(server);
       rings.set(server, ring);
       drawRing(ring, server);
     },

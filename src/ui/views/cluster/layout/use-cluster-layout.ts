@@ -3,7 +3,9 @@ import { useShallow } from 'zustand/shallow';
 import { selectClientsAreNumbered } from '../../../components/clients/client-status.ts';
 import type { Point } from '../../../geometry/plane.ts';
 import { type ServerState, type State, useStore } from '../../../store/index.ts';
-import { isCompactWidth, layOutClusterView, type ClusterViewLayout, type ToolbarForm } from './arrangement.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
+import { MAX_LABELED_SERVERS } from '../../../geometry/cluster/ring.ts';
+import { isCompactWidth, layOutClusterView, type ClusterViewLayout, type ToolbarForm } from './cluster-layout.ts';
 
 interface ClusterViewLayoutOptions {
   readonly width: number;
@@ -14,15 +16,13 @@ interface ClusterViewLayoutOptions {
   readonly clientCount: number;
 }
 
-/** From this many servers on, the ring has no room for every label at any width. */
-const CROWDED_SERVER_COUNT = 10;
 /** Below this height in pixels, a narrow view has no room to spell out what a crown already shows. */
 const MIN_HEIGHT_FOR_LEADER_LABEL = 250;
 
 /** Lays out the cluster view for the state in the store. The result keeps its identity until the layout changes. */
 export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterViewLayout {
   const { width, height, toolbar, draggedPositions, groups, clientCount } = options;
-  const size = useStore((state) => state.serverCount);
+  const serverCount = useStore((state) => state.serverCount);
   const { cuts, sides } = useStore((state) => state.network);
   const showsClientNumbers = useStore(selectClientsAreNumbered);
   const showsDetails = useStore(({ presenting, embedded }) => presenting || embedded);
@@ -32,16 +32,15 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
   return useMemo(
     () =>
       layOutClusterView({
-        ...{ width, height, size, cuts, sides, draggedPositions, labeledServers, candidates, toolbar },
+        ...{ width, height, serverCount, cuts, sides, draggedPositions, labeledServers, candidates, toolbar },
         ...{ clientCount, showsClientNumbers, showsDetails, hasMembershipCard },
         groups: groups.map(({ servers }) => servers),
-        // The first group is C_old during joint consensus.
-        hasJointTallies: groups[0]?.kind === 'old',
+        hasJointTallies: groups.some(({ kind }) => kind === 'old'),
       }),
     [
       width,
       height,
-      size,
+      serverCount,
       cuts,
       sides,
       draggedPositions,
@@ -60,10 +59,10 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
 /** Returns the servers that get a label if there is no room for all labels. */
 function chooseLabeledServers(state: State, width: number, height: number): readonly number[] {
   const { servers, serverCount, selection, viewAsServer, comparedBranch, pointerTool } = state;
-  const isCrowded = serverCount >= CROWDED_SERVER_COUNT;
+  const isCrowded = serverCount > MAX_LABELED_SERVERS;
   if (!isCrowded && !isCompactWidth(width)) return [];
-  // In these modes, the labels are the point.
-  const labelsAll = !isCrowded && (viewAsServer !== 0 || comparedBranch !== 0 || pointerTool === 'members');
+  // "View as", a branch comparison and the Membership tool all show their results in the labels.
+  const labelsAll = !isCrowded && (viewAsServer !== NO_SERVER || comparedBranch !== 0 || pointerTool === 'members');
   const isLabeled = (server: ServerState) =>
     isCandidate(server) ||
     hasUnusualState(server) ||
@@ -77,7 +76,6 @@ const isCandidate = (server: ServerState | undefined): boolean =>
 
 const hasUnusualState = ({ status, nonVoterStatus, clockRate, incomingSnapshot }: ServerState): boolean =>
   status !== 'up' ||
-  // 'none' is a non-member. `clockRate` is set only for a drifting clock.
   nonVoterStatus === 'learner' ||
   nonVoterStatus === 'none' ||
   clockRate !== undefined ||

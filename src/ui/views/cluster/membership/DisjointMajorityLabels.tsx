@@ -2,7 +2,7 @@ import { memo, useMemo } from 'react';
 import { type Box, boxAround, boxCenter, pointBetween } from '../../../geometry/plane.ts';
 import { placeCaption } from '../../../geometry/cluster/captions.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import styles from './group-outlines.module.css';
 import { groupOutlinesOf } from './group-outlines.tsx';
 import type { ServerGroup } from './groups.ts';
@@ -20,8 +20,7 @@ const NOTE_SIZE = { width: 68, height: 36 };
 /** Places the labels of two disjoint majorities, if there are any, and returns a layout that reserves their space. */
 export function useDisjointLabels(groups: readonly ServerGroup[], clusterLayout: ClusterViewLayout) {
   return useMemo(() => {
-    // Disjoint majorities have the kinds 'first' and 'second'. C_old and C_new have 'old' and 'new'.
-    if (groups[0]?.kind !== 'first') return { disjointLabels: null, clusterLayout };
+    if (groups[0]?.kind !== 'firstMajority') return { disjointLabels: null, clusterLayout };
     const { positions, ring, frame, links, partitionBand } = clusterLayout;
     const { serverRadius, center } = ring;
     const occupiedBoxes = [...clusterLayout.occupiedBoxes];
@@ -63,7 +62,7 @@ export const DisjointMajorityLabels = memo(function DisjointMajorityLabels({ num
         </g>
       ))}
       {note && (
-        <text className={styles.apart} x={boxCenter(note).x} y={note.top + 14}>
+        <text className={styles.disjointNote} x={boxCenter(note).x} y={note.top + 14}>
           {groupText.noServer}
           <tspan x={boxCenter(note).x} dy="17">
             {groupText.inBoth}

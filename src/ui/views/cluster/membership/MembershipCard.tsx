@@ -58,13 +58,12 @@ function onlyRemovedServer(currentPlan: PlannedConfiguration, draft: PlannedConf
 
 /**
  * The Membership tool's card. It adds a server with one click, or applies several changes chosen by clicking servers.
- * Without the toolbar (`data-bare`), a status line that reports no problem (`data-waits`) is hidden to save space.
- * `data-control` marks controls in the cluster view, which its gestures and image export ignore.
+ * Without the toolbar, a routine status line is hidden to save space.
  */
 export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: MembershipCardProps) {
   const card = useRef<HTMLDivElement>(null);
-  const members = useStore((state) => state.membership);
-  const size = useStore((state) => state.serverCount);
+  const membership = useStore((state) => state.membership);
+  const serverCount = useStore((state) => state.serverCount);
   const skipsJointConsensus = useStore((state) => state.disabledRules.includes('switchesDirectly'));
   const status = useStore(selectStatus);
   const leader = useStore(selectLeader);
@@ -72,9 +71,9 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
   /** The last error, which is shown until the chosen configuration or the leader changes. */
   const [rejection, setRejection] = useState({ message: '', draft, leader });
   const error = rejection.draft === draft && rejection.leader === leader ? rejection.message : '';
-  const currentPlan = plannedConfiguration(members);
-  const nextServerId = Math.max(size, ...(draft?.voters ?? [])) + 1;
-  const assessment = draft && assessMembershipChange(currentPlan, draft, size, skipsJointConsensus);
+  const currentPlan = plannedConfiguration(membership);
+  const nextServerId = Math.max(serverCount, ...(draft?.voters ?? [])) + 1;
+  const assessment = draft && assessMembershipChange(currentPlan, draft, serverCount, skipsJointConsensus);
   const removedServer = draft ? onlyRemovedServer(currentPlan, draft) : 0;
 
   // Discard the chosen configuration when the user switches tools.
@@ -94,7 +93,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
       card.current!.querySelector('button')!.focus();
   }, [isChoosing]);
 
-  const run: CommandFunction<Promise<void>> = async (name, args) => {
+  const runCommand: CommandFunction<Promise<void>> = async (name, args) => {
     const errorMessage = await actions.command(name, args);
     setRejection({ message: errorMessage, draft, leader });
     if (errorMessage === '') onDraftChange(null);
@@ -104,9 +103,10 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
       ref={card}
       onClickCapture={({ detail }) => void (pressedByKey.current = detail === 0)}
       className={styles.card}
-      data-bare={isToolbarHidden || undefined}
+      data-without-toolbar={isToolbarHidden || undefined}
       role="group"
       aria-label={membershipCardText.card}
+      // Marks a control, which the gestures and image export ignore.
       data-control=""
     >
       {/* The key makes React replace the buttons, so that a focused button never turns into a different one. */}
@@ -116,12 +116,12 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
           <Button
             variant="primary"
             unavailable={!assessment.isPossible}
-            onClick={() => void run('changeMembers', draft)}
+            onClick={() => void runCommand('changeMembers', draft)}
           >
             {membershipCardText.change}
           </Button>
           {removedServer > 0 ? (
-            <Button onClick={() => void run('replaceServer', { server: removedServer })}>
+            <Button onClick={() => void runCommand('replaceServer', { server: removedServer })}>
               {membershipCardText.replace(removedServer, nextServerId)}
             </Button>
           ) : (
@@ -135,10 +135,12 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
         </Fragment>
       ) : (
         <>
-          <Button variant="primary" onClick={() => void run('addServer', {})}>
+          <Button variant="primary" onClick={() => void runCommand('addServer', {})}>
             {membershipCardText.add}
           </Button>
-          <Button onClick={() => void run('addServer', { as: 'learner' })}>{membershipCardText.addLearner}</Button>
+          <Button onClick={() => void runCommand('addServer', { as: 'learner' })}>
+            {membershipCardText.addLearner}
+          </Button>
           <Button
             onClick={() =>
               onDraftChange(
@@ -149,7 +151,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
             {membershipCardText.addTwo}
           </Button>
           {runningRemovedServer > 0 && (
-            <Button onClick={() => void run('crash', { server: runningRemovedServer })}>
+            <Button onClick={() => void runCommand('crash', { server: runningRemovedServer })}>
               {membershipCardText.shutDown(runningRemovedServer)}
             </Button>
           )}
@@ -158,7 +160,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
       <p
         role="status"
         data-error={error !== '' || undefined}
-        data-waits={(error === '' && assessment?.isPossible !== false) || undefined}
+        data-routine={(error === '' && assessment?.isPossible !== false) || undefined}
       >
         <SubscriptText text={error || assessment?.text || status || membershipCardText.clickHint} />
       </p>

@@ -1,15 +1,15 @@
 /** Draws an outline around each group that must reach a majority. */
 import { memo } from 'react';
-import { groupOutlinePath, outlineCenterline } from '../../../geometry/cluster/hulls.ts';
-import { type ClusterViewLayout, MAX_OUTLINE_RADIUS } from '../layout/arrangement.ts';
+import { groupOutlinePath, outlineCenterline } from '../../../geometry/cluster/group-outlines.ts';
+import { type ClusterViewLayout, MAX_OUTLINE_RADIUS } from '../layout/cluster-layout.ts';
 import type { ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
 
 /**
  * The distance of each outline from its servers, in server radii. C_old and C_new differ, so that both are visible around
- * a shared server. `first` and `second` are two disjoint majorities, which share no server.
+ * a shared server. Disjoint majorities share no server.
  */
-const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, first: 1.6, second: 1.6 };
+const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, firstMajority: 1.6, secondMajority: 1.6 };
 /** The minimum distance from an outline to a server outside its group, in server radii. */
 const CLEARANCE = 1.2;
 

@@ -14,8 +14,8 @@ import { actions, type Explanation, mainViolation, type State, useStore } from '
 import type { DisplayedCluster } from '../servers/status-lines.ts';
 
 export interface ServerGroup {
-  /** 'old' has a solid outline and 'new' a dashed one. 'first' and 'second' are the numbered disjoint majorities. */
-  readonly kind: 'old' | 'new' | 'first' | 'second';
+  /** C_old has a solid outline and C_new a dashed one. Disjoint majorities are numbered. */
+  readonly kind: 'old' | 'new' | 'firstMajority' | 'secondMajority';
   readonly servers: readonly number[];
 }
 
@@ -47,8 +47,8 @@ function disjointGroups({ decisions, overlap }: QuorumConflict): readonly Server
   const quorum = ({ configuration, agreeingServers }: QuorumConflict['decisions'][number]) =>
     votersAmong(configuration, agreeingServers);
   return [
-    { kind: 'first', servers: quorum(firstDecision) },
-    { kind: 'second', servers: quorum(secondDecision) },
+    { kind: 'firstMajority', servers: quorum(firstDecision) },
+    { kind: 'secondMajority', servers: quorum(secondDecision) },
   ];
 }
 
@@ -57,7 +57,7 @@ function disjointGroups({ decisions, overlap }: QuorumConflict): readonly Server
  * server is labeled as a non-member.
  */
 export function clusterForLabels(cluster: DisplayedCluster, groups: readonly ServerGroup[]): DisplayedCluster {
-  if (groups[0]?.kind !== 'first') return cluster;
+  if (groups[0]?.kind !== 'firstMajority') return cluster;
   const servers = cluster.servers.map((server) => {
     if (server?.nonVoterStatus === undefined) return server!;
     const { nonVoterStatus: _, ...rest } = server;

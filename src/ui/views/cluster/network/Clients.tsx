@@ -14,7 +14,8 @@ import { routePath } from '../../../geometry/cluster/routes.ts';
 import { firstThatFits } from '../../../geometry/text-width.ts';
 import { ClientShape } from '../../../kit/glyphs/index.ts';
 import { type ClientOperationState, type State, useStore } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import styles from './Clients.module.css';
 import { routeBetween } from '../layout/message-routes.ts';
 import { clusterText } from '../text.ts';
@@ -27,9 +28,8 @@ export function selectDisplayedClientCount(state: State): number {
   const { clientOperations, selection, network } = state;
   const selectedClient = selection.kind === 'client' ? Math.min(selection.client, network.clients.length) : 0;
   const waitingClients = clientOperations.filter(({ outcome }) => outcome === 'pending').map(({ client }) => client);
-  // `cutFrom` is set if a client's links are cut.
-  const isNeeded =
-    clientOperations.length > 0 || selectClientsAreNumbered(state) || network.clients[0]?.cutFrom !== undefined;
+  const hasCutLinks = network.clients[0]?.cutFrom !== undefined;
+  const isNeeded = clientOperations.length > 0 || selectClientsAreNumbered(state) || hasCutLinks;
   return Math.max(isNeeded ? network.settings.clients : 0, selectedClient, ...waitingClients);
 }
 
@@ -61,9 +61,9 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
         key={id}
         className={styles.client}
         textAnchor="middle"
-        data-alone={isSingleClient || undefined}
+        data-single-client={isSingleClient || undefined}
         data-wrong={isWrong || undefined}
-        data-unknown={isDimmed || undefined}
+        data-outside-viewpoint={isDimmed || undefined}
       >
         <g transform={`translate(${x} ${y})`}>
           <ClientShape id={id} width={width} height={height} fontSize={NAME_FONT_SIZE} />
@@ -120,7 +120,7 @@ function StatusLines({
   readonly hideInQuestion: boolean;
 }) {
   const { nameBox, right, bottom } = placement;
-  // Only the clients in a list have a `messageAnchor`, the point where their messages start.
+  // Only the clients in a list have a `messageAnchor`.
   const isBesideName = placement.messageAnchor !== undefined;
   const left = isBesideName ? nameBox.right + GAP : placement.left;
   const top = isBesideName
@@ -129,7 +129,7 @@ function StatusLines({
   return lines.slice(0, placement.statusLineCount).map((texts, i) => (
     <text
       key={i}
-      className={i === 0 ? styles.line : styles.more}
+      className={i === 0 ? styles.line : styles.secondLine}
       x={isBesideName ? left : (left + right) / 2}
       y={top + (i + 1) * LINE_HEIGHT - 5}
       fontSize={STATUS_FONT_SIZE}
@@ -148,8 +148,10 @@ export const PendingRequestLines = memo(function PendingRequestLines({
   const operations = useStore((state) => state.clientOperations);
   const paths = clusterLayout.clients.flatMap(({ id, nameBox, messageAnchor }) =>
     serversAwaitedBy(operations.filter(({ client }) => client === id)).flatMap((to) => {
-      // The id 0 stands for the client.
-      const route = routeBetween({ from: 0, to, client: id, fate: 'arrive', duplicate: false }, clusterLayout);
+      const route = routeBetween(
+        { from: CLIENT_ENDPOINT, to, client: id, fate: 'arrive', duplicate: false },
+        clusterLayout,
+      );
       // For a client in the second column, first draw a segment that leads out of the list.
       const exitPath =
         messageAnchor && messageAnchor.x < nameBox.left
@@ -158,5 +160,5 @@ export const PendingRequestLines = memo(function PendingRequestLines({
       return route ? [exitPath + routePath(route)] : [];
     }),
   );
-  return paths.length > 0 && <path className={styles.waits} d={paths.join('')} />;
+  return paths.length > 0 && <path className={styles.pendingRequest} d={paths.join('')} />;
 });

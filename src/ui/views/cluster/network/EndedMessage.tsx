@@ -1,14 +1,14 @@
 import { inFlightMessageLabel } from '../../../components/text/message-labels.ts';
 import { boxAround, boxContains, boxesOverlap, type Box, type Point } from '../../../geometry/plane.ts';
 import { messageLabelBox, type MessageLabelPlacement } from '../../../geometry/cluster/message-labels.ts';
-import { placeStationaryLabels } from '../../../geometry/cluster/resting-labels.ts';
+import { placeStationaryLabels } from '../../../geometry/cluster/stationary-labels.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { createRoute, type MessageRoute, pointOnRoute, routePath } from '../../../geometry/cluster/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { wasDelivered } from '../../../hooks/use-ended-message.ts';
 import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import type { MessageRecord } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
 import { MESSAGE_LABEL_SIZE, SELECTION_RING_RADIUS } from './MovingMessage.tsx';
 import styles from './network.module.css';

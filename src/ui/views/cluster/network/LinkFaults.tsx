@@ -3,7 +3,7 @@ import { FaultShape } from '../../../kit/glyphs/index.ts';
 import { boxCenter } from '../../../geometry/plane.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { localRoutePath } from '../../../geometry/cluster/routes.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { type LinkFaultArrow, LINK_FAULT_FONT_SIZE, linkFaultArrows } from './link-fault-arrows.ts';
 import styles from './network.module.css';
 
@@ -36,8 +36,8 @@ export const LinkFaults = memo(function LinkFaults({ linkFaults }: Props) {
       fill="none"
       transform={`translate(${route.from.x} ${route.from.y}) rotate(${(route.angle * 180) / Math.PI})`}
     >
-      <path className={text ? styles.degraded : styles.manyCut} d={localRoutePath(route)} />
-      {text && <path className={styles.keyline} d={`M${route.length - 9},-5l9,5 -9,5`} />}
+      <path className={text ? styles.degraded : styles.faintCut} d={localRoutePath(route)} />
+      {text && <path className={styles.degradedArrowhead} d={`M${route.length - 9},-5l9,5 -9,5`} />}
     </g>
   ));
 });
@@ -47,7 +47,7 @@ export const LinkFaultLabels = memo(function LinkFaultLabels({ linkFaults }: Pro
   return linkFaults.map(({ from, to, client, text, box }) => (
     <g key={`${client} ${from} ${to}`} transform={`translate(${boxCenter(box).x} ${boxCenter(box).y})`}>
       {text ? (
-        <text className={styles.amount} y="4.5" fontSize={LINK_FAULT_FONT_SIZE} textAnchor="middle">
+        <text className={styles.faultLabel} y="4.5" fontSize={LINK_FAULT_FONT_SIZE} textAnchor="middle">
           {text}
         </text>
       ) : (

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { recoverFocus } from '../../../kit/controls/index.ts';
 import { type MessageInFlight, type Selection, useStore } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import {
   boxOfPile,
   isOldMessage,
@@ -81,7 +81,7 @@ export function MessagePiles({
         onClick={() => {
           // Expanding removes this button, so move the focus to the pile's newest message.
           flushSync(() => onOpen(pile));
-          const messageButton = document.querySelector<HTMLElement>(`[data-thing="message ${newestMessageId}"]`);
+          const messageButton = document.querySelector<HTMLElement>(`[data-target="message ${newestMessageId}"]`);
           if (messageButton) messageButton.focus();
           else recoverFocus();
         }}

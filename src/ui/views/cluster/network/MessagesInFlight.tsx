@@ -7,18 +7,19 @@ import { layOutQueues } from '../../../geometry/cluster/message-queues.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { routeProgress } from '../../../geometry/cluster/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
-import { placeRestingGlyphs } from '../../../geometry/cluster/resting-glyphs.ts';
-import { placeStationaryLabels } from '../../../geometry/cluster/resting-labels.ts';
+import { placeStationaryGlyphs } from '../../../geometry/cluster/stationary-glyphs.ts';
+import { placeStationaryLabels } from '../../../geometry/cluster/stationary-labels.ts';
 import { type MessageInFlight, useStore } from '../../../store/index.ts';
-import { serverIconBoxes, type ClusterViewLayout } from '../layout/arrangement.ts';
+import { isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { selectPausedTime } from '../../../components/paused-time.ts';
+import { serverIconBoxes, type ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
-import type { SnapshotLabel } from '../servers/snapshot-notes.ts';
+import type { SnapshotLabel } from '../servers/snapshot-labels.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import viewStyles from '../ClusterView.module.css';
 import { EndedMessage, type EndedMessagePlacement } from './EndedMessage.tsx';
 import { MessageLine, MessageTrail } from './message-lines.tsx';
 import { MESSAGE_LABEL_SIZE, MovingMessage } from './MovingMessage.tsx';
-import { selectPausedTime } from './use-messages.ts';
 
 interface MessagesInFlightProps {
   readonly clusterLayout: ClusterViewLayout;
@@ -28,8 +29,8 @@ interface MessagesInFlightProps {
   readonly selectedMessageId: number;
   /** The selected message, if it has been delivered or lost. */
   readonly endedPlacement: EndedMessagePlacement | null;
-  /** The server whose perspective is shown, or 0 for none. Messages from other servers are dimmed. */
-  readonly viewAs: number;
+  /** The server that was chosen with "View as", or `NO_SERVER`. Messages from other servers are dimmed. */
+  readonly viewpointServer: number;
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly showsGlyphs: boolean;
   readonly animator: ClusterAnimator;
@@ -39,8 +40,16 @@ interface MessagesInFlightProps {
 
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
-  const { clusterLayout, messages, snapshotLabels, selectedMessageId, endedPlacement, viewAs, showsGlyphs, animator } =
-    props;
+  const {
+    clusterLayout,
+    messages,
+    snapshotLabels,
+    selectedMessageId,
+    endedPlacement,
+    viewpointServer,
+    showsGlyphs,
+    animator,
+  } = props;
   // Phones and large clusters have no room for message labels.
   const hasRoomForLabels = !clusterLayout.compact && clusterLayout.ring.mode === 'ring';
   // With the manual clock, every message waits, so none is marked as held.
@@ -63,7 +72,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   }, [messages, clusterLayout, reducedMotion, selectedMessageId]);
   // While paused, place all glyphs and then all labels together, so that none of them covers text.
   const paused = useMemo(() => {
-    if (Number.isNaN(pausedTime) || !showsGlyphs) return null;
+    if (pausedTime === null || !showsGlyphs) return null;
     const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
     const list = selectedFirst.flatMap((message) => {
       const { id, from, to, client, sentAt, deliverAt } = message;
@@ -78,7 +87,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       return [{ id, lane: `${from} ${to} ${client}`, group: labelGroupOf(message), route, routeDistance, labelWidth }];
     });
     const { positions, ring, occupiedBoxes, frame } = clusterLayout;
-    const glyphs = placeRestingGlyphs(list, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
+    const glyphs = placeStationaryGlyphs(list, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
     const placed = list.map((item) => {
       const { routeDistance, isSmall } = glyphs.get(item.id)!;
       return { ...item, routeDistance, labelWidth: isSmall ? 0 : item.labelWidth };
@@ -107,7 +116,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   const routeProps = (message: MessageInFlight) => ({
     clusterLayout,
     message,
-    isDimmed: viewAs !== 0 && message.from !== viewAs,
+    isDimmed: isOutsideViewpoint(message.from, viewpointServer),
   });
   const isSmall = (id: number) => paused?.glyphs.get(id)?.isSmall;
   const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));
@@ -148,7 +157,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
                 }
                 pausedLabel={paused?.labels.get(id) ?? null}
                 isSelected={id === selectedMessageId}
-                manual={isManualClock}
+                isManualClock={isManualClock}
                 fixedFraction={(paused?.fractions ?? routeFractions).get(id) ?? null}
                 animator={animator}
               />

@@ -19,7 +19,7 @@ interface MovingMessageProps extends RouteProps {
   /** The label's placement while paused. */
   readonly pausedLabel: MessageLabelPlacement | null;
   readonly isSelected: boolean;
-  readonly manual: boolean;
+  readonly isManualClock: boolean;
   /** The fraction of the route at which the message is parked, or null if it moves. */
   readonly fixedFraction: number | null;
   readonly animator: ClusterAnimator;
@@ -35,11 +35,10 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
     isLabeled,
     pausedLabel,
     isSelected,
-    manual,
+    isManualClock,
     fixedFraction,
     animator,
   } = props;
-  // `count` is the number of entries in an AppendEntries request, or the index that a successful reply acknowledges.
   const { id, kind, term, sentAt, deliverAt, count, fate } = message;
   const isCollapsed = collapsedCount !== null;
   const route = useRoute(props);
@@ -73,9 +72,9 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
 
   return (
     <>
-      <svg ref={glyph} className={styles.mover} data-unknown={isDimmed || undefined}>
+      <svg ref={glyph} className={styles.moving} data-outside-viewpoint={isDimmed || undefined}>
         {/* The trail must not show through a dimmed glyph. */}
-        {isDimmed && !isCollapsed && <circle className={styles.plate} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
+        {isDimmed && !isCollapsed && <circle className={styles.glyphBackground} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
         {isSelected && (
           <circle className={isCollapsed ? styles.endedRoute : styles.selection} r={SELECTION_RING_RADIUS} />
         )}
@@ -89,10 +88,10 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
           />
         )}
         {isCollapsed && collapsedCount > 0 && <CountBadge count={collapsedCount} />}
-        {!isCollapsed && fate === 'held' && !manual && <HeldIcon />}
+        {!isCollapsed && fate === 'held' && !isManualClock && <HeldIcon />}
       </svg>
       {labelPlacement && (
-        <svg ref={label} className={styles.mover} data-unknown={isDimmed || undefined}>
+        <svg ref={label} className={styles.moving} data-outside-viewpoint={isDimmed || undefined}>
           <text
             className={styles.label}
             data-selected={isSelected ? '' : undefined}
@@ -111,7 +110,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
 function HeldIcon() {
   return (
     <g transform={`translate(0 ${-MESSAGE_GLYPH_HALF_HEIGHT * 2.1})`}>
-      <circle className={styles.plate} r="8" />
+      <circle className={styles.glyphBackground} r="8" />
       <FaultShape kind="pause" unit={6} />
     </g>
   );

@@ -5,7 +5,8 @@ import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { pointOnRoute, type MessageRoute } from '../../../geometry/cluster/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { NetworkState } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 
 export interface LinkFaultArrow {
@@ -34,8 +35,9 @@ export function linkFaultArrows(
     ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
       .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
-    // `cutFrom` lists the servers that a client can't reach. In `from`, 0 stands for the client.
-    ...clients.flatMap(({ cutFrom = [] }, i) => cutFrom.map((to) => ({ from: 0, to, client: i + 1, text: '' }))),
+    ...clients.flatMap(({ cutFrom: unreachableServers = [] }, i) =>
+      unreachableServers.map((to) => ({ from: CLIENT_ENDPOINT, to, client: i + 1, text: '' })),
+    ),
   ];
   const linkFaults: LinkFaultArrow[] = [];
   const isFree = (box: Box) =>

@@ -22,7 +22,8 @@ import {
   type TimelineMessage,
   useStore,
 } from '../../../store/index.ts';
-import { type ClusterViewLayout, serverClearance, type LinkShape } from '../layout/arrangement.ts';
+import { MS } from '../../../geometry/time-axis/units.ts';
+import { type ClusterViewLayout, serverClearance, type LinkShape } from '../layout/cluster-layout.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import styles from './network.module.css';
 
@@ -35,6 +36,9 @@ interface LinksProps {
   readonly messages: readonly Pick<MessageInFlight, 'from' | 'to'>[];
 }
 
+/** More cut links than this are drawn fainter, with smaller stop signs. */
+const MAX_PROMINENT_CUTS = 4;
+
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
@@ -43,7 +47,7 @@ export const NetworkLinks = memo(function NetworkLinks({ clusterLayout, selected
   const { center, rx, ry } = ring;
   const linksWithState = (state: LinkShape['state']) => links.filter((link) => link.state === state);
   const cuts = linksWithState('cut');
-  const hasManyCuts = cuts.length > 4;
+  const hasManyCuts = cuts.length > MAX_PROMINENT_CUTS;
   const highlightedLinks = links.filter(
     (link) =>
       linksToCut.includes(link) ||
@@ -56,12 +60,12 @@ export const NetworkLinks = memo(function NetworkLinks({ clusterLayout, selected
       {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}
       {ring.mode === 'denseRing' && <ellipse className={styles.ring} cx={center.x} cy={center.y} rx={rx} ry={ry} />}
       <path className={styles.open} d={segmentsPath(idleLinks)} />
-      <path className={hasManyCuts ? styles.manyCut : styles.cut} d={segmentsPath(cuts)} />
-      {linksWithState('oneWay').map((link) => (
-        <OneWay key={linkKey(link.from, link.to)} link={link} clusterLayout={clusterLayout} />
+      <path className={hasManyCuts ? styles.faintCut : styles.cut} d={segmentsPath(cuts)} />
+      {linksWithState('oneWayCut').map((link) => (
+        <OneWayCut key={linkKey(link.from, link.to)} link={link} clusterLayout={clusterLayout} />
       ))}
       {highlightedLinks.map((link) => (
-        <path key={linkKey(link.from, link.to)} className={styles.marked} d={segmentsPath([link])} />
+        <path key={linkKey(link.from, link.to)} className={styles.highlightedLink} d={segmentsPath([link])} />
       ))}
       {partitionBand && <Hatching band={partitionBand} />}
       {cuts.map(({ from, to, stopSign }) => (
@@ -74,7 +78,7 @@ export const NetworkLinks = memo(function NetworkLinks({ clusterLayout, selected
 });
 
 /** Draws a one-way cut: an arrow for the working direction, next to a stub with a stop sign for the other. */
-function OneWay({ link, clusterLayout }: { link: LinkShape; clusterLayout: ClusterViewLayout }) {
+function OneWayCut({ link, clusterLayout }: { link: LinkShape; clusterLayout: ClusterViewLayout }) {
   const [fromClearance, toClearance] = [
     serverClearance(clusterLayout, link.from),
     serverClearance(clusterLayout, link.to),
@@ -86,7 +90,7 @@ function OneWay({ link, clusterLayout }: { link: LinkShape; clusterLayout: Clust
   return (
     <>
       <path
-        className={styles.works}
+        className={styles.workingDirection}
         d={`M0,0H${workingRoute.length}m-9,-5l9,5 -9,5`}
         transform={`translate(${workingRoute.from.x} ${workingRoute.from.y}) rotate(${toDegrees(workingRoute.angle)})`}
       />
@@ -111,11 +115,14 @@ function Hatching({ band }: { band: PartitionBand }) {
   );
 }
 
+const MIN_BLOCKED_DURATION = 10 * MS;
+
 /** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
-const selectNetworkDelay = ({ network: { settings } }: State) => Math.max(10_000, settings.latency + settings.jitter);
-/** -1 skips the query if no link is cut or playback is fast. */
-const selectBlockedQueryTime = ({ network, playing, speed, clock }: State): number =>
-  network.cuts.length === 0 || (playing && speed > 1) ? -1 : clock;
+const selectNetworkDelay = ({ network: { settings } }: State) =>
+  Math.max(MIN_BLOCKED_DURATION, settings.latency + settings.jitter);
+/** Returns null to skip the query, if no link is cut or playback is fast. */
+const selectBlockedQueryTime = ({ network, playing, speed, clock }: State): number | null =>
+  network.cuts.length === 0 || (playing && speed > 1) ? null : clock;
 const MAX_BLOCKED = 60;
 const NONE_BLOCKED: readonly TimelineMessage[] = [];
 
@@ -123,13 +130,13 @@ const NONE_BLOCKED: readonly TimelineMessage[] = [];
 export function useBlockedMessages(): readonly TimelineMessage[] {
   const networkDelay = useStore(selectNetworkDelay);
   const queryTime = useStore(selectBlockedQueryTime);
-  // Changes when another run or branch is shown, which requires a new query.
+  // Query again when another run or branch is shown.
   const { historyVersion } = useStoreFields('historyVersion');
   const [messages, setMessages] = useState(NONE_BLOCKED);
 
   useEffect(() => {
     let isCurrent = true;
-    if (queryTime >= 0)
+    if (queryTime !== null)
       void actions.fetchTimeline(Math.max(0, queryTime - networkDelay), queryTime, MAX_BLOCKED).then((timeline) => {
         const blocked = timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > queryTime - networkDelay);
         if (isCurrent) setMessages(blocked.length === 0 ? NONE_BLOCKED : blocked);
@@ -138,7 +145,7 @@ export function useBlockedMessages(): readonly TimelineMessage[] {
       isCurrent = false;
     };
   }, [networkDelay, queryTime, historyVersion]);
-  return queryTime >= 0 ? messages : NONE_BLOCKED;
+  return queryTime !== null ? messages : NONE_BLOCKED;
 }
 
 interface BlockedProps {

@@ -5,7 +5,7 @@ import { isReplyKind } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { isClientMessage, routeBetween } from '../layout/message-routes.ts';
 import styles from './network.module.css';
 
@@ -26,11 +26,11 @@ export function useRoute({ clusterLayout, message: { from, to, fate, duplicate, 
 }
 
 const lineGroupAttributes = ({ message, isDimmed }: RouteProps) => ({
-  className: styles.flight,
+  className: styles.messageLine,
   'data-kind': message.kind,
   'data-reply': isReplyKind(message.kind) || undefined,
   'data-term': colorSlotOf(message),
-  'data-unknown': isDimmed || undefined,
+  'data-outside-viewpoint': isDimmed || undefined,
 });
 
 const dashesOf = (message: MessageInFlight) => (isReplyKind(message.kind) ? `${TRAIL_DASH} ${TRAIL_GAP}` : undefined);
@@ -72,7 +72,7 @@ export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps)
   return (
     <g ref={root} {...lineGroupAttributes(props)}>
       <path className={reducedMotion ? undefined : styles.ahead} d={path} strokeDasharray={dashesOf(message)} />
-      <path ref={background} className={styles.under} d={path} />
+      <path ref={background} className={styles.lineBackground} d={path} />
       <path ref={line} d={path} />
       {tipDistance !== null && (
         <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route, tipDistance)} />

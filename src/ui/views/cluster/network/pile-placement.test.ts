@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { makeMessage } from '../../../testing/scene.ts';
 import { distance } from '../../../geometry/plane.ts';
-import { layOutClusterView } from '../layout/arrangement.ts';
+import { layOutClusterView } from '../layout/cluster-layout.ts';
 import { isOldMessage, placePiles } from './pile-placement.ts';
 
 const heldMessage = (id: number, from: number, to: number, sentAt = 10) =>
@@ -26,7 +26,7 @@ test('both directions of a link share one pile, which avoids the link’s curren
   const clusterLayout = layOutClusterView({
     width: 946,
     height: 513,
-    size: 5,
+    serverCount: 5,
     cuts: [],
     sides: [],
     draggedPositions: new Map(),

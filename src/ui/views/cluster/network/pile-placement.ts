@@ -8,8 +8,8 @@ import { layOutQueues } from '../../../geometry/cluster/message-queues.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { pointOnRoute } from '../../../geometry/cluster/routes.ts';
 import { hasLeftScenario, type MessageInFlight, getCurrentStoryStepIndex, type State } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
-import { routeBetween } from '../layout/message-routes.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
+import { routeBetween, isClientMessage } from '../layout/message-routes.ts';
 
 export interface MessagePile {
   /** The lower id comes first. */
@@ -24,12 +24,15 @@ export interface MessagePile {
 export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): string =>
   from < to ? `${from} ${to}` : `${to} ${from}`;
 
+const BEFORE_RUN = -1;
+
 /**
- * Returns the time up to which sent messages count as old, or -1 if the user isn't following a scenario's notes.
+ * Returns the time up to which sent messages count as old, or a time before the run if the user isn't following a
+ * scenario's notes.
  */
 export function selectOldMessageCutoff(state: State): number {
-  if (state.scenario === null || hasLeftScenario(state)) return -1;
-  return state.scenario.story[getCurrentStoryStepIndex(state) - 1]?.moment.now ?? -1;
+  if (state.scenario === null || hasLeftScenario(state)) return BEFORE_RUN;
+  return state.scenario.story[getCurrentStoryStepIndex(state) - 1]?.moment.now ?? BEFORE_RUN;
 }
 
 export function isOldMessage(
@@ -37,8 +40,8 @@ export function isOldMessage(
   cutoffTime: number,
   commands: readonly { readonly args: Readonly<Record<string, unknown>> }[],
 ): boolean {
-  // A held message has no arrival time, and the id 0 stands for a client.
-  const isHeldBetweenServers = !Number.isFinite(deliverAt) && from !== 0 && to !== 0;
+  // A held message has no arrival time.
+  const isHeldBetweenServers = !Number.isFinite(deliverAt) && !isClientMessage({ from, to });
   return isHeldBetweenServers && sentAt <= cutoffTime && !commands.some(({ args }) => args['message'] === id);
 }
 
@@ -71,8 +74,7 @@ export function placePiles(
     const route = Number.isFinite(message.deliverAt) ? null : routeBetween(message, clusterLayout);
     return route ? [{ ...message, route, routeLength: route.length }] : [];
   });
-  // 0 means that no message is selected.
-  const { routeFractions } = layOutQueues(routes, 0);
+  const { routeFractions } = layOutQueues(routes);
   const occupiedPoints = routes.map(({ id, route }) => pointOnRoute(route, route.length * routeFractions.get(id)!));
   return [...group(oldMessages, pileKey).values()].map((pile) => {
     const { from, to } = pile[0]!;

@@ -1,25 +1,26 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { onAnimationFrame } from '../../../kit/animation-loop.ts';
 import { live, type MessageInFlight, type State, useStore } from '../../../store/index.ts';
+import { MS } from '../../../geometry/time-axis/units.ts';
+import { isHeartbeatTraffic } from '../../../geometry/message-priority.ts';
 
 /** How messages are drawn, from the slowest playback to the fastest. The last mode also omits successful AppendEntries replies. */
 export type MessageDisplayMode = 'clickableGlyphs' | 'movingGlyphs' | 'lines' | 'linesWithoutHeartbeats';
 
 /** Up to this speed, a message's button lasts long enough to be used. */
 const MAX_CLICKABLE_SPEED = 0.1;
+const MAX_SPEED_FOR_GLYPHS = 20;
+const MAX_SPEED_FOR_HEARTBEATS = 50;
 /** A message that takes fewer real milliseconds than this, about three frames, would only flicker. */
 const MIN_TRAVEL_TIME_MS = 50;
 
 export const selectMessageDisplayMode = ({ playing, speed, network: { settings } }: State): MessageDisplayMode => {
   if (!playing || speed <= MAX_CLICKABLE_SPEED) return 'clickableGlyphs';
-  if (speed > 50) return 'linesWithoutHeartbeats';
-  // The average in real time. The settings are in microseconds.
-  const travelTimeMs = (settings.latency + settings.jitter / 2) / 1000 / speed;
-  return speed > 20 || travelTimeMs < MIN_TRAVEL_TIME_MS ? 'lines' : 'movingGlyphs';
+  if (speed > MAX_SPEED_FOR_HEARTBEATS) return 'linesWithoutHeartbeats';
+  // The average, in real time.
+  const travelTimeMs = (settings.latency + settings.jitter / 2) / MS / speed;
+  return speed > MAX_SPEED_FOR_GLYPHS || travelTimeMs < MIN_TRAVEL_TIME_MS ? 'lines' : 'movingGlyphs';
 };
-
-/** Returns the current time while paused, and NaN during playback. */
-export const selectPausedTime = ({ playing, clock }: State): number => (playing ? Number.NaN : clock);
 
 /** Role changes aren't animated above 4x, because one animation would still be running when the next starts. */
 export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !playing || speed <= 4;
@@ -36,11 +37,8 @@ export function useVisibleMessages(displayMode: MessageDisplayMode): readonly Me
   );
   const messages = useSyncExternalStore(subscribe, getMessages);
   return useMemo(
-    // 'stored' is a successful AppendEntries reply.
     () =>
-      displayMode === 'linesWithoutHeartbeats'
-        ? messages.filter(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')
-        : messages,
+      displayMode === 'linesWithoutHeartbeats' ? messages.filter(({ kind }) => !isHeartbeatTraffic(kind)) : messages,
     [messages, displayMode],
   );
 }

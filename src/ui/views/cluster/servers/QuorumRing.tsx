@@ -19,8 +19,7 @@ interface Props {
 }
 
 /**
- * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer:
- * the animator treats them as the timer's main arc, which it calls `rest`.
+ * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
  */
 export const QuorumRing = memo(function QuorumRing({
   id,
@@ -37,11 +36,11 @@ export const QuorumRing = memo(function QuorumRing({
   );
   return (
     <>
-      <path className={styles.heard} d={ring.repliedArcs.path} />
-      <path className={styles.silent} d={ring.remainingArcs.path} />
+      <path className={styles.replied} d={ring.repliedArcs.path} />
+      <path className={styles.notReplied} d={ring.remainingArcs.path} />
       {/* The dash pattern restarts on each arc, so one offset animates all of them. */}
       <path
-        ref={(element) => animator.timerRings.setArc(id, 'rest', element)}
+        ref={(element) => animator.timerRings.setArc(id, 'remaining', element)}
         className={styles.timer}
         d={ring.repliedArcs.path}
         strokeWidth={width}

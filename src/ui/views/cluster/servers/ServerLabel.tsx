@@ -4,7 +4,7 @@ import { termColorSlot } from '../../../kit/term-colors.ts';
 import { LABEL_LINE_HEIGHT, type LabelSlot, SPARE_SHARE_ABOVE } from '../../../geometry/cluster/server-labels.ts';
 import { firstThatFits, textWidth } from '../../../geometry/text-width.ts';
 import styles from './servers.module.css';
-import { chunksWidth } from './snapshot-notes.ts';
+import { chunksWidth } from './snapshot-labels.ts';
 import { VoteTally, type VoteTallyRow, voteTallySize } from './VoteTally.tsx';
 import { SnapshotChunks } from './SnapshotTransfers.tsx';
 

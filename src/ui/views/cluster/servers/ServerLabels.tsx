@@ -1,9 +1,10 @@
 /** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStore } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { ServerLabel } from './ServerLabel.tsx';
-import type { SnapshotLabel } from './snapshot-notes.ts';
+import type { SnapshotLabel } from './snapshot-labels.ts';
 import {
   isStaleLeader,
   type DisplayedCluster,
@@ -40,10 +41,7 @@ export function ServerLabels({
 }: Props) {
   const { labelSlots, fontScale, frame, showsDetails } = clusterLayout;
   const showsVerdicts = useStore(selectShowsVerdicts);
-  // `viewAs` is the server whose perspective is shown, or 0. `diffLabels` describes how servers differ in the compared
-  // branch or the planned configuration. Each list of variants has alternative texts, of which the first that fits is
-  // shown.
-  const { viewAs, beliefs, diffLabels } = perspective;
+  const { viewpointServer, beliefs, diffLabels } = perspective;
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 
   return cluster.servers.slice(1).map((server) => {
@@ -58,7 +56,7 @@ export function ServerLabels({
       diffLabel,
       viewWidth: frame.right,
     };
-    if (viewAs !== 0 && viewAs !== id) {
+    if (isOutsideViewpoint(id, viewpointServer)) {
       const { roleVariants = [''], statusVariants = [] } = beliefs.get(id) ?? {};
       return (
         <ServerLabel
@@ -82,7 +80,7 @@ export function ServerLabels({
       omitsRoutine: !showsDetails,
     });
     // A server can't know that it is stale, and a lesson may be asking about it.
-    const isStale = !showsDetails && showsVerdicts && viewAs === 0 && isStaleLeader(server, cluster);
+    const isStale = !showsDetails && showsVerdicts && viewpointServer === NO_SERVER && isStaleLeader(server, cluster);
     const incomingSnapshot = lineCount === 1 || snapshotLabel ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel

@@ -2,7 +2,8 @@ import { range } from 'd3';
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type { Selection } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import styles from './notes.module.css';
 import {
   ENTRY_FONT_SIZE,
@@ -14,7 +15,7 @@ import {
   type SnapshotLabel,
   snapshotTransfersKey,
   TITLE_FONT_SIZE,
-} from './snapshot-notes.ts';
+} from './snapshot-labels.ts';
 import { type DisplayedCluster, snapshotInFlightTo } from './status-lines.ts';
 import { clusterText } from '../text.ts';
 
@@ -22,13 +23,13 @@ import { clusterText } from '../text.ts';
 export function useSnapshotLabels(clusterLayout: ClusterViewLayout, cluster: DisplayedCluster, selection: Selection) {
   const transfersKey = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
-    const notes = transfersKey === '' ? NONE : placeSnapshotLabels(transfersKey, clusterLayout);
-    if (notes.length === 0) return { snapshotLabels: NONE, clusterLayout };
+    const labels = transfersKey === '' ? NONE : placeSnapshotLabels(transfersKey, clusterLayout);
+    if (labels.length === 0) return { snapshotLabels: NONE, clusterLayout };
     return {
-      snapshotLabels: notes,
+      snapshotLabels: labels,
       clusterLayout: {
         ...clusterLayout,
-        occupiedBoxes: [...clusterLayout.occupiedBoxes, ...notes.map(({ box }) => box)],
+        occupiedBoxes: [...clusterLayout.occupiedBoxes, ...labels.map(({ box }) => box)],
       },
     };
   }, [transfersKey, clusterLayout]);
@@ -39,17 +40,17 @@ const NONE: readonly SnapshotLabel[] = [];
 interface SnapshotTransfersProps {
   readonly snapshotLabels: readonly SnapshotLabel[];
   readonly cluster: DisplayedCluster;
-  /** The server whose perspective is shown, or 0 for none. Transfers from other servers are dimmed. */
-  readonly viewAs: number;
+  /** The server that was chosen with "View as", or `NO_SERVER`. Transfers from other servers are dimmed. */
+  readonly viewpointServer: number;
 }
 
-export function SnapshotTransfers({ snapshotLabels, cluster, viewAs }: SnapshotTransfersProps) {
+export function SnapshotTransfers({ snapshotLabels, cluster, viewpointServer }: SnapshotTransfersProps) {
   return snapshotLabels.map((label) => {
     const { from, to, totalChunks } = label;
     const { chunkNumber = totalChunks, receivedChunks = totalChunks } =
       snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
-    const isDimmed = viewAs !== 0 && viewAs !== from;
+    const isDimmed = isOutsideViewpoint(from, viewpointServer);
     return <Snapshot key={`${from} ${to}`} {...{ label, chunkNumber, receivedChunks, isDimmed }} term={currentTerm} />;
   });
 }
@@ -66,15 +67,14 @@ interface SnapshotProps extends Pick<SnapshotChunksProps, 'receivedChunks'> {
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
 const Snapshot = memo(function Snapshot({ label, chunkNumber, receivedChunks, term, isDimmed }: SnapshotProps) {
   const { box, lastIncludedIndex, totalChunks, isBrief } = label;
-  // `thenX` is the x of the word "then", which stands between the chunks and the later entries.
-  const { thenX, laterEntries } = isBrief ? NO_LATER_ENTRIES : layOutChunkRow(label);
+  const { separatorX, laterEntries } = isBrief ? NO_LATER_ENTRIES : layOutChunkRow(label);
   const { height } = CHUNK_BOX;
   const baselineY = height - 4;
   return (
     <g
       className={styles.snapshot}
       data-term={termColorSlot(term)}
-      data-unknown={isDimmed || undefined}
+      data-outside-viewpoint={isDimmed || undefined}
       textAnchor="start"
       transform={`translate(${box.left} ${box.top})`}
     >
@@ -86,7 +86,7 @@ const Snapshot = memo(function Snapshot({ label, chunkNumber, receivedChunks, te
       <g transform="translate(0 25)">
         <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
         {laterEntries.length > 0 && (
-          <text className={styles.then} x={thenX} y={baselineY} fontSize={ENTRY_FONT_SIZE}>
+          <text className={styles.then} x={separatorX} y={baselineY} fontSize={ENTRY_FONT_SIZE}>
             {clusterText.then}
           </text>
         )}
@@ -103,7 +103,7 @@ const Snapshot = memo(function Snapshot({ label, chunkNumber, receivedChunks, te
   );
 });
 
-const NO_LATER_ENTRIES = { thenX: 0, laterEntries: [] };
+const NO_LATER_ENTRIES = { separatorX: 0, laterEntries: [] };
 
 interface SnapshotChunksProps {
   readonly receivedChunks: number;
@@ -114,31 +114,38 @@ interface SnapshotChunksProps {
 export function SnapshotChunks({ receivedChunks, totalChunks }: SnapshotChunksProps) {
   const { width, height, gap } = CHUNK_BOX;
   if (totalChunks <= MAX_DRAWN_CHUNKS)
-    return range(totalChunks).map((i) => <Chunk key={i} x={i * (width + gap)} state={Math.sign(receivedChunks - i)} />);
+    return range(totalChunks).map((i) => (
+      <Chunk
+        key={i}
+        x={i * (width + gap)}
+        state={i < receivedChunks ? 'received' : i === receivedChunks ? 'next' : 'later'}
+      />
+    ));
   const barWidth = chunksWidth(totalChunks);
   return (
     <>
-      <rect className={styles.part} width={barWidth} height={height} rx="3" />
-      <rect className={styles.arrived} width={(barWidth * receivedChunks) / totalChunks} height={height} rx="3" />
+      <rect className={styles.pendingChunk} width={barWidth} height={height} rx="3" />
+      <rect className={styles.receivedChunk} width={(barWidth * receivedChunks) / totalChunks} height={height} rx="3" />
     </>
   );
 }
 
-/** `state` is 1 if the chunk has arrived, 0 if it is next, and -1 otherwise. */
-function Chunk({ x, state }: { readonly x: number; readonly state: number }) {
+function Chunk({ x, state }: { readonly x: number; readonly state: 'received' | 'next' | 'later' }) {
   const { width: w, height: h } = CHUNK_BOX;
   return (
     <g transform={`translate(${x} 0)`}>
       <rect
-        className={state < 0 ? styles.waits : state === 0 ? styles.part : styles.arrived}
+        className={
+          state === 'later' ? styles.laterChunk : state === 'next' ? styles.pendingChunk : styles.receivedChunk
+        }
         width={w}
         height={h}
         rx="3"
       />
-      {state === 0 && (
-        <path className={styles.half} d={`M3,.8H${w / 2}V${h - 0.8}H3Q.8,${h - 0.8},.8,${h - 3}V3Q.8,.8,3,.8Z`} />
+      {state === 'next' && (
+        <path className={styles.halfFill} d={`M3,.8H${w / 2}V${h - 0.8}H3Q.8,${h - 0.8},.8,${h - 3}V3Q.8,.8,3,.8Z`} />
       )}
-      {state > 0 && (
+      {state === 'received' && (
         <path className={styles.tick} d={`M${w * 0.28},${h * 0.52}l${w * 0.15},${h * 0.22}l${w * 0.28},${-h * 0.44}`} />
       )}
     </g>

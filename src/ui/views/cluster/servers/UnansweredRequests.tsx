@@ -16,11 +16,12 @@ import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { pointOnRoute } from '../../../geometry/cluster/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { actions, live, type State, type TimelineMessage, useStore } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { actions, type State, type TimelineMessage, useStore } from '../../../store/index.ts';
+import { liveTimerOf } from '../../../components/live-timer.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import styles from './notes.module.css';
-import { isElecting } from './tokens.tsx';
+import { isElecting } from './server-icons.tsx';
 import { clusterText } from '../text.ts';
 
 /** Returns the space-separated ids of the running candidates and pre-candidates, or '' if leader stickiness is off. */
@@ -38,23 +39,22 @@ const NONE: readonly TimelineMessage[] = [];
 
 /**
  * Returns the ignored requests of each candidate's current election, which began when its timer was last set.
- * `live.timers` holds two numbers per server, starting with S1, and the first is that time.
  */
 export function useUnansweredRequests(): readonly TimelineMessage[] {
   const candidates = useStore(selectCandidates);
-  // -1 skips the query if there are no candidates or playback is fast.
-  const queryTime = useStore(({ playing, speed, clock }) => (candidates === '' || (playing && speed > 1) ? -1 : clock));
-  // Changes when another run or branch is shown, which requires a new query.
+  // Skip the query if there are no candidates or playback is fast.
+  const queryTime = useStore(({ playing, speed, clock }) =>
+    candidates === '' || (playing && speed > 1) ? null : clock,
+  );
+  // Query again when another run or branch is shown.
   const { historyVersion } = useStoreFields('historyVersion');
   const [requests, setRequests] = useState(NONE);
 
   useEffect(() => {
     let isCurrent = true;
-    const electionStarts = new Map(
-      candidates.split(' ').map((id) => [Number(id), live.timers[2 * (Number(id) - 1)] ?? Number.NaN]),
-    );
+    const electionStarts = new Map(candidates.split(' ').map((id) => [Number(id), liveTimerOf(Number(id)).setAt]));
     const from = Math.min(...electionStarts.values());
-    if (queryTime >= 0 && Number.isFinite(from))
+    if (queryTime !== null && Number.isFinite(from))
       void actions.fetchTimeline(from, queryTime, MAX_MESSAGES).then((timeline) => {
         const isIgnoredInThisElection = ({ ignored, from, sentAt, endAt }: TimelineMessage) =>
           ignored === true && sentAt >= (electionStarts.get(from) ?? Infinity) && endAt <= queryTime;
@@ -68,7 +68,7 @@ export function useUnansweredRequests(): readonly TimelineMessage[] {
       isCurrent = false;
     };
   }, [candidates, queryTime, historyVersion]);
-  return queryTime >= 0 ? requests : NONE;
+  return queryTime !== null ? requests : NONE;
 }
 
 const idsOf = (requests: readonly TimelineMessage[]): string => requests.map(({ id }) => id).join();
@@ -165,7 +165,7 @@ function placeLabel(
 export const UnansweredRequests = memo(function UnansweredRequests({ marks }: Pick<UnansweredLayout, 'marks'>) {
   return marks.map(({ from, to, term, start, dot }) => (
     <g key={`${from} ${to}`} data-term={termColorSlot(term)}>
-      {start && <path className={styles.under} d={segmentsPath([{ a: start, b: dot }])} />}
+      {start && <path className={styles.lineBackground} d={segmentsPath([{ a: start, b: dot }])} />}
       {start && <path className={styles.ignored} d={segmentsPath([{ a: start, b: dot }])} />}
       <circle className={styles.dot} cx={dot.x} cy={dot.y} r={DOT_RADIUS} />
     </g>
@@ -173,7 +173,7 @@ export const UnansweredRequests = memo(function UnansweredRequests({ marks }: Pi
 });
 
 export const NoReplyText = ({ at }: NoReplyLabel): ReactNode => (
-  <text className={styles.noAnswer} {...at} textAnchor="middle">
+  <text className={styles.noReply} {...at} textAnchor="middle">
     {clusterText.noReply}
   </text>
 );

@@ -5,7 +5,7 @@ import {
   memberKindOf,
   plannedConfiguration,
 } from '../../../components/membership/planned-configuration.ts';
-import { configurationKnownTo, quorumOf } from '../../../../narration/index.ts';
+import { configurationKnownTo, quorumOf, isJoint } from '../../../../narration/index.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { clusterText } from '../text.ts';
 
@@ -30,10 +30,10 @@ export function membershipLine(
   if (change?.catchUp?.servers.includes(id)) return clusterText.membership.catchingUp(change.catchUp.round);
   if (nonVoterStatus === 'learner') return clusterText.membership.learnerStatus;
   if (nonVoterStatus === 'none') return role === 'follower' ? [] : [clusterText.membership.none.toLowerCase()];
-  // During joint consensus, `outgoing` is C_old and `voters` is C_new. Otherwise, `outgoing` is empty.
-  if (configuration.outgoing.length === 0) return [];
-  if (!configuration.outgoing.includes(id)) return clusterText.membership.onlyInNew;
-  if (configuration.voters.includes(id)) return omitsRoutine ? [] : clusterText.membership.inOldAndNew;
+  const { outgoing: oldVoters, voters: newVoters } = configuration;
+  if (!isJoint(configuration)) return [];
+  if (!oldVoters.includes(id)) return clusterText.membership.onlyInNew;
+  if (newVoters.includes(id)) return omitsRoutine ? [] : clusterText.membership.inOldAndNew;
   return role === 'leader' ? clusterText.membership.leaderWillStepDown : clusterText.membership.onlyInOld;
 }
 
@@ -53,10 +53,10 @@ export function quorumKnownTo(cluster: Membership & Pick<State, 'disabledRules' 
 export const plannedChangeLabels = (
   currentPlan: PlannedConfiguration,
   draft: PlannedConfiguration,
-  size: number,
+  serverCount: number,
 ): ReadonlyMap<number, string> =>
   new Map(
-    range(1, size + 1).flatMap((id) => {
+    range(1, serverCount + 1).flatMap((id) => {
       const kind = memberKindOf(draft, id);
       return kind === memberKindOf(currentPlan, id) ? [] : [[id, clusterText.membership.planned[kind]] as const];
     }),

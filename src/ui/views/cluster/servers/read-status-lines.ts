@@ -1,6 +1,7 @@
 /** Status lines for a server's pending reads, lease and clock. Each line is a list of texts, the longest first. */
 import { pendingReadsTexts } from '../../../components/pending-reads.ts';
 import type { ServerState } from '../../../store/index.ts';
+import { MS } from '../../../geometry/time-axis/units.ts';
 
 type Line = readonly string[];
 
@@ -15,7 +16,7 @@ export function readStatusLines({ pendingReads, lease, clockRate }: ServerState,
 
 function leaseLine(timeLeft: number): Line {
   if (timeLeft === Infinity) return ['lease timer is frozen', 'lease frozen'];
-  const span = `${Math.ceil(timeLeft / 1000)} ms`;
+  const span = `${Math.ceil(timeLeft / MS)} ms`;
   return timeLeft > 0
     ? [`lease expires in ${span}`, `lease: ${span} left`, `lease ${span}`]
     : ['lease expired', 'no lease'];

@@ -3,15 +3,16 @@ import { memo } from 'react';
 import type { RoleName } from '../../../../raft/core/types.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import type { Selection, ServerState } from '../../../store/index.ts';
+import { isOutsideViewpoint } from '../../../geometry/server-ids.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { LeaseBar } from './LeaseBar.tsx';
 import { quorumKnownTo } from './membership-status.ts';
 import { ServerLabels } from './ServerLabels.tsx';
-import type { SnapshotLabel } from './snapshot-notes.ts';
+import type { SnapshotLabel } from './snapshot-labels.ts';
 import { SnapshotTransfers } from './SnapshotTransfers.tsx';
 import type { DisplayedCluster } from './status-lines.ts';
-import { DiskWrites, ServerBackdrop, ServerIcon } from './tokens.tsx';
+import { DiskWrites, ServerBackdrop, ServerIcon } from './server-icons.tsx';
 import type { IgnoredRequestMark } from './UnansweredRequests.tsx';
 import type { ServerPerspective } from './use-server-perspective.ts';
 
@@ -25,8 +26,6 @@ interface LayerProps {
   readonly replyCounts: readonly (number | undefined)[];
 }
 
-const isDimmed = (id: number, { viewAs }: ServerPerspective): boolean => viewAs !== 0 && viewAs !== id;
-
 const shapeProps = (server: ServerState, { clusterLayout, roles, perspective }: LayerProps) => ({
   id: server.id,
   ...clusterLayout.positions[server.id]!,
@@ -36,7 +35,7 @@ const shapeProps = (server: ServerState, { clusterLayout, roles, perspective }: 
   status: server.status,
   term: server.currentTerm,
   membership: server.nonVoterStatus,
-  isDimmed: isDimmed(server.id, perspective),
+  isDimmed: isOutsideViewpoint(server.id, perspective.viewpointServer),
 });
 
 interface ServerBackdropsProps extends LayerProps {
@@ -52,7 +51,7 @@ export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdr
   const { cluster, perspective, replyCounts, selection, lassoedServers, groupOutlines, animator } = props;
   const highlightOf = (id: number) => {
     if (selection.kind === 'server' && selection.server === id) return 'selected';
-    if (lassoedServers.includes(id)) return 'caught';
+    if (lassoedServers.includes(id)) return 'lassoed';
     return perspective.diffLabels.has(id) ? 'differs' : 'none';
   };
   return cluster.servers
@@ -62,7 +61,7 @@ export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdr
         key={server.id}
         {...shapeProps(server, props)}
         {...quorumRingCounts(server, replyCounts[server.id], quorumKnownTo(cluster, server.id))}
-        isInsideOutline={groupOutlines.some((hull) => hull.servers.includes(server.id))}
+        isInsideOutline={groupOutlines.some((outline) => outline.servers.includes(server.id))}
         highlight={highlightOf(server.id)}
         animator={animator}
       />
@@ -78,7 +77,7 @@ function quorumRingCounts(
   { voterCount, quorumSize }: ReturnType<typeof quorumKnownTo>,
 ) {
   if (role === 'leader' && replyCount !== undefined) return { replyCount, voterCount, quorumSize };
-  // `transferee` is the target of a leadership transfer in progress. Only CheckQuorum tracks `respondedServers`.
+  // Only CheckQuorum tracks `respondedServers`.
   return transferee === undefined && respondedServers === undefined ? NO_RING : TIMER_ONLY;
 }
 const NO_RING = { replyCount: 0, voterCount: 1, quorumSize: 1 };
@@ -113,7 +112,7 @@ export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
         ({ id, lease, status, currentTerm }) =>
           lease &&
           status === 'up' &&
-          !isDimmed(id, perspective) && (
+          !isOutsideViewpoint(id, perspective.viewpointServer) && (
             <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.serverRadius} />
           ),
       )}
@@ -126,7 +125,11 @@ export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
         ignoredRequests={ignoredRequests}
         hintedLeader={hintedLeader?.id ?? 0}
       />
-      <SnapshotTransfers snapshotLabels={snapshotLabels} cluster={cluster} viewAs={perspective.viewAs} />
+      <SnapshotTransfers
+        snapshotLabels={snapshotLabels}
+        cluster={cluster}
+        viewpointServer={perspective.viewpointServer}
+      />
       {!playing && <DiskWrites servers={servers} clusterLayout={clusterLayout} />}
     </>
   );

@@ -11,6 +11,7 @@ import {
 import { canWin } from '../../../../narration/state/cluster-status.ts';
 import { quorumStatusForServer, quorumStatusForCluster, isCut } from '../../../../narration/state/cluster-view.ts';
 import type { ServerState, State } from '../../../store/index.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { readStatusLines } from './read-status-lines.ts';
 import { quorumKnownTo, membershipLine, membershipLabel } from './membership-status.ts';
 import { clusterText } from '../text.ts';
@@ -70,9 +71,8 @@ export function serverStatusLines(
   const [line, secondLine] = roleLines(server, cluster, context);
   const [firstReadLine, secondReadLine] = readStatusLines(server, context.now ?? 0);
   if (!firstReadLine) return [line, secondLine];
-  // `votes` is empty unless the server is a candidate or a pre-candidate.
-  const isBusy = server.status !== 'up' || server.votes.length > 0;
-  if (isBusy) return [line, firstReadLine];
+  const isCollectingVotes = server.votes.length > 0;
+  if (server.status !== 'up' || isCollectingVotes) return [line, firstReadLine];
   // The read status takes one line, so get the one-line form of the role's status.
   const [shortRoleLine] = roleLines(server, cluster, { ...context, lineCount: 1 });
   return secondReadLine || context.lineCount !== 2 || shortRoleLine.length === 0
@@ -105,10 +105,9 @@ function roleLines(
         : secondLine,
     ];
   }
-  // The target of a leadership transfer, or 0 for none.
-  const { transferee = 0 } = server;
+  const { transferee = NO_SERVER } = server;
   if (recentReplyCount === undefined) {
-    const line = transferee === 0 ? leaderLine(server, cluster, context) : clusterText.transferring(transferee);
+    const line = transferee === NO_SERVER ? leaderLine(server, cluster, context) : clusterText.transferring(transferee);
     // The joint tallies already show the counts for C_old and C_new.
     if (isJoint(cluster.membership.current))
       return [
@@ -122,7 +121,7 @@ function roleLines(
   const countLine = isStillCounting
     ? clusterText.quorumCheckInProgress(recentReplyCount, voterCount)
     : clusterText.quorumCount(recentReplyCount, voterCount, quorumSize);
-  if (transferee !== 0) return [clusterText.transferring(transferee), countLine];
+  if (transferee !== NO_SERVER) return [clusterText.transferring(transferee), countLine];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster, context), countLine];
   if (context.lineCount !== 2) return [countLine, []];
   return isStillCounting
@@ -212,8 +211,8 @@ function followerLine(
     !isCut(cluster, leaderId, id);
   if (hearsLeader) return omitsRoutine ? [] : clusterText.following(leaderId);
   if (currentTerm < highestTerm(cluster)) return clusterText.stillInTerm(currentTerm);
-  if (leaderId !== 0) return clusterText.lostContact(leaderId);
-  if (votedFor !== 0 && votedFor !== id) return clusterText.votedFor(votedFor);
+  if (leaderId !== NO_SERVER) return clusterText.lostContact(leaderId);
+  if (votedFor !== NO_SERVER && votedFor !== id) return clusterText.votedFor(votedFor);
   return omitsRoutine ? [] : clusterText.waitingForLeader;
 }
 

@@ -3,27 +3,28 @@ import { useMemo } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { actions, type State, useStore } from '../../../store/index.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import type { ServerBelief } from './beliefs.ts';
 
 export interface ServerPerspective {
-  /** The server whose perspective is shown, or 0 for none. */
-  readonly viewAs: number;
+  /** The server that was chosen with "View as", or `NO_SERVER`. */
+  readonly viewpointServer: number;
   /** What that server believes about each other server, by id. */
   readonly beliefs: ReadonlyMap<number, ServerBelief>;
   /** A label for each server that differs in the compared branch, by id. */
   readonly diffLabels: ReadonlyMap<number, string>;
 }
 
-const selectBeliefTime = ({ viewAsServer, clock }: State): number => (viewAsServer === 0 ? 0 : clock);
+const selectBeliefTime = ({ viewAsServer, clock }: State): number => (viewAsServer === NO_SERVER ? 0 : clock);
 
 export function useServerPerspective(): ServerPerspective {
   const { viewAsServer, comparedBranch } = useStoreFields('viewAsServer', 'comparedBranch');
-  const beliefs = useWorkerQuery(fetchBeliefs, viewAsServer === 0 ? null : viewAsServer);
+  const beliefs = useWorkerQuery(fetchBeliefs, viewAsServer === NO_SERVER ? null : viewAsServer);
   const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
   const beliefTime = useStore(selectBeliefTime);
   return useMemo(
     () => ({
-      viewAs: viewAsServer,
+      viewpointServer: viewAsServer,
       beliefs: beliefs?.(beliefTime) ?? NO_BELIEFS,
       diffLabels: diffLabels ?? NO_DIFF_LABELS,
     }),

@@ -100,18 +100,18 @@ function messageLinesOf(
   const undelivered = (sentAt: number, from: number, to: number, isLost: boolean): MessageLine => {
     const b = pointAt(sentAt + UNDELIVERED_MESSAGE_WIDTH, halfRowToward(from, to));
     const { term } = clusterAfter.servers[from - 1]!;
-    return { a: pointAt(sentAt, from), b, term, lineStyle: 'heavy', looseEnd: { at: b, isLost } };
+    return { a: pointAt(sentAt, from), b, term, lineStyle: 'default', looseEnd: { at: b, isLost } };
   };
   const lines: MessageLine[] = [];
   if (request) {
     const { from, to, term } = request;
     const wasDelayed = choice.do === 'deliver' || choice.do === 'duplicate';
     const [a, b] = [pointAt(REQUEST_SENT, wasDelayed ? halfRowToward(from, to) : from), pointAt(REQUEST_ARRIVES, to)];
-    lines.push({ a, b, term, lineStyle: 'heavy', ...(wasDelayed && { looseEnd: { at: a, isLost: false } }) });
+    lines.push({ a, b, term, lineStyle: 'default', ...(wasDelayed && { looseEnd: { at: a, isLost: false } }) });
   }
   if (reply) {
     const [a, b] = [pointAt(REQUEST_ARRIVES, reply.from), pointAt(REPLY_ARRIVES, reply.to)];
-    lines.push({ a, b, term: reply.term, lineStyle: 'answer' });
+    lines.push({ a, b, term: reply.term, lineStyle: 'reply' });
   }
   if ('replyFate' in choice && choice.replyFate === 'delayed')
     lines.push(undelivered(REQUEST_ARRIVES, choice.rpc.to, choice.rpc.from, false));

@@ -2,15 +2,17 @@ import { useState } from 'react';
 import { DEFAULT_ZOOM_LEVEL, MANUAL_CLOCK_ZOOM_LEVEL, zoomLevelForSpeed } from '../../geometry/time-axis/zoom-steps.ts';
 import { type State, useStore } from '../../store/index.ts';
 
+const SPEED_FOR_DEFAULT_ZOOM = 0.1;
+
 /** At Auto speed the axis keeps its default zoom, because the important events play slowly. */
-const selectSpeed = ({ speedMode }: State) => (speedMode.kind === 'auto' ? 0.1 : speedMode.speed);
+const selectSpeed = ({ speedMode }: State) => (speedMode.kind === 'auto' ? SPEED_FOR_DEFAULT_ZOOM : speedMode.speed);
 
 /** The time axis's zoom level for the playback speed. It doesn't change when the speed changes only a little. */
-export function useAutomaticZoomStep(): number {
+export function useAutomaticZoomLevel(): number {
   const speed = useStore(selectSpeed);
-  const [step, setStep] = useState<number>(DEFAULT_ZOOM_LEVEL);
+  const [level, setLevel] = useState<number>(DEFAULT_ZOOM_LEVEL);
   const hasManualClock = useStore((state) => state.isManualClock);
-  const targetStep = zoomLevelForSpeed(speed, step);
-  if (targetStep !== step) setStep(targetStep);
-  return hasManualClock ? MANUAL_CLOCK_ZOOM_LEVEL : targetStep;
+  const targetLevel = zoomLevelForSpeed(speed, level);
+  if (targetLevel !== level) setLevel(targetLevel);
+  return hasManualClock ? MANUAL_CLOCK_ZOOM_LEVEL : targetLevel;
 }

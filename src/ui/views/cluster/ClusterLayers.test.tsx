@@ -4,24 +4,24 @@ import { describe, expect, test } from 'vitest';
 import type { MessageRecord, ServerState, State, TimelineMessage } from '../../store/index.ts';
 import { makeMessage, sampleMessages, sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
-import { layOutClusterView, type ClusterViewLayoutInput } from './layout/arrangement.ts';
+import { layOutClusterView, type ClusterViewLayoutInput } from './layout/cluster-layout.ts';
 import { createClusterAnimator } from './layout/animator.ts';
 import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
-import { Scene, type SceneProps } from './Scene.tsx';
-import { placeSnapshotLabels, snapshotTransfersKey } from './servers/snapshot-notes.ts';
+import { ClusterLayers, type ClusterLayersProps } from './ClusterLayers.tsx';
+import { placeSnapshotLabels, snapshotTransfersKey } from './servers/snapshot-labels.ts';
 
 const { cuts, sides } = sampleState.network;
 const input: ClusterViewLayoutInput = {
   width: 1020,
   height: 520,
-  size: 5,
+  serverCount: 5,
   cuts,
   sides,
   draggedPositions: new Map(),
   labeledServers: [],
 };
 
-interface Changes extends Partial<SceneProps> {
+interface Changes extends Partial<ClusterLayersProps> {
   readonly input?: Partial<ClusterViewLayoutInput>;
   readonly state?: Partial<State>;
 }
@@ -29,7 +29,7 @@ interface Changes extends Partial<SceneProps> {
 function draw({ state, ...changes }: Changes = {}): string {
   loadSampleState(state);
   const clusterLayout = layOutClusterView({ ...input, ...changes.input });
-  const props: SceneProps = {
+  const props: ClusterLayersProps = {
     clusterLayout,
     cluster: sampleState,
     messages: sampleMessages,
@@ -47,14 +47,11 @@ function draw({ state, ...changes }: Changes = {}): string {
     lassoedServers: [],
     linksToCut: [],
     animator: createClusterAnimator(),
-    perspective: { viewAs: 0, beliefs: new Map(), diffLabels: new Map() },
+    perspective: { viewpointServer: 0, beliefs: new Map(), diffLabels: new Map() },
   };
-  return renderToStaticMarkup(<Scene {...props} {...changes} />);
+  return renderToStaticMarkup(<ClusterLayers {...props} {...changes} />);
 }
 
-// The tests match CSS classes in the markup: `caught` is a server inside the lasso, `heard` and `silent` are servers
-// that have and have not replied, `waits` is the line of a pending client request, `works` is the open direction of a
-// one-way cut, and `plate` is the background of a held message's pause icon.
 const count = (text: string, part: string) => text.split(part).length - 1;
 const withServer = (changedServer: ServerState) => ({
   cluster: {
@@ -124,7 +121,7 @@ describe('servers', () => {
   test('are ringed when selected or inside the partition lasso', () => {
     const html = draw({ selection: { kind: 'server', server: 3 }, lassoedServers: [1, 2] });
     expect(html).toMatch(/class="[^"]*selected/);
-    expect(html.match(/class="[^"]*caught/g)).toHaveLength(2);
+    expect(html.match(/class="[^"]*lassoed/g)).toHaveLength(2);
   });
 });
 
@@ -145,10 +142,10 @@ describe('protocol extensions', () => {
     const leader = makeServer(1, { role: 'leader', respondedServers: [1, 2, 3, 5] });
     const html = draw({ ...withServer(leader), ...withWideTimerRings(1) });
     const countArcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
-    expect([countArcs('heard'), countArcs('silent'), countArcs('majority')]).toEqual([4, 1, 1]);
+    expect([countArcs('replied'), countArcs('notReplied'), countArcs('majority')]).toEqual([4, 1, 1]);
     // A single dash offset animates all four arcs.
     expect(html).toContain('pathLength="400"');
-    expect(draw()).not.toMatch(/class="[^"]*silent/);
+    expect(draw()).not.toMatch(/class="[^"]*notReplied/);
   });
 
   test('draws only a timer ring for a leader that is transferring leadership', () => {
@@ -230,7 +227,7 @@ describe('messages', () => {
     const changes = { messages: [makeMessage(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
     const html = draw({ ...changes, input: { clientCount: 1 } });
     for (const text of ['Client C1', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
-    expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
+    expect(html).toMatch(/class="[^"]*pendingRequest[^"]*" d="M/);
     // The message is still drawn if there is no room for the client.
     const htmlWithoutClient = draw(changes);
     expect(htmlWithoutClient).toContain('data-kind="clientRequest"');
@@ -238,7 +235,7 @@ describe('messages', () => {
   });
 
   test('from a client have no status line when viewing as a server', () => {
-    const perspective = { viewAs: 3, beliefs: new Map(), diffLabels: new Map() };
+    const perspective = { viewpointServer: 3, beliefs: new Map(), diffLabels: new Map() };
     const html = draw({ perspective, input: { clientCount: 1 } });
     expect(html).toContain('>Client C1<');
     expect(html).not.toContain('to S1');
@@ -273,7 +270,7 @@ describe('the network', () => {
   test('draws a one-way cut as a stop sign, with an arrow for the working direction', () => {
     const html = draw({ input: { cuts: [[1, 2]], sides: [] } });
     expect(countStopSigns(html)).toBe(1);
-    expect(html).toMatch(/class="[^"]*works/);
+    expect(html).toMatch(/class="[^"]*workingDirection/);
   });
 
   test('shows where a partition blocked a message', () => {
@@ -300,14 +297,14 @@ test('shows the double-click hint only when it is due, and not in a presentation
 
 describe('viewing as S3', () => {
   const perspective = {
-    viewAs: 3,
+    viewpointServer: 3,
     beliefs: new Map([[1, { roleVariants: ['Leader of term 3'], statusVariants: ['last heard 12 ms ago'] }]]),
     diffLabels: new Map<number, string>(),
   };
 
   test('dims the other servers and labels them with what S3 believes', () => {
     const html = draw({ perspective });
-    expect(count(html, 'data-unknown="true" transform="translate')).toBe(8);
+    expect(count(html, 'data-outside-viewpoint="true" transform="translate')).toBe(8);
     expect(html).toContain('>Leader of term 3<');
     expect(html).toContain('>last heard 12 ms ago<');
     expect(html).not.toContain('no new commits');
@@ -319,15 +316,15 @@ describe('viewing as S3', () => {
       /<g[^>]*data-kind="voteRequest"[^>]*>|<g[^>]*flight[^>]*data-kind="voteGranted"[^>]*>/g,
     )!;
     for (const tag of messageTags.filter((item) => item.includes('flight')))
-      expect(tag.includes('data-unknown')).toBe(tag.includes('voteRequest'));
+      expect(tag.includes('data-outside-viewpoint')).toBe(tag.includes('voteRequest'));
   });
 
   test('dims the network, because a server cannot know which links are cut', () =>
-    expect(draw({ perspective })).toMatch(/class="[^"]*network[^"]*" data-unknown="true"/));
+    expect(draw({ perspective })).toMatch(/class="[^"]*network[^"]*" data-outside-viewpoint="true"/));
 });
 
 test('labels a server whose state differs in the compared branch', () => {
-  const perspective = { viewAs: 0, beliefs: new Map(), diffLabels: new Map([[4, 'Branch 1: leader']]) };
+  const perspective = { viewpointServer: 0, beliefs: new Map(), diffLabels: new Map([[4, 'Branch 1: leader']]) };
   const html = draw({ perspective });
   expect(html).toContain('>Branch 1: leader<');
   expect(html.match(/class="[^"]*differs/g)).toHaveLength(1);
@@ -346,7 +343,7 @@ test('keeps the compared branch’s label inside the server’s label slot on a 
   for (const id of [1, 2, 3, 4, 5]) {
     const { top, bottom } = labelSlots[id]!;
     const diffLabels = new Map([[id, 'Branch 1: leader']]);
-    const html = draw({ input: phone, perspective: { viewAs: 0, beliefs: new Map(), diffLabels } });
+    const html = draw({ input: phone, perspective: { viewpointServer: 0, beliefs: new Map(), diffLabels } });
     const [, y] = /y="([\d.]+)"[^>]*><tspan>Branch 1: leader</.exec(html)!;
     expect(Number(y)).toBeGreaterThan(top);
     expect(Number(y)).toBeLessThanOrEqual(bottom);
@@ -363,14 +360,14 @@ test('shortens the pre-candidate label in a narrow slot', () => {
 
 test('shows a pending disk write next to its server only while paused', () => {
   const withPendingWrite = withServer(makeServer(2, { pendingWriteCount: 1 }));
-  expect(draw(withPendingWrite)).toMatch(/class="[^"]*write/);
-  expect(draw({ ...withPendingWrite, state: { playing: true } })).not.toMatch(/class="[^"]*write/);
+  expect(draw(withPendingWrite)).toMatch(/class="[^"]*diskWrite/);
+  expect(draw({ ...withPendingWrite, state: { playing: true } })).not.toMatch(/class="[^"]*diskWrite/);
   // The label is to the right of S2 and to the left of S5. The icon goes on the opposite side.
   const iconOffset = (id: number) => {
     const html = draw(withServer(makeServer(id, { pendingWriteCount: 1 })));
     const xOf = (pattern: RegExp) => Number(pattern.exec(html)![1]);
-    const tokenX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><g[^>]*><path[^>]*></path><text[^>]*>S${id}<`));
-    return xOf(/class="[^"]*write[^"]*" transform="translate\(([\d.]+)/) - tokenX;
+    const iconX = xOf(new RegExp(`translate\\(([\\d.]+) [\\d.]+\\)"><g[^>]*><path[^>]*></path><text[^>]*>S${id}<`));
+    return xOf(/class="[^"]*diskWrite[^"]*" transform="translate\(([\d.]+)/) - iconX;
   };
   expect(iconOffset(2)).toBeLessThan(0);
   expect(iconOffset(5)).toBeGreaterThan(0);
@@ -378,8 +375,8 @@ test('shows a pending disk write next to its server only while paused', () => {
 
 test('does not mark waiting messages as held with the manual clock', () => {
   const held = { messages: [makeMessage(1, { fate: 'held', deliverAt: Infinity })] };
-  expect(draw(held)).toMatch(/class="[^"]*plate[^"]*" r="8"/);
-  expect(draw({ ...held, state: { isManualClock: true } })).not.toMatch(/class="[^"]*plate[^"]*" r="8"/);
+  expect(draw(held)).toMatch(/class="[^"]*glyphBackground[^"]*" r="8"/);
+  expect(draw({ ...held, state: { isManualClock: true } })).not.toMatch(/class="[^"]*glyphBackground[^"]*" r="8"/);
 });
 
 test('outlines the joint consensus configurations, and numbers disjoint majorities', () => {
@@ -393,8 +390,8 @@ test('outlines the joint consensus configurations, and numbers disjoint majoriti
   expect(jointHtml.match(/<path class="[^"]*new/g)).toHaveLength(1);
   expect(jointHtml).not.toContain('no server');
   const groups = [
-    { kind: 'first', servers: [2, 3] },
-    { kind: 'second', servers: [1, 4, 5] },
+    { kind: 'firstMajority', servers: [2, 3] },
+    { kind: 'secondMajority', servers: [1, 4, 5] },
   ] as const;
   const { disjointLabels } = renderHook(() => useDisjointLabels(groups, layOutClusterView(input))).result.current;
   const disjointHtml = draw({ groups, disjointLabels });

@@ -4,7 +4,8 @@ import type { Box } from '../../../geometry/plane.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { Selection } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { type DisplayedCluster, snapshotInFlightTo } from './status-lines.ts';
 import { clusterText } from '../text.ts';
 
@@ -34,7 +35,7 @@ export function snapshotTransfersKey(
 ): string {
   const { servers } = cluster;
   if (!servers.some((leader) => leader?.outgoingSnapshots)) return '';
-  const selectedServer = selection.kind === 'server' ? selection.server : 0;
+  const selectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
   const receivers = servers.slice(1).filter(({ id }) => servers.length - 1 <= MAX_SERVERS || id === selectedServer);
   return receivers
     .flatMap((server) => {
@@ -117,7 +118,7 @@ function widthOf(snapshot: DisplayedSnapshotTransfer, isBrief: boolean): number 
 export const chunksWidth = (totalChunks: number): number =>
   Math.min(totalChunks, MAX_DRAWN_CHUNKS) * (CHUNK_BOX.width + CHUNK_BOX.gap) - CHUNK_BOX.gap;
 
-interface EntryBox {
+interface LaterEntry {
   readonly x: number;
   readonly width: number;
   readonly text: string;
@@ -131,14 +132,13 @@ export function layOutChunkRow({ lastIncludedIndex, totalChunks, leaderLastIndex
     count > MAX_DRAWN_ENTRIES
       ? [clusterText.indexRange(lastIncludedIndex + 1, leaderLastIndex)]
       : Array.from({ length: count }, (_, i) => `${lastIncludedIndex + 1 + i}`);
-  // The x of the word "then".
-  const thenX = chunksEnd + 9;
-  let end = count === 0 ? chunksEnd : thenX + textWidth(clusterText.then, ENTRY_FONT_SIZE) + 7;
-  const laterEntries = texts.map((text): EntryBox => {
+  const separatorX = chunksEnd + 9;
+  let end = count === 0 ? chunksEnd : separatorX + textWidth(clusterText.then, ENTRY_FONT_SIZE) + 7;
+  const laterEntries = texts.map((text): LaterEntry => {
     const width = Math.max(CHUNK_BOX.width, textWidth(text, ENTRY_FONT_SIZE, true) + 8);
     const x = end;
     end += width + CHUNK_BOX.gap;
     return { x, width, text };
   });
-  return { thenX, laterEntries, width: count === 0 ? end : end - CHUNK_BOX.gap };
+  return { separatorX, laterEntries, width: count === 0 ? end : end - CHUNK_BOX.gap };
 }

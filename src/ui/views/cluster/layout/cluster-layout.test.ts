@@ -3,7 +3,7 @@ import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { boxesOverlap, boxContains, distance, distanceToBox, segmentIntersectsBox } from '../../../geometry/plane.ts';
 import { isOnSideOf } from '../../../geometry/cluster/captions.ts';
-import { layOutClusterView, type ClusterViewLayoutInput } from './arrangement.ts';
+import { layOutClusterView, type ClusterViewLayoutInput } from './cluster-layout.ts';
 
 const PRESENTATION = { toolbar: 'none', showsDetails: true } as const;
 const viewSizes = {
@@ -13,7 +13,7 @@ const viewSizes = {
   'a projector': { width: 960, height: 240, ...PRESENTATION },
   'a projector with a question': { width: 601, height: 246, ...PRESENTATION },
 } as const;
-const HEALTHY = { size: 5, cuts: [], sides: [], draggedPositions: new Map(), labeledServers: [] };
+const HEALTHY = { serverCount: 5, cuts: [], sides: [], draggedPositions: new Map(), labeledServers: [] };
 
 /** Returns a partition that separates the given servers from the others. */
 function partition(side: readonly number[], size = 5): Pick<ClusterViewLayoutInput, 'cuts' | 'sides'> {
@@ -25,21 +25,31 @@ function partition(side: readonly number[], size = 5): Pick<ClusterViewLayoutInp
 const MINORITIES = range(1, 6).flatMap((id) => [[id], [id, (id % 5) + 1]]);
 
 describe.each(Object.entries(viewSizes))('on %s', (name, viewSize) => {
-  test.each([3, 5])('no server moves when the first client appears or gets a number, with %i servers', (size) => {
-    const input = { ...viewSize, ...HEALTHY, size };
-    const { positions, clients } = layOutClusterView(input);
-    expect(clients).toEqual([]);
-    for (const showsClientNumbers of [false, true]) {
-      const withClient = layOutClusterView({ ...input, clientCount: 1, showsClientNumbers });
-      expect(withClient.positions).toEqual(positions);
-      expect(withClient.clients[0]!.statusLineCount).toBeGreaterThan(0);
-    }
-  });
+  test.each([3, 5])(
+    'no server moves when the first client appears or gets a number, with %i servers',
+    (serverCount) => {
+      const input = { ...viewSize, ...HEALTHY, serverCount };
+      const { positions, clients } = layOutClusterView(input);
+      expect(clients).toEqual([]);
+      for (const showsClientNumbers of [false, true]) {
+        const withClient = layOutClusterView({ ...input, clientCount: 1, showsClientNumbers });
+        expect(withClient.positions).toEqual(positions);
+        expect(withClient.clients[0]!.statusLineCount).toBeGreaterThan(0);
+      }
+    },
+  );
 
   test.each([1, 2, 3, 8, 20])('each of %i clients has its own space, and up to three have a status', (count) => {
-    for (const size of [3, 5, 9]) {
-      for (const network of [HEALTHY, partition([1, 2], size)]) {
-        const input = { ...viewSize, ...HEALTHY, ...network, size, clientCount: count, showsClientNumbers: true };
+    for (const serverCount of [3, 5, 9]) {
+      for (const network of [HEALTHY, partition([1, 2], serverCount)]) {
+        const input = {
+          ...viewSize,
+          ...HEALTHY,
+          ...network,
+          serverCount,
+          clientCount: count,
+          showsClientNumbers: true,
+        };
         const { clients, occupiedBoxes, positions, ring, frame, partitionBand: band } = layOutClusterView(input);
         expect(clients.map(({ id }) => id)).toEqual(range(1, count + 1));
         for (const client of clients) {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { placeRestingGlyphs } from './resting-glyphs.ts';
+import { placeStationaryGlyphs } from './stationary-glyphs.ts';
 
 const route = { from: { x: 0, y: 0 }, length: 200, angle: 0 };
 
 /** Places glyphs at these distances along one route, which has a label from `left` to `right`. */
 function place(distances: readonly number[], left: number, right: number) {
   const glyphs = distances.map((routeDistance, id) => ({ id, lane: '1 2', route, routeDistance }));
-  const places = placeRestingGlyphs(glyphs, [{ left, right, top: -5, bottom: 5 }]);
+  const places = placeStationaryGlyphs(glyphs, [{ left, right, top: -5, bottom: 5 }]);
   return [...places.values()].map(({ routeDistance, isSmall }) =>
     isSmall ? `small at ${routeDistance}` : routeDistance,
   );

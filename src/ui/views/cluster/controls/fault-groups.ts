@@ -18,7 +18,8 @@ import {
 } from '../../../geometry/plane.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import type { NetworkState } from '../../../store/index.ts';
-import type { ClusterViewLayout } from '../layout/arrangement.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
+import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
 
 type Pair = readonly [number, number];
@@ -36,6 +37,10 @@ export interface FaultGroup {
 /** More buttons than this would hide the cluster. A selected link still has its own Heal button. */
 const MAX_LINK_BUTTONS = 6;
 const GAP = 4;
+/** More distance from the servers than this doesn't make a position better. */
+const AMPLE_CLEARANCE = 40;
+/** Covering a link costs as much as this many pixels of clearance. */
+const CROSSED_LINK_COST = 50;
 const DISTANCES_FROM_MARK = [GAP, 24, 44, 64];
 
 interface Size {
@@ -84,12 +89,11 @@ export function groupFaults(
   }
   if (otherCutLinks.length <= MAX_LINK_BUTTONS)
     for (const pair of otherCutLinks) add('link', [pair], bestOf(positionsAtLink(pair, clusterLayout, size)));
-  // Faults between servers have the client id 0. They are flaky or slow links.
-  const degradedLinks = linkFaults.filter(({ client }) => client === 0);
+  const degradedLinks = linkFaults.filter(({ from }) => from !== CLIENT_ENDPOINT);
   for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
     add('degraded', [[from, to]], bestNear([box]));
   const cutsByClient = groups(
-    linkFaults.filter(({ client }) => client !== 0),
+    linkFaults.filter(({ from }) => from === CLIENT_ENDPOINT),
     ({ client }) => client,
   );
   for (const [client, links] of cutsByClient.slice(0, MAX_LINK_BUTTONS)) {
@@ -132,18 +136,23 @@ function positionsAround(box: Box, { width, height }: Size, gap = GAP): Point[] 
 /**
  * Picks the position that is farthest from servers and crosses the fewest links, without covering text or stop signs.
  */
-function bestPosition(centers: readonly Point[], size: Size, clusterLayout: ClusterViewLayout, taken: readonly Box[]) {
+function bestPosition(
+  centers: readonly Point[],
+  size: Size,
+  clusterLayout: ClusterViewLayout,
+  otherButtons: readonly Box[],
+) {
   const { frame, positions, ring, occupiedBoxes, links } = clusterLayout;
   const boxes = centers.map((center) => boxAround(center, size));
   const freeBoxes = boxes.filter(
     (box) =>
       boxContains(frame, box) &&
-      [...occupiedBoxes, ...taken].every((other) => !boxesOverlap(box, other)) &&
+      [...occupiedBoxes, ...otherButtons].every((other) => !boxesOverlap(box, other)) &&
       links.every(({ stopSign }) => !stopSign || distanceToBox(stopSign, box) > STOP_SIGN_RADIUS) &&
       positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII * 0.9),
   );
   return greatest(freeBoxes, (box) => {
-    const clearance = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));
-    return clearance - 50 * links.filter(({ a, b }) => segmentIntersectsBox(a, b, box, GAP)).length;
+    const clearance = Math.min(AMPLE_CLEARANCE, ...positions.slice(1).map((p) => distanceToBox(p, box)));
+    return clearance - CROSSED_LINK_COST * links.filter(({ a, b }) => segmentIntersectsBox(a, b, box, GAP)).length;
   });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createRoute } from './routes.ts';
-import { type StationaryMessage, placeStationaryLabels } from './resting-labels.ts';
+import { type StationaryMessage, placeStationaryLabels } from './stationary-labels.ts';
 
 const route = createRoute({ x: 0, y: 200 }, { x: 400, y: 200 }, 50);
 // The messages of a group share one label. `routeDistance` is the position along the route, in pixels.

@@ -3,7 +3,7 @@ import { range } from 'd3';
 import { type Box, distance, distanceToBox, type Point } from '../plane.ts';
 import { type MessageRoute, pointOnRoute } from './routes.ts';
 
-export interface RestingGlyph {
+export interface StationaryGlyph {
   readonly id: number;
   /** The messages in one lane keep their order. */
   readonly lane: string;
@@ -27,12 +27,12 @@ const SIZES = [
  * Returns each glyph's place by id. Pass the glyphs in order of priority. One that has no room even when it is small
  * keeps its true place.
  */
-export function placeRestingGlyphs(
-  glyphs: readonly RestingGlyph[],
+export function placeStationaryGlyphs(
+  glyphs: readonly StationaryGlyph[],
   obstacles: readonly Box[],
 ): ReadonlyMap<number, { readonly routeDistance: number; readonly isSmall: boolean }> {
   const places = new Map(glyphs.map(({ id, routeDistance }) => [id, { routeDistance, isSmall: true }]));
-  const placed = new Map<RestingGlyph, { readonly to: number; readonly at: Point; readonly radius: number }>();
+  const placed = new Map<StationaryGlyph, { readonly to: number; readonly at: Point; readonly radius: number }>();
   for (const { radius, isSmall } of SIZES)
     for (const glyph of glyphs.filter((glyph) => !placed.has(glyph))) {
       const { id, lane, route, routeDistance } = glyph;

@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { expect, test } from 'vitest';
-import { groupOutlinePath } from './hulls.ts';
+import { groupOutlinePath } from './group-outlines.ts';
 import { distance, type Point } from '../plane.ts';
 import { layOutRing } from './ring.ts';
 

@@ -9,7 +9,7 @@ import {
   placeClientsInCorners,
 } from '../../../geometry/cluster/client-placement.ts';
 import { layOutClientList } from '../../../geometry/cluster/client-list.ts';
-import { outlineCenterline } from '../../../geometry/cluster/hulls.ts';
+import { outlineCenterline } from '../../../geometry/cluster/group-outlines.ts';
 import { closestLineOf, placeServerLabels, type LabelSlot } from '../../../geometry/cluster/server-labels.ts';
 import {
   PARTITION_BAND_WIDTH,
@@ -25,8 +25,7 @@ import { linkShapes } from './link-shapes.ts';
 export interface ClusterViewLayoutInput {
   readonly width: number;
   readonly height: number;
-  /** The number of servers. */
-  readonly size: number;
+  readonly serverCount: number;
   readonly cuts: readonly (readonly [number, number])[];
   readonly sides: readonly (readonly number[])[];
   /** The positions of servers that the user has dragged, by id. */
@@ -37,8 +36,9 @@ export interface ClusterViewLayoutInput {
   readonly candidates?: readonly number[];
   /** Whether labels and captions must say more, because the page has no side panel for the details. */
   readonly showsDetails?: boolean;
-  /** The server groups to outline. `hasJointTallies` is whether they are C_old and C_new, which get tallies. */
+  /** The server groups to outline. */
   readonly groups?: readonly (readonly number[])[];
+  /** Whether the groups are C_old and C_new, which get tallies. */
   readonly hasJointTallies?: boolean;
   /** The number of clients to place. */
   readonly clientCount?: number;
@@ -59,9 +59,9 @@ export interface LinkShape {
   readonly a: Point;
   readonly b: Point;
   /**
-   * 'crossing' is a link cut by the partition band. 'oneWay' means that only the direction from `from` to `to` is cut.
+   * A one-way cut blocks only the direction from `from` to `to`.
    */
-  readonly state: 'open' | 'crossing' | 'cut' | 'oneWay';
+  readonly state: 'open' | 'cutByPartitionBand' | 'cut' | 'oneWayCut';
   /** The position of the stop sign, or null if the link works or crosses the partition band. */
   readonly stopSign: Point | null;
 }
@@ -118,6 +118,9 @@ const MAX_SIDE_CAPTIONS = 5;
 const JOINT_TALLIES_SIZE = { width: 134, height: 58 };
 /** With more servers than this, links aren't drawn, because they would merge into a gray disc. */
 const MAX_LINKED_SERVERS = 9;
+const FONT_SCALES = { small: 0.94, large: 1.1 };
+/** Larger icons get larger labels. */
+const LARGE_SERVER_RADIUS = 34;
 
 /** Returns the radius of a timer ring, as a multiple of the server's radius. */
 export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.54 : 1.28);
@@ -130,7 +133,7 @@ export const serverClearance = (
   id: number,
 ): number => ring.serverRadius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
 
-/** Returns the space of each server's icon, of the term at its lower right, and of its partition side's letter. */
+/** Returns the boxes of each server's icon, of the term at its lower right, and of its partition side's letter. */
 export const serverIconBoxes = ({
   positions,
   ring: { serverRadius: r },
@@ -164,7 +167,7 @@ export function layOutClusterView(input: ClusterViewLayoutInput): ClusterViewLay
 
 /** Lays out the tools, the ring and the clients first, and then fits the text into the space that remains. */
 function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: ClientForm): ClusterViewLayout {
-  const { width, height, size, sides, draggedPositions, showsDetails = false } = input;
+  const { width, height, serverCount, sides, draggedPositions, showsDetails = false } = input;
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = isCompactWidth(width);
   const { toolBoxes, freeArea } = layOutTools(input, frame);
@@ -184,7 +187,11 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
       serverPositions: positions.slice(1),
       serverClearanceRadius: ring.serverRadius * timerRingRadius(true),
     });
-  const fontScale = compact ? 0.94 : ring.serverRadius > 34 || showsDetails ? 1.1 : 1;
+  const fontScale = compact
+    ? FONT_SCALES.small
+    : ring.serverRadius > LARGE_SERVER_RADIUS || showsDetails
+      ? FONT_SCALES.large
+      : 1;
   const drawing = { frame, compact, ring, positions, partitionBand, fontScale, clients };
   const obstacles = bandHealButton ? [...fixedBoxes, bandHealButton] : fixedBoxes;
   const { labelSlots, captions } = layOutText(input, drawing, obstacles);
@@ -200,7 +207,9 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
     sideCaptions: captions,
     jointTallies,
     links:
-      size > MAX_LINKED_SERVERS ? [] : linkShapes(input, positions, occupiedBoxes, partitionBand, ring.serverRadius),
+      serverCount > MAX_LINKED_SERVERS
+        ? []
+        : linkShapes(input, positions, occupiedBoxes, partitionBand, ring.serverRadius),
     sideLetters: positions.map((_, id) => {
       const side = partitionBand ? -1 : sides.findIndex((members) => members.includes(id));
       return side < 0 ? '' : sideLetter(side);
@@ -225,8 +234,8 @@ function layOutRingAndClients(
   toolBoxes: readonly Box[],
   singleClientForm: ClientForm,
 ) {
-  const { size, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false, toolbar } = input;
-  const ring = layOutRing(size, area);
+  const { serverCount, clientCount = 0, showsClientNumbers = false, hasMembershipCard = false, toolbar } = input;
+  const ring = layOutRing(serverCount, area);
   const isNumbered = showsClientNumbers || clientCount > 1;
   const clients = placeClientsInCorners(clientCount, isNumbered ? 'numbered' : singleClientForm, {
     serverPositions: ring.positions.slice(1),
@@ -238,7 +247,7 @@ function layOutRingAndClients(
   if (clients || !isNumbered || (hasMembershipCard && toolbar === 'menu'))
     return { ring, clients: clients ?? [], serverArea: area };
   const { placements, serverArea } = layOutClientList(clientCount, area);
-  return { ring: layOutRing(size, serverArea), clients: placements, serverArea };
+  return { ring: layOutRing(serverCount, serverArea), clients: placements, serverArea };
 }
 
 const pointsOf = (ids: readonly number[], positions: readonly Point[]) => ids.flatMap((id) => positions[id] ?? []);
@@ -279,15 +288,15 @@ function layOutLabels(
   drawing: Drawing,
   obstacles: readonly Box[],
 ): readonly LabelSlot[] {
-  const { size, labeledServers, showsDetails, groups = NO_GROUPS } = input;
+  const { serverCount, labeledServers, showsDetails, groups = NO_GROUPS } = input;
   const { ring, positions, compact } = drawing;
   const labelsAll = ring.mode === 'ring' && (!compact || showsDetails);
   return placeServerLabels({
     ...ring,
     ...drawing,
     // Inside a dense ring, a tally would disappear under the candidate's own requests.
-    tallIds: ring.mode === 'ring' ? (input.candidates ?? []) : [],
-    ids: labelsAll ? range(1, size + 1) : ring.mode === 'grid' ? [] : labeledServers,
+    multilineIds: ring.mode === 'ring' ? (input.candidates ?? []) : [],
+    ids: labelsAll ? range(1, serverCount + 1) : ring.mode === 'grid' ? [] : labeledServers,
     obstacles,
     clientPositions: drawing.clients.map(({ nameBox }) => boxCenter(nameBox)),
     outlineCenterlines: groups.flatMap((ids) => {
@@ -306,11 +315,11 @@ function layOutCaptions(
   drawing: Drawing,
   otherBoxes: readonly Box[],
 ): readonly (Box | null)[] {
-  const { size, sides, showsDetails } = input;
+  const { serverCount, sides, showsDetails } = input;
   if (sides.length === 0) return [];
   const { frame, ring, positions, partitionBand, compact } = drawing;
   const obstacles = [...otherBoxes];
-  const linkedIds = size > MAX_LINKED_SERVERS ? [] : range(1, size + 1);
+  const linkedIds = serverCount > MAX_LINKED_SERVERS ? [] : range(1, serverCount + 1);
   const allLinks = cross(linkedIds, linkedIds)
     .filter(([from, to]) => from < to)
     .map(([from, to]) => ({

@@ -1,7 +1,8 @@
+/** Draws a server's icon and the rings around it, and keeps its role from flickering during playback. */
 import { memo, useEffect, useMemo, useState } from 'react';
 import { DiskWriteShape, type GlyphRole, type GlyphStatus, ServerShape } from '../../../kit/glyphs/index.ts';
 import type { ServerState } from '../../../store/index.ts';
-import { type ClusterViewLayout, serverClearance, timerRingRadius } from '../layout/arrangement.ts';
+import { type ClusterViewLayout, serverClearance, timerRingRadius } from '../layout/cluster-layout.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
 import { QuorumRing } from './QuorumRing.tsx';
 import styles from './servers.module.css';
@@ -28,20 +29,32 @@ interface ServerIconProps extends ServerShapeProps {
 
 /** Draws a server at its place in the ring. */
 export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
-  const { id, x, y, radius: r, hasWideTimerRing, role, status, term, sideLetter, membership, isDimmed } = props;
+  const {
+    id,
+    x,
+    y,
+    radius: serverRadius,
+    hasWideTimerRing,
+    role,
+    status,
+    term,
+    sideLetter,
+    membership,
+    isDimmed,
+  } = props;
   // Shrink the leader's crown slightly so that it fits inside the timer ring.
-  const radius = role === 'leader' && hasWideTimerRing ? 0.92 * r : r;
+  const radius = role === 'leader' && hasWideTimerRing ? 0.92 * serverRadius : serverRadius;
   return (
     <g
-      className={styles.token}
+      className={styles.icon}
       data-role={role}
       data-status={status}
-      data-unknown={isDimmed || undefined}
+      data-outside-viewpoint={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
       <ServerShape {...{ id, role, status, term, radius, membership }} />
       {sideLetter !== '' && (
-        <g transform={`translate(${-0.95 * r} ${-r})`}>
+        <g transform={`translate(${-0.95 * serverRadius} ${-serverRadius})`}>
           <rect className={styles.letterBox} x="-9.5" y="-9.5" width="19" height="19" rx="4" />
           <text className={styles.letter} y="4.8">
             {sideLetter}
@@ -55,8 +68,8 @@ export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
 interface ServerBackdropProps extends ServerShapeProps {
   /** Whether the server is inside a group outline. */
   readonly isInsideOutline: boolean;
-  /** The highlight: selected by the user, caught in the partition lasso, or different in the compared branch. */
-  readonly highlight: 'none' | 'selected' | 'caught' | 'differs';
+  /** A server can be selected, inside the partition lasso, or different in the compared branch. */
+  readonly highlight: 'none' | 'selected' | 'lassoed' | 'differs';
   /** How many voters have recently replied to this leader. 0 means that the leader has no timer. */
   readonly replyCount: number;
   readonly voterCount: number;
@@ -73,7 +86,7 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
     id,
     x,
     y,
-    radius: r,
+    radius: serverRadius,
     hasWideTimerRing,
     role,
     status,
@@ -87,25 +100,29 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
     animator,
   } = props;
   const ringScale = timerRingRadius(hasWideTimerRing);
-  const timer = { id, radius: r * ringScale, width: Math.max(2, r * 0.1), animator };
+  const timer = { id, radius: serverRadius * ringScale, width: Math.max(2, serverRadius * 0.1), animator };
   // A crown is taller than a circle, and its corners reach farther.
   const hasCrown = role === 'leader' && status !== 'down';
-  const highlightRadius = r * Math.max(ringScale + 0.26, hasCrown ? 1.72 : 0);
+  const highlightRadius = serverRadius * Math.max(ringScale + 0.26, hasCrown ? 1.72 : 0);
   return (
     <g
-      className={styles.ground}
+      className={styles.backdrop}
       data-status={status}
-      data-unknown={isDimmed || undefined}
+      data-outside-viewpoint={isDimmed || undefined}
       transform={`translate(${x} ${y})`}
     >
-      <circle className={styles.plate} data-inside={isInsideOutline || undefined} r={r * (ringScale + 0.28)} />
+      <circle
+        className={styles.linkCover}
+        data-inside={isInsideOutline || undefined}
+        r={serverRadius * (ringScale + 0.28)}
+      />
       {highlight !== 'none' && (
-        <circle className={styles[highlight]} cy={hasCrown ? -0.1 * r : 0} r={highlightRadius} />
+        <circle className={styles[highlight]} cy={hasCrown ? -0.1 * serverRadius : 0} r={highlightRadius} />
       )}
       {status !== 'down' && role !== 'leader' && membership !== 'learner' && <Timer {...timer} />}
       {status !== 'down' && role === 'leader' && replyCount > 0 && (
         // Center the ring on the crown.
-        <g transform={`translate(0 ${-0.13 * r})`}>
+        <g transform={`translate(0 ${-0.13 * serverRadius})`}>
           <QuorumRing {...timer} replyCount={replyCount} voterCount={voterCount} quorumSize={quorumSize} />
         </g>
       )}
@@ -113,10 +130,10 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
   );
 });
 
-/** `rest` is the main arc, which shows all of the remaining time. `last` is the thicker arc for the final 20%. */
+/** The lengths are percentages of the ring. */
 const ARCS = [
-  { arc: 'rest', length: 100, thickness: 1 },
-  { arc: 'last', length: 20, thickness: 2 },
+  { arc: 'remaining', length: 100, thickness: 1 },
+  { arc: 'warning', length: 20, thickness: 2 },
 ] as const;
 
 /**
@@ -177,7 +194,8 @@ export function useThrottledRoles(servers: readonly ServerState[], playing: bool
       const shownRole = shownRoles[id];
       return shownRole?.role === role ? [] : (shownRole?.since ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
     });
-    const settle = () => setShownRoles((previousRoles) => merge(previousRoles, currentRoles, performance.now()));
+    const settle = () =>
+      setShownRoles((previousRoles) => throttleRoles(previousRoles, currentRoles, performance.now()));
     const timer = setTimeout(settle, Math.max(0, Math.min(...delays)));
     return () => clearTimeout(timer);
   }, [isOutdated, currentRoles, shownRoles]);
@@ -210,7 +228,7 @@ export function useTimerRingLayout(
   );
 }
 
-function merge(
+function throttleRoles(
   previousRoles: readonly ShownRole[],
   currentRoles: readonly GlyphRole[],
   realTime: number,
@@ -238,7 +256,7 @@ export const DiskWrites = memo(function DiskWrites(props: {
     const iconOffset = serverClearance(props.clusterLayout, id) + 0.1 * ring.serverRadius + ICON_HALF_SIZE;
     const x = labelSlots[id]?.anchor === 'end' ? at.x + iconOffset : at.x - iconOffset;
     return (
-      <g key={id} className={styles.write} transform={`translate(${x} ${at.y})`}>
+      <g key={id} className={styles.diskWrite} transform={`translate(${x} ${at.y})`}>
         <circle r={ICON_HALF_SIZE * 1.5} />
         <DiskWriteShape unit={ICON_HALF_SIZE} />
       </g>

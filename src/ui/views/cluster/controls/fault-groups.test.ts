@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { boxesOverlap, distanceToBox, segmentIntersectsBox } from '../../../geometry/plane.ts';
 import { sampleState } from '../../../testing/scene.ts';
-import { layOutClusterView } from '../layout/arrangement.ts';
+import { layOutClusterView } from '../layout/cluster-layout.ts';
 import { linkFaultArrows } from '../network/link-fault-arrows.ts';
-import { groupFaults } from './barriers.ts';
+import { groupFaults } from './fault-groups.ts';
 
 type Cuts = readonly (readonly [number, number])[];
 const bothWays = (...pairs: Cuts): Cuts => pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 const size = { width: 54, height: 30 };
 
 function layOutFaults(cuts: Cuts, sides: readonly (readonly number[])[] = [], servers = 5) {
-  const viewSize = { width: 1020, height: 500, size: servers, draggedPositions: new Map(), labeledServers: [] };
+  const viewSize = { width: 1020, height: 500, serverCount: servers, draggedPositions: new Map(), labeledServers: [] };
   const clusterLayout = layOutClusterView({ ...viewSize, cuts, sides });
   return { clusterLayout, faultGroups: groupFaults({ cuts, sides }, clusterLayout, size) };
 }
@@ -43,7 +43,14 @@ test('treats a cut link within one side as separate from the partition', () => {
 });
 
 test('finds room for the button of any client link', () => {
-  const view = { width: 650, height: 440, size: 5, draggedPositions: new Map(), labeledServers: [], clientCount: 2 };
+  const view = {
+    width: 650,
+    height: 440,
+    serverCount: 5,
+    draggedPositions: new Map(),
+    labeledServers: [],
+    clientCount: 2,
+  };
   const clusterLayout = layOutClusterView({ ...view, cuts: [], sides: [] });
   for (const server of [1, 2, 3, 4, 5]) {
     const network = { ...sampleState.network, cuts: [], sides: [], clients: [{}, { cutFrom: [server] }] };

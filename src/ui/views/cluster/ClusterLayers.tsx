@@ -1,7 +1,8 @@
 import { memo, useMemo } from 'react';
 import type { RoleName } from '../../../raft/core/types.ts';
 import type { MessageInFlight, MessageRecord, Selection, TimelineMessage } from '../../store/index.ts';
-import type { ClusterViewLayout, LinkShape } from './layout/arrangement.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
+import type { ClusterViewLayout, LinkShape } from './layout/cluster-layout.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
 import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
 import { placeEndedMessage } from './network/EndedMessage.tsx';
@@ -14,7 +15,7 @@ import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx
 import type { ClusterAnimator } from './layout/animator.ts';
 import { useQuorumResponses } from './servers/QuorumRing.tsx';
 import { ServerBackdrops, ServerIcons } from './servers/server-layers.tsx';
-import type { SnapshotLabel } from './servers/snapshot-notes.ts';
+import type { SnapshotLabel } from './servers/snapshot-labels.ts';
 import styles from './ClusterView.module.css';
 import type { DisplayedCluster } from './servers/status-lines.ts';
 import { NoReplyText, placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
@@ -32,7 +33,7 @@ export interface ClusterViewContent {
   readonly animator: ClusterAnimator;
 }
 
-export interface SceneProps extends ClusterViewContent {
+export interface ClusterLayersProps extends ClusterViewContent {
   /** All messages in flight, including those that are collapsed into piles. */
   readonly allMessagesInFlight: readonly MessageInFlight[];
   /** The selected message, if it has been delivered or lost. */
@@ -46,15 +47,16 @@ export interface SceneProps extends ClusterViewContent {
   readonly linkFaults: readonly LinkFaultArrow[];
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
   readonly showsGlyphs: boolean;
-  /** The servers inside the partition lasso. `linksToCut` has the links that the cutting stroke crosses. */
+  /** The servers inside the partition lasso. */
   readonly lassoedServers: readonly number[];
+  /** The links that the Cut tool's stroke crosses. */
   readonly linksToCut: readonly LinkShape[];
 }
 
 const NO_MESSAGES: readonly MessageInFlight[] = [];
 
 /** Draws the cluster in layers: links and timers, messages' lines, servers and labels, messages' glyphs, and clients. */
-export const Scene = memo(function Scene(props: SceneProps) {
+export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersProps) {
   const {
     clusterLayout: baseLayout,
     cluster,
@@ -82,14 +84,13 @@ export const Scene = memo(function Scene(props: SceneProps) {
   }, [unansweredLayout, endedMessage]);
   const groupOutlines = useMemo(() => groupOutlinesOf(groups, clusterLayout), [groups, clusterLayout]);
   const replyCounts = useQuorumResponses(cluster);
-  // `viewAs` is the server whose perspective is shown, or 0.
-  const { viewAs } = perspective;
+  const { viewpointServer } = perspective;
   const serverLayerProps = { clusterLayout, cluster, roles, perspective, replyCounts };
   return (
     <>
       <svg className={styles.layer} aria-hidden="true">
         <GroupAreas outlines={groupOutlines} />
-        <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
+        <g className={styles.network} data-outside-viewpoint={viewpointServer !== NO_SERVER || undefined}>
           <NetworkLinks
             clusterLayout={clusterLayout}
             selected={selection.kind === 'link' ? selection : null}
@@ -111,12 +112,12 @@ export const Scene = memo(function Scene(props: SceneProps) {
         snapshotLabels={snapshotLabels}
         selectedMessageId={selection.kind === 'message' ? selection.message : 0}
         endedPlacement={endedPlacement}
-        viewAs={viewAs}
+        viewpointServer={viewpointServer}
         showsGlyphs={showsGlyphs}
         animator={animator}
       >
         <svg className={styles.layer} aria-hidden="true">
-          <g className={styles.network} data-unknown={viewAs !== 0 || undefined}>
+          <g className={styles.network} data-outside-viewpoint={viewpointServer !== NO_SERVER || undefined}>
             <LinkFaultLabels linkFaults={linkFaults} />
             {unansweredLayout.label && <NoReplyText {...unansweredLayout.label} />}
           </g>
@@ -134,7 +135,7 @@ export const Scene = memo(function Scene(props: SceneProps) {
         <Clients
           clusterLayout={clusterLayout}
           selectedClientId={selection.kind === 'client' ? selection.client : 0}
-          isDimmed={viewAs !== 0}
+          isDimmed={viewpointServer !== NO_SERVER}
         />
       </svg>
     </>
