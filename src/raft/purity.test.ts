@@ -1,12 +1,7 @@
 /**
  * Tests that `step` never mutates its arguments, and that it reuses objects that did not change.
  *
- * A log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
- *
- * `appendEntriesInput` takes the leader's id, its term and its whole log, and sends the entries from `firstIndex` on.
- * The last argument of `installSnapshotInput` is the snapshot's last index and term. A step's `fired` holds its rule
- * reports.
+ * A log is written as the term of each entry: '1 1 2'.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -61,12 +56,12 @@ describe('an input that changes nothing returns the same server object', () => {
     [
       'a heartbeat at a follower that has everything',
       follower(caughtUpState),
-      appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 }),
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3, leaderCommit: 2 }),
     ],
     [
       'the same entries again',
       follower(caughtUpState),
-      appendEntriesInput(2, 1, '1 1', { firstIndex: 1, leaderCommit: 2 }),
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 1, leaderCommit: 2 }),
     ],
     [
       'the reply to a heartbeat',
@@ -86,8 +81,12 @@ describe('an input that changes nothing returns the same server object', () => {
       follower(caughtUpState),
       { type: 'clientRequest', request: 1, command: {} } as const,
     ],
-    ['a snapshot of entries that are already applied', follower(caughtUpState), installSnapshotInput(2, 1, [2, 1])],
-    ['a pre-vote', follower(caughtUpState), preVoteInput(3, 2, '1 1')],
+    [
+      'a snapshot of entries that are already applied',
+      follower(caughtUpState),
+      installSnapshotInput({ from: 2, term: 1, lastIncludedIndex: 2, lastIncludedTerm: 1 }),
+    ],
+    ['a pre-vote', follower(caughtUpState), preVoteInput({ from: 3, term: 2, log: '1 1' })],
     [
       'the minimum election timeout at a follower without recent leader contact',
       follower(caughtUpState),
@@ -100,13 +99,17 @@ describe('an input that changes nothing returns the same server object', () => {
 
 test('steps with the same report share one report object', () => {
   const server = follower({ log: '1 1', commitIndex: 2, leaderId: 2 });
-  const heartbeat = appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 });
+  const heartbeat = appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3, leaderCommit: 2 });
   expect(step(server, heartbeat, options).reports).toBe(step(server, heartbeat, options).reports);
 });
 
 test('unchanged parts of the state are shared with the previous state', () => {
   const server = follower({ log: '1 1', leaderId: 2 });
-  const { server: after } = step(server, appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 2 }), options);
+  const { server: after } = step(
+    server,
+    appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3, leaderCommit: 2 }),
+    options,
+  );
   expect(after.persistent).toBe(server.persistent);
   expect(after.volatile.role).toBe(server.volatile.role);
 });

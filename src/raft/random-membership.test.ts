@@ -50,12 +50,12 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
       cluster.crash(server);
       cluster.restart(server);
     }
-    tryElect(cluster, server, ...subset);
+    tryElect(cluster, server, { voters: subset });
   } else if (action === 10) cluster.compact(server);
   else if (leader === undefined) return;
   else if (action < 7) cluster.replicate(leader, 1 + (remainingOperand % SERVERS));
   else if (action < 8) cluster.sendWrite(leader);
-  else cluster.changeMembers(leader, subset);
+  else cluster.changeMembers(leader, { voters: subset });
 }
 
 test.each([

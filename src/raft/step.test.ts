@@ -10,7 +10,6 @@ const options = defaultOptions(3);
 const ack = messageFrom(2, appendEntriesSuccess({ term: 1, prevLogIndex: 0, matchIndex: 1 }));
 const command = { type: 'clientRequest', request: 1, command: { name: 'x' } } as const;
 
-// `extras` holds a leader's state for extensions, such as leadership transfer and membership changes.
 test.each([command, ack, HEARTBEAT_TIMEOUT, ELECTION_TIMEOUT, { type: 'transfer', to: 2 } as const])(
   'a leader state without `extras`, from an older version, behaves like a current one',
   (input) => {

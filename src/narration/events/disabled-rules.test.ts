@@ -50,7 +50,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     disabledRule: 'commitsByCount',
     setup: { servers: 3, logs: ['1', '1', '1'] },
     run: (cluster) => {
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       cluster.replicate(1, 2);
     },
   },
@@ -58,8 +58,8 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     disabledRule: 'ignoresTermOfReplies',
     setup: { servers: 3 },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      cluster.elect(2, 3);
+      cluster.elect(1, { voters: [2] });
+      cluster.elect(2, { voters: [3] });
       cluster.sendWrite(1);
       cluster.exchangeMessages(1, 3);
     },
@@ -68,11 +68,11 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     disabledRule: 'lowersCommitIndex',
     setup: { servers: 3 },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 3);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [3] });
       cluster.sendHeartbeats(1);
       const delayedMessage = cluster.removeMessages((message) => message.to === 2);
-      for (let i = 0; i < 2; i++) writeAndReplicate(cluster, 1, 2, 3);
+      for (let i = 0; i < 2; i++) writeAndReplicate(cluster, 1, { to: [2, 3] });
       cluster.sendHeartbeats(1);
       cluster.deliver(1, 2);
       cluster.deliverMessages(delayedMessage);
@@ -83,8 +83,8 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     disabledRule: 'refusesBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 2);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
       cluster.sendWrite(1);
       const delayedMessage = cluster.removeMessages((message) => message.to === 2);
       cluster.replicate(1, 2);
@@ -118,7 +118,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     disabledRule: 'leadsUnheard',
     setup: { servers: 3, options: { checkQuorum: true } },
     run: (cluster) => {
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       cluster.fireElectionTimer(1);
     },
   },
@@ -127,7 +127,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     disabledRule: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       for (const id of [2, 3]) cluster.replicate(1, id);
       cluster.transferLeadership(1, 2);
       cluster.deliver(1, 2);

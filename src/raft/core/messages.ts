@@ -1,6 +1,6 @@
 /**
- * The RPCs between servers: those of Figures 2 and 13, plus extensions. A message type always has its fields in the same
- * order, so that the JavaScript engine sees a single object shape.
+ * The RPCs between servers: those of Figures 2 and 13, plus extensions. A message type always has its fields in the
+ * same order, so that the JavaScript engine sees a single object shape.
  */
 import { type Entry, type Snapshot, type Log, lastIndex, lastTerm } from './log.ts';
 import {

@@ -11,14 +11,14 @@ const ids = Object.keys(RULES) as RuleId[];
 const catalog: Record<RuleId, RuleEntry> = RULES;
 const holdsByConstruction = (id: RuleId) => catalog[id].byConstruction !== undefined;
 
-/** The reports from random runs: 'RV-2' if the rule acted, and 'RV-2!' if it rejected something. */
+/** The reports from random runs: 'RV-2' if the rule took effect, and 'RV-2 rejected' if it rejected something. */
 const reportedVerdicts = runAll();
 
 function runAll(): ReadonlySet<string> {
   const verdicts = new Set<string>();
   const collect = (steps: readonly { reports: readonly RuleReport[] }[]) => {
     for (const { reports } of steps) {
-      for (const { rule, verdict } of reports) verdicts.add(verdict === 'tookEffect' ? rule : `${rule}!`);
+      for (const { rule, verdict } of reports) verdicts.add(verdict === 'tookEffect' ? rule : `${rule} rejected`);
     }
   };
   fc.sample(fc.tuple(randomMembershipSteps, anyOptions), { numRuns: 200, seed: 1 }).forEach(([steps, options]) => {
@@ -41,16 +41,16 @@ function runAll(): ReadonlySet<string> {
 }
 
 test('every rule is reported or holds by construction, never both', () => {
-  const isReported = (id: RuleId) => reportedVerdicts.has(id) || reportedVerdicts.has(`${id}!`);
+  const isReported = (id: RuleId) => reportedVerdicts.has(id) || reportedVerdicts.has(`${id} rejected`);
   expect(ids.filter((id) => !isReported(id))).toEqual(ids.filter(holdsByConstruction));
 });
 
 test('random runs report exactly these verdicts', () => {
   expect([...reportedVerdicts].sort()).toMatchInlineSnapshot(`
     [
-      "AE-1!",
+      "AE-1 rejected",
       "AE-2",
-      "AE-2!",
+      "AE-2 rejected",
       "AE-3",
       "AE-4",
       "AE-5",
@@ -58,25 +58,25 @@ test('random runs report exactly these verdicts', () => {
       "AE-8",
       "AE-9",
       "AP-1",
-      "CL-1!",
+      "CL-1 rejected",
       "CL-2",
       "CL-3",
-      "CL-3!",
-      "CL-4!",
+      "CL-3 rejected",
+      "CL-4 rejected",
       "CL-5",
-      "CL-7!",
+      "CL-7 rejected",
       "CM-1",
-      "CM-1!",
+      "CM-1 rejected",
       "CM-2",
-      "CM-3!",
+      "CM-3 rejected",
       "CQ-1",
-      "CQ-1!",
+      "CQ-1 rejected",
       "CQ-3",
-      "CQ-3!",
+      "CQ-3 rejected",
       "EL-1",
       "EL-2",
       "EL-3",
-      "EL-3!",
+      "EL-3 rejected",
       "EL-4",
       "EL-5",
       "EL-6",
@@ -84,35 +84,35 @@ test('random runs report exactly these verdicts', () => {
       "JC-1",
       "JC-2",
       "LL-1",
-      "LL-1!",
+      "LL-1 rejected",
       "LL-2",
-      "LL-2!",
+      "LL-2 rejected",
       "LL-3",
-      "LL-3!",
-      "LN-1!",
+      "LL-3 rejected",
+      "LN-1 rejected",
       "LR-1",
-      "LR-1!",
+      "LR-1 rejected",
       "LR-2",
       "LR-3",
       "LR-4",
       "LR-5",
-      "LR-5!",
+      "LR-5 rejected",
       "LR-6",
       "LT-1",
-      "LT-1!",
+      "LT-1 rejected",
       "LT-2",
       "LT-3",
-      "LT-3!",
+      "LT-3 rejected",
       "LT-4",
       "LT-5",
       "MC-1",
-      "MC-4!",
-      "MC-5!",
+      "MC-4 rejected",
+      "MC-5 rejected",
       "MC-6",
-      "MC-6!",
+      "MC-6 rejected",
       "MC-7",
-      "MC-7!",
-      "MC-8!",
+      "MC-7 rejected",
+      "MC-8 rejected",
       "MC-9",
       "PS-1",
       "PS-2",
@@ -120,39 +120,39 @@ test('random runs report exactly these verdicts', () => {
       "PS-4",
       "PV-1",
       "PV-2",
-      "PV-2!",
+      "PV-2 rejected",
       "PV-4",
-      "PV-4!",
-      "RI-1!",
+      "PV-4 rejected",
+      "RI-1 rejected",
       "RI-2",
       "RI-3",
       "RI-4",
-      "RI-4!",
+      "RI-4 rejected",
       "RI-5",
-      "RI-5!",
-      "RI-6!",
+      "RI-5 rejected",
+      "RI-6 rejected",
       "RO-1",
       "RO-2",
-      "RV-1!",
+      "RV-1 rejected",
       "RV-2",
-      "RV-2!",
+      "RV-2 rejected",
       "RV-3",
-      "RV-3!",
+      "RV-3 rejected",
       "RV-4",
       "RV-5",
-      "RV-5!",
+      "RV-5 rejected",
       "SN-1",
-      "SN-1!",
+      "SN-1 rejected",
       "SN-3",
       "SN-4",
-      "SN-4!",
+      "SN-4 rejected",
       "SN-5",
-      "SN-5!",
-      "SN-6!",
+      "SN-5 rejected",
+      "SN-6 rejected",
       "SN-7",
       "SN-8",
       "TM-1",
-      "TM-3!",
+      "TM-3 rejected",
     ]
   `);
 });

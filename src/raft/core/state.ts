@@ -1,6 +1,6 @@
 /**
- * Creates and updates the parts of a server's state. Each kind of object always has its fields in the same order, so the
- * JavaScript engine sees a single shape and a step costs only a few small allocations.
+ * Creates and updates the parts of a server's state. Each kind of object always has its fields in the same order, so
+ * the JavaScript engine sees a single shape and a step costs only a few small allocations.
  */
 import { emptyLog, type Log } from './log.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * A server's state, with the names of Figure 2, and the inputs and effects of a step. Every value is immutable and has a
- * fixed shape, so the same object can be displayed, checkpointed, forked and used as a model checker state.
+ * A server's state, with the names of Figure 2, and the inputs and effects of a step. Every value is immutable and has
+ * a fixed shape, so the same object can be displayed, checkpointed, forked and used as a model checker state.
  */
 import type { LeaderExtras, PartialSnapshot, ReadMode, WaitingRead } from './extension-state.ts';
 import type { Index, RequestId, ServerId, Term, WriteId } from './ids.ts';

@@ -32,8 +32,8 @@ export const sortDisabledRules = (ids: readonly DisabledRuleId[]): readonly Disa
   DISABLED_RULE_IDS.filter((id) => ids.includes(id));
 
 /**
- * Returns the value of `Options.ruleOverrides` that disables these rules. A disabled rule never throws. It only leads to
- * states that the safety checks detect.
+ * Returns the value of `Options.ruleOverrides` that disables these rules. A disabled rule never throws. It only leads
+ * to states that the safety checks detect.
  */
 export const overridesDisabling = (ids: readonly DisabledRuleId[]): RuleOverrides =>
   overridesOf(ids.map((id) => DISABLED_RULES[id].replacement));

@@ -88,18 +88,15 @@ export function plannedConfiguration({ persistent, volatile }: Server, options: 
 export function continueMembershipChange(context: StepContext): void {
   const { id, persistent, volatile } = context.server;
   const { role, commitIndex } = volatile;
-  if (
-    role.name !== 'leader' ||
-    (isInitialVoter(context.server, context.options) && leaderExtrasOf(role).changes.length === 0)
-  )
-    return;
+  if (role.name !== 'leader') return;
+  if (isInitialVoter(context.server, context.options) && leaderExtrasOf(role).changes.length === 0) return;
   const rules = activeRules(MEMBERSHIP_CHANGE_RULES, context.options);
   const latestConfig = latestConfiguration(persistent.log, context.options);
   const changeIndex = latestConfigurationIndex(persistent.log);
   // The leader was removed or demoted to learner (LN-3). After joint consensus, this happens once C_new commits (JC-5).
   if (!isVoterIn(latestConfig, id) && !rules.remainsLeaderAfterRemoval(changeIndex, commitIndex)) {
     reportTookEffect(context, 'MC-9', { index: changeIndex });
-    // The followers of a leader that uses apply-time configurations rely on it until they learn of the commit.
+    // If configurations take effect when applied, the followers rely on this server until they learn of the commit.
     if (takesEffectAtApply(context.options)) replicateToAll(context);
     stepDown(context);
     return;

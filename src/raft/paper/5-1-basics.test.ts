@@ -1,13 +1,7 @@
 /**
  * Tests each statement in §5.1 of the paper, "Raft basics".
  *
- * Ids such as EL-3 name rules in `../catalog`. In `reportedRules`, 'LR-1!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
- *
- * `appendEntriesRequest` takes the term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit, and
- * `requestVoteRequest` takes the term, candidateId, lastLogIndex and lastLogTerm. The `...Input` helpers take the
- * sender, its term and its log.
+ * A log is written as the term of each entry: '1 1 2'. Ids such as EL-3 name rules in `../catalog`.
  */
 import {
   heartbeatRequest,
@@ -72,11 +66,13 @@ describe('servers and roles', () => {
   test('RO-1: a follower sends no requests and only responds to them', () => {
     const s1 = follower();
     expect(step(s1, HEARTBEAT_TIMEOUT, options)).toMatchObject({ server: s1, effects: [] });
-    expect(sentMessagesOf(step(s1, requestVoteInput(2, 1), options)).map((m) => m.type)).toEqual([
+    expect(sentMessagesOf(step(s1, requestVoteInput({ from: 2, term: 1 }), options)).map((m) => m.type)).toEqual([
       'RequestVoteResponse',
     ]);
     expect(
-      sentMessagesOf(step(s1, appendEntriesInput(2, 1, '', { firstIndex: 1 }), options)).map((m) => m.type),
+      sentMessagesOf(step(s1, appendEntriesInput({ from: 2, term: 1, leaderLog: '', firstIndex: 1 }), options)).map(
+        (m) => m.type,
+      ),
     ).toEqual(['AppendEntriesResponse']);
   });
 
@@ -88,7 +84,7 @@ describe('servers and roles', () => {
     );
     // `after` is the disk write that the response must wait for, or 0 for none.
     expect(effects).toEqual([{ type: 'answer', request: 7, answer: { status: 'notLeader', leaderId: 4 }, after: 0 }]);
-    expect(reportedRules({ effects, ...rest })).toEqual(['LR-1!', 'AE-9']);
+    expect(reportedRules({ effects, ...rest })).toEqual(['LR-1 rejected', 'AE-9']);
   });
 
   test('AE-9: the leaderId in AppendEntries affects only the leader hint', () => {
@@ -127,7 +123,7 @@ describe('terms', () => {
   });
 
   test('TM-4: a much higher term is handled like the next term', () => {
-    const voteIn = (term: number) => step(follower({ term: 1 }), requestVoteInput(2, term), options).server;
+    const voteIn = (term: number) => step(follower({ term: 1 }), requestVoteInput({ from: 2, term }), options).server;
     const { persistent, volatile } = voteIn(100);
     expect(persistent).toEqual({ ...voteIn(2).persistent, currentTerm: 100 });
     expect(volatile.role).toEqual(voteIn(2).volatile.role);
@@ -156,7 +152,7 @@ describe('terms', () => {
 
   test('TM-2: every request and reply carries the sender’s term', () => {
     const cluster = new Cluster({ servers: 3, term: 6 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     while (cluster.messagesInFlight.length > 0) {
       for (const sent of cluster.messagesInFlight) expect(sent.message.term).toBe(7);
@@ -190,13 +186,17 @@ describe('terms', () => {
   });
 
   test('RV-1, TM-2: RequestVote from an earlier term is denied with the current term', () => {
-    const result = step(follower({ term: 5 }), requestVoteInput(2, 4, '1 1 1'), options);
+    const result = step(follower({ term: 5 }), requestVoteInput({ from: 2, term: 4, log: '1 1 1' }), options);
     expect(sentMessagesOf(result)).toEqual([requestVoteResponse(5, false)]);
     expect(reportedFacts(result, 'RV-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
   test('AE-1, TM-2: AppendEntries from an earlier term is rejected with the current term and no conflict hint', () => {
-    const result = step(follower({ term: 5, log: '1' }), appendEntriesInput(2, 4, '1 1 4', { firstIndex: 3 }), options);
+    const result = step(
+      follower({ term: 5, log: '1' }),
+      appendEntriesInput({ from: 2, term: 4, leaderLog: '1 1 4', firstIndex: 3 }),
+      options,
+    );
     expect(sentMessagesOf(result)).toEqual([appendEntriesRejection({ term: 5, prevLogIndex: 2, oldTerm: true })]);
     expect(reportedFacts(result, 'AE-1')).toEqual({ term: 4, currentTerm: 5 });
   });
@@ -217,12 +217,12 @@ describe('terms', () => {
     const s1 = leader(options, { term: 5 });
     const result = step(s1, messageFrom(5, requestVoteResponse(5, true)), options);
     expect(result.server).toBe(s1);
-    expect(reportedRules(result)).toEqual(['TM-3!']);
+    expect(reportedRules(result)).toEqual(['TM-3 rejected']);
   });
 
   test('EL-8: a server forgets the leader when its term changes', () => {
     const s1 = follower({ term: 3, leaderId: 2 });
-    for (const input of [ELECTION_TIMEOUT, requestVoteInput(3, 4)]) {
+    for (const input of [ELECTION_TIMEOUT, requestVoteInput({ from: 3, term: 4 })]) {
       const result = step(s1, input, options);
       expect(result.server.volatile.leaderId).toBe(NOBODY);
       expect(reportedRules(result)).toContain('EL-8');

@@ -1,12 +1,8 @@
 /**
  * Tests each statement in §5.2 of the paper, "Leader election".
  *
- * Ids such as RO-1 name rules in `../catalog`. In `reportedRules`, 'RV-2!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
- * In `votes`, 0 is no reply, 1 is granted and 2 is denied.
- *
- * `requestVoteInput` and `appendEntriesInput` take the sender, its term and its log. `requestVoteRequest` takes the
- * term, candidateId, lastLogIndex and lastLogTerm. `cluster.elect` takes the candidate and then its voters.
+ * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * Ids such as RO-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';
@@ -14,6 +10,7 @@ import { requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { logFromNotation } from '../testing/logs.ts';
 import {
+  votesOf,
   requestVoteInput,
   candidate,
   effectsOf,
@@ -43,24 +40,42 @@ test('RO-1: a server starts as a follower with a running election timer', () => 
 
 describe('staying a follower', () => {
   test('AE-2: AppendEntries from the current leader resets the election timer, even after a log mismatch', () => {
-    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '', { firstIndex: 1 }), options), 'election')).toBe(
-      true,
-    );
-    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '1 1', { firstIndex: 3 }), options), 'election')).toBe(
-      true,
-    );
+    expect(
+      setsTimer(
+        step(follower(), appendEntriesInput({ from: 2, term: 1, leaderLog: '', firstIndex: 1 }), options),
+        'election',
+      ),
+    ).toBe(true);
+    expect(
+      setsTimer(
+        step(follower(), appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3 }), options),
+        'election',
+      ),
+    ).toBe(true);
   });
 
   test('RV-5: granting a vote resets the election timer, and denying one does not', () => {
-    expect(setsTimer(step(follower(), requestVoteInput(2, 1), options), 'election')).toBe(true);
-    expect(setsTimer(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options), 'election')).toBe(false);
-    expect(setsTimer(step(follower({ log: '1' }), requestVoteInput(2, 2), options), 'election')).toBe(false);
+    expect(setsTimer(step(follower(), requestVoteInput({ from: 2, term: 1 }), options), 'election')).toBe(true);
+    expect(
+      setsTimer(step(follower({ votedFor: 3 }), requestVoteInput({ from: 2, term: 1 }), options), 'election'),
+    ).toBe(false);
+    expect(setsTimer(step(follower({ log: '1' }), requestVoteInput({ from: 2, term: 2 }), options), 'election')).toBe(
+      false,
+    );
   });
 
   test('RV-5: a follower that denies a vote reports that its timer was not reset, but a leader does not', () => {
-    expect(reportedRules(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options))).toEqual(['RV-2!', 'RV-5!']);
-    expect(reportedRules(step(follower({ term: 2 }), requestVoteInput(2, 1), options))).toEqual(['RV-1!', 'RV-5!']);
-    expect(reportedRules(step(leader(options), requestVoteInput(2, 1), options))).toEqual(['RV-2!']);
+    expect(reportedRules(step(follower({ votedFor: 3 }), requestVoteInput({ from: 2, term: 1 }), options))).toEqual([
+      'RV-2 rejected',
+      'RV-5 rejected',
+    ]);
+    expect(reportedRules(step(follower({ term: 2 }), requestVoteInput({ from: 2, term: 1 }), options))).toEqual([
+      'RV-1 rejected',
+      'RV-5 rejected',
+    ]);
+    expect(reportedRules(step(leader(options), requestVoteInput({ from: 2, term: 1 }), options))).toEqual([
+      'RV-2 rejected',
+    ]);
   });
 
   test('AE-6: a leader sends heartbeats to every follower each time its heartbeat timer expires', () => {
@@ -107,7 +122,10 @@ describe('winning', () => {
 
   test('EL-3: a denied vote is recorded but not counted', () => {
     const result = step(candidate(options), messageFrom(2, requestVoteResponse(1, false)), options);
-    expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 1, 2, 0, 0, 0] });
+    expect(result.server.volatile.role).toEqual({
+      name: 'candidate',
+      votes: votesOf({ servers: 5, granted: [1], denied: [2] }),
+    });
     expect(reportedFacts(result, 'EL-3')).toEqual({ votes: 1, needed: 3 });
   });
 
@@ -121,28 +139,30 @@ describe('winning', () => {
   });
 
   test('RV-2: a server votes only for the first candidate that asks in a term', () => {
-    const firstResult = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
+    const firstResult = step(follower({ term: 2 }), requestVoteInput({ from: 2, term: 2 }), options);
     expect(sentMessagesOf(firstResult)).toEqual([requestVoteResponse(2, true)]);
-    const secondResult = step(firstResult.server, requestVoteInput(3, 2), options);
+    const secondResult = step(firstResult.server, requestVoteInput({ from: 3, term: 2 }), options);
     expect(sentMessagesOf(secondResult)).toEqual([requestVoteResponse(2, false)]);
     expect(reportedFacts(secondResult, 'RV-2')).toEqual({ votedFor: 2, term: 2 });
     expect(secondResult.server).toBe(firstResult.server);
   });
 
   test('RV-2: a server grants a repeated request from the same candidate', () => {
-    const firstResult = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
-    const repeatedResult = step(firstResult.server, requestVoteInput(2, 2), options);
+    const firstResult = step(follower({ term: 2 }), requestVoteInput({ from: 2, term: 2 }), options);
+    const repeatedResult = step(firstResult.server, requestVoteInput({ from: 2, term: 2 }), options);
     expect(sentMessagesOf(repeatedResult)).toEqual([requestVoteResponse(2, true)]);
     expect(repeatedResult.server).toBe(firstResult.server);
   });
 
   test('RV-2: a server can vote again in a new term', () => {
-    const result = step(follower({ term: 2, votedFor: 2 }), requestVoteInput(3, 3), options);
+    const result = step(follower({ term: 2, votedFor: 2 }), requestVoteInput({ from: 3, term: 3 }), options);
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 3 });
   });
 
   test('RV-6: a server votes for a candidate that is not in its configuration', () => {
-    expect(sentMessagesOf(step(follower(), requestVoteInput(9, 1), options))).toEqual([requestVoteResponse(1, true)]);
+    expect(sentMessagesOf(step(follower(), requestVoteInput({ from: 9, term: 1 }), options))).toEqual([
+      requestVoteResponse(1, true),
+    ]);
   });
 
   test('EL-5: a new leader immediately sends heartbeats and stops its election timer', () => {
@@ -156,7 +176,7 @@ describe('winning', () => {
 
   test('EL-6: with no-op entries on, a new leader’s first AppendEntries contains a no-op from its term', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'], options: { noop: true } });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     expect(cluster.logTerms(1)).toBe('1 2');
     expect(cluster.removeMessages((s) => s.from === 1 && s.message.type === 'AppendEntriesRequest')).toMatchObject([
       { to: 2, message: { prevLogIndex: 1, entries: [{ index: 2, term: 2, payload: { kind: 'noop' } }] } },
@@ -167,21 +187,29 @@ describe('winning', () => {
 
 describe('losing', () => {
   test('RO-2: a candidate becomes a follower when it hears from the leader of its term', () => {
-    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 2, '', { firstIndex: 1 }), options);
+    const result = step(
+      candidate(options, { term: 2 }),
+      appendEntriesInput({ from: 3, term: 2, leaderLog: '', firstIndex: 1 }),
+      options,
+    );
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.votedFor).toBe(1);
     expect(reportedRules(result)).toContain('RO-2');
   });
 
   test('RO-2, TM-1: a candidate becomes a follower when it hears from the leader of a later term', () => {
-    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 4, '', { firstIndex: 1 }), options);
+    const result = step(
+      candidate(options, { term: 2 }),
+      appendEntriesInput({ from: 3, term: 4, leaderLog: '', firstIndex: 1 }),
+      options,
+    );
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.currentTerm).toBe(4);
   });
 
   test('AE-1: a candidate rejects a leader from an earlier term and remains a candidate', () => {
     const s1 = candidate(options, { term: 2 });
-    const result = step(s1, appendEntriesInput(3, 1, '', { firstIndex: 1 }), options);
+    const result = step(s1, appendEntriesInput({ from: 3, term: 1, leaderLog: '', firstIndex: 1 }), options);
     expect(result.server).toBe(s1);
     expect(sentMessagesOf(result)).toMatchObject([{ success: false, term: 2 }]);
   });
@@ -189,7 +217,7 @@ describe('losing', () => {
   test('EL-4: a candidate that times out starts a new election in the next term', () => {
     const result = step(candidate(options, { term: 2 }), ELECTION_TIMEOUT, options);
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 1 });
-    expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
+    expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: votesOf({ servers: 5 }) });
     expect(reportedRules(result)).toContain('EL-4');
     expect(setsTimer(result, 'election')).toBe(true);
   });

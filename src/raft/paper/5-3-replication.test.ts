@@ -1,12 +1,8 @@
 /**
  * Tests each statement in §5.3 of the paper, "Log replication".
  *
- * Ids such as LR-1 name rules in `../catalog`. In `reportedRules`, 'CM-3!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
- * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
- *
- * `appendEntriesInput` takes the leader's id, its term and its whole log, and sends the entries from `firstIndex` on.
- * `cluster.elect` takes the candidate, followed by its voters.
+ * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * Ids such as LR-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, entryAt, step } from '../index.ts';
@@ -44,7 +40,7 @@ describe('a client’s command', () => {
 
   test('LR-2, CM-1: the leader responds only after a majority stores the entry and the leader has applied it', () => {
     const cluster = new Cluster({ servers: 5 });
-    cluster.elect(1, 2, 3);
+    cluster.elect(1, { voters: [2, 3] });
     const request = cluster.sendWrite(1);
     cluster.replicate(1, 2);
     expect(cluster.clientResponses.has(request)).toBe(false);
@@ -55,7 +51,7 @@ describe('a client’s command', () => {
 
   test('LR-3: the leader retries a follower indefinitely, even after responding to the client', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.replicate(1, 2);
     expect(cluster.clientResponses.size).toBe(1);
@@ -72,7 +68,7 @@ describe('a client’s command', () => {
 
   test('CM-1: a crashed follower does not block commits, and catches up after it restarts', () => {
     const cluster = new Cluster({ servers: 5 });
-    cluster.elect(1, 2, 3);
+    cluster.elect(1, { voters: [2, 3] });
     cluster.crash(5);
     for (let i = 0; i < 5; i++) cluster.sendWrite(1);
     cluster.deliverUntilIdle();
@@ -146,7 +142,7 @@ describe('commitment', () => {
   test('AE-5, AP-1: a follower that learns of committed entries applies them in log order', () => {
     const result = step(
       follower({ log: '1 1 1' }),
-      appendEntriesInput(2, 1, '1 1 1', { firstIndex: 4, leaderCommit: 3 }),
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1 1', firstIndex: 4, leaderCommit: 3 }),
       options,
     );
     expect(result.server.volatile).toMatchObject({ commitIndex: 3, lastApplied: 3 });
@@ -156,7 +152,7 @@ describe('commitment', () => {
 
   test('AP-2: every server applies identical entries', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     for (let i = 0; i < 3; i++) cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     cluster.sendHeartbeats(1);
@@ -168,16 +164,20 @@ describe('commitment', () => {
   test('CM-3: a lower leaderCommit from a late message or a new leader does not decrease commitIndex', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
     for (const term of [1, 2]) {
-      const result = step(server, appendEntriesInput(2, term, '1 1 1', { firstIndex: 4, leaderCommit: 1 }), options);
+      const result = step(
+        server,
+        appendEntriesInput({ from: 2, term, leaderLog: '1 1 1', firstIndex: 4, leaderCommit: 1 }),
+        options,
+      );
       expect(result.server.volatile.commitIndex).toBe(3);
-      expect(reportedRules(result)).toContain('CM-3!');
+      expect(reportedRules(result)).toContain('CM-3 rejected');
     }
   });
 
   test('AE-5: a follower does not advance commitIndex past the last entry that the request confirmed', () => {
     const result = step(
       follower({ log: '1 1 1' }),
-      appendEntriesInput(2, 1, '1 1', { firstIndex: 3, leaderCommit: 3 }),
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3, leaderCommit: 3 }),
       options,
     );
     expect(result.server.volatile.commitIndex).toBe(2);
@@ -186,7 +186,11 @@ describe('commitment', () => {
 
 describe('the consistency check', () => {
   test('AE-2: a follower rejects AppendEntries if it has no entry at prevLogIndex', () => {
-    const result = step(follower({ log: '1' }), appendEntriesInput(2, 2, '1 1 2', { firstIndex: 3 }), options);
+    const result = step(
+      follower({ log: '1' }),
+      appendEntriesInput({ from: 2, term: 2, leaderLog: '1 1 2', firstIndex: 3 }),
+      options,
+    );
     expect(sentMessagesOf(result)).toMatchObject([{ success: false, prevLogIndex: 2 }]);
     expect(reportedFacts(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 0, ownLastIndex: 1 });
   });
@@ -194,7 +198,7 @@ describe('the consistency check', () => {
   test('AE-2: a follower rejects AppendEntries if its entry at prevLogIndex has a different term', () => {
     const result = step(
       follower({ term: 3, log: '1 2' }),
-      appendEntriesInput(2, 3, '1 1 3', { firstIndex: 3 }),
+      appendEntriesInput({ from: 2, term: 3, leaderLog: '1 1 3', firstIndex: 3 }),
       options,
     );
     expect(reportedFacts(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 2, ownLastIndex: 2 });
@@ -202,14 +206,18 @@ describe('the consistency check', () => {
   });
 
   test('AE-2: a prevLogIndex of 0 always passes', () => {
-    const result = step(follower({ term: 3, log: '1 2' }), appendEntriesInput(2, 3, '3', { firstIndex: 1 }), options);
+    const result = step(
+      follower({ term: 3, log: '1 2' }),
+      appendEntriesInput({ from: 2, term: 3, leaderLog: '3', firstIndex: 1 }),
+      options,
+    );
     expect(sentMessagesOf(result)).toMatchObject([{ success: true, matchIndex: 1 }]);
   });
 
   test('AE-7, LR-4: a successful reply tells the leader that the logs match up to the last entry sent', () => {
     const result = step(
       follower({ log: '1 1 1' }),
-      appendEntriesInput(2, 1, '1 1 1', { firstIndex: 2, lastSentIndex: 2 }),
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1 1', firstIndex: 2, lastSentIndex: 2 }),
       options,
     );
     expect(sentMessagesOf(result)).toEqual([appendEntriesSuccess({ term: 1, prevLogIndex: 1, matchIndex: 2 })]);
@@ -236,7 +244,7 @@ describe('repairing a follower’s log', () => {
     ['AE-8: a repeated request changes nothing', '1 1 2', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-8']],
   ])('%s', (_, log, leaderLog, firstIndex, expected, reports) => {
     const s1 = follower({ term: 2, log });
-    const result = step(s1, appendEntriesInput(2, 2, leaderLog, { firstIndex }), options);
+    const result = step(s1, appendEntriesInput({ from: 2, term: 2, leaderLog, firstIndex }), options);
     expect(termsOf(result.server.persistent.log)).toBe(expected);
     expect(reportedRules(result)).toEqual(reports);
     expect(sentMessagesOf(result)).toMatchObject([{ success: true, matchIndex: leaderLog.split(' ').length }]);
@@ -246,7 +254,7 @@ describe('repairing a follower’s log', () => {
   test('AE-3: the report includes the range of deleted entries', () => {
     const result = step(
       follower({ term: 2, log: '1 1 1 1' }),
-      appendEntriesInput(2, 2, '1 2', { firstIndex: 2 }),
+      appendEntriesInput({ from: 2, term: 2, leaderLog: '1 2', firstIndex: 2 }),
       options,
     );
     expect(reportedFacts(result, 'AE-3')).toEqual({ from: 2, to: 4 });
@@ -254,7 +262,7 @@ describe('repairing a follower’s log', () => {
 
   test('EL-5: a new leader sets nextIndex to its last index + 1 and matchIndex to 0', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1 1 2', '1', ''] });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     expect(cluster.server(1).volatile.role).toMatchObject({ nextIndex: [4, 4, 4, 4], matchIndex: [0, 3, 0, 0] });
   });
 
@@ -271,13 +279,13 @@ describe('repairing a follower’s log', () => {
   test('LR-6: with a conflict hint, the leader skips back a whole term', () => {
     const shortLogResult = step(
       follower({ term: 6, log: '1 1' }),
-      appendEntriesInput(2, 6, '1 1 4 4 6', { firstIndex: 6 }),
+      appendEntriesInput({ from: 2, term: 6, leaderLog: '1 1 4 4 6', firstIndex: 6 }),
       options,
     );
     expect(sentMessagesOf(shortLogResult)).toMatchObject([{ conflictTerm: 0, conflictIndex: 3 }]);
     const conflictResult = step(
       follower({ term: 6, log: '1 2 2 2 2' }),
-      appendEntriesInput(2, 6, '1 1 4 4 6', { firstIndex: 6 }),
+      appendEntriesInput({ from: 2, term: 6, leaderLog: '1 1 4 4 6', firstIndex: 6 }),
       options,
     );
     expect(sentMessagesOf(conflictResult)).toMatchObject([{ conflictTerm: 2, conflictIndex: 2 }]);
@@ -299,7 +307,7 @@ describe('repairing a follower’s log', () => {
 
   test('AE-3, AE-4: followers with missing or conflicting entries end up with the leader’s log', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1 1 1 4 4', '1 1 1 4', '1 1 2 2 3 3 3'] });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     expect([cluster.logTerms(1), cluster.logTerms(2), cluster.logTerms(3)]).toEqual(Array(3).fill('1 1 1 4 4 5'));
@@ -307,7 +315,7 @@ describe('repairing a follower’s log', () => {
 
   test('LR-7: a leader does not change its log for an AppendEntries from its own term', () => {
     const s1 = leader(options, { term: 3, log: '1 2 3' });
-    const result = step(s1, appendEntriesInput(2, 3, '1 3', { firstIndex: 2 }), options);
+    const result = step(s1, appendEntriesInput({ from: 2, term: 3, leaderLog: '1 3', firstIndex: 2 }), options);
     expect(result.server).toBe(s1);
     expect(result.effects).toEqual([]);
     expect(reportedFacts(result, 'RO-2')).toEqual({ leaderId: 2, term: 3 });

@@ -1,12 +1,7 @@
 /**
  * Tests §5.4 of the paper, "Safety": the election restriction and the commit rule. See also `figure8.test.ts`.
  *
- * Ids such as RV-3 name rules in `../catalog`. In `reportedRules`, 'RV-3!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
- *
- * `requestVoteInput` takes the candidate, its term and its log. `cluster.elect` takes the candidate and then its
- * voters.
+ * A log is written as the term of each entry: '1 1 2'. Ids such as RV-3 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
@@ -35,13 +30,21 @@ describe('§5.4.1, election restriction', () => {
     ['only the candidate has entries', '', '1', true],
     ['only the voter has entries', '1', '', false],
   ])('RV-3: %s: voter %j, candidate %j, vote granted: %s', (_, voterLog, candidateLog, granted) => {
-    const result = step(follower({ term: 2, log: voterLog }), requestVoteInput(2, 3, candidateLog), options);
+    const result = step(
+      follower({ term: 2, log: voterLog }),
+      requestVoteInput({ from: 2, term: 3, log: candidateLog }),
+      options,
+    );
     expect(sentMessagesOf(result)).toEqual([requestVoteResponse(3, granted)]);
-    expect(reportedRules(result).includes(granted ? 'RV-3' : 'RV-3!')).toBe(true);
+    expect(reportedRules(result).includes(granted ? 'RV-3' : 'RV-3 rejected')).toBe(true);
   });
 
   test('RV-3: the report of a denied vote includes the values that were compared', () => {
-    const result = step(follower({ term: 2, log: '1 2' }), requestVoteInput(2, 3, '1 1 1'), options);
+    const result = step(
+      follower({ term: 2, log: '1 2' }),
+      requestVoteInput({ from: 2, term: 3, log: '1 1 1' }),
+      options,
+    );
     expect(reportedFacts(result, 'RV-3')).toEqual({
       lastLogTerm: 1,
       lastLogIndex: 3,
@@ -52,7 +55,7 @@ describe('§5.4.1, election restriction', () => {
 
   test('RV-3: a server that is missing a committed entry cannot win an election', () => {
     const cluster = new Cluster({ servers: 5 });
-    cluster.elect(1, 2, 3);
+    cluster.elect(1, { voters: [2, 3] });
     cluster.sendWrite(1);
     cluster.replicate(1, 2);
     cluster.replicate(1, 3);
@@ -83,7 +86,7 @@ describe('§5.4.2, entries of earlier terms', () => {
 
   test('LR-7: an entry keeps its original term when a later leader replicates it', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1 2', '1', '1'] });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     expect(cluster.logTerms(3)).toBe('1 2 3');
@@ -93,7 +96,7 @@ describe('§5.4.2, entries of earlier terms', () => {
 describe('§5.5, crashes of followers and candidates', () => {
   test('LR-3, AE-8: a follower that crashes between writing an entry and replying accepts the retry without changing its log', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliver(1, 2);
     cluster.removeMessages(() => true);

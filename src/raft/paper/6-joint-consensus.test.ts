@@ -1,8 +1,7 @@
 /**
  * Tests joint consensus (§6, diss. §4.3), in which decisions need a majority of both C_old and C_new.
  *
- * Ids such as JC-1 name rules in `../catalog`. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
+ * Ids such as JC-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFromSpec, step } from '../index.ts';
@@ -91,7 +90,7 @@ describe('during joint consensus', () => {
 /** Returns a three-server cluster with S1 as leader, plus two new servers that are not members yet. */
 function createCluster(overrides: Partial<typeof options> = {}): Cluster {
   const cluster = new Cluster({ servers: 3, newServers: 2, options: { noop: true, ...overrides } });
-  cluster.elect(1, 2);
+  cluster.elect(1, { voters: [2] });
   cluster.deliverUntilIdle();
   return cluster;
 }
@@ -99,7 +98,7 @@ function createCluster(overrides: Partial<typeof options> = {}): Cluster {
 describe('the transition from C_old to C_new', () => {
   test('JC-1, JC-2: the leader appends C_old,new and then C_new', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 3, 4, 5]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4, 5] });
     cluster.deliverUntilIdle();
     const configurationEntries = cluster.history
       .filter(({ server }) => server === 1)
@@ -118,17 +117,17 @@ describe('the transition from C_old to C_new', () => {
 
   test('JC-2: a queued change does not start before the transition is complete', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [3, 4, 5]);
-    cluster.changeMembers(1, [3, 4]);
+    cluster.changeMembers(1, { voters: [3, 4, 5] });
+    cluster.changeMembers(1, { voters: [3, 4] });
     cluster.deliverUntilIdle();
-    cluster.elect(3, 4, 5);
+    cluster.elect(3, { voters: [4, 5] });
     // The second change was queued on S1, and was lost when S1 stepped down.
     expect(cluster.configurationText(3)).toBe('3 4 5');
   });
 
   test('JC-5: a leader that is not in C_new steps down once C_new is committed', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [3, 4, 5]);
+    cluster.changeMembers(1, { voters: [3, 4, 5] });
     while (cluster.configurationText(1) !== '3 4 5') cluster.deliverMessages(cluster.removeMessages(() => true));
     expect(cluster.isLeader(1)).toBe(true);
     cluster.deliverUntilIdle();
@@ -138,12 +137,12 @@ describe('the transition from C_old to C_new', () => {
 
   test('JC-4: a new leader completes a change that its predecessor started', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [3, 4, 5]);
+    cluster.changeMembers(1, { voters: [3, 4, 5] });
     while (cluster.server(1).volatile.commitIndex < 2) cluster.deliverMessages(cluster.removeMessages(() => true));
     cluster.removeMessages(() => true);
     cluster.crash(1);
     // S3 has C_old,new but doesn't know that it is committed.
-    cluster.elect(3, 2, 4);
+    cluster.elect(3, { voters: [2, 4] });
     expect(cluster.configurationText(3)).toBe('1 2 3 -> 3 4 5');
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(3)).toBe('3 4 5');
@@ -151,7 +150,7 @@ describe('the transition from C_old to C_new', () => {
 
   test('JC-4, LT-3: the target of a leadership transfer completes a change in progress', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 4, 5]);
+    cluster.changeMembers(1, { voters: [1, 2, 4, 5] });
     while (cluster.configurationText(1) === '1 2 3') cluster.deliverMessages(cluster.removeMessages(() => true));
     cluster.transferLeadership(1, 4);
     cluster.deliverUntilIdle();
@@ -163,7 +162,7 @@ test('JC-4: the cluster ends up in C_old or C_new, no matter when the leader cra
   const outcomes: string[] = [];
   for (let messagesBeforeCrash = 0, isOver = false; !isOver; messagesBeforeCrash++) {
     const cluster = createCluster();
-    cluster.changeMembers(1, [3, 4, 5]);
+    cluster.changeMembers(1, { voters: [3, 4, 5] });
     for (let delivered = 0; delivered < messagesBeforeCrash; delivered++) {
       const [nextMessage] = cluster.messagesInFlight;
       if (nextMessage === undefined) isOver = true;

@@ -1,9 +1,8 @@
 /**
  * Tests single-server membership changes (diss. §4.1 to §4.4), including Ongaro's 2015 safety fix (MC-5).
  *
- * Ids such as MC-1 name rules in `../catalog`. In `reportedRules`, 'LN-1!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
- * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
+ * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * Ids such as MC-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
@@ -33,7 +32,7 @@ const ackFrom = (id: number, index: number): Input =>
 function createCluster(servers = 3, newServers = 1, overrides: Partial<typeof options> = {}): Cluster {
   const cluster = new Cluster({ servers, newServers, options: overrides });
   const others = cluster.options.voters.filter((id) => id > 1);
-  cluster.elect(1, ...others);
+  cluster.elect(1, { voters: others });
   cluster.deliverUntilIdle();
   cluster.sendWrite(1);
   cluster.deliverUntilIdle();
@@ -43,10 +42,10 @@ function createCluster(servers = 3, newServers = 1, overrides: Partial<typeof op
 describe('a membership change', () => {
   test('MC-1: adding or removing one voter takes a single entry, which each server uses as soon as it has it', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     expect(cluster.ids.map((id) => cluster.configurationText(id))).toEqual(Array(4).fill('1 2 3 4'));
-    cluster.changeMembers(1, [1, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 3, 4] });
     cluster.deliverUntilIdle();
     // S2 was removed, so it never receives the entry.
     expect(cluster.ids.map((id) => cluster.configurationText(id))).toEqual(['1 3 4', '1 2 3 4', '1 3 4', '1 3 4']);
@@ -56,7 +55,7 @@ describe('a membership change', () => {
   test('MC-2: a configuration takes effect before it is committed, and is reverted if its entry is deleted', () => {
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log: [1, { term: 1, voters: [1, 2] }] }, options);
     expect(members(s2)).toBe('1 2');
-    const afterOverwrite = step(s2, appendEntriesInput(3, 2, '1 2', { firstIndex: 2 }), options);
+    const afterOverwrite = step(s2, appendEntriesInput({ from: 3, term: 2, leaderLog: '1 2', firstIndex: 2 }), options);
     expect(reportedRules(afterOverwrite)).toContain('AE-3');
     expect(members(afterOverwrite.server)).toBe('1 2 3');
   });
@@ -64,7 +63,7 @@ describe('a membership change', () => {
   test('MC-2: deleting a configuration entry restores the previous configuration, from the log or the snapshot', () => {
     const log = [1, { term: 1, voters: [1, 2, 3, 4] }, 1, { term: 1, voters: [1, 2, 3] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 3 }, options);
-    const overwriteEntry4 = appendEntriesInput(3, 2, '1 1 1 2', { firstIndex: 4 });
+    const overwriteEntry4 = appendEntriesInput({ from: 3, term: 2, leaderLog: '1 1 1 2', firstIndex: 4 });
     expect([s2, step(s2, overwriteEntry4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
     const compactedServer = step(s2, { type: 'compact', index: 3, data: '' }, options).server;
     expect([compactedServer, step(compactedServer, overwriteEntry4, options).server].map(members)).toEqual([
@@ -83,8 +82,8 @@ describe('a membership change', () => {
 
   test('MC-4: a change waits until the previous change is committed', () => {
     const cluster = createCluster(5, 0);
-    cluster.changeMembers(1, [1, 2, 3, 4]);
-    cluster.changeMembers(1, [1, 2, 3]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
+    cluster.changeMembers(1, { voters: [1, 2, 3] });
     expect(cluster.history.at(-1)!.reports).toContainEqual(
       expect.objectContaining({ rule: 'MC-4', verdict: 'rejected', facts: { index: 2, commitIndex: 1 } }),
     );
@@ -95,9 +94,9 @@ describe('a membership change', () => {
 
   test('MC-5: a change waits until the leader has committed an entry from its own term', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'] });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.deliverUntilIdle();
-    cluster.changeMembers(1, [1, 2]);
+    cluster.changeMembers(1, { voters: [1, 2] });
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(1)).toBe('1 2 3');
     cluster.sendWrite(1);
@@ -107,8 +106,8 @@ describe('a membership change', () => {
 
   test('EL-6, MC-5: committing the no-op entry lets a new leader start a change', () => {
     const cluster = new Cluster({ servers: 3, options: { noop: true } });
-    cluster.elect(1, 2);
-    cluster.changeMembers(1, [1, 2]);
+    cluster.elect(1, { voters: [2] });
+    cluster.changeMembers(1, { voters: [1, 2] });
     expect(cluster.configurationText(1)).toBe('1 2 3');
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(1)).toBe('1 2');
@@ -129,7 +128,7 @@ describe('a membership change', () => {
     const cluster = createCluster(4, 0);
     cluster.crash(2);
     cluster.transferLeadership(1, 2);
-    cluster.changeMembers(1, [1, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 3, 4] });
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(1)).toBe('1 2 3 4');
     cluster.fireElectionTimer(1);
@@ -140,10 +139,12 @@ describe('a membership change', () => {
   test('MC-11: a server handles requests from a sender that is not a member', () => {
     const log = [1, { term: 1, voters: [1, 2] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
-    expect(sentMessagesOf(step(s2, requestVoteInput(3, 2, '1 1'), options))).toMatchObject([{ voteGranted: true }]);
-    expect(sentMessagesOf(step(s2, appendEntriesInput(3, 2, '1 1', { firstIndex: 3 }), options))).toMatchObject([
-      { success: true },
+    expect(sentMessagesOf(step(s2, requestVoteInput({ from: 3, term: 2, log: '1 1' }), options))).toMatchObject([
+      { voteGranted: true },
     ]);
+    expect(
+      sentMessagesOf(step(s2, appendEntriesInput({ from: 3, term: 2, leaderLog: '1 1', firstIndex: 3 }), options)),
+    ).toMatchObject([{ success: true }]);
   });
 });
 
@@ -152,7 +153,7 @@ describe('a removed server', () => {
     const cluster = createCluster();
     cluster.sendWrite(1);
     cluster.deliver(1, 3);
-    cluster.changeMembers(1, [1, 2]);
+    cluster.changeMembers(1, { voters: [1, 2] });
     const messagesToS3 = cluster.messagesInFlight.filter(({ to }) => to === 3);
     expect(messagesToS3).toEqual([]);
     cluster.deliver(3, 1);
@@ -165,10 +166,10 @@ describe('a removed server', () => {
 
   test('MC-8, PS-6: its matchIndex restarts at 0 if the same leader adds it again', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2]);
+    cluster.changeMembers(1, { voters: [1, 2] });
     cluster.deliverUntilIdle();
     cluster.startNewServer(3);
-    cluster.changeMembers(1, [1, 2], [3]);
+    cluster.changeMembers(1, { voters: [1, 2], learners: [3] });
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 3, 2, 0] });
     cluster.deliverUntilIdle();
     expect(cluster.logTerms(3)).toBe(cluster.logTerms(1));
@@ -176,7 +177,7 @@ describe('a removed server', () => {
 
   test('MC-9: a removed leader leads until its removal is committed, without counting itself', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [2, 3]);
+    cluster.changeMembers(1, { voters: [2, 3] });
     cluster.exchangeMessages(1, 2);
     // S1 and S2 have the entry, but committing it needs both S2 and S3.
     expect(cluster.server(1).volatile.commitIndex).toBe(1);
@@ -185,7 +186,7 @@ describe('a removed server', () => {
     expect(cluster.server(1).volatile.commitIndex).toBe(2);
     expect(cluster.isLeader(1)).toBe(false);
     // S1 has no election timer now, and would not start an election even on a timeout.
-    expect(reportedRules(step(cluster.server(1), ELECTION_TIMEOUT, cluster.options))).toEqual(['LN-1!']);
+    expect(reportedRules(step(cluster.server(1), ELECTION_TIMEOUT, cluster.options))).toEqual(['LN-1 rejected']);
   });
 
   test.each([
@@ -193,7 +194,7 @@ describe('a removed server', () => {
     ['demoted to learner', [1]],
   ])('MC-10: a leader that is %s may need reelection to commit that change', (_, learners) => {
     const cluster = createCluster(2);
-    cluster.changeMembers(1, [2], learners);
+    cluster.changeMembers(1, { voters: [2], learners });
     cluster.removeMessages(() => true);
     cluster.crash(1);
     cluster.restart(1);
@@ -218,7 +219,7 @@ describe('a removed server', () => {
     ['is denied its pre-votes with PreVote', { preVote: true, checkQuorum: true }, 1],
   ])('MC-12: a removed server times out and %s', (_, extensions, term) => {
     const cluster = createCluster(4, 0, extensions);
-    cluster.changeMembers(1, [1, 2, 3]);
+    cluster.changeMembers(1, { voters: [1, 2, 3] });
     cluster.deliverUntilIdle();
     cluster.passMinElectionTimeout(4);
     cluster.fireElectionTimer(4);
@@ -234,7 +235,7 @@ describe('a new server', () => {
     expect(cluster.configurationText(4)).toBe('');
     cluster.fireElectionTimer(4);
     expect(cluster.server(4).persistent.currentTerm).toBe(0);
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     const receivedConfiguration = cluster.history.find(
       ({ server, after }) => server === 4 && after.persistent.log.change != null,
@@ -250,17 +251,17 @@ describe('a new server', () => {
       [1, 2],
       [1, 2, 3],
     ]) {
-      cluster.changeMembers(1, voters);
+      cluster.changeMembers(1, { voters });
       cluster.deliverUntilIdle();
     }
     cluster.crash(1);
-    cluster.elect(3, 2);
+    cluster.elect(3, { voters: [2] });
     expect(cluster.configurationText(3)).toBe('1 2 3');
   });
 
   test('MC-13, SN-1: takes a snapshot with the configuration as of its last entry, even from before it joined', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 3], [4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3], learners: [4] });
     cluster.deliverUntilIdle();
     cluster.sendHeartbeats(1);
     cluster.deliverUntilIdle();
@@ -273,7 +274,7 @@ describe('a new server', () => {
       const cluster = createCluster();
       cluster.crash(3);
       for (const voters of changes) {
-        cluster.changeMembers(1, voters);
+        cluster.changeMembers(1, { voters });
         cluster.deliverUntilIdle();
       }
       // A second server crashes after the change.

@@ -1,16 +1,8 @@
 /**
  * Tests log compaction: §7 and Figure 13 of the paper, and chapter 5 of the dissertation.
  *
- * Ids such as SN-1 name rules in `../catalog`. In `reportedRules`, 'SN-5!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. Per-server
- * arrays are indexed by server id, so slot 0 is unused. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
- *
- * `installSnapshotInput` takes the leader, its term, the snapshot's [index, term] and the chunk's [offset, end].
- * `installSnapshotResponse` takes the term, the chunk, the length received so far and whether the snapshot is
- * installed. `requestVoteInput` and `appendEntriesInput` take the sender, its term and its log. `cluster.elect(1, 2)`
- * elects S1 with S2's vote. `snapshotParts` is the number of chunks. A sent message's `after` is the disk write that it
- * waits for, or 0.
+ * A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. Per-server
+ * arrays are indexed by server id, so slot 0 is unused. Ids such as SN-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
@@ -71,11 +63,15 @@ describe('taking a snapshot', () => {
       lastLogIndex: 2,
       lastLogTerm: 2,
     });
-    expect(sentMessagesOf(step(server, requestVoteInput(2, 3, '1 1 1'), options))).toMatchObject([
+    expect(sentMessagesOf(step(server, requestVoteInput({ from: 2, term: 3, log: '1 1 1' }), options))).toMatchObject([
       { voteGranted: false },
     ]);
-    expect(sentMessagesOf(step(server, requestVoteInput(2, 3, '1 2'), options))).toMatchObject([{ voteGranted: true }]);
-    expect(log(step(server, appendEntriesInput(2, 2, '1 2 2', { firstIndex: 3 }), options).server)).toBe('[2:2] 2');
+    expect(sentMessagesOf(step(server, requestVoteInput({ from: 2, term: 3, log: '1 2' }), options))).toMatchObject([
+      { voteGranted: true },
+    ]);
+    expect(
+      log(step(server, appendEntriesInput({ from: 2, term: 2, leaderLog: '1 2 2', firstIndex: 3 }), options).server),
+    ).toBe('[2:2] 2');
   });
 
   test('SN-2: storing the snapshot and discarding the entries is atomic across a crash', () => {
@@ -180,7 +176,7 @@ describe('sending a snapshot', () => {
 
   test('SN-10, SN-5: the leader finishes sending a snapshot before it sends a newer one', () => {
     const cluster = new Cluster({ servers: 3, options: { snapshotParts: 2 } });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     for (let i = 0; i < 2; i++) cluster.sendWrite(1);
     cluster.exchangeMessages(1, 2);
     cluster.removeMessages(() => true);
@@ -211,7 +207,11 @@ describe('sending a snapshot', () => {
 describe('receiving a snapshot', () => {
   test('SN-4: a chunk from an earlier term is rejected with the current term and does not reset the election timer', () => {
     const s2 = follower({ id: 2, term: 3 });
-    const result = step(s2, installSnapshotInput(1, 2, [4, 1]), options);
+    const result = step(
+      s2,
+      installSnapshotInput({ from: 1, term: 2, lastIncludedIndex: 4, lastIncludedTerm: 1 }),
+      options,
+    );
     expect(result.server).toBe(s2);
     expect(sentMessagesOf(result)).toMatchObject([{ term: 3, installed: false, oldTerm: true }]);
     expect(setsTimer(result, 'election')).toBe(false);
@@ -219,14 +219,19 @@ describe('receiving a snapshot', () => {
 
   test('SN-4, RO-2: a chunk from the current leader resets the election timer and makes a candidate a follower', () => {
     for (const s2 of [follower({ id: 2, term: 2 }), candidate(options, { id: 2, term: 2 })]) {
-      const result = step(s2, installSnapshotInput(1, 2, [4, 1], [0, 3]), options);
+      const result = step(
+        s2,
+        installSnapshotInput({ from: 1, term: 2, lastIncludedIndex: 4, lastIncludedTerm: 1, offset: 0, end: 3 }),
+        options,
+      );
       expect(setsTimer(result, 'election')).toBe(true);
       expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 1 });
     }
   });
 
   test('SN-5: chunks are accepted in order, and duplicate or early chunks are ignored', () => {
-    const chunk = (offset: number, end: number) => installSnapshotInput(1, 1, [4, 1], [offset, end]);
+    const chunk = (offset: number, end: number) =>
+      installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 4, lastIncludedTerm: 1, offset, end });
     let server = follower({ id: 2 });
     const received: unknown[] = [];
     for (const input of [chunk(4, 8), chunk(0, 4), chunk(0, 4), chunk(8, 11), chunk(4, 8), chunk(0, 4), chunk(8, 11)]) {
@@ -234,7 +239,8 @@ describe('receiving a snapshot', () => {
       received.push(
         sentMessagesOf(result).map((answer) => 'received' in answer && [answer.received, answer.installed])[0],
       );
-      if (reportedRules(result).includes('SN-5!')) expect(result.server.volatile.role).toBe(server.volatile.role);
+      if (reportedRules(result).includes('SN-5 rejected'))
+        expect(result.server.volatile.role).toBe(server.volatile.role);
       ({ server } = result);
     }
     expect(received).toEqual([
@@ -251,19 +257,43 @@ describe('receiving a snapshot', () => {
   });
 
   test('SN-5: a late chunk of another snapshot does not affect the snapshot being received', () => {
-    const partialReceiver = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
-    const { server } = step(partialReceiver, installSnapshotInput(1, 1, [4, 1], [5, 8]), options);
+    const partialReceiver = step(
+      follower({ id: 2 }),
+      installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 8, lastIncludedTerm: 1, offset: 0, end: 5 }),
+      options,
+    ).server;
+    const { server } = step(
+      partialReceiver,
+      installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 4, lastIncludedTerm: 1, offset: 5, end: 8 }),
+      options,
+    );
     expect(server.volatile.role).toBe(partialReceiver.volatile.role);
-    expect(log(step(server, installSnapshotInput(1, 1, [8, 1], [5, 11]), options).server)).toBe('[8:1]');
+    expect(
+      log(
+        step(
+          server,
+          installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 8, lastIncludedTerm: 1, offset: 5, end: 11 }),
+          options,
+        ).server,
+      ),
+    ).toBe('[8:1]');
   });
 
   test('SN-5: a partly received snapshot is discarded after a leader change or a restart', () => {
-    const partialReceiver = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
+    const partialReceiver = step(
+      follower({ id: 2 }),
+      installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 8, lastIncludedTerm: 1, offset: 0, end: 5 }),
+      options,
+    ).server;
     const answers = [
-      step(partialReceiver, installSnapshotInput(3, 2, [8, 1], [5, 11]), options),
+      step(
+        partialReceiver,
+        installSnapshotInput({ from: 3, term: 2, lastIncludedIndex: 8, lastIncludedTerm: 1, offset: 5, end: 11 }),
+        options,
+      ),
       step(
         step(partialReceiver, { type: 'restart' }, options).server,
-        installSnapshotInput(1, 1, [8, 1], [5, 11]),
+        installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 8, lastIncludedTerm: 1, offset: 5, end: 11 }),
         options,
       ),
     ].map(sentMessagesOf);
@@ -273,7 +303,11 @@ describe('receiving a snapshot', () => {
   test('SN-6: a follower acknowledges a snapshot at or below its commitIndex without installing it', () => {
     for (const initialLog of ['1 1 1 1 1', '[5:1]', '[4:1] 1']) {
       const s2 = follower({ id: 2, leaderId: 1, log: initialLog, commitIndex: 5 });
-      const result = step(s2, installSnapshotInput(1, 1, [4, 1]), options);
+      const result = step(
+        s2,
+        installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 4, lastIncludedTerm: 1 }),
+        options,
+      );
       expect(result.server).toBe(s2);
       expect(sentMessagesOf(result)).toMatchObject([{ lastIncludedIndex: 4, installed: true }]);
       expect(reportedFacts(result, 'SN-6')).toEqual({ lastIncludedIndex: 4, commitIndex: 5 });
@@ -282,7 +316,11 @@ describe('receiving a snapshot', () => {
 
   test('SN-7: a follower that has the last included entry keeps its log and applies the covered entries', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '1 1 2 2', commitIndex: 1 });
-    const result = step(s2, installSnapshotInput(1, 2, [3, 2], [0, 5]), options);
+    const result = step(
+      s2,
+      installSnapshotInput({ from: 1, term: 2, lastIncludedIndex: 3, lastIncludedTerm: 2, offset: 0, end: 5 }),
+      options,
+    );
     expect(log(result.server)).toBe('1 1 2 2');
     expect(effectsOf(result, 'apply').map(({ index }) => index)).toEqual([2, 3]);
     expect(effectsOf(result, 'restore')).toEqual([]);
@@ -294,7 +332,11 @@ describe('receiving a snapshot', () => {
   test('SN-8: a follower without the last included entry discards its log and restores the snapshot', () => {
     for (const initialLog of ['', '1 1', '1 1 1 1 1 1', '[2:1] 1 1']) {
       const s2 = follower({ id: 2, term: 3, log: initialLog, commitIndex: initialLog === '' ? 0 : 2 });
-      const result = step(s2, installSnapshotInput(1, 3, [4, 2]), options);
+      const result = step(
+        s2,
+        installSnapshotInput({ from: 1, term: 3, lastIncludedIndex: 4, lastIncludedTerm: 2 }),
+        options,
+      );
       expect(log(result.server)).toBe('[4:2]');
       expect(result.server.volatile).toMatchObject({ commitIndex: 4, lastApplied: 4 });
       expect(effectsOf(result, 'restore')).toEqual([{ type: 'restore', snapshot: snapshotAt(4, 2) }]);
@@ -304,9 +346,21 @@ describe('receiving a snapshot', () => {
   test('PS-3, SN-8: the reply to the last chunk waits for the disk, but replies to earlier chunks do not', () => {
     const s2 = follower({ id: 2 });
     const awaitedWrites = (end?: number) =>
-      effectsOf(step(s2, installSnapshotInput(1, 1, [4, 1], [0, end ?? Infinity]), options), 'send').map(
-        (sent) => sent.after,
-      );
+      effectsOf(
+        step(
+          s2,
+          installSnapshotInput({
+            from: 1,
+            term: 1,
+            lastIncludedIndex: 4,
+            lastIncludedTerm: 1,
+            offset: 0,
+            end: end ?? Infinity,
+          }),
+          options,
+        ),
+        'send',
+      ).map((sent) => sent.after);
     expect([awaitedWrites(), awaitedWrites(5)]).toEqual([[1], [0]]);
   });
 });
@@ -315,7 +369,7 @@ describe('running with a compacted log', () => {
   test('SN-9: the consistency check uses lastIncludedTerm at lastIncludedIndex, and always passes below it', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '[3:1] 2', commitIndex: 3 });
     const logAndReply = (entries: string, firstIndex: number) => {
-      const result = step(s2, appendEntriesInput(1, 2, entries, { firstIndex }), options);
+      const result = step(s2, appendEntriesInput({ from: 1, term: 2, leaderLog: entries, firstIndex }), options);
       return [log(result.server), sentMessagesOf(result)[0]];
     };
     expect(logAndReply('1 1 1 2 2', 4)).toMatchObject(['[3:1] 2 2', { success: true, matchIndex: 5 }]);
@@ -340,7 +394,7 @@ describe('running with a compacted log', () => {
 
   test('SN-3, SN-8, LR-3: a follower that missed ten writes gets eight in a snapshot and two as entries', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.removeMessages((sent) => sent.to === 3);
     for (let i = 0; i < 10; i++) cluster.sendWrite(1);
     cluster.exchangeMessages(1, 2);

@@ -3,9 +3,6 @@
  * read is stale.
  *
  * Ids such as CL-1 name rules in `../catalog`.
- *
- * `cluster.elect(1, 2)` elects S1 with S2's vote. `writeAndReplicate` takes the leader and then the followers that get
- * the entry. The read modes `leader` and `any` read the local state of a leader or of any server.
  */
 import { describe, expect, test } from 'vitest';
 import { type DisabledRuleId, overridesDisabling } from '../disabled-rules/index.ts';
@@ -21,8 +18,8 @@ function createCluster(options: Partial<Options> = {}, ...disabledRules: Disable
     options: { ...options, ruleOverrides: overridesDisabling(disabledRules) },
   });
   for (const id of cluster.ids) cluster.passMinElectionTimeout(id);
-  cluster.elect(1, 2);
-  writeAndReplicate(cluster, 1, 2, 3);
+  cluster.elect(1, { voters: [2] });
+  writeAndReplicate(cluster, 1, { to: [2, 3] });
   cluster.sendHeartbeats(1);
   cluster.deliverUntilIdle();
   return cluster;
@@ -30,8 +27,8 @@ function createCluster(options: Partial<Options> = {}, ...disabledRules: Disable
 
 /** Elects S3 and commits entry 2 without S1 finding out. */
 function deposeS1(cluster: Cluster) {
-  cluster.elect(3, 2);
-  writeAndReplicate(cluster, 3, 2);
+  cluster.elect(3, { voters: [2] });
+  writeAndReplicate(cluster, 3, { to: [2] });
   cluster.removeMessages(() => true);
   return cluster;
 }
@@ -101,8 +98,8 @@ describe('ReadIndex', () => {
     cluster.sendRead(1, 'readIndex');
     const oldTermMessages = cluster.removeMessages(({ to }) => to === 2);
     crashAndRestart(cluster, 1);
-    cluster.elect(1, 2);
-    writeAndReplicate(cluster, 1, 2);
+    cluster.elect(1, { voters: [2] });
+    writeAndReplicate(cluster, 1, { to: [2] });
     cluster.deliverMessages(oldTermMessages);
     const request = cluster.sendRead(1, 'readIndex');
     cluster.deliver(2, 1);
@@ -126,7 +123,7 @@ describe('ReadIndex', () => {
 
   test('RI-3: during joint consensus, a read needs a majority of both configurations', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1]);
+    cluster.changeMembers(1, { voters: [1] });
     const request = cluster.sendRead(1, 'readIndex');
     expect(cluster.clientResponses.has(request)).toBe(false);
     cluster.deliverUntilIdle();
@@ -137,11 +134,11 @@ describe('ReadIndex', () => {
   test('RI-1, RI-2: a new leader waits for its first commit, and without that rule it misses an acknowledged write', () => {
     const run = (...disabledRules: DisabledRuleId[]) => {
       const cluster = createCluster({}, ...disabledRules);
-      writeAndReplicate(cluster, 1, 2);
-      cluster.elect(2, 3);
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.elect(2, { voters: [3] });
       const request = cluster.sendRead(2, 'readIndex');
       cluster.exchangeMessages(2, 3);
-      writeAndReplicate(cluster, 2, 3);
+      writeAndReplicate(cluster, 2, { to: [3] });
       return cluster.clientResponses.get(request);
     };
     expect([run(), run('readsBeforeCommit')]).toEqual([readAt(3), readAt(1)]);
@@ -158,7 +155,7 @@ describe('ReadIndex', () => {
 describe('follower reads', () => {
   test('RI-4, RI-5: the follower gets a readIndex and responds once it has applied that index', () => {
     const cluster = createCluster();
-    writeAndReplicate(cluster, 1, 2);
+    writeAndReplicate(cluster, 1, { to: [2] });
     const request = cluster.sendRead(3, 'follower');
     cluster.deliver(3, 1);
     cluster.removeMessages(({ to }) => to === 3);
@@ -217,7 +214,7 @@ describe('leases', () => {
     const run = (...disabledRules: DisabledRuleId[]) => {
       const cluster = createCluster(LEASE_OPTIONS, ...disabledRules);
       crashAndRestart(cluster, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 3, { voters: [2] });
       return cluster.isLeader(3);
     };
     expect([run(), run('votesAfterRestart')]).toEqual([false, true]);
@@ -230,7 +227,7 @@ describe('leases', () => {
     cluster.exchangeMessages(3, 2);
     expect([cluster.server(2).persistent.currentTerm, cluster.isLeader(3)]).toEqual([2, false]);
     cluster.passMinElectionTimeout(2);
-    tryElect(cluster, 3, 2);
+    tryElect(cluster, 3, { voters: [2] });
     expect(cluster.isLeader(3)).toBe(true);
   });
 
@@ -239,7 +236,7 @@ describe('leases', () => {
     cluster.transferLeadership(1, 2);
     cluster.deliverUntilIdle();
     expect(immediateResponse(cluster, 2, 'lease')).toBeUndefined();
-    writeAndReplicate(cluster, 2, 3);
+    writeAndReplicate(cluster, 2, { to: [3] });
     expect(immediateResponse(cluster, 2, 'lease')).toEqual(readAt(2));
   });
 

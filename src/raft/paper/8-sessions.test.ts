@@ -48,7 +48,7 @@ test('CL-3: a command that two leaders both append is executed once, but twice w
   const run = (...disabledRules: DisabledRuleId[]) => {
     const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesDisabling(disabledRules) } });
     for (const leader of [1, 2]) {
-      cluster.elect(leader, 3);
+      cluster.elect(leader, { voters: [3] });
       cluster.sendWrite(leader, { op: 'increment', clientId: 1, sequenceNum: 1, firstUnanswered: 1 });
       cluster.deliverUntilIdle();
     }

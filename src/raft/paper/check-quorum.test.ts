@@ -1,9 +1,7 @@
 /**
  * Tests CheckQuorum (diss. §6.2) and leader stickiness (§6, diss. §4.2.3).
  *
- * Ids such as CQ-1 name rules in `../catalog`. In `reportedRules`, 'CQ-3!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
+ * A log is written as the term of each entry: '1 1 2'. Ids such as CQ-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
@@ -120,26 +118,28 @@ describe('a server with leader stickiness', () => {
   test('CQ-3: ignores vote requests and their terms while it hears from a leader', () => {
     // The arguments are the candidate, its term and its log.
     for (const input of [
-      requestVoteInput(1, 4),
-      requestVoteInput(1, 3),
-      requestVoteInput(1, 9, '1 1'),
-      preVoteInput(1, 4),
+      requestVoteInput({ from: 1, term: 4 }),
+      requestVoteInput({ from: 1, term: 3 }),
+      requestVoteInput({ from: 1, term: 9, log: '1 1' }),
+      preVoteInput({ from: 1, term: 4 }),
     ]) {
       const result = step(s2, input, options);
       expect(result).toMatchObject({ server: s2, effects: [] });
-      expect(reportedRules(result)).toEqual(['CQ-3!']);
+      expect(reportedRules(result)).toEqual(['CQ-3 rejected']);
     }
   });
 
   test('CQ-3, TM-2: still rejects a candidate from an earlier term with its current term', () => {
-    expect(sentMessagesOf(step(s2, requestVoteInput(1, 2), options))).toEqual([requestVoteResponse(3, false)]);
+    expect(sentMessagesOf(step(s2, requestVoteInput({ from: 1, term: 2 }), options))).toEqual([
+      requestVoteResponse(3, false),
+    ]);
   });
 
   test('CQ-3: votes again once it has not heard from the leader for the minimum election timeout', () => {
     const afterSilence = step(s2, MIN_ELECTION_TIMEOUT_PASSED, options);
     expect(reportedRules(afterSilence)).toEqual(['CQ-3']);
     expect(afterSilence.server.volatile.leaderId).toBe(3);
-    expect(sentMessagesOf(step(afterSilence.server, requestVoteInput(1, 4), options))).toEqual([
+    expect(sentMessagesOf(step(afterSilence.server, requestVoteInput({ from: 1, term: 4 }), options))).toEqual([
       requestVoteResponse(4, true),
     ]);
     // A second timeout has no effect.
@@ -150,27 +150,31 @@ describe('a server with leader stickiness', () => {
   });
 
   test('CQ-3: ignores candidates from the first AppendEntries on, until its term changes or it restarts', () => {
-    const afterHeartbeat = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { firstIndex: 1 }), options);
+    const afterHeartbeat = step(
+      follower({ id: 2, term: 3 }),
+      appendEntriesInput({ from: 3, term: 3, leaderLog: '', firstIndex: 1 }),
+      options,
+    );
     expect(setsTimer(afterHeartbeat, 'minElection')).toBe(true);
-    expect(sentMessagesOf(step(afterHeartbeat.server, requestVoteInput(1, 4), options))).toEqual([]);
+    expect(sentMessagesOf(step(afterHeartbeat.server, requestVoteInput({ from: 1, term: 4 }), options))).toEqual([]);
     const serverInNewTerm = step(afterHeartbeat.server, messageFrom(4, requestVoteResponse(4, false)), options).server;
     const restartedServer = step(afterHeartbeat.server, { type: 'restart' }, options).server;
     for (const server of [serverInNewTerm, restartedServer])
-      expect(sentMessagesOf(step(server, requestVoteInput(1, 5), options))).toHaveLength(1);
+      expect(sentMessagesOf(step(server, requestVoteInput({ from: 1, term: 5 }), options))).toHaveLength(1);
   });
 
   test('CQ-3: ignores candidates as the leader too, but not after it starts its own election', () => {
     const s1 = leader(options, { term: 3 });
-    expect(step(s1, requestVoteInput(2, 4), options)).toMatchObject({ server: s1, effects: [] });
+    expect(step(s1, requestVoteInput({ from: 2, term: 4 }), options)).toMatchObject({ server: s1, effects: [] });
     const campaigningServer = step(s2, ELECTION_TIMEOUT, options).server;
-    expect(sentMessagesOf(step(campaigningServer, requestVoteInput(1, 5), options))).toEqual([
+    expect(sentMessagesOf(step(campaigningServer, requestVoteInput({ from: 1, term: 5 }), options))).toEqual([
       requestVoteResponse(5, true),
     ]);
   });
 
   test('CQ-3: is not deposed as leader by a returning server’s RequestVote, only by its reply to a heartbeat', () => {
     const cluster = new Cluster({ servers: 3, options: { stickiness: true, checkQuorum: true } });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.deliverUntilIdle();
     for (let timeouts = 0; timeouts < 3; timeouts++) cluster.fireElectionTimer(3);
     cluster.deliverUntilIdle();
@@ -185,7 +189,7 @@ describe('a server with leader stickiness', () => {
 test('CQ-4: with PreVote or stickiness, a leader that receives no messages blocks elections unless CheckQuorum is on', () => {
   const run = (option: 'preVote' | 'stickiness', checkQuorum: boolean) => {
     const cluster = new Cluster({ servers: 3, options: { [option]: true, checkQuorum } });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     for (let timeouts = 0; timeouts < 2; timeouts++) {
       cluster.sendHeartbeats(1);
       for (const id of [2, 3]) cluster.deliver(1, id);

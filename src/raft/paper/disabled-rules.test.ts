@@ -61,8 +61,8 @@ test(titleOf('fixedTimeouts'), () => {
 test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but safety holds`, () => {
   const run = (disabledRules: readonly DisabledRuleId[]) => {
     const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesDisabling(disabledRules) } });
-    cluster.elect(1, 2);
-    cluster.elect(2, 3);
+    cluster.elect(1, { voters: [2] });
+    cluster.elect(2, { voters: [3] });
     cluster.sendWrite(1);
     cluster.exchangeMessages(1, 3);
     return cluster;
@@ -76,11 +76,11 @@ test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but
 test(`${titleOf('lowersCommitIndex')}: commitIndex drops below lastApplied, but safety holds`, () => {
   const run = (disabledRules: readonly DisabledRuleId[]) => {
     const cluster = new Cluster({ servers: 3, options: { ruleOverrides: overridesDisabling(disabledRules) } });
-    cluster.elect(1, 2);
-    writeAndReplicate(cluster, 1, 3);
+    cluster.elect(1, { voters: [2] });
+    writeAndReplicate(cluster, 1, { to: [3] });
     cluster.sendHeartbeats(1);
     const delayedMessages = cluster.removeMessages((sent) => sent.to === 2);
-    for (let i = 0; i < 2; i++) writeAndReplicate(cluster, 1, 2, 3);
+    for (let i = 0; i < 2; i++) writeAndReplicate(cluster, 1, { to: [2, 3] });
     cluster.sendHeartbeats(1);
     cluster.deliver(1, 2);
     cluster.deliverMessages(delayedMessages);

@@ -18,17 +18,16 @@ import type { Options } from '../core/types.ts';
 /** Plays up to (c): S1 is the leader of term 4, and S1, S2 and S3 store entry 2 of term 2. S1 has no entry 3 yet. */
 function playThroughPanelC(options: Partial<Options> = {}): Cluster {
   const cluster = new Cluster({ servers: 5, logs: Array(5).fill('1'), options });
-  // The first argument of `elect` is the candidate, and the others are its voters.
-  cluster.elect(1, 2, 3);
+  cluster.elect(1, { voters: [2, 3] });
   cluster.sendWrite(1);
   cluster.replicate(1, 2);
   cluster.crash(1);
-  cluster.elect(5, 3, 4);
+  cluster.elect(5, { voters: [3, 4] });
   cluster.sendWrite(5);
   cluster.removeMessages(() => true);
   cluster.crash(5);
   cluster.restart(1);
-  cluster.elect(1, 2, 3);
+  cluster.elect(1, { voters: [2, 3] });
   cluster.replicate(1, 3);
   cluster.replicate(1, 2);
   return cluster;
@@ -38,7 +37,7 @@ function playThroughPanelC(options: Partial<Options> = {}): Cluster {
 function playPanelD(cluster: Cluster): void {
   cluster.crash(1);
   cluster.restart(5);
-  cluster.elect(5, 2, 3, 4);
+  cluster.elect(5, { voters: [2, 3, 4] });
   cluster.sendWrite(5);
   for (const id of [2, 3, 4]) cluster.replicate(5, id);
   cluster.sendHeartbeats(5);

@@ -1,11 +1,7 @@
 /**
  * Tests learners and the catch-up phase for new voters (diss. §4.2.1).
  *
- * Ids such as LN-1 name rules in `../catalog`. In `reportedRules`, 'LT-1!' means that the rule rejected something.
- *
- * `cluster.elect(1, 2)` elects S1 with S2's vote. `changeMembers` takes the leader, the voters and the learners. A
- * configuration is written as '1 2 3 + 4', where S4 is a learner. With `membersAtApply`, a configuration takes effect
- * when it is applied.
+ * A configuration is written as '1 2 3 + 4', where S4 is a learner. Ids such as LN-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, emptyLog, type DisabledRuleId, serverFromSpec, step } from '../index.ts';
@@ -26,7 +22,7 @@ const options = { ...defaultOptions(3), noop: false };
 /** Returns a three-server cluster in which S1 has committed `entries` entries, plus S4, which is not a member yet. */
 function createCluster({ entries = 1, ...overrides }: Partial<typeof options> & { entries?: number } = {}): Cluster {
   const cluster = new Cluster({ servers: 3, newServers: 1, options: overrides });
-  cluster.elect(1, 2);
+  cluster.elect(1, { voters: [2] });
   for (let i = 0; i < entries; i++) cluster.sendWrite(1);
   cluster.deliverUntilIdle();
   return cluster;
@@ -35,7 +31,7 @@ function createCluster({ entries = 1, ...overrides }: Partial<typeof options> & 
 describe('a learner', () => {
   test('LN-1, LN-3: is added by an entry and receives the log, but counts toward neither commits nor elections', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 3], [4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3], learners: [4] });
     cluster.deliverUntilIdle();
     expect([cluster.configurationText(4), cluster.logTerms(4)]).toEqual(['1 2 3 + 4', cluster.logTerms(1)]);
     for (const id of [2, 3]) cluster.crash(id);
@@ -70,24 +66,26 @@ describe('a learner', () => {
       expect(step(s4, input, options)).toMatchObject({ server: s4, effects: [] });
     }
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 3], [4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3], learners: [4] });
     cluster.deliverUntilIdle();
     cluster.transferLeadership(1, 4);
-    expect(reportedRules({ ...cluster.history.at(-1)!, server: cluster.server(1) })).toEqual(['LT-1!']);
+    expect(reportedRules({ ...cluster.history.at(-1)!, server: cluster.server(1) })).toEqual(['LT-1 rejected']);
   });
 
   test('LN-2: grants votes, because it may have been promoted without knowing it', () => {
     const s4 = serverFromSpec({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
-    expect(sentMessagesOf(step(s4, requestVoteInput(2, 2), options))).toMatchObject([{ voteGranted: true }]);
+    expect(sentMessagesOf(step(s4, requestVoteInput({ from: 2, term: 2 }), options))).toMatchObject([
+      { voteGranted: true },
+    ]);
   });
 
   test('LN-3: is promoted or demoted by a configuration entry', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [1, 2, 3], [4]);
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3], learners: [4] });
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(4)).toBe('1 2 3 4');
-    cluster.changeMembers(1, [1, 2, 4], [3]);
+    cluster.changeMembers(1, { voters: [1, 2, 4], learners: [3] });
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(3)).toBe('1 2 4 + 3');
     // MC-10: S3 may start elections until it learns that its demotion is committed.
@@ -99,11 +97,11 @@ describe('a learner', () => {
 
   test('LN-3, MC-9: a leader that is demoted to learner steps down once its demotion is committed', () => {
     const cluster = createCluster();
-    cluster.changeMembers(1, [2, 3], [1]);
+    cluster.changeMembers(1, { voters: [2, 3], learners: [1] });
     expect(cluster.isLeader(1)).toBe(true);
     cluster.deliverUntilIdle();
     expect(cluster.isLeader(1)).toBe(false);
-    cluster.elect(2, 3);
+    cluster.elect(2, { voters: [3] });
     cluster.deliverUntilIdle();
     expect(cluster.logTerms(1)).toBe(cluster.logTerms(2));
   });
@@ -118,7 +116,7 @@ describe('a learner', () => {
 describe('a server that is being added as a voter', () => {
   test('MC-7: receives the log first, and becomes a voter once it has caught up', () => {
     const cluster = createCluster({ entries: 3, maxEntries: 1 });
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     while (cluster.logTerms(4) !== '1 1 1') {
       expect(cluster.configurationText(1)).toBe('1 2 3');
       cluster.deliverMessages(cluster.removeMessages(() => true));
@@ -129,13 +127,13 @@ describe('a server that is being added as a voter', () => {
 
   test('MC-7: needs another catch-up round if a round takes longer than the minimum election timeout', () => {
     const cluster = createCluster({ entries: 4, maxEntries: 1 });
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     for (let i = 0; i < 4; i++) cluster.deliverMessages(cluster.removeMessages(() => true));
     cluster.passMinElectionTimeout(1);
     // A write during round 1 belongs to round 2.
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
-    // The verdict is `refused` while the change has to wait, and `acted` when it proceeds. `upTo` is the round's last
+    // The verdict is `rejected` while the change has to wait, and `tookEffect` when it proceeds. `upTo` is the round's last
     // index.
     const rounds = cluster.history.flatMap(({ reports }) => reports.filter(({ rule }) => rule === 'MC-7'));
     expect(rounds.map(({ verdict, facts }) => [verdict, facts])).toEqual([
@@ -151,12 +149,12 @@ describe('a server that is being added as a voter', () => {
     ['a learner that was up to date before it crashed', true],
   ])('MC-7: adding %s is aborted if it does not reply, along with the queued removal', (_, isLearner) => {
     const cluster = createCluster();
-    if (isLearner) cluster.changeMembers(1, [1, 2, 3], [4]);
+    if (isLearner) cluster.changeMembers(1, { voters: [1, 2, 3], learners: [4] });
     cluster.deliverUntilIdle();
     const membersBefore = cluster.configurationText(1);
     cluster.crash(4);
-    cluster.changeMembers(1, [1, 2, 3, 4]);
-    cluster.changeMembers(1, [1, 2, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
+    cluster.changeMembers(1, { voters: [1, 2, 4] });
     cluster.deliverUntilIdle();
     cluster.passMinElectionTimeout(1);
     expect(cluster.history.at(-1)!.reports).toMatchObject([{ rule: 'MC-7', facts: { round: 1, givenUp: 1 } }]);
@@ -165,14 +163,14 @@ describe('a server that is being added as a voter', () => {
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(1)).toBe(membersBefore);
     // The late replies from S4 did not revive the aborted change, but a new request succeeds.
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     expect(cluster.configurationText(1)).toBe('1 2 3 4');
   });
 
   test('MC-7: is not timed out while the leader backtracks one entry at a time', () => {
     const cluster = createCluster({ entries: 6, fastBacktrack: false });
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     for (let steps = 0; steps < 3; steps++) {
       for (let i = 0; i < 2; i++) cluster.deliverMessages(cluster.removeMessages(() => true));
       cluster.passMinElectionTimeout(1);
@@ -193,11 +191,11 @@ describe('a server that is being added as a voter', () => {
         options: { ruleOverrides: overridesDisabling(disabledRules) },
       });
       for (const id of [4, 5, 6]) cluster.crash(id);
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       cluster.sendWrite(1);
       cluster.deliverUntilIdle();
       for (const clusterSize of [4, 5, 6]) {
-        cluster.changeMembers(1, [1, 2, 3, 4, 5, 6].slice(0, clusterSize));
+        cluster.changeMembers(1, { voters: [1, 2, 3, 4, 5, 6].slice(0, clusterSize) });
         cluster.deliverUntilIdle();
         cluster.passMinElectionTimeout(1);
       }
@@ -213,11 +211,11 @@ describe('a server that is being added as a voter', () => {
 
   test('MC-7: a new server that has caught up and keeps acknowledging writes does not hide a dead one', () => {
     const cluster = new Cluster({ servers: 3, newServers: 2 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     cluster.crash(5);
-    cluster.changeMembers(1, [1, 2, 3, 4, 5]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4, 5] });
     const timeouts = [1, 2].map(() => {
       cluster.sendWrite(1);
       cluster.deliverUntilIdle();
@@ -231,7 +229,7 @@ describe('a server that is being added as a voter', () => {
   test('MC-7, LT-1: keeps catching up during a leadership transfer', () => {
     const cluster = createCluster({ entries: 3, maxEntries: 1 });
     cluster.crash(2);
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.transferLeadership(1, 2);
     cluster.deliverUntilIdle();
     for (let i = 0; i < 2; i++) cluster.passMinElectionTimeout(1);
@@ -244,7 +242,7 @@ describe('a server that is being added as a voter', () => {
 describe('with configurations that take effect at apply time', () => {
   test('LN-4: a server applies a committed configuration entry before it can start an election', () => {
     const cluster = createCluster({ membersAtApply: true });
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     // S1 has applied the entry. The other servers store it, and learn that it is committed from the next heartbeat.
     expect([1, 2, 4].map((id) => cluster.configurationText(id))).toEqual(['1 2 3 4', '1 2 3', '']);
@@ -262,7 +260,7 @@ describe('with configurations that take effect at apply time', () => {
 
   test('LN-4, EL-2: a new voter starts its election timer when it applies the entry', () => {
     const cluster = createCluster({ membersAtApply: true });
-    cluster.changeMembers(1, [1, 2, 3, 4]);
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     cluster.sendHeartbeats(1);
     cluster.deliver(1, 4);
@@ -273,7 +271,7 @@ describe('with configurations that take effect at apply time', () => {
 
   test('PS-4: an applied configuration is still in effect and committed after a restart', () => {
     const cluster = createCluster({ membersAtApply: true });
-    cluster.changeMembers(1, [1, 2]);
+    cluster.changeMembers(1, { voters: [1, 2] });
     cluster.deliverUntilIdle();
     cluster.crash(1);
     cluster.restart(1);
@@ -282,10 +280,10 @@ describe('with configurations that take effect at apply time', () => {
 
   test('CM-1: applying a smaller configuration commits later entries that already have enough replicas', () => {
     const cluster = new Cluster({ servers: 2, options: { membersAtApply: true } });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
-    cluster.changeMembers(1, [1]);
+    cluster.changeMembers(1, { voters: [1] });
     const request = cluster.sendWrite(1);
     cluster.deliverMessages(cluster.removeMessages(({ to }) => to === 2).slice(0, 1));
     cluster.deliver(2, 1);

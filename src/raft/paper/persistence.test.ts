@@ -1,16 +1,15 @@
 /**
  * Tests what must be on disk before a server sends or counts it, and what a crash loses (Figure 2, diss. §3.8).
  *
- * Ids such as PS-1 name rules in `../catalog`. A log is written as the term of each entry: '1 1 2'. Per-server arrays
- * are indexed by server id, so slot 0 is unused. In `votes`, 0 is no reply, 1 is granted and 2 is denied.
- * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
- * `requestVoteInput` and `appendEntriesInput` take the sender, its term and its log.
+ * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * Ids such as PS-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
 import { requestVoteResponse, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
+  votesOf,
   requestVoteInput,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -35,20 +34,20 @@ describe('persisting before sending', () => {
   });
 
   test('RV-4: a granted vote waits until votedFor is on disk', () => {
-    const result = step(follower(), requestVoteInput(2, 1), options);
+    const result = step(follower(), requestVoteInput({ from: 2, term: 1 }), options);
     expect(result.effects[0]).toMatchObject({ type: 'persist', write: 1, persistent: { votedFor: 2 } });
     expect(awaitedWrites(result)).toEqual([1]);
     expect(reportedRules(result)).toContain('RV-4');
   });
 
   test('PS-1: a denied vote waits too if it carries a term that is not on disk yet', () => {
-    const result = step(follower({ log: '1' }), requestVoteInput(2, 4), options);
+    const result = step(follower({ log: '1' }), requestVoteInput({ from: 2, term: 4 }), options);
     expect(sentMessagesOf(result)).toEqual([requestVoteResponse(4, false)]);
     expect(awaitedWrites(result)).toEqual([1]);
   });
 
   test('PS-3: an acknowledgment waits until the entries are on disk', () => {
-    const result = step(follower(), appendEntriesInput(2, 1, '1 1', { firstIndex: 1 }), options);
+    const result = step(follower(), appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 1 }), options);
     expect(result.effects.map((effect) => effect.type)).toEqual(['persist', 'setTimer', 'send']);
     expect(result.effects[0]).toMatchObject({ write: 1, lastIndex: 2 });
     expect(awaitedWrites(result)).toEqual([1]);
@@ -56,16 +55,28 @@ describe('persisting before sending', () => {
   });
 
   test('PS-3: the reply to a heartbeat also waits for earlier entries to reach the disk', () => {
-    const first = step(follower(), appendEntriesInput(2, 1, '1 1', { firstIndex: 1 }), options);
-    expect(awaitedWrites(step(first.server, appendEntriesInput(2, 1, '1 1', { firstIndex: 3 }), options))).toEqual([1]);
+    const first = step(follower(), appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 1 }), options);
+    expect(
+      awaitedWrites(
+        step(first.server, appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3 }), options),
+      ),
+    ).toEqual([1]);
     const { server } = step(first.server, { type: 'written', write: 1, lastIndex: 2 }, options);
-    expect(awaitedWrites(step(server, appendEntriesInput(2, 1, '1 1', { firstIndex: 3 }), options))).toEqual([0]);
+    expect(
+      awaitedWrites(step(server, appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 3 }), options)),
+    ).toEqual([0]);
   });
 
   test('PS-1: a rejection for a log mismatch does not wait for log writes', () => {
-    const afterAppend = step(follower(), appendEntriesInput(2, 1, '1', { firstIndex: 1 }), options);
+    const afterAppend = step(
+      follower(),
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1', firstIndex: 1 }),
+      options,
+    );
     expect(
-      awaitedWrites(step(afterAppend.server, appendEntriesInput(2, 1, '1 1 1', { firstIndex: 3 }), options)),
+      awaitedWrites(
+        step(afterAppend.server, appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1 1', firstIndex: 3 }), options),
+      ),
     ).toEqual([0]);
   });
 
@@ -77,7 +88,11 @@ describe('persisting before sending', () => {
   });
 
   test('PS-1: all changes in one step go into a single write', () => {
-    const result = step(follower({ term: 1 }), appendEntriesInput(2, 5, '1 1', { firstIndex: 1 }), options);
+    const result = step(
+      follower({ term: 1 }),
+      appendEntriesInput({ from: 2, term: 5, leaderLog: '1 1', firstIndex: 1 }),
+      options,
+    );
     expect(effectsOf(result, 'persist')).toHaveLength(1);
     // These are write ids: the last one issued, the last one completed, and those that contain the term and the log.
     expect(result.server.volatile.writes).toEqual({ issued: 1, written: 0, term: 1, log: 1 });
@@ -88,10 +103,13 @@ describe('persisting before counting', () => {
   test('PS-2: a candidate counts its own vote only once it is on disk', () => {
     const cluster = new Cluster({ servers: 3, slowDisks: true });
     cluster.fireElectionTimer(1);
-    expect(cluster.server(1).volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0] });
+    expect(cluster.server(1).volatile.role).toEqual({ name: 'candidate', votes: votesOf({ servers: 3 }) });
     expect(cluster.messagesInFlight).toEqual([]);
     cluster.flushDisk(1);
-    expect(cluster.server(1).volatile.role).toEqual({ name: 'candidate', votes: [0, 1, 0, 0] });
+    expect(cluster.server(1).volatile.role).toEqual({
+      name: 'candidate',
+      votes: votesOf({ servers: 3, granted: [1] }),
+    });
     expect(cluster.messagesInFlight).toHaveLength(2);
   });
 
@@ -99,7 +117,7 @@ describe('persisting before counting', () => {
     const first = step(follower(), ELECTION_TIMEOUT, options).server;
     const second = step(first, ELECTION_TIMEOUT, options).server;
     const result = step(second, { type: 'written', write: 1, lastIndex: 0 }, options);
-    expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0] });
+    expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: votesOf({ servers: 3 }) });
   });
 
   test('PS-3: a leader counts its own replica only once it is on disk', () => {
@@ -129,7 +147,7 @@ describe('persisting before counting', () => {
   });
 
   test('a duplicate write completion changes nothing', () => {
-    const { server } = step(follower(), requestVoteInput(2, 1), options);
+    const { server } = step(follower(), requestVoteInput({ from: 2, term: 1 }), options);
     const afterCompletion = step(server, { type: 'written', write: 1, lastIndex: 0 }, options).server;
     expect(step(afterCompletion, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(afterCompletion);
   });
@@ -151,10 +169,10 @@ describe('a crash', () => {
   });
 
   test('PS-3: makes the server ignore completions of writes from before the crash', () => {
-    const { server } = step(follower(), requestVoteInput(2, 1), options);
+    const { server } = step(follower(), requestVoteInput({ from: 2, term: 1 }), options);
     const restartedServer = step({ ...server, persistent: follower().persistent }, { type: 'restart' }, options).server;
     expect(step(restartedServer, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(restartedServer);
-    expect(awaitedWrites(step(restartedServer, requestVoteInput(2, 1), options))).toEqual([2]);
+    expect(awaitedWrites(step(restartedServer, requestVoteInput({ from: 2, term: 1 }), options))).toEqual([2]);
   });
 
   test('PS-2, PS-6: does not let a server vote for a second candidate in the same term', () => {
@@ -182,13 +200,13 @@ describe('a crash', () => {
 
   test('PS-4, PS-5: is followed by rebuilding commitIndex and the state machine from the leader and the log', () => {
     const cluster = new Cluster({ servers: 3, options: { noop: true } });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     for (const id of [1, 2, 3]) cluster.crash(id);
     for (const id of [1, 2, 3]) cluster.restart(id);
     expect(cluster.allServers.map((server) => server.volatile.commitIndex)).toEqual([0, 0, 0]);
-    cluster.elect(2, 1);
+    cluster.elect(2, { voters: [1] });
     cluster.deliverUntilIdle();
     cluster.sendHeartbeats(2);
     cluster.deliverUntilIdle();

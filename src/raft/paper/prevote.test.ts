@@ -1,13 +1,12 @@
 /**
  * Tests PreVote (diss. §9.6). Where the dissertation leaves a case open, the behavior follows etcd.
  *
- * Ids such as PV-1 name rules in `../catalog`. In `reportedRules`, 'TM-3!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
- * In `votes`, 0 is no reply, 1 is granted and 2 is denied.
- *
  * The `...Input` helpers take the sender, the term and the sender's log, or for a snapshot its [last index, last term]
  * and the chunk's [offset, end]. `preVoteRequest` and `requestVoteRequest` take the term, candidateId, lastLogIndex and
  * lastLogTerm. The `silence` timer expires after the minimum election timeout without hearing from the leader.
+ *
+ * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * Ids such as PV-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
@@ -15,6 +14,7 @@ import { preVoteRequest, preVoteResponse, requestVoteRequest, requestVoteRespons
 import { Cluster } from '../testing/cluster.ts';
 import { logFromNotation } from '../testing/logs.ts';
 import {
+  votesOf,
   preVoteInput,
   requestVoteInput,
   candidate,
@@ -44,7 +44,9 @@ describe('requesting pre-votes', () => {
     expect(sentMessagesOf(preVoteStart)).toEqual(Array(4).fill(preVoteRequest(4, 1, logFromNotation('1 3'))));
     expect(preVoteStart.server.persistent).toBe(s1.persistent);
     expect(effectsOf(preVoteStart, 'persist')).toEqual([]);
-    expect(preVoteStart.server.volatile).toMatchObject({ role: { name: 'preCandidate', votes: [0, 1, 0, 0, 0, 0] } });
+    expect(preVoteStart.server.volatile).toMatchObject({
+      role: { name: 'preCandidate', votes: votesOf({ servers: 5, granted: [1] }) },
+    });
   });
 
   test('PV-1, EL-2: a pre-candidate retries after another timeout, still without a new term', () => {
@@ -87,48 +89,55 @@ describe('replying to PreVote', () => {
 
   test('PV-2, PV-3: a granted pre-vote carries the proposed term, which the voter does not adopt', () => {
     const voter = follower({ id: 2, term: 3, log: '1 3' });
-    for (const term of [4, 9]) expect(replyOf(voter, preVoteInput(1, term, '1 3'))).toEqual(granted(term));
+    for (const term of [4, 9])
+      expect(replyOf(voter, preVoteInput({ from: 1, term, log: '1 3' }))).toEqual(granted(term));
   });
 
   test('PV-2, RV-3: a voter denies a pre-vote if the sender’s log is less up-to-date', () => {
     const voter = follower({ id: 2, term: 3, log: '1 3' });
-    for (const log of ['1', '1 1 1']) expect(replyOf(voter, preVoteInput(1, 4, log))).toEqual(denied(3));
+    for (const log of ['1', '1 1 1'])
+      expect(replyOf(voter, preVoteInput({ from: 1, term: 4, log }))).toEqual(denied(3));
   });
 
   test('PV-2: a voter denies pre-votes until it has not heard from the leader for the minimum election timeout', () => {
     const voter = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
-    expect(replyOf(voter, preVoteInput(1, 4))).toEqual(denied(3));
-    expect(reportedFacts(step(voter, preVoteInput(1, 4), options), 'PV-2')).toEqual({ leaderId: 3, term: 4 });
+    expect(replyOf(voter, preVoteInput({ from: 1, term: 4 }))).toEqual(denied(3));
+    expect(reportedFacts(step(voter, preVoteInput({ from: 1, term: 4 }), options), 'PV-2')).toEqual({
+      leaderId: 3,
+      term: 4,
+    });
     const afterSilence = step(voter, MIN_ELECTION_TIMEOUT_PASSED, options);
     expect(reportedRules(afterSilence)).toEqual(['PV-2']);
-    expect(replyOf(afterSilence.server, preVoteInput(1, 4))).toEqual(granted(4));
+    expect(replyOf(afterSilence.server, preVoteInput({ from: 1, term: 4 }))).toEqual(granted(4));
   });
 
   test('PV-2: heartbeats, mismatched entries and snapshot chunks all count as hearing from the current leader', () => {
     for (const input of [
-      appendEntriesInput(3, 3, '', { firstIndex: 1 }),
-      appendEntriesInput(3, 3, '1 1', { firstIndex: 3 }),
-      installSnapshotInput(3, 3, [4, 1], [0, 2]),
+      appendEntriesInput({ from: 3, term: 3, leaderLog: '', firstIndex: 1 }),
+      appendEntriesInput({ from: 3, term: 3, leaderLog: '1 1', firstIndex: 3 }),
+      installSnapshotInput({ from: 3, term: 3, lastIncludedIndex: 4, lastIncludedTerm: 1, offset: 0, end: 2 }),
     ]) {
       const result = step(follower({ id: 2, term: 3 }), input, options);
       expect(setsTimer(result, 'minElection')).toBe(true);
-      expect(replyOf(result.server, preVoteInput(1, 4, '1 1'))).toEqual(denied(3));
+      expect(replyOf(result.server, preVoteInput({ from: 1, term: 4, log: '1 1' }))).toEqual(denied(3));
     }
     const staleLeaderResult = step(
       follower({ id: 2, term: 3 }),
-      appendEntriesInput(3, 2, '', { firstIndex: 1 }),
+      appendEntriesInput({ from: 3, term: 2, leaderLog: '', firstIndex: 1 }),
       options,
     );
-    expect(replyOf(staleLeaderResult.server, preVoteInput(1, 4))).toEqual(granted(4));
+    expect(replyOf(staleLeaderResult.server, preVoteInput({ from: 1, term: 4 }))).toEqual(granted(4));
   });
 
   test('PV-2: a leader denies a pre-vote, and a candidate grants one', () => {
-    expect(sentMessagesOf(step(leader(options, { id: 2, term: 3 }), preVoteInput(1, 4), options))).toEqual([denied(3)]);
-    expect(replyOf(candidate(options, { id: 2, term: 3 }), preVoteInput(1, 4))).toEqual(granted(4));
+    expect(
+      sentMessagesOf(step(leader(options, { id: 2, term: 3 }), preVoteInput({ from: 1, term: 4 }), options)),
+    ).toEqual([denied(3)]);
+    expect(replyOf(candidate(options, { id: 2, term: 3 }), preVoteInput({ from: 1, term: 4 }))).toEqual(granted(4));
   });
 
   test('PV-2: a pre-vote for the voter’s current term is denied if it voted for another server or knows the leader', () => {
-    const request = preVoteInput(1, 3);
+    const request = preVoteInput({ from: 1, term: 3 });
     expect(replyOf(follower({ id: 2, term: 3 }), request)).toEqual(granted(3));
     expect(replyOf(follower({ id: 2, term: 3, votedFor: 1 }), request)).toEqual(granted(3));
     expect(replyOf(follower({ id: 2, term: 3, votedFor: 4 }), request)).toEqual(denied(3));
@@ -138,9 +147,11 @@ describe('replying to PreVote', () => {
 
   test('PV-4: a pre-vote is not binding, so a voter can grant it to two servers and then vote for either', () => {
     const voter = follower({ id: 2, term: 3 });
-    expect(replyOf(voter, preVoteInput(1, 4))).toEqual(granted(4));
-    expect(replyOf(voter, preVoteInput(3, 4))).toEqual(granted(4));
-    expect(sentMessagesOf(step(voter, requestVoteInput(3, 4), options))).toEqual([requestVoteResponse(4, true)]);
+    expect(replyOf(voter, preVoteInput({ from: 1, term: 4 }))).toEqual(granted(4));
+    expect(replyOf(voter, preVoteInput({ from: 3, term: 4 }))).toEqual(granted(4));
+    expect(sentMessagesOf(step(voter, requestVoteInput({ from: 3, term: 4 }), options))).toEqual([
+      requestVoteResponse(4, true),
+    ]);
   });
 });
 
@@ -153,7 +164,7 @@ describe('counting pre-votes', () => {
     expect(afterTwoPreVotes.server.persistent).toBe(s1.persistent);
     const afterThreePreVotes = step(afterTwoPreVotes.server, messageFrom(3, preVoteResponse(4, true)), options);
     expect(afterThreePreVotes.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
-    expect(afterThreePreVotes.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
+    expect(afterThreePreVotes.server.volatile.role).toEqual({ name: 'candidate', votes: votesOf({ servers: 5 }) });
     expect(sentMessagesOf(afterThreePreVotes)).toEqual(Array(4).fill(requestVoteRequest(4, 1, emptyLog())));
     // A late pre-vote does not count as a vote.
     expect(step(afterThreePreVotes.server, messageFrom(4, preVoteResponse(4, true)), options).server).toBe(
@@ -165,14 +176,17 @@ describe('counting pre-votes', () => {
     const afterFirstPreVote = step(s1, messageFrom(2, preVoteResponse(4, true)), options).server;
     expect(step(afterFirstPreVote, messageFrom(2, preVoteResponse(4, true)), options).server).toBe(afterFirstPreVote);
     const afterDenial = step(afterFirstPreVote, messageFrom(3, preVoteResponse(3, false)), options).server;
-    expect(afterDenial.volatile.role).toEqual({ name: 'preCandidate', votes: [0, 1, 1, 2, 0, 0] });
+    expect(afterDenial.volatile.role).toEqual({
+      name: 'preCandidate',
+      votes: votesOf({ servers: 5, granted: [1, 2], denied: [3] }),
+    });
   });
 
   test('PV-3, TM-3: a pre-vote that was granted for a different term does not count', () => {
     for (const term of [3, 5]) {
       const result = step(s1, messageFrom(2, preVoteResponse(term, true)), options);
       expect(result).toMatchObject({ server: s1, effects: [] });
-      expect(reportedRules(result)).toEqual(['TM-3!']);
+      expect(reportedRules(result)).toEqual(['TM-3 rejected']);
     }
   });
 
@@ -183,7 +197,7 @@ describe('counting pre-votes', () => {
   });
 
   test('PV-5: AppendEntries from the current leader makes a pre-candidate a follower again', () => {
-    const result = step(s1, appendEntriesInput(2, 3, '', { firstIndex: 1 }), options);
+    const result = step(s1, appendEntriesInput({ from: 2, term: 3, leaderLog: '', firstIndex: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower', hearsLeader: true }, leaderId: 2 });
     expect(result.server.persistent).toBe(s1.persistent);
     expect(reportedRules(result)).toContain('RO-2');
@@ -194,7 +208,7 @@ describe('PreVote in a cluster', () => {
   test('PV-1: an isolated server rejoins with its term unchanged, so the leader is not deposed', () => {
     const run = (preVote: boolean) => {
       const cluster = new Cluster({ servers: 3, options: { preVote } });
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       cluster.deliverUntilIdle();
       for (let timeouts = 0; timeouts < 5; timeouts++) {
         cluster.fireElectionTimer(3);
@@ -216,7 +230,10 @@ describe('PreVote in a cluster', () => {
   test('PV-7: a server stuck in a higher term rejoins by rejecting the leader’s RPCs with that term', () => {
     // S3 increased its term while PreVote was off, and cannot win because the other servers still hear from the leader.
     const strandedCandidate = candidate(options, { id: 3, term: 7 });
-    for (const input of [appendEntriesInput(1, 2, '1', { firstIndex: 2 }), installSnapshotInput(1, 2, [1, 1])]) {
+    for (const input of [
+      appendEntriesInput({ from: 1, term: 2, leaderLog: '1', firstIndex: 2 }),
+      installSnapshotInput({ from: 1, term: 2, lastIncludedIndex: 1, lastIncludedTerm: 1 }),
+    ]) {
       const [reply] = sentMessagesOf(step(strandedCandidate, input, options));
       expect(reply).toMatchObject({ term: 7 });
       const { persistent, volatile } = step(

@@ -1,12 +1,8 @@
 /**
  * Tests leadership transfer (diss. §3.10). Where the dissertation leaves a case open, the behavior follows etcd.
  *
- * Ids such as LT-3 name rules in `../catalog`. In `reportedRules`, 'CQ-1!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1.
- * `appendEntriesResponse` takes the term, success, matchIndex, prevLogIndex, conflictTerm and conflictIndex.
- *
- * `cluster.elect(1, 2)` elects S1 with S2's vote. A sent message's `after` is the disk write that it waits for, or 0.
- * `transferee` is the transfer target.
+ * A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. Ids such as
+ * LT-3 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, NOBODY, step } from '../index.ts';
@@ -56,7 +52,7 @@ describe('the leader', () => {
 
   test('LT-2, SN-3: sends the target a snapshot if the missing entries have been compacted', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     for (let i = 0; i < 3; i++) cluster.sendWrite(1);
     cluster.exchangeMessages(1, 2);
     cluster.removeMessages(() => true);
@@ -101,7 +97,7 @@ describe('the leader', () => {
     const checkQuorumOptions = { ...options, checkQuorum: true };
     const { server } = step(s1, transfer(3), checkQuorumOptions);
     const result = step(server, ELECTION_TIMEOUT, checkQuorumOptions);
-    expect(reportedRules(result)).toEqual(['LT-4', 'CQ-1!']);
+    expect(reportedRules(result)).toEqual(['LT-4', 'CQ-1 rejected']);
     expect(result.server.volatile.role.name).toBe('follower');
   });
 
@@ -117,7 +113,7 @@ describe('the leader', () => {
     expect(setsTimer(switchResult, 'election')).toBe(true);
     const cancelResult = step(server, transfer(1), options);
     expect(cancelResult.server).toEqual(s1);
-    expect(reportedRules(cancelResult)).toEqual(['LT-4', 'LT-1!']);
+    expect(reportedRules(cancelResult)).toEqual(['LT-4', 'LT-1 rejected']);
   });
 
   test('LT-1: rejects a transfer to itself or a non-member, and other roles reject every transfer', () => {
@@ -125,7 +121,7 @@ describe('the leader', () => {
     for (const nonLeader of [follower({ leaderId: 2 }), candidate(options)]) {
       const result = step(nonLeader, transfer(2), options);
       expect(result).toMatchObject({ server: nonLeader, effects: [] });
-      expect(reportedRules(result)).toEqual(['LT-1!']);
+      expect(reportedRules(result)).toEqual(['LT-1 rejected']);
     }
   });
 });
@@ -174,7 +170,7 @@ describe('a transfer in a cluster', () => {
 
   test('LT-3, CQ-3: the target wins despite leader stickiness', () => {
     const cluster = new Cluster({ servers: 3, options: extensions });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.deliverUntilIdle();
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
@@ -189,7 +185,7 @@ describe('a transfer in a cluster', () => {
 
   test('LT-4: the leader accepts commands again if the target is down', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.deliverUntilIdle();
     cluster.crash(3);
     cluster.transferLeadership(1, 3);
@@ -206,7 +202,7 @@ describe('a transfer in a cluster', () => {
   test('LT-1, TM-1: a higher term deposes a leader during a transfer', () => {
     const s1 = leader(options, { term: 3, matchIndex: { 2: 0 } });
     const { server } = step(s1, transfer(3), options);
-    const result = step(server, requestVoteInput(2, 4), options);
+    const result = step(server, requestVoteInput({ from: 2, term: 4 }), options);
     expect(sentMessagesOf(result)).toEqual([requestVoteResponse(4, true)]);
     expect(result.server.volatile.role).toEqual({ name: 'follower' });
   });

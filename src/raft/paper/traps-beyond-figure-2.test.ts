@@ -2,10 +2,7 @@
  * Tests for common implementation mistakes in snapshots, PreVote, leader stickiness, leadership transfer and membership
  * changes. Most tests run both with the correct rule and with the mistake.
  *
- * In `reportedRules`, 'AE-1!' means that the rule rejected something. A log is written as the term of each entry:
- * '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1. `appendEntriesResponse` takes the term, success,
- * matchIndex, prevLogIndex, conflictTerm and conflictIndex. The `...Input` helpers take the sender and the term first.
- * A disabled rule is named after the mistake: with `ignoresSuccessor`, leader stickiness blocks the transfer target.
+ * A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1.
  */
 import { expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type DisabledRuleId, type Server, serverFromSpec, step } from '../index.ts';
@@ -31,7 +28,7 @@ const options = { ...defaultOptions(3), noop: false };
 const optionsWithDisabledRule = (rule: DisabledRuleId) => ({ ...options, ruleOverrides: overridesDisabling([rule]) });
 
 test('a snapshot older than lastApplied does not roll back the state machine', () => {
-  const staleSnapshot = installSnapshotInput(1, 1, [3, 1]);
+  const staleSnapshot = installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 3, lastIncludedTerm: 1 });
   const s2 = follower({ id: 2, leaderId: 1, log: '[5:1] 1', commitIndex: 6 });
   expect(step(s2, staleSnapshot, options).server).toBe(s2);
   const rolledBackResult = step(s2, staleSnapshot, optionsWithDisabledRule('installsOlder'));
@@ -42,7 +39,10 @@ test('a snapshot older than lastApplied does not roll back the state machine', (
 test('a snapshot does not delete matching entries after it, which may have been acknowledged', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '1 1 1 1' });
   const logAfterSnapshot = (testOptions: typeof options) =>
-    termsOf(step(s2, installSnapshotInput(1, 1, [3, 1]), testOptions).server.persistent.log);
+    termsOf(
+      step(s2, installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 3, lastIncludedTerm: 1 }), testOptions)
+        .server.persistent.log,
+    );
   expect(logAfterSnapshot(options)).toBe('1 1 1 1');
   expect(logAfterSnapshot(optionsWithDisabledRule('dropsLogForSnapshot'))).toBe('[3:1]');
 });
@@ -56,7 +56,7 @@ test('a snapshot records the configuration as of its last entry, not a later unc
 
 test('AppendEntries that starts inside the snapshot is accepted, or the leader would retry it forever', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '[3:1]', commitIndex: 3 });
-  const entries = appendEntriesInput(1, 1, '1 1 1 1', { firstIndex: 3 });
+  const entries = appendEntriesInput({ from: 1, term: 1, leaderLog: '1 1 1 1', firstIndex: 3 });
   expect(sentMessagesOf(step(s2, entries, options))).toMatchObject([{ success: true, matchIndex: 4 }]);
   const rejection = sentMessagesOf(step(s2, entries, optionsWithDisabledRule('refusesBelowSnapshot')))[0]!;
   expect(rejection).toMatchObject({ success: false });
@@ -69,7 +69,9 @@ test('a lagging voter’s pre-vote carries the proposed term, or it would be ign
   const withPreVote = { ...options, preVote: true };
   const s1 = step(follower({ term: 5 }), ELECTION_TIMEOUT, withPreVote).server;
   const rolesAfter = (testOptions: typeof options) => {
-    const [preVote] = sentMessagesOf(step(follower({ id: 2, term: 2 }), preVoteInput(1, 6), testOptions));
+    const [preVote] = sentMessagesOf(
+      step(follower({ id: 2, term: 2 }), preVoteInput({ from: 1, term: 6 }), testOptions),
+    );
     return step(s1, messageFrom(2, preVote!), withPreVote).server.volatile.role.name;
   };
   expect([options, optionsWithDisabledRule('preVoteNamesOwnTerm')].map(rolesAfter)).toEqual([
@@ -80,10 +82,12 @@ test('a lagging voter’s pre-vote carries the proposed term, or it would be ign
 
 test('a pre-vote neither resets the election timer nor counts as a vote', () => {
   const s2 = follower({ id: 2, term: 2 });
-  const result = step(s2, preVoteInput(1, 3), options);
+  const result = step(s2, preVoteInput({ from: 1, term: 3 }), options);
   expect(result.server).toBe(s2);
   expect(setsTimer(result, 'election')).toBe(false);
-  expect(setsTimer(step(s2, preVoteInput(1, 3), optionsWithDisabledRule('timerHearsPreVotes')), 'election')).toBe(true);
+  expect(
+    setsTimer(step(s2, preVoteInput({ from: 1, term: 3 }), optionsWithDisabledRule('timerHearsPreVotes')), 'election'),
+  ).toBe(true);
 });
 
 test('leader stickiness does not block the transfer target, or the cluster would be left without a leader', () => {
@@ -92,7 +96,7 @@ test('leader stickiness does not block the transfer target, or the cluster would
       servers: 3,
       options: { stickiness: true, ruleOverrides: overridesDisabling(disabledRules) },
     });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.deliverUntilIdle();
     cluster.transferLeadership(1, 2);
     cluster.deliverUntilIdle();
@@ -108,12 +112,12 @@ test('leader stickiness does not block the transfer target, or the cluster would
 
 test('a server stuck in a higher term replies to the leader, which adopts that term', () => {
   const strandedCandidate = candidate(options, { id: 3, term: 9 });
-  const rejection = step(strandedCandidate, appendEntriesInput(1, 2, '', { firstIndex: 1 }), {
+  const rejection = step(strandedCandidate, appendEntriesInput({ from: 1, term: 2, leaderLog: '', firstIndex: 1 }), {
     ...options,
     stickiness: true,
     checkQuorum: true,
   });
-  expect(reportedRules(rejection)).toEqual(['AE-1!']);
+  expect(reportedRules(rejection)).toEqual(['AE-1 rejected']);
   const s1 = step(leader(options, { term: 2 }), messageFrom(3, sentMessagesOf(rejection)[0]!), options).server;
   expect(s1.persistent.currentTerm).toBe(9);
 });
@@ -131,7 +135,7 @@ test('a server uses an uncommitted configuration, and reverts it when the entry 
   const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
   // S2 requests a vote only from S1, because S3 is no longer a member.
   expect(sentMessagesOf(step(s2, ELECTION_TIMEOUT, options))).toHaveLength(1);
-  const { server } = step(s2, appendEntriesInput(3, 2, '1 2', { firstIndex: 2 }), options);
+  const { server } = step(s2, appendEntriesInput({ from: 3, term: 2, leaderLog: '1 2', firstIndex: 2 }), options);
   expect(sentMessagesOf(step(server, ELECTION_TIMEOUT, options))).toHaveLength(2);
 });
 

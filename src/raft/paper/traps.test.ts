@@ -2,13 +2,8 @@
  * Tests for common mistakes in implementations of basic Raft. If a mistake corresponds to one disabled rule, the test
  * runs both with the correct rule and with the mistake.
  *
- * Ids such as LR-4 name rules in `../catalog`. In `reportedRules`, 'TM-3!' means that the rule rejected something. A
- * log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
- * In `votes`, 0 is no reply, 1 is granted and 2 is denied. `appendEntriesResponse` takes the term, success, matchIndex,
- * prevLogIndex, conflictTerm and conflictIndex.
- *
- * `appendEntriesInput` takes the leader's id, its term and its whole log, and sends the entries from `firstIndex` on.
- * `cluster.elect` takes the candidate, followed by its voters.
+ * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
+ * Ids such as LR-4 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
@@ -17,6 +12,7 @@ import { DISABLED_RULES } from '../disabled-rules/index.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {
+  votesOf,
   requestVoteInput,
   candidate,
   effectsOf,
@@ -43,7 +39,7 @@ const isAppendEntries = (sent: SentMessage) => sent.message.type === 'AppendEntr
 describe('elections', () => {
   test('denying a vote does not reset the election timer, so a losing candidate cannot delay other servers', () => {
     // With `timerHearsRefusals`, denying a vote resets the timer too.
-    const outdatedLogRequest = requestVoteInput(3, 4, '1');
+    const outdatedLogRequest = requestVoteInput({ from: 3, term: 4, log: '1' });
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
     expect(
@@ -56,12 +52,19 @@ describe('elections', () => {
 
   test('AppendEntries from an earlier term does not reset the election timer', () => {
     expect(
-      setsTimer(step(follower({ term: 2 }), appendEntriesInput(2, 1, '', { firstIndex: 1 }), options), 'election'),
+      setsTimer(
+        step(follower({ term: 2 }), appendEntriesInput({ from: 2, term: 1, leaderLog: '', firstIndex: 1 }), options),
+        'election',
+      ),
     ).toBe(false);
   });
 
   test('AppendEntries from the current leader resets the election timer even after a log mismatch', () => {
-    const result = step(follower({ term: 2 }), appendEntriesInput(2, 2, '1 2', { firstIndex: 3 }), options);
+    const result = step(
+      follower({ term: 2 }),
+      appendEntriesInput({ from: 2, term: 2, leaderLog: '1 2', firstIndex: 3 }),
+      options,
+    );
     expect(sentMessagesOf(result)).toMatchObject([{ success: false }]);
     expect(setsTimer(result, 'election')).toBe(true);
   });
@@ -137,8 +140,8 @@ describe('elections', () => {
 
   test('a vote from an earlier term does not count', () => {
     const firstResult = step(candidate(options, { term: 3 }), messageFrom(2, requestVoteResponse(2, true)), options);
-    expect(firstResult.server.volatile.role).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
-    expect(reportedRules(firstResult)).toEqual(['TM-3!']);
+    expect(firstResult.server.volatile.role).toMatchObject({ votes: votesOf({ servers: 5, granted: [1] }) });
+    expect(reportedRules(firstResult)).toEqual(['TM-3 rejected']);
   });
 
   test('a duplicate vote counts once', () => {
@@ -150,9 +153,11 @@ describe('elections', () => {
   });
 
   test('a long log with an earlier last term is less up-to-date than a short log with a later one', () => {
-    expect(sentMessagesOf(step(follower({ term: 3, log: '1 3' }), requestVoteInput(2, 4, '1 1 1'), options))).toEqual([
-      requestVoteResponse(4, false),
-    ]);
+    expect(
+      sentMessagesOf(
+        step(follower({ term: 3, log: '1 3' }), requestVoteInput({ from: 2, term: 4, log: '1 1 1' }), options),
+      ),
+    ).toEqual([requestVoteResponse(4, false)]);
   });
 
   test('an identical log counts as up-to-date, or no candidate could win', () => {
@@ -175,7 +180,7 @@ describe('elections', () => {
 
 describe('AppendEntries', () => {
   test('a heartbeat must pass the consistency check before it advances commitIndex', () => {
-    const heartbeat = appendEntriesInput(2, 2, '1 1 2', { firstIndex: 4, leaderCommit: 3 });
+    const heartbeat = appendEntriesInput({ from: 2, term: 2, leaderLog: '1 1 2', firstIndex: 4, leaderCommit: 3 });
     const laggingFollower = follower({ term: 2, log: '1' });
     expect(step(laggingFollower, heartbeat, options).server.volatile.commitIndex).toBe(0);
     expect(
@@ -185,8 +190,8 @@ describe('AppendEntries', () => {
   });
 
   test('a late request with fewer entries does not truncate the log', () => {
-    const shortRequest = appendEntriesInput(2, 1, '1', { firstIndex: 1 });
-    const longRequest = appendEntriesInput(2, 1, '1 1', { firstIndex: 1 });
+    const shortRequest = appendEntriesInput({ from: 2, term: 1, leaderLog: '1', firstIndex: 1 });
+    const longRequest = appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 1 });
     const run = (testOptions: typeof options) =>
       step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
@@ -197,7 +202,7 @@ describe('AppendEntries', () => {
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
     // With `commitsOwnEnd`, a follower limits commitIndex only by the end of its own log.
     const staleFollower = follower({ term: 2, log: '1 1 1' });
-    const heartbeat = appendEntriesInput(2, 2, '1', { firstIndex: 2, leaderCommit: 3 });
+    const heartbeat = appendEntriesInput({ from: 2, term: 2, leaderLog: '1', firstIndex: 2, leaderCommit: 3 });
     expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(
       step(staleFollower, heartbeat, optionsWith(DISABLED_RULES.commitsOwnEnd.replacement)).server.volatile.commitIndex,
@@ -206,7 +211,7 @@ describe('AppendEntries', () => {
 
   test('matchIndex comes from the reply, not from the current length of the leader’s log', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliver(1, 2);
     cluster.sendWrite(1);
@@ -223,14 +228,14 @@ describe('AppendEntries', () => {
 
   test('a reelected leader resets matchIndex', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 3);
+    cluster.elect(1, { voters: [3] });
     for (let i = 0; i < 2; i++) cluster.sendWrite(1);
     cluster.exchangeMessages(1, 3);
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 2, 0, 2] });
     for (let term = 1; term <= 2; term++) cluster.fireElectionTimer(2);
     cluster.exchangeMessages(2, 1);
     expect(cluster.isLeader(1)).toBe(false);
-    cluster.elect(1, 3);
+    cluster.elect(1, { voters: [3] });
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 2, 0, 0] });
   });
 
@@ -242,13 +247,21 @@ describe('AppendEntries', () => {
   });
 
   test('a rejection for a stale term carries no conflict hint', () => {
-    const result = step(follower({ term: 3, log: '1' }), appendEntriesInput(2, 2, '1 2', { firstIndex: 3 }), options);
+    const result = step(
+      follower({ term: 3, log: '1' }),
+      appendEntriesInput({ from: 2, term: 2, leaderLog: '1 2', firstIndex: 3 }),
+      options,
+    );
     expect(sentMessagesOf(result)).toMatchObject([{ conflictTerm: 0, conflictIndex: 0 }]);
   });
 
   test('a late request with a lower leaderCommit does not decrease commitIndex', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
-    const result = step(server, appendEntriesInput(2, 1, '1 1 1', { firstIndex: 4, leaderCommit: 1 }), options);
+    const result = step(
+      server,
+      appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1 1', firstIndex: 4, leaderCommit: 1 }),
+      options,
+    );
     expect(result.server.volatile.commitIndex).toBe(3);
     expect(reportedFacts(result, 'CM-3')).toEqual({ leaderCommit: 1, commitIndex: 3 });
   });
@@ -292,7 +305,7 @@ describe('commitment', () => {
 
   test('entries are applied in order, without gaps', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     for (let i = 0; i < 4; i++) cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     cluster.sendHeartbeats(1);
@@ -302,7 +315,7 @@ describe('commitment', () => {
 
   test('commitIndex is not persisted, so it cannot exceed the log after a crash', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();
     cluster.crash(1);
@@ -316,7 +329,11 @@ describe('clients', () => {
   const request = { type: 'clientRequest', request: 1, command: {} } as const;
 
   test('a follower forgets the leader in a new term, so clients are not redirected in a loop', () => {
-    const s2 = step(follower({ id: 2, term: 1, leaderId: 3 }), requestVoteInput(1, 2, ''), options).server;
+    const s2 = step(
+      follower({ id: 2, term: 1, leaderId: 3 }),
+      requestVoteInput({ from: 1, term: 2, log: '' }),
+      options,
+    ).server;
     expect(effectsOf(step(s2, request, options), 'answer')).toMatchObject([
       { answer: { status: 'notLeader', leaderId: NOBODY } },
     ]);
@@ -351,7 +368,7 @@ describe('clients', () => {
 
   test('a deposed leader tells its clients that the outcome is unknown, and the entry may still commit', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     const id = cluster.sendWrite(1);
     cluster.deliver(1, 2);
     cluster.removeMessages(() => true);
@@ -377,7 +394,7 @@ describe('message traffic', () => {
 
   test('LR-3: entries in flight are not resent after each reply', () => {
     const cluster = new Cluster({ servers: 3 });
-    cluster.elect(1, 2);
+    cluster.elect(1, { voters: [2] });
     for (let i = 0; i < 10; i++) cluster.sendWrite(1);
     const messagesToS2 = cluster.removeMessages((sent) => isAppendEntries(sent) && sent.to === 2);
     cluster.deliverMessages(messagesToS2);
@@ -388,7 +405,7 @@ describe('message traffic', () => {
   test('LR-3: a long backlog is sent in batches, each after the previous one is acknowledged', () => {
     const logs = [Array(10).fill(1).join(' '), ''];
     const cluster = new Cluster({ servers: 3, logs, options: { maxEntries: 4 } });
-    cluster.elect(1, 3);
+    cluster.elect(1, { voters: [3] });
     cluster.removeMessages(() => true);
     cluster.sendHeartbeats(1);
     const earlierEventCount = cluster.history.length;

@@ -1,8 +1,7 @@
 /**
  * For each availability rule, a short run that reaches its goal only if the rule is on. Without these rules, the
- * cluster stays safe but has no leader, or a leader that can't make progress. `elect` takes the candidate and then its
- * voters, and `writeAndReplicate` takes the leader and then the followers. `clientResponses` is keyed by request
- * number.
+ * cluster stays safe but has no leader, or a leader that can't make progress. `clientResponses` is keyed by
+ * request number.
  */
 import { timeoutNowRequest } from '../core/messages.ts';
 import type { DisabledRuleId } from '../disabled-rules/index.ts';
@@ -24,15 +23,15 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
     disabledRule: 'refusesBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
-      cluster.elect(1, 3);
-      writeAndReplicate(cluster, 1, 2, 3);
-      writeAndReplicate(cluster, 1, 3);
+      cluster.elect(1, { voters: [3] });
+      writeAndReplicate(cluster, 1, { to: [2, 3] });
+      writeAndReplicate(cluster, 1, { to: [3] });
       cluster.sendHeartbeats(1);
       cluster.deliver(1, 2);
       cluster.removeMessages(() => true);
       cluster.compact(2);
       cluster.crash(3);
-      writeAndReplicate(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, { to: [2] });
     },
     reachesGoal: (cluster) => cluster.clientResponses.get(3)?.status === 'applied',
   },
@@ -67,7 +66,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
     disabledRule: 'leadsUnheard',
     setup: { servers: 3, options: { preVote: true, checkQuorum: true } },
     run: (cluster) => {
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       const heartbeatWithoutReplies = () => {
         cluster.sendHeartbeats(1);
         for (const id of [2, 3]) cluster.deliver(1, id);
@@ -88,7 +87,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
     disabledRule: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
-      cluster.elect(1, 2);
+      cluster.elect(1, { voters: [2] });
       cluster.deliverUntilIdle();
       cluster.transferLeadership(1, 2);
       cluster.deliverUntilIdle();
@@ -100,9 +99,9 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
     disabledRule: 'resignsEarly',
     setup: { servers: 2 },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 2);
-      cluster.changeMembers(1, [2]);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.changeMembers(1, { voters: [2] });
       cluster.removeMessages(() => true);
       for (let tries = 0; tries < 3; tries++) {
         cluster.fireElectionTimer(1);
@@ -121,12 +120,12 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
     disabledRule: 'addsBehind',
     setup: { servers: 3, newServers: 1 },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 2);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
       cluster.crash(3);
       cluster.crash(4);
-      cluster.changeMembers(1, [1, 2, 3, 4]);
-      writeAndReplicate(cluster, 1, 2);
+      cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
+      writeAndReplicate(cluster, 1, { to: [2] });
     },
     reachesGoal: (cluster) => cluster.clientResponses.get(2)?.status === 'applied',
   },

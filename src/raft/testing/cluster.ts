@@ -21,6 +21,7 @@ import type {
 } from '../core/types.ts';
 import { logFromNotation, formatTestConfiguration, termsOf } from './logs.ts';
 import { SafetyOracle } from './oracles.ts';
+import type { ConfigurationSpec } from '../server-spec.ts';
 
 export interface SentMessage {
   readonly from: ServerId;
@@ -152,15 +153,11 @@ export class Cluster {
     return this.lastRequest;
   }
 
-  /** `seen` is the highest log index that the client has already observed, for monotonic reads. */
-  sendRead(id: ServerId, mode: ReadMode, seen = 0): RequestId {
-    this.stepServer(id, { type: 'read', request: ++this.lastRequest, mode, lastSeenIndex: seen });
+  sendRead(id: ServerId, mode: ReadMode, lastSeenIndex = 0): RequestId {
+    this.stepServer(id, { type: 'read', request: ++this.lastRequest, mode, lastSeenIndex });
     return this.lastRequest;
   }
 
-  /**
-   * Fires the `silence` timer: the minimum election timeout has passed without leader contact, or in a catch-up round.
-   */
   passMinElectionTimeout(id: ServerId): void {
     this.stepServer(id, { type: 'timeout', timer: 'minElection' });
   }
@@ -169,7 +166,7 @@ export class Cluster {
     this.stepServer(id, { type: 'transfer', to });
   }
 
-  changeMembers(id: ServerId, voters: readonly ServerId[], learners: readonly ServerId[] = []): void {
+  changeMembers(id: ServerId, { voters, learners = [] }: ConfigurationSpec): void {
     this.stepServer(id, { type: 'changeMembers', voters, learners });
   }
 
@@ -239,7 +236,7 @@ export class Cluster {
   /**
    * Runs elections until `id` wins with the given voters. All other messages, including heartbeats, stay in flight.
    */
-  elect(id: ServerId, ...voters: ServerId[]): void {
+  elect(id: ServerId, { voters }: { voters: readonly ServerId[] }): void {
     for (let tries = 0; tries < 5 && !this.isLeader(id); tries++) {
       this.fireElectionTimer(id);
       for (const kind of this.options.preVote === true ? ['PreVote', 'RequestVote'] : ['RequestVote']) {

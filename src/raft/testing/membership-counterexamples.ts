@@ -1,8 +1,4 @@
-/**
- * For each membership rule, the shortest known run that violates a safety property when the rule is off.
- *
- * `elect`, `tryElect` and `writeAndReplicate` take the candidate or leader, and then the servers that it reaches.
- */
+/** For each membership rule, the shortest known run that violates a safety property when the rule is off. */
 import type { Cluster } from './cluster.ts';
 import { crashAndRestart, type SafetyCounterexample, tryElect, writeAndReplicate } from './safety-counterexamples.ts';
 
@@ -14,13 +10,13 @@ const addTwoVotersRun: Pick<SafetyCounterexample, 'violates' | 'setup' | 'run'> 
   violates: 'Election Safety',
   setup: { servers: 3, newServers: 2 },
   run: (cluster: Cluster) => {
-    cluster.elect(1, 2);
-    writeAndReplicate(cluster, 1, 2);
-    cluster.changeMembers(1, [1, 2, 3, 4, 5]);
+    cluster.elect(1, { voters: [2] });
+    writeAndReplicate(cluster, 1, { to: [2] });
+    cluster.changeMembers(1, { voters: [1, 2, 3, 4, 5] });
     for (const newServer of [4, 5, 4]) cluster.exchangeMessages(1, newServer);
     cluster.removeMessages(() => true);
-    tryElect(cluster, 2, 3);
-    tryElect(cluster, 4, 1, 5);
+    tryElect(cluster, 2, { voters: [3] });
+    tryElect(cluster, 4, { voters: [1, 5] });
   },
 };
 
@@ -35,12 +31,12 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: { servers: 3 },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 2);
-      cluster.changeMembers(1, [1, 2]);
-      cluster.changeMembers(1, [1]);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.changeMembers(1, { voters: [1, 2] });
+      cluster.changeMembers(1, { voters: [1] });
       cluster.removeMessages(() => true);
-      tryElect(cluster, 2, 3);
+      tryElect(cluster, 2, { voters: [3] });
     },
   },
   {
@@ -49,15 +45,15 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: { servers: 4 },
     run: (cluster) => {
-      cluster.elect(1, 2, 3);
-      cluster.changeMembers(1, [1, 3, 4]);
+      cluster.elect(1, { voters: [2, 3] });
+      cluster.changeMembers(1, { voters: [1, 3, 4] });
       cluster.removeMessages(() => true);
-      tryElect(cluster, 2, 3, 4);
-      cluster.changeMembers(2, [2, 3, 4]);
+      tryElect(cluster, 2, { voters: [3, 4] });
+      cluster.changeMembers(2, { voters: [2, 3, 4] });
       cluster.replicate(2, 4);
       // S1 wins with {S1, S3}, a majority of {S1, S3, S4}. Neither server has the entry that {S2, S4} committed.
       crashAndRestart(cluster, 1);
-      for (let tries = 0; tries < 2; tries++) tryElect(cluster, 1, 3);
+      for (let tries = 0; tries < 2; tries++) tryElect(cluster, 1, { voters: [3] });
     },
   },
   {
@@ -66,13 +62,13 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: { servers: 4 },
     run: (cluster) => {
-      cluster.elect(1, 2, 3);
-      writeAndReplicate(cluster, 1, 2, 3);
-      cluster.changeMembers(1, [2, 3, 4]);
+      cluster.elect(1, { voters: [2, 3] });
+      writeAndReplicate(cluster, 1, { to: [2, 3] });
+      cluster.changeMembers(1, { voters: [2, 3, 4] });
       cluster.deliver(1, 3);
-      writeAndReplicate(cluster, 1, 2);
+      writeAndReplicate(cluster, 1, { to: [2] });
       cluster.removeMessages(() => true);
-      tryElect(cluster, 3, 4);
+      tryElect(cluster, 3, { voters: [4] });
     },
   },
 ];

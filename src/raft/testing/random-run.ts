@@ -88,6 +88,6 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
     // Each base-3 digit of `operand` makes one server a voter, a learner or a non-member.
     const roles = ids.map((_, i) => Math.trunc(operand / 3 ** i) % 3);
     const serversWithRole = (role: number) => ids.filter((_, i) => roles[i] === role);
-    cluster.changeMembers(leader, serversWithRole(0), serversWithRole(1));
+    cluster.changeMembers(leader, { voters: serversWithRole(0), learners: serversWithRole(1) });
   }
 }

@@ -16,15 +16,15 @@ export interface SafetyCounterexample {
 }
 
 /** Runs one election with only the given voters. Unlike `Cluster.elect`, it does not retry or throw if it fails. */
-export function tryElect(cluster: Cluster, id: number, ...voters: number[]): void {
+export function tryElect(cluster: Cluster, id: number, { voters }: { voters: readonly number[] }): void {
   cluster.fireElectionTimer(id);
   cluster.removeMessages((sent) => sent.from === id && !voters.includes(sent.to));
   for (const voter of voters) cluster.exchangeMessages(id, voter);
 }
 
-export function writeAndReplicate(cluster: Cluster, leader: number, ...followers: number[]): void {
+export function writeAndReplicate(cluster: Cluster, leader: number, { to }: { to: readonly number[] }): void {
   cluster.sendWrite(leader);
-  for (const follower of followers) cluster.replicate(leader, follower);
+  for (const follower of to) cluster.replicate(leader, follower);
 }
 
 export function crashAndRestart(cluster: Cluster, id: number): void {
@@ -40,9 +40,9 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
       crashAndRestart(cluster, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -50,8 +50,8 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 1, { voters: [2] });
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -59,8 +59,8 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Election Safety',
     setup: { servers: 4 },
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
-      tryElect(cluster, 3, 4);
+      tryElect(cluster, 1, { voters: [2] });
+      tryElect(cluster, 3, { voters: [4] });
     },
   },
   {
@@ -68,10 +68,10 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
-      writeAndReplicate(cluster, 1, 2);
-      tryElect(cluster, 3, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      tryElect(cluster, 3, { voters: [2] });
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -79,14 +79,14 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
       for (let i = 0; i < 2; i++) cluster.sendWrite(1);
       cluster.removeMessages(() => true);
-      tryElect(cluster, 2, 3);
-      writeAndReplicate(cluster, 2, 3);
+      tryElect(cluster, 2, { voters: [3] });
+      writeAndReplicate(cluster, 2, { to: [3] });
       crashAndRestart(cluster, 1);
-      tryElect(cluster, 1, 3);
-      tryElect(cluster, 1, 3);
+      tryElect(cluster, 1, { voters: [3] });
+      tryElect(cluster, 1, { voters: [3] });
     },
   },
   {
@@ -94,11 +94,11 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
-      writeAndReplicate(cluster, 1, 2, 3);
-      writeAndReplicate(cluster, 1, 2);
-      tryElect(cluster, 3, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2, 3] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      tryElect(cluster, 3, { voters: [2] });
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -106,9 +106,9 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Election Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
       crashAndRestart(cluster, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -117,11 +117,11 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
-      writeAndReplicate(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
       crashAndRestart(cluster, 2);
-      tryElect(cluster, 3, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 3, { voters: [2] });
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -129,13 +129,13 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1', '1', '1 2'] },
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
-      writeAndReplicate(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
       cluster.removeMessages(() => true);
       // S3 loses two elections. S1 is reelected, and its first heartbeat says that index 2 is committed.
-      tryElect(cluster, 3, 1);
-      tryElect(cluster, 3, 1);
-      cluster.elect(1, 2);
+      tryElect(cluster, 3, { voters: [1] });
+      tryElect(cluster, 3, { voters: [1] });
+      cluster.elect(1, { voters: [2] });
       cluster.replicate(1, 3);
     },
   },
@@ -144,8 +144,8 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Log Matching',
     setup: { servers: 3, logs: ['1 2', '1 2', '1 1'] },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 3);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [3] });
     },
   },
   {
@@ -154,8 +154,8 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1 2', '1', '1'] },
     run: (cluster) => {
-      cluster.elect(2, 3);
-      writeAndReplicate(cluster, 2, 3);
+      cluster.elect(2, { voters: [3] });
+      writeAndReplicate(cluster, 2, { to: [3] });
       // A leader that is searching for the last matching entry may send AppendEntries without entries (diss. §3.5).
       // The arguments are term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit.
       cluster.deliverMessages([
@@ -172,13 +172,13 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'State Machine Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
       cluster.sendWrite(1);
       cluster.removeMessages(() => true);
-      cluster.elect(2, 3);
-      writeAndReplicate(cluster, 2, 3);
-      writeAndReplicate(cluster, 2, 3, 1);
-      writeAndReplicate(cluster, 2, 3, 1);
+      cluster.elect(2, { voters: [3] });
+      writeAndReplicate(cluster, 2, { to: [3] });
+      writeAndReplicate(cluster, 2, { to: [3, 1] });
+      writeAndReplicate(cluster, 2, { to: [3, 1] });
     },
   },
   {
@@ -186,16 +186,16 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'State Machine Safety',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
       cluster.sendWrite(1);
       const delayedMessages = cluster.removeMessages((sent) => sent.from === 1 && sent.to === 3);
-      cluster.elect(2, 3);
-      writeAndReplicate(cluster, 2, 3);
+      cluster.elect(2, { voters: [3] });
+      writeAndReplicate(cluster, 2, { to: [3] });
       cluster.deliverMessages(delayedMessages);
       cluster.crash(2);
       crashAndRestart(cluster, 1);
-      cluster.elect(3, 1);
-      writeAndReplicate(cluster, 3, 1);
+      cluster.elect(3, { voters: [1] });
+      writeAndReplicate(cluster, 3, { to: [1] });
     },
   },
   {
@@ -203,14 +203,14 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,
     run: (cluster) => {
-      tryElect(cluster, 1, 2);
+      tryElect(cluster, 1, { voters: [2] });
       cluster.sendWrite(1);
       const delayedMessages = cluster.removeMessages((sent) => sent.to === 2);
       cluster.sendWrite(1);
       cluster.exchangeMessages(1, 2);
       cluster.deliverMessages(delayedMessages);
       cluster.crash(1);
-      cluster.elect(2, 3);
+      cluster.elect(2, { voters: [3] });
     },
   },
   {
@@ -218,21 +218,21 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: { servers: 5 },
     run: (cluster) => {
-      cluster.elect(1, 2, 3);
+      cluster.elect(1, { voters: [2, 3] });
       for (let i = 0; i < 2; i++) cluster.sendWrite(1);
       cluster.deliver(1, 3);
       const delayedMessages = cluster.removeMessages((sent) => sent.from === 3);
       // S2 overwrites S1's two entries. S3 still has them, and its acknowledgment from term 1 is still in flight.
-      cluster.elect(2, 4, 5);
+      cluster.elect(2, { voters: [4, 5] });
       cluster.sendWrite(2);
       cluster.replicate(2, 1);
-      cluster.elect(1, 4, 5);
+      cluster.elect(1, { voters: [4, 5] });
       cluster.sendWrite(1);
       cluster.deliverMessages(delayedMessages);
       cluster.replicate(1, 4);
       cluster.crash(1);
       crashAndRestart(cluster, 2);
-      cluster.elect(2, 3, 5);
+      cluster.elect(2, { voters: [3, 5] });
     },
   },
   {
@@ -243,10 +243,10 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       cluster.fireElectionTimer(1);
       cluster.deliver(1, 2);
       const delayedMessages = cluster.removeMessages((sent) => sent.from === 2);
-      tryElect(cluster, 1);
+      tryElect(cluster, 1, { voters: [] });
       cluster.deliverMessages(delayedMessages);
-      tryElect(cluster, 3);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 3, { voters: [] });
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
   {
@@ -277,14 +277,14 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     // The snapshot is sent in one chunk.
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (cluster) => {
-      cluster.elect(1, 2);
-      writeAndReplicate(cluster, 1, 2);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
       cluster.compact(1);
       cluster.sendHeartbeats(1);
       const delayedMessages = cluster.removeMessages((sent) => sent.to === 3);
       // S3 installs a second copy of the snapshot, receives another write, and takes its own snapshot.
       cluster.replicate(1, 3);
-      writeAndReplicate(cluster, 1, 3, 3);
+      writeAndReplicate(cluster, 1, { to: [3, 3] });
       cluster.compact(3);
       cluster.deliverMessages(delayedMessages);
     },
@@ -294,7 +294,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     violates: 'Leader Completeness',
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (cluster) => {
-      cluster.elect(1, 3);
+      cluster.elect(1, { voters: [3] });
       cluster.removeMessages(() => true);
       for (let i = 0; i < 2; i++) cluster.sendWrite(1);
       // S3 receives only the first entry, and S2 receives neither yet.
@@ -309,8 +309,8 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       cluster.deliver(2, 1);
       cluster.deliverMessages(snapshot);
       cluster.crash(1);
-      tryElect(cluster, 3, 2);
-      tryElect(cluster, 3, 2);
+      tryElect(cluster, 3, { voters: [2] });
+      tryElect(cluster, 3, { voters: [2] });
     },
   },
 ];

@@ -8,7 +8,18 @@ import {
   type AppendEntriesRequest,
 } from '../core/messages.ts';
 import { defaultOptions } from '../options.ts';
-import type { Effect, Index, Input, Options, Server, ServerId, Step, Term, TimerKind } from '../core/types.ts';
+import {
+  type Effect,
+  type Index,
+  type Input,
+  type Options,
+  type Server,
+  type ServerId,
+  type Step,
+  type Term,
+  type TimerKind,
+  Vote,
+} from '../core/types.ts';
 import { logFromNotation, snapshotAt } from './logs.ts';
 
 export interface TestServerSpec {
@@ -53,46 +64,67 @@ export const ELECTION_TIMEOUT: Input = { type: 'timeout', timer: 'election' };
 export const HEARTBEAT_TIMEOUT: Input = { type: 'timeout', timer: 'heartbeat' };
 export const MIN_ELECTION_TIMEOUT_PASSED: Input = { type: 'timeout', timer: 'minElection' };
 
-/** Returns a RequestVote from a candidate that has the given log. */
-export function requestVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  return messageFrom(candidateId, requestVoteRequest(term, candidateId, logFromNotation(log)));
+interface VoteRequestSpec {
+  readonly from: ServerId;
+  readonly term: Term;
+  /** The candidate's log. */
+  readonly log?: string;
 }
 
-/** Returns a PreVote request from a server that has the given log. `term` is the proposed term. */
-export function preVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  return messageFrom(candidateId, preVoteRequest(term, candidateId, logFromNotation(log)));
+export function requestVoteInput({ from, term, log = '' }: VoteRequestSpec): Input {
+  return messageFrom(from, requestVoteRequest(term, from, logFromNotation(log)));
 }
 
-/**
- * Returns the chunk from `offset` to `end` of a snapshot through `index` with term `lastIncludedTerm`. Defaults to all
- * of it.
- */
-export function installSnapshotInput(
-  leaderId: ServerId,
-  term: Term,
-  [index, lastIncludedTerm]: readonly [Index, Term],
-  [offset, end]: readonly [number, number] = [0, Infinity],
-): Input {
-  const snapshot = snapshotAt(index, lastIncludedTerm);
-  return messageFrom(leaderId, installSnapshotRequest({ term, leaderId, snapshot, offset, size: end - offset }));
+/** `term` is the proposed term. */
+export function preVoteInput({ from, term, log = '' }: VoteRequestSpec): Input {
+  return messageFrom(from, preVoteRequest(term, from, logFromNotation(log)));
 }
 
-/** Returns an AppendEntries with entries `firstIndex` to `lastSentIndex` of the leader's `log`. */
-export function appendEntriesInput(
-  leaderId: ServerId,
-  term: Term,
-  log: string,
-  {
-    firstIndex,
-    lastSentIndex = Infinity,
-    leaderCommit = 0,
-  }: { firstIndex: Index; lastSentIndex?: Index; leaderCommit?: Index },
-): Input {
-  const { entries } = logFromNotation(log);
+interface SnapshotChunkSpec {
+  readonly from: ServerId;
+  readonly term: Term;
+  readonly lastIncludedIndex: Index;
+  readonly lastIncludedTerm: Term;
+  /** The chunk is the whole snapshot unless `offset` or `end` limits it. */
+  readonly offset?: number;
+  readonly end?: number;
+}
+
+export function installSnapshotInput(spec: SnapshotChunkSpec): Input {
+  const { from, term, offset = 0, end = Infinity } = spec;
+  const snapshot = snapshotAt(spec.lastIncludedIndex, spec.lastIncludedTerm);
+  return messageFrom(from, installSnapshotRequest({ term, leaderId: from, snapshot, offset, size: end - offset }));
+}
+
+interface AppendEntriesSpec {
+  readonly from: ServerId;
+  readonly term: Term;
+  readonly leaderLog: string;
+  /** The request has the entries of `leaderLog` from `firstIndex` to `lastSentIndex`, or to the end of that log. */
+  readonly firstIndex: Index;
+  readonly lastSentIndex?: Index;
+  readonly leaderCommit?: Index;
+}
+
+export function appendEntriesInput(spec: AppendEntriesSpec): Input {
+  const { from, term, firstIndex, lastSentIndex = Infinity, leaderCommit = 0 } = spec;
+  const { entries } = logFromNotation(spec.leaderLog);
   const prevLogTerm = firstIndex > 1 ? entries[firstIndex - 2]!.term : 0;
-  return messageFrom(leaderId, {
-    ...heartbeatRequest({ term, leaderId, prevLogIndex: firstIndex - 1, prevLogTerm, leaderCommit }),
+  return messageFrom(from, {
+    ...heartbeatRequest({ term, leaderId: from, prevLogIndex: firstIndex - 1, prevLogTerm, leaderCommit }),
     entries: entries.slice(firstIndex - 1, lastSentIndex),
+  });
+}
+
+/** Returns the `votes` of a candidate in a cluster of this size. The other servers have not replied. */
+export function votesOf(spec: {
+  servers: number;
+  granted?: readonly ServerId[];
+  denied?: readonly ServerId[];
+}): Vote[] {
+  return Array.from({ length: spec.servers + 1 }, (_, id) => {
+    if (spec.granted?.includes(id)) return Vote.granted;
+    return spec.denied?.includes(id) ? Vote.denied : Vote.none;
   });
 }
 
@@ -116,8 +148,8 @@ export const effectsOf = <T extends Effect['type']>(step: Step, type: T): Extrac
 export const setsTimer = (step: Step, timer: TimerKind): boolean =>
   effectsOf(step, 'setTimer').some((effect) => effect.timer === timer);
 
-/** Returns the step's reports: 'RV-2' if the rule took effect, and 'RV-2!' if it rejected something. */
+/** Returns the step's reports, such as 'RV-2' or 'RV-2 rejected'. */
 export const reportedRules = (step: Step): string[] =>
-  step.reports.map(({ rule, verdict }) => (verdict === 'tookEffect' ? rule : `${rule}!`));
+  step.reports.map(({ rule, verdict }) => (verdict === 'tookEffect' ? rule : `${rule} rejected`));
 
 export const reportedFacts = (step: Step, rule: string) => step.reports.find((report) => report.rule === rule)?.facts;
