@@ -14,12 +14,10 @@ const view: FrameViewport = { logEnd: 0, logColumns: 40, messageFilterServer: 0,
  */
 function runWithFaults(): Run {
   const baseRun = defaultRun(20260123, 5);
-  // `dials` holds the simulator's settings.
-  const { dials } = baseRun.options;
-  // A command's `at` is its time in microseconds, and `after` counts the earlier events at that time.
+  const { settings } = baseRun.options;
   const commandAt = (ms: number, name: CommandName, args: Run['commands'][number]['args']) => ({
     at: 1000 * ms,
-    after: 0,
+    eventsAtTime: 0,
     name,
     args,
   });
@@ -31,7 +29,7 @@ function runWithFaults(): Run {
     options: {
       ...baseRun.options,
       // Loss and duplication are in parts per thousand, and the other two settings are in microseconds.
-      dials: { ...dials, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 },
+      settings: { ...settings, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 },
     },
     commands: [
       write(600, 'a', 0),

@@ -12,7 +12,7 @@ const STALE_READ_STEPS = [
   { do: 'client', key: 'x', value: '1' },
   { do: 'deliverAll' },
   // `way` is the read mode. With `any`, the server responds from its local state.
-  { do: 'clientRead', client: 'C2', target: 'S3', way: 'any' },
+  { do: 'clientRead', client: 'C2', target: 'S3', mode: 'any' },
   { do: 'deliverAll' },
 ];
 

@@ -25,12 +25,11 @@ const MAX_VIOLATIONS = 5;
 
 export function summaryLines(history: History): string[] {
   const { run, events, now } = history.end;
-  // `unsafe` lists the ids of the disabled rules.
-  const { servers, unsafe = [] } = run.options;
+  const { servers, disabledRules = [] } = run.options;
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionLines(run),
-    ...(unsafe.length === 0 ? [] : [`Rules disabled at the start: ${unsafe.map(standardName).join(', ')}`]),
+    ...(disabledRules.length === 0 ? [] : [`Rules disabled at the start: ${disabledRules.map(standardName).join(', ')}`]),
     `Leaders: ${leadersText(history)}`,
     `Committed entries: ${commitsText(history)}`,
     ...configurationLines(history),

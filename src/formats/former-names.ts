@@ -1,6 +1,6 @@
 /**
- * Released names that have been replaced by standard ones. Input may use either name, and output uses the standard one.
- * Where links and stored runs contain a former name, it is still the id in the code.
+ * The names in scenario files, CLI options and model checker queries that have been replaced by standard ones. Input
+ * may use either name, and output uses the standard one. For the names in stored runs, see `released-run.ts`.
  */
 
 /** Maps each former name to its standard name. A name means the same thing wherever it appears. */

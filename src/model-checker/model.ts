@@ -49,7 +49,7 @@ export function modelFromWorld(
 
 /** Returns null for a message to or from a client. */
 export const toModelMessage = ({ from, to, body }: Envelope): ModelMessage | null =>
-  body.type === 'ClientRequest' || body.type === 'ClientAnswer' ? null : { from, to, message: body };
+  body.type === 'ClientRequest' || body.type === 'ClientResponse' ? null : { from, to, message: body };
 
 /** Converts a message that was sent before the search. Returns null if it only serves a client request. */
 export function toPreexistingMessage(envelope: Envelope): ModelMessage | null {

@@ -36,7 +36,7 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
     ...defaults.options,
     ...paperOptionsOf(raftOptions),
     maxEntries,
-    ...(disabledRules && { unsafe: disabledRules }),
+    ...(disabledRules && { disabledRules }),
     ...(snapshotParts && { snapshotParts }),
   };
   const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
@@ -88,6 +88,6 @@ export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 's
 
 /** Returns the same problem without any disabled rules. */
 export function withAllRules(problem: ModelCheckProblem): ModelCheckProblem {
-  const { unsafe: _unsafe, ...options } = problem.run.options;
+  const { disabledRules: _unsafe, ...options } = problem.run.options;
   return { ...problem, run: { ...problem.run, options } };
 }

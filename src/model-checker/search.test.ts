@@ -288,7 +288,7 @@ test('the next outcomes of a crashed leader include restarting, but not stepping
 
 test('a search lists its assumptions about the starting state', () => {
   const world = runningWorld();
-  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
+  executeCommand(world, 'changeSetting', { setting: 'diskLatency', value: 5000 });
   const startResult = startModelCheck(
     world,
     { kind: 'committedEntryLost' },

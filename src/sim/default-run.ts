@@ -10,7 +10,7 @@ export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'
   return {
     simulatorVersion: SIMULATOR_VERSION,
     seed: seed >>> 0,
-    options: { servers, ...toRunOptions(enabledOptions), maxEntries: 64, dials: toRunSettings({}) },
+    options: { servers, ...toRunOptions(enabledOptions), maxEntries: 64, settings: toRunSettings({}) },
     clock: 'auto',
     commands: [],
   };

@@ -107,19 +107,18 @@ describe('random streams', () => {
  * This hash may change only with `SIMULATOR_VERSION`, because existing links and stored runs must replay unchanged.
  */
 test('a run with faults has the state hash recorded for simulator version 1', () => {
-  // `after` is the number of events that precede a command at the same instant. A `target` of 0 lets the client choose.
+  // A `target` of 0 lets the client choose.
   const commands: RunCommand[] = [
-    { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
-    { at: 1500 * MS, after: 0, name: 'crash', args: { server: 1 } },
-    // `setDial` changes a setting.
-    { at: 1600 * MS, after: 0, name: 'setDial', args: { dial: 'diskLatency', value: 3 * MS } },
-    { at: 2500 * MS, after: 0, name: 'partition', args: { sides: [[2, 3]] } },
-    { at: 2600 * MS, after: 0, name: 'write', args: { op: 'increment', key: 'x', value: '', target: 2 } },
-    { at: 2700 * MS, after: 0, name: 'restart', args: { server: 1 } },
-    { at: 3500 * MS, after: 0, name: 'pause', args: { server: 4 } },
-    { at: 4000 * MS, after: 0, name: 'resume', args: { server: 4 } },
-    { at: 4500 * MS, after: 0, name: 'healAll', args: {} },
-    { at: 4600 * MS, after: 0, name: 'setDial', args: { dial: 'loss', value: 100 } },
+    { at: 1000 * MS, eventsAtTime: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
+    { at: 1500 * MS, eventsAtTime: 0, name: 'crash', args: { server: 1 } },
+    { at: 1600 * MS, eventsAtTime: 0, name: 'changeSetting', args: { setting: 'diskLatency', value: 3 * MS } },
+    { at: 2500 * MS, eventsAtTime: 0, name: 'partition', args: { sides: [[2, 3]] } },
+    { at: 2600 * MS, eventsAtTime: 0, name: 'write', args: { op: 'increment', key: 'x', value: '', target: 2 } },
+    { at: 2700 * MS, eventsAtTime: 0, name: 'restart', args: { server: 1 } },
+    { at: 3500 * MS, eventsAtTime: 0, name: 'pause', args: { server: 4 } },
+    { at: 4000 * MS, eventsAtTime: 0, name: 'resume', args: { server: 4 } },
+    { at: 4500 * MS, eventsAtTime: 0, name: 'healAll', args: {} },
+    { at: 4600 * MS, eventsAtTime: 0, name: 'changeSetting', args: { setting: 'loss', value: 100 } },
   ];
   const world = createWorld({ ...runWith({ duplication: 50, timerJitter: MS }), commands });
   advanceTo(world, 10_000 * MS);

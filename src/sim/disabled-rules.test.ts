@@ -32,12 +32,11 @@ import { settledWorld } from './testing/fixtures.ts';
 import { simulateFaultRun } from './random-runs/fault-runs.ts';
 import { MS } from './util/time.ts';
 
-// The option `unsafe` lists the disabled rules. Each id names the bug that replaces a rule: for example, with
-// `commitsByCount` a leader commits entries from earlier terms by counting replicas, and with `losesTail` a restart
-// loses the last log entry.
-const runWithDisabledRules = (unsafe: unknown): unknown => ({
+// Each id names the bug that replaces a rule: for example, with `commitsByCount` a leader commits entries from earlier
+// terms by counting replicas, and with `losesTail` a restart loses the last log entry.
+const runWithDisabledRules = (disabledRules: unknown): unknown => ({
   ...defaultRun(1),
-  options: { ...defaultRun(1).options, unsafe },
+  options: { ...defaultRun(1).options, disabledRules },
 });
 const countViolations = (run: Run): number => {
   const world = createWorld(run);
@@ -46,18 +45,18 @@ const countViolations = (run: Run): number => {
 };
 
 describe('disabled rules in a run’s options', () => {
-  const parseProblem = (unsafe: unknown): string => {
-    const parsed = parseRun(runWithDisabledRules(unsafe));
+  const parseProblem = (disabledRules: unknown): string => {
+    const parsed = parseRun(runWithDisabledRules(disabledRules));
     return parsed.ok ? '' : parsed.problem;
   };
 
   test('are parsed into registry order without duplicates, and an empty list is omitted', () => {
     const run = runWithDisabledRules(['commitsByCount', 'forgetsVote']);
     const parsed = parseRun(JSON.parse(JSON.stringify(run)));
-    expect(parsed).toMatchObject({ ok: true, run: { options: { unsafe: ['forgetsVote', 'commitsByCount'] } } });
+    expect(parsed).toMatchObject({ ok: true, run: { options: { disabledRules: ['forgetsVote', 'commitsByCount'] } } });
     expect(parseRun(runWithDisabledRules([]))).toEqual({ ok: true, run: defaultRun(1) });
     expect(parseRun(runWithDisabledRules(['forgetsVote', 'forgetsVote']))).toMatchObject({
-      run: { options: { unsafe: ['forgetsVote'] } },
+      run: { options: { disabledRules: ['forgetsVote'] } },
     });
   });
 
@@ -71,8 +70,8 @@ describe('disabled rules in a run’s options', () => {
       ['losesTail', 'forgetsVote'],
       /^The option “unsafe” cannot list both losesTail and forgetsVote, because they replace the same part of the protocol\.$/,
     ],
-  ])('%j is rejected with a message', (unsafe, sentence) => {
-    expect(parseProblem(unsafe)).toMatch(sentence);
+  ])('%j is rejected with a message', (disabledRules, sentence) => {
+    expect(parseProblem(disabledRules)).toMatch(sentence);
   });
 
   test('determine the rules that the world uses', () => {
@@ -86,7 +85,7 @@ describe('disabled rules in a run’s options', () => {
     for (let seed = 1; seed <= 400; seed++) {
       const { run } = simulateFaultRun(seed, { extraDisabledRules: ['votesTwice'] });
       if (countViolations(run) === 0) continue;
-      const { unsafe: _, ...safeOptions } = run.options;
+      const { disabledRules: _, ...safeOptions } = run.options;
       expect(countViolations({ ...run, options: safeOptions })).toBe(0);
       return;
     }

@@ -110,20 +110,21 @@ export function nextIsConsequenceOf({ queue: { first }, now }: World, id: EventI
 export function passTimeTo(world: World, time: Micros): void {
   if (time <= world.now) return;
   world.now = time;
-  world.eventsAtNow = 0;
+  world.eventsAtCurrentTime = 0;
 }
 
 function nextCommand({ run: { commands }, nextCommandIndex }: World): RunCommand | null {
   return nextCommandIndex === commands.length ? null : commands[nextCommandIndex]!;
 }
 
-/**
- * Whether the command precedes the event at `dueTime`. If their times are equal, the command waits for `after` events at
- * that time.
- */
-function isCommandFirst({ now, eventsAtNow }: World, { at, after }: RunCommand, dueTime: Micros): boolean {
+/** Whether the command precedes the event at `dueTime`. If their times are equal, `eventsAtTime` decides. */
+function isCommandFirst(
+  { now, eventsAtCurrentTime }: World,
+  { at, eventsAtTime }: RunCommand,
+  dueTime: Micros,
+): boolean {
   if (at > dueTime || now > dueTime) return false;
-  return at < dueTime || after <= (now === at ? eventsAtNow : 0);
+  return at < dueTime || eventsAtTime <= (now === at ? eventsAtCurrentTime : 0);
 }
 
 /** Returns the first entry that is a real event, after removing obsolete ones, such as postponed timers. */

@@ -36,24 +36,22 @@ describe('an invalid run is rejected with an error message', () => {
     [withOptions({ noop: 'yes' }), 'The option “noop” must be true or false.'],
     [withOptions({ preVote: 1 }), 'The option “preVote” must be true or false.'],
     [withOptions({ snapshotParts: 0 }), 'The option “snapshotParts” must be a whole number from 1 to 100.'],
-    // A stored run calls its settings `dials`.
-    [withOptions({ dials: { latency: -5 } }), 'Latency must be between 0 ms and 1000 ms.'],
+    [withOptions({ settings: { latency: -5 } }), 'Latency must be between 0 ms and 1000 ms.'],
     [
-      withOptions({ dials: { electionTimeoutMin: 400_000 } }),
+      withOptions({ settings: { electionTimeoutMin: 400_000 } }),
       'The minimum election timeout (400 ms) must not be longer than the maximum election timeout (300 ms).',
     ],
     [runWithFields({ commands: 'none' }), 'The run’s commands must be a list.'],
     [
-      // `after` is the number of events that precede the command at the same instant.
-      runWithFields({ commands: [{ at: 1.5, after: 0, name: 'healAll', args: {} }] }),
+      runWithFields({ commands: [{ at: 1.5, eventsAtTime: 0, name: 'healAll', args: {} }] }),
       /^Command 1: the time \(“at”\) must be/,
     ],
     [
-      runWithFields({ commands: [{ at: 5, after: 0, name: 'crash', args: {} }] }),
+      runWithFields({ commands: [{ at: 5, eventsAtTime: 0, name: 'crash', args: {} }] }),
       'Command 1: Crash: Server must be a server number, such as 3.',
     ],
     [
-      runWithFields({ commands: [5, 4].map((at) => ({ at, after: 0, name: 'healAll', args: {} })) }),
+      runWithFields({ commands: [5, 4].map((at) => ({ at, eventsAtTime: 0, name: 'healAll', args: {} })) }),
       'Command 2 has an earlier time than the previous command. Commands must be in chronological order.',
     ],
     [

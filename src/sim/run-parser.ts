@@ -1,4 +1,7 @@
-/** Validates a stored run. Returns a `Run`, or an error message. */
+/**
+ * Validates a run. A run from a file or from storage must first go through `formats/released-run.ts`, and the error
+ * messages name its fields as they are written there.
+ */
 import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';
 import { parseCommand } from './commands/parse.ts';
@@ -32,8 +35,7 @@ const MAX_TERM = 1_000_000;
 /** The optional numeric options, each with its minimum and maximum. */
 const NUMERIC_OPTIONS = [
   ['writeJitter', 0, SECOND],
-  // A candidate sends RequestVote within this time instead of waiting for its disk.
-  ['askWithin', 0, SECOND],
+  ['requestVoteWithin', 0, SECOND],
   // The number of InstallSnapshot chunks per snapshot.
   ['snapshotParts', 1, 100],
 ] as const;
@@ -84,7 +86,7 @@ function readOptions(raw: unknown): RunOptions {
     servers,
     ...paperOptionsOf(raw),
     maxEntries,
-    dials: readSettings(raw['dials']),
+    settings: readSettings(raw['settings']),
   };
   for (const [name, min, max] of NUMERIC_OPTIONS) {
     const value = raw[name];
@@ -98,14 +100,14 @@ function readOptions(raw: unknown): RunOptions {
     if (typeof value !== 'boolean') throw new Problem(`The option “${name}” must be true or false.`);
     if (value) options[name] = value;
   }
-  const readMode = raw['reads'] ?? DEFAULT_READ_MODE;
+  const readMode = raw['readMode'] ?? DEFAULT_READ_MODE;
   if (!isReadModeId(readMode))
     throw new Problem(
       `The option “reads” must be ${describeAllowed(readMode, READ_MODE_IDS)}, not “${showValue(readMode)}”.`,
     );
-  if (readMode !== DEFAULT_READ_MODE) options.reads = readMode;
-  const disabledRules = readDisabledRules(raw['unsafe'] ?? []);
-  return disabledRules.length === 0 ? options : { ...options, unsafe: disabledRules };
+  if (readMode !== DEFAULT_READ_MODE) options.readMode = readMode;
+  const disabledRules = readDisabledRules(raw['disabledRules'] ?? []);
+  return disabledRules.length === 0 ? options : { ...options, disabledRules };
 }
 
 function readDisabledRules(raw: unknown): readonly DisabledRuleId[] {
@@ -145,25 +147,25 @@ function readCommands(raw: unknown): RunCommand[] {
   if (!Array.isArray(raw)) throw new Problem('The run’s commands must be a list.');
   if (raw.length > MAX_COMMANDS)
     throw new Problem(`A run can have at most ${MAX_COMMANDS} commands, but this run has ${raw.length}.`);
-  let previousPosition = { at: 0, after: 0 };
+  let previousPosition = { at: 0, eventsAtTime: 0 };
   return raw.map((item: unknown, i) => {
     const errorPrefix = `Command ${i + 1}`;
     if (!isRecord(item)) throw new Problem(`${errorPrefix} must be an object.`);
-    const { at, after, name, args } = item;
+    const { at, eventsAtTime, name, args } = item;
     if (!isInteger(at, 0, MAX_RUN_TIME))
       throw new Problem(`${errorPrefix}: the time (“at”) must be a whole number of microseconds, up to one year.`);
-    if (!isInteger(after, 0, Number.MAX_SAFE_INTEGER))
+    if (!isInteger(eventsAtTime, 0, Number.MAX_SAFE_INTEGER))
       throw new Problem(
         `${errorPrefix}: the number of earlier events at the same time (“after”) must be a whole number.`,
       );
-    if (at < previousPosition.at || (at === previousPosition.at && after < previousPosition.after))
+    if (at < previousPosition.at || (at === previousPosition.at && eventsAtTime < previousPosition.eventsAtTime))
       throw new Problem(
         `${errorPrefix} has an earlier time than the previous command. Commands must be in chronological order.`,
       );
-    previousPosition = { at, after };
+    previousPosition = { at, eventsAtTime };
     const parsed = parseCommand({ name, args });
     if (!parsed.ok) throw new Problem(`${errorPrefix}: ${parsed.problem}`);
-    return { at, after, ...parsed.command };
+    return { at, eventsAtTime, ...parsed.command };
   });
 }
 

@@ -26,14 +26,12 @@ export interface WorldOptions {
 
 /** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */
 export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyChecks = true }: WorldOptions = {}): World {
-  // `dials` is the stored name of the settings, such as latency and timeouts.
-  const { servers, dials } = run.options;
+  const { servers, settings } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
   // Every server boots at time 0, in order of id.
   ids.forEach((id, position) => enqueue(queue, 0, position, ScheduledKind.boot, id, null));
-  // `unsafe` is the stored name of the list of disabled rules.
-  const disabledRules = sortDisabledRules([...(run.options.unsafe ?? []), ...extraDisabledRules]);
+  const disabledRules = sortDisabledRules([...(run.options.disabledRules ?? []), ...extraDisabledRules]);
   const linkCount = (servers + 1) * (servers + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
   const options = optionsOf(run.options, ids, overridesDisabling(disabledRules));
@@ -45,9 +43,9 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     disabledRules,
     hasLostSafetyGuarantees: disabledRules.length > 0,
     isClockManual: run.clock === 'manual',
-    settings: { ...DEFAULT_SETTINGS, ...dials },
+    settings: { ...DEFAULT_SETTINGS, ...settings },
     now: 0,
-    eventsAtNow: 0,
+    eventsAtCurrentTime: 0,
     events: 0,
     deliveryCount: 0,
     nextMessageId: 1,
@@ -58,7 +56,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     degradedLinks: [],
     sentCountByLink: new Int32Array(linkCount),
     heldMessages: [],
-    clients: createClients(run.options.reads),
+    clients: createClients(run.options.readMode),
     applyCache: createApplyCache(),
     ghostState: runsSafetyChecks ? createGhost(servers) : null,
     violations: emptyList(),

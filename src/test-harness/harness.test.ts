@@ -67,7 +67,10 @@ test('shows only the first message that differs in a repeated run', () => {
 
 test('replays only runs that a test can produce', () => {
   const run = defaultRun(1, 3);
-  const withCommand = (command: object): Run => ({ ...run, commands: [{ at: 0, after: 0, ...command } as RunCommand] });
+  const withCommand = (command: object): Run => ({
+    ...run,
+    commands: [{ at: 0, eventsAtTime: 0, ...command } as RunCommand],
+  });
   expect(isReplayable(withCommand({ name: 'crash', args: { server: 1 } }))).toBe(true);
   expect(isReplayable(withCommand({ name: 'restart', args: { server: 1, lose: 'all' } }))).toBe(false);
   expect(isReplayable(withCommand({ name: 'addServer', args: {} }))).toBe(false);

@@ -12,9 +12,8 @@ const SUPPORTED_COMMANDS: Readonly<Partial<Record<CommandName, Readonly<Record<s
   crash: {},
   restart: { lose: ['none'] },
   write: { op: ['set'] },
-  // `way` is the stored name for the read mode, and `dial` for a setting.
-  read: { way: ['log'] },
-  setDial: { dial: ['loss', 'duplication', 'jitter'] },
+  read: { mode: ['log'] },
+  changeSetting: { setting: ['loss', 'duplication', 'jitter'] },
 };
 
 export function isReplayable({ seed, options, clock, initial, commands }: Run): boolean {

@@ -1,9 +1,6 @@
 import type { GlossarySection } from './types.ts';
 
-/**
- * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. `mostSessions` is the
- * session limit, and `lease-without-loyalty` shows leases without leader stickiness.
- */
+/** Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. */
 export const clients: GlossarySection = {
   title: 'Client interaction',
   entries: [
@@ -77,7 +74,7 @@ export const clients: GlossarySection = {
         'question/q39',
         'rule/CL-4',
         'rule/CL-5',
-        'act/mostSessions',
+        'act/maxSessions',
       ],
     },
     {

@@ -26,7 +26,7 @@ export const membership: GlossarySection = {
         'rule/MC-1',
         'rule/MC-2',
         'act/addServer',
-        'act/changeMembers',
+        'act/changeMembership',
       ],
     },
     {
@@ -42,7 +42,7 @@ export const membership: GlossarySection = {
         'question/q20',
         'rule/JC-1',
         'rule/JC-2',
-        'act/changeMembers',
+        'act/changeMembership',
       ],
     },
     {

@@ -35,7 +35,7 @@ export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows
     mainView: shows === 'logs' ? 'logs' : isAboutReads ? 'timeline' : 'cluster',
     servers: capturedNumbers(SERVER_NAME, text),
     clients: namedClients.length > 0 ? namedClients : [1],
-    changesMembership: hasCommand(/^(add|remove|replace)Server$|^(changeMembers|promote|demote)$/),
+    changesMembership: hasCommand(/^(add|remove|replace)Server$|^(changeMembership|promote|demote)$/),
     isLargeCluster: run.options.servers > MAX_SERVERS_IN_FULL,
   };
 }

@@ -109,7 +109,7 @@ test('a question that its own step decides keeps that meaning in a link and in a
   const { moment, note, question } = result.story.find((step) => step.question?.until === OWN_STEP)!;
   const step = { moment, note, question: withoutStepLabel(question) };
   expect(decodeStory(encodeStory([step]))).toEqual([{ moment, note, question }]);
-  const position = { at: 0, after: 0 };
+  const position = { at: 0, eventsAtTime: 0 };
   const notes = [{ ...position, note, question: step.question }];
   const recorded = recordScenario({ run: { ...result.run, commands: [] }, end: position, title: 'A copy', notes });
   const [exported] = parseValidScenario(writeScenario(recorded)).steps;

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { defaultRun, type Run } from '../../sim/index.ts';
 import { type NarratedStep, slidesOfStory } from './scenario-slides.ts';
 
-const runWith = (name: string): Run => ({ ...defaultRun(1), commands: [{ name, args: {}, at: 0, after: 0 }] }) as Run;
+const runWith = (name: string): Run =>
+  ({ ...defaultRun(1), commands: [{ name, args: {}, at: 0, eventsAtTime: 0 }] }) as Run;
 
 function slideOf(step: string | Partial<NarratedStep>, shows: 'timeline' | 'logs' = 'timeline', run = defaultRun(1)) {
   const fields = typeof step === 'string' ? { note: step } : step;

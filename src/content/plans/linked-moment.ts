@@ -82,11 +82,11 @@ async function momentOfScenario(
   if (scenario === null) return { problem: planContentText.unknown('scenario', name) };
   const { title, result } = scenario;
   if (position === null) return startOfRun(result.run);
-  const { at, taken } = position;
+  const { at, eventsAtTime } = position;
   const commands = result.run.commands.filter(
-    (command) => command.at < at || (command.at === at && command.after < taken),
+    (command) => command.at < at || (command.at === at && command.eventsAtTime < eventsAtTime),
   );
-  const recording = recordScenario({ run: { ...result.run, commands }, end: { at, after: taken }, title });
+  const recording = recordScenario({ run: { ...result.run, commands }, end: { at, eventsAtTime }, title });
   const beginning = await play({ text: writeScenario(recording) });
   if (beginning === null) return { problem: planContentText.invalidScenario };
   return momentOfRun(inlineRun(title, beginning.result.run, { [PICTURE_MARKER]: beginning.result.end }));

@@ -76,17 +76,16 @@ const ANOMALIES: Record<
 test.each(Object.entries(ANOMALIES))(
   'the disabled rule %s causes a client anomaly, which disappears with the rule on',
   (rule, expected) => {
-    // `unsafe` lists the disabled rules.
-    expect(runLibraryScenario(expected.name).run.options.unsafe).toEqual([rule]);
+    expect(runLibraryScenario(expected.name).run.options.disabledRules).toEqual([rule]);
     expect(outcomeOf(expected.name)).toEqual([expected.anomaly, expected.resultWithRuleOff]);
-    expect(outcomeOf(expected.name, { unsafe: [] })).toEqual(['linearizable', expected.resultWithRuleOn]);
+    expect(outcomeOf(expected.name, { disabledRules: [] })).toEqual(['linearizable', expected.resultWithRuleOn]);
   },
 );
 
 test.each(READ_MODES)(
   'the read mode $id prevents the stale read if and only if it is marked as safe',
   ({ id, isSafe }) => {
-    expect(outcomeOf('stale-read', { reads: id, ...optionsRequiredBy(id) })).toEqual(
+    expect(outcomeOf('stale-read', { readMode: id, ...optionsRequiredBy(id) })).toEqual(
       isSafe ? ['linearizable', '2'] : ['staleRead', '1'],
     );
   },
@@ -100,7 +99,7 @@ test('sessions keep a retried command from being executed twice', () => {
 test.each(['lease-slow-clock', 'lease-fast-voters', 'lease-paused', 'lease-without-loyalty', 'lease-restarted-voter'])(
   'ReadIndex returns the current value in %s',
   (name) => {
-    expect(outcomeOf(name, { reads: 'readIndex' })).toEqual(['linearizable', '2']);
+    expect(outcomeOf(name, { readMode: 'readIndex' })).toEqual(['linearizable', '2']);
   },
 );
 

@@ -107,7 +107,7 @@ describe('PreVote', () => {
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
       { do: 'deliverAll' },
       // `silence` makes S2 forget its recent contact with the leader, so that it can grant a pre-vote.
-      { do: 'silence', server: 'S2' },
+      { do: 'expireMinTimeout', server: 'S2' },
       { do: 'timeout', server: 'S3' },
       { do: 'deliver', message: { type: 'PreVote', from: 'S3', to: 'S2' } },
       { do: 'drop', message: { type: 'PreVote', from: 'S3', to: 'S1' } },

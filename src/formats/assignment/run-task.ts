@@ -19,7 +19,9 @@ export interface RunTaskFields extends Pick<RunAssignment, 'title' | 'instructio
 
 /** Returns the text of `task.json`, for `readAssignment`. */
 export function writeRunTask({ title, instructions, run, start, expect }: RunTaskFields): string {
-  const commands = run.commands.filter(({ at, after }) => (at - start.at || after - start.after) < 0);
+  const commands = run.commands.filter(
+    ({ at, eventsAtTime }) => (at - start.at || eventsAtTime - start.eventsAtTime) < 0,
+  );
   const scenario = recordScenario({ run: { ...run, commands }, end: start, title });
   const steps = start.at === 0 && commands.length === 0 ? [] : withStartNote(scenario.steps);
   return writeScenario({ ...scenario, goal: instructions, steps, expect });

@@ -23,8 +23,12 @@ test.each([
 test('a link with 20 commands, custom settings and nine servers fits in 300 characters', async () => {
   for (const seed of SEEDS) {
     const run = defaultRun(seed * 0x10001001, 9);
-    // `dials` holds the settings. Loss is in parts per thousand, and latency is in microseconds.
-    const options = { ...run.options, noop: false, dials: { ...run.options.dials, loss: 100, diskLatency: 2000 } };
+    // Loss is in parts per thousand, and latency is in microseconds.
+    const options = {
+      ...run.options,
+      noop: false,
+      settings: { ...run.options.settings, loss: 100, diskLatency: 2000 },
+    };
     const sharedRun = toSharedRun(randomUserHistory(seed, 20, { ...run, options }));
     expect((await writeRunLink(sharedRun)).length).toBeLessThanOrEqual(300);
   }

@@ -19,9 +19,8 @@ const SHARED_RUNS = [
 ];
 const PAYLOADS = SHARED_RUNS.map(encodePayload);
 const LINKS = await Promise.all(SHARED_RUNS.map(writeRunLink));
-// `taken` counts the events at the time `at`.
 const READABLE_LINKS = [
-  writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, { view: 'space-time', viewAsServer: 2 }),
+  writeScenarioLink('figure-8', { at: 1_288_000, eventsAtTime: 2 }, { view: 'space-time', viewAsServer: 2 }),
   '#cluster?seed=7&servers=9',
 ];
 
@@ -96,7 +95,7 @@ function findDefect(hash: string, parsedLink: ParsedLink): string {
       const parsed = parseRun({ ...run, simulatorVersion: Math.min(simulatorVersion, SIMULATOR_VERSION) });
       if (!parsed.ok) return parsed.problem;
       if (isBefore(end, moment) || !(moment.now >= 0) || title.length > 160) return 'invalid moment or title';
-      return branches === null || branches.list.some(({ id }) => id === branches.shown)
+      return branches === null || branches.list.some(({ id }) => id === branches.shownId)
         ? ''
         : 'the shown branch does not exist';
     }

@@ -4,6 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { type ParsedLink, readLink, writeRunLink } from './index.ts';
+import { toReleasedRun } from '../released-run.ts';
 
 const ONE_VOTE_RUN = {
   kind: 'run',
@@ -44,13 +45,13 @@ const ONE_VOTE_RUN = {
       },
     ],
   },
-} as const satisfies ParsedLink;
+} as const;
 
 // `dials` holds the settings. `after` and `taken` count earlier events at the same time.
 // In a branch, `acted` means that a command created it, and `shared` counts the commands inherited from its parent.
 // `unsafe` lists the disabled rules, and the `silence` command makes a server's minimum election timeout expire. A
 // `target` of 0 lets the client choose, a `leader` of 0 is the current leader, and an `upTo` of 0 is lastApplied.
-const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] = [
+const RELEASED_LINKS: readonly (readonly [hash: string, meaning: object])[] = [
   [
     '#1AAAgIptlizbUMdcx1TGAw2goIzYWAA',
     {
@@ -385,19 +386,32 @@ const RELEASED_LINKS: readonly (readonly [hash: string, meaning: ParsedLink])[] 
   ],
 ];
 
+/** The cases above have the names of the release that created them. */
+function withReleasedNames(link: ParsedLink): object {
+  if ('position' in link && link.position !== null) {
+    return { ...link, position: { at: link.position.at, taken: link.position.eventsAtTime } };
+  }
+  if (link.kind !== 'run') return link;
+  const { run, branches } = link.sharedRun;
+  return {
+    ...link,
+    sharedRun: { ...link.sharedRun, run: toReleasedRun(run), branches: branches && toReleasedRun(branches) },
+  };
+}
+
 test.each(RELEASED_LINKS.map(([hash, expected]) => [hash.slice(0, 40), hash, expected]))(
   'reads the released link %s',
   async (_, hash, expected) => {
     // Match partially, because fields that were added later appear with their default values.
-    expect(await readLink(hash as string)).toMatchObject(expected as object);
+    expect(withReleasedNames(await readLink(hash as string))).toMatchObject(expected as object);
   },
 );
 
 // New features get their own codes, so a run that doesn't use them must produce the same link as before. Older links
 // that end with `-` or `_` are the exception.
-const REPRODUCIBLE_RUN_LINKS = RELEASED_LINKS.filter(([hash, { kind }]) => kind === 'run' && /[^-_]$/.test(hash)).map(
-  ([hash]) => hash,
-);
+const REPRODUCIBLE_RUN_LINKS = RELEASED_LINKS.filter(
+  ([hash, meaning]) => 'sharedRun' in meaning && /[^-_]$/.test(hash),
+).map(([hash]) => hash);
 test.each(REPRODUCIBLE_RUN_LINKS.map((hash) => [hash.slice(0, 40), hash]))('writes %s unchanged', async (_, hash) => {
   const parsed = await readLink(hash);
   expect(parsed.kind === 'run' && (await writeRunLink(parsed.sharedRun))).toBe(hash);

@@ -27,14 +27,13 @@ async function roundTrip(shared: SharedRun): Promise<unknown> {
 function randomCommands(seed: number, servers: number): readonly RunCommand[] {
   const random = createRandomSource(seed);
   const world = createWorld(defaultRun(seed, servers));
-  // `at` is a command's time, and `after` counts the earlier events at that time.
-  let [at, after] = [0, 0];
+  let [at, eventsAtTime] = [0, 0];
   return Array.from({ length: random(40) }, () => {
     const definition = COMMANDS[random(COMMANDS.length - 1)]!;
     const timeDelta = random(1) * random(1 << random(30));
-    after = timeDelta === 0 ? after + random(2) : random(1) * random(100);
+    eventsAtTime = timeDelta === 0 ? eventsAtTime + random(2) : random(1) * random(100);
     at += timeDelta;
-    return { at, after, name: definition.id, args: randomArgs(world, definition, random) };
+    return { at, eventsAtTime, name: definition.id, args: randomArgs(world, definition, random) };
   });
 }
 
@@ -50,8 +49,7 @@ describe('writing and then reading a link preserves', () => {
 
   test('options, settings, disabled rules, starting logs and the manual clock', async () => {
     const { options, ...run } = defaultRun(0xffff_ffff, 3);
-    // `dials` holds the settings, and `unsafe` lists the disabled rules.
-    const settings = { ...options.dials, electionTimeoutMin: 10_000, loss: 1000, timerJitter: 70 };
+    const settings = { ...options.settings, electionTimeoutMin: 10_000, loss: 1000, timerJitter: 70 };
     const initial = [
       { id: 1, currentTerm: 6, votedFor: 0, log: [1, 1, 4, 6] },
       { id: 3, currentTerm: 4, votedFor: 3, log: [] },
@@ -64,8 +62,8 @@ describe('writing and then reading a link preserves', () => {
         ...options,
         ...{ noop: false, fastBacktrack: false, maxEntries: 1, preVote: true, checkQuorum: true, stickiness: true },
         // With `commitsByCount`, a leader commits entries from earlier terms by counting replicas.
-        unsafe: ['commitsByCount'],
-        dials: { ...settings, writeRate: 10, compactAfter: 50 },
+        disabledRules: ['commitsByCount'],
+        settings: { ...settings, writeRate: 10, compactAfter: 50 },
       },
     });
     expect(await roundTrip(shared)).toEqual(shared);
@@ -77,7 +75,7 @@ describe('writing and then reading a link preserves', () => {
       fc.asyncProperty(text, text, async (writtenValue, title) => {
         const value = writtenValue.length > 16 ? '' : writtenValue;
         const args = { op: 'set', key: 'x', value, target: 0 };
-        const run = { ...defaultRun(1), commands: [{ at: 1, after: 0, name: 'write', args } as const] };
+        const run = { ...defaultRun(1), commands: [{ at: 1, eventsAtTime: 0, name: 'write', args } as const] };
         const shared = { ...shareAtStart(run), title: [...title.trim().replaceAll(/\s+/g, ' ')].slice(0, 80).join('') };
         expect(await roundTrip(shared)).toEqual(shared);
       }),

@@ -68,7 +68,7 @@ export interface UnreadableLink {
 /** A position in a run: the time, and the number of events already processed at exactly that time. */
 export interface LinkPosition {
   readonly at: Micros;
-  readonly taken: number;
+  readonly eventsAtTime: number;
 }
 
 export interface SharedRun {

@@ -6,6 +6,7 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { LossReason, Micros, Run } from '../../sim/state/types.ts';
 import { isInteger, isRecord, type ParseResult } from '../../sim/util/validation.ts';
 import type { LockstepInput, LockstepOutput } from './protocol.ts';
+import { fromReleasedRun, toReleasedRun } from '../released-run.ts';
 
 const RECORDING_FORMAT = 'raftarium-recording';
 const RECORDING_VERSION = 1;
@@ -62,7 +63,10 @@ export interface RecordedStep {
 }
 
 export function serializeRecording(header: RecordingHeader, events: readonly RecordedEvent[]): string {
-  return [{ format: RECORDING_FORMAT, version: RECORDING_VERSION, ...header }, ...events]
+  return [
+    { format: RECORDING_FORMAT, version: RECORDING_VERSION, ...header, run: toReleasedRun(header.run) },
+    ...events,
+  ]
     .map((record) => `${JSON.stringify(record)}\n`)
     .join('');
 }
@@ -76,7 +80,7 @@ export function parseRecordingHeader(line: string): ParseResult<{ header: Record
   if (header !== null && isInteger(header['version'], RECORDING_VERSION + 1, Infinity))
     return { ok: false, problem: 'The recording is from a newer version of Raftarium. Update Raftarium to open it.' };
   return header !== null && isHeader(header)
-    ? { ok: true, header }
+    ? { ok: true, header: { ...header, run: fromReleasedRun(header.run) as Run } }
     : { ok: false, problem: 'The first line of the recording is incomplete or damaged.' };
 }
 

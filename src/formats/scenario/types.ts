@@ -9,6 +9,7 @@ import type { Moment } from '../../history/index.ts';
 import type { CommandArgs, EventId, Micros, Run } from '../../sim/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { ExpectationName } from './expectations/index.ts';
+import { type FocusMessageType } from '../focus.ts';
 
 export interface Scenario extends ScenarioMetadata {
   /** The initial run, which has no commands. */
@@ -32,8 +33,8 @@ export interface ScenarioStep extends SlideFields {
 }
 
 export type StepWait =
-  /** Waits until the time `at`, and then for `after` events at exactly that time. */
-  | { readonly kind: 'at'; readonly at: Micros; readonly after: number }
+  /** Waits until the time `at`, and then for `eventsAtTime` events at exactly that time. */
+  | { readonly kind: 'at'; readonly at: Micros; readonly eventsAtTime: number }
   /** Waits for `duration` after the previous step. */
   | { readonly kind: 'delay'; readonly duration: Micros }
   /** Waits until a condition from `sim/conditions` holds. The step fails if that takes longer than `timeLimit`. */
@@ -49,20 +50,7 @@ export type StepActionValue = CommandArgs[string] | readonly ServerId[] | Messag
 
 /** Describes a message in flight. If several messages match, the oldest is used. */
 export interface MessageRef {
-  readonly type:
-    | 'RequestVote'
-    | 'RequestVoteResponse'
-    | 'AppendEntries'
-    | 'AppendEntriesResponse'
-    | 'InstallSnapshot'
-    | 'InstallSnapshotResponse'
-    | 'PreVote'
-    | 'PreVoteResponse'
-    | 'TimeoutNow'
-    | 'ReadIndex'
-    | 'ReadIndexResponse'
-    | 'ClientRequest'
-    | 'ClientAnswer';
+  readonly type: FocusMessageType;
   readonly from: ServerId;
   readonly to: ServerId;
   /** The client that sends or receives the message. If omitted, any client matches. */

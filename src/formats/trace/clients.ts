@@ -17,8 +17,7 @@ export function toTraceCommand(command: Command): TraceCommand {
   return {
     command: clientCommandText(command),
     ...(session !== null && { session }),
-    // A `register` command stores the maximum number of sessions in `most`.
-    ...(command['op'] === 'register' && { mostSessions: Number(command['most']) }),
+    ...(command['op'] === 'register' && { mostSessions: Number(command['maxSessions']) }),
   };
 }
 

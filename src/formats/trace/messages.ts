@@ -25,8 +25,14 @@ function fieldsOf(body: Envelope['body']): object {
       return { ...body, entries: toTraceEntries(body.entries) };
     case 'InstallSnapshotRequest':
       return { ...body, ...toTraceConfiguration(body) };
-    case 'ClientRequest':
-      return { ...body, ...toTraceCommand(body.command) };
+    // Client messages keep their released names in traces.
+    case 'ClientRequest': {
+      const { readMode: way, highestSeenIndex: seen, ...fields } = body;
+      const { command, ...sessionFields } = toTraceCommand(body.command);
+      return { ...fields, command, way, seen, ...sessionFields };
+    }
+    case 'ClientResponse':
+      return { ...body, type: 'ClientAnswer' };
     default:
       return body;
   }

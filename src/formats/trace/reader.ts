@@ -2,6 +2,7 @@
 import { catchUp, createHistory, type History, type Moment, parseMoment } from '../../history/index.ts';
 import { type ParseResult, parseRun, type Run } from '../../sim/index.ts';
 import type { TraceHeader } from './types.ts';
+import { fromReleasedRun } from '../released-run.ts';
 
 /** Whether the text appears to be a trace. `readTraceHeader` validates it. */
 export const looksLikeTrace = (text: string): boolean => /^\s*\{\s*"raftarium"\s*:\s*"trace"/.test(text);
@@ -16,7 +17,7 @@ export function readTraceHeader(line: string): ParseResult<{ header: TraceHeader
   }
   if (raw?.raftarium !== 'trace') return failure('Line 1 must be a JSON object that contains "raftarium": "trace".');
   if (raw.version !== 1) return failure(`Line 1: expected trace version 1, got ${String(raw.version)}.`);
-  const parsed = parseRun(raw.run);
+  const parsed = parseRun(fromReleasedRun(raw.run));
   if (!parsed.ok) return failure(`Line 1: ${parsed.problem}`);
   const end = parseMoment(raw.end);
   if (end === null)

@@ -90,8 +90,7 @@ describe('the trace of a write and a crash', () => {
 
 test("a server's key-value store can be rebuilt from the snapshot and the entries in the trace", () => {
   const run = defaultRun(1, 3);
-  // `dials` holds the settings.
-  const options = { ...run.options, dials: { ...run.options.dials, writeRate: 50, compactAfter: 8 } };
+  const options = { ...run.options, settings: { ...run.options.settings, writeRate: 50, compactAfter: 8 } };
   const history = createHistory({ ...run, options });
   advance(history, 1000 * MS);
   issueCommand(history, 'partition', { sides: [[1, 2], [3]] });

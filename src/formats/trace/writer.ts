@@ -5,13 +5,14 @@ import { clientFields } from './clients.ts';
 import { toTraceMessage } from './messages.ts';
 import { changedServers, serverStatesOf } from './servers.ts';
 import type { TraceHeader, TraceLine } from './types.ts';
+import { toReleasedRun } from '../released-run.ts';
 
 /**
  * Yields the JSON lines, without newlines, starting at line `from`. Line 0 is the header, line 1 is the initial state,
  * and each later line is an event.
  */
 export function* traceLines(history: History, from = 0): Generator<string> {
-  if (from <= 0) yield JSON.stringify(headerOf(history));
+  if (from <= 0) yield JSON.stringify({ ...headerOf(history), run: toReleasedRun(history.end.run) });
   const firstEventLine = Math.max(from, 2);
   // Replay in a separate copy of the world, so that the history's current position doesn't move. Event 0 is on line 2,
   // so subtracting 3 gives the id of the event just before the first one to write.
@@ -65,7 +66,9 @@ function eventLine(event: SimEvent, changed: TraceLine['changed']): TraceLine {
     kind,
     server: server === CLIENT ? (operation === null ? '' : 'client') : `S${server}`,
     ...(envelope === null ? {} : { message: toTraceMessage(envelope, lossReason) }),
-    ...(command === null ? {} : { command: { name: command.name, args: command.args, ...rejectionField } }),
+    ...(command === null
+      ? {}
+      : { command: { ...(toReleasedRun({ name: command.name, args: command.args }) as object), ...rejectionField } }),
     ...clientFields(event),
     rules: [...new Set(firedRules.map(({ rule }) => rule))],
     changed,

@@ -4,6 +4,7 @@ import { readScenario, type Scenario, type TextProblem } from '../../formats/sce
 import { looksLikeTrace, readTraceHeader } from '../../formats/trace/index.ts';
 import type { Moment } from '../../history/index.ts';
 import { parseRun, type Run } from '../../sim/index.ts';
+import { fromReleasedRun } from '../../formats/released-run.ts';
 
 export type ReplayInput =
   | {
@@ -68,7 +69,7 @@ function parseBareRun(name: string, text: string): ReplayInput | InputProblems {
   } catch {
     return { problems: [`${name}: The file looks like a saved run, but it is not valid JSON.`] };
   }
-  const parsed = parseRun(raw);
+  const parsed = parseRun(fromReleasedRun(raw));
   if (!parsed.ok) return { problems: [`${name}: ${parsed.problem}`] };
   return { kind: 'run', title: '', run: parsed.run, end: null };
 }

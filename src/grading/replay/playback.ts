@@ -99,13 +99,13 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
   };
 }
 
-/** `taken` counts the events at exactly `at`. If there are fewer, the run stops after the last of them. */
-function playToPosition(history: History, { at, taken }: LinkPosition, overrides: PlayOverrides): void {
+/** If there are fewer events at that time than the position expects, the run stops after the last of them. */
+function playToPosition(history: History, { at, eventsAtTime }: LinkPosition, overrides: PlayOverrides): void {
   const { maxEvents = Infinity, shouldStop } = overrides;
   playUntil(history, { events: maxEvents, now: at - 1 }, overrides);
   if (history.end.events >= maxEvents || shouldStop?.() === true) return;
   passTimeTo(history.end, at);
-  playUntil(history, { events: Math.min(history.end.events + taken, maxEvents), now: at }, overrides);
+  playUntil(history, { events: Math.min(history.end.events + eventsAtTime, maxEvents), now: at }, overrides);
 }
 
 function playRun(source: ReplayInput & { kind: 'run' }, run: Run, overrides: PlayOverrides): PlayedInput {

@@ -20,6 +20,7 @@ import {
 } from '../../sim/settings/options.ts';
 import { timeText } from '../../sim/util/time.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
+import { standardName } from '../../formats/former-names.ts';
 
 /** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */
 export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
@@ -28,9 +29,8 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   const recordChange = (change: string | null, timeLabel: string): void => {
     if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
   };
-  // `unsafe` lists the rules that are off from the start. A task defines the start if it has a cluster or opening
-  // steps.
-  for (const rule of history.end.run.options.unsafe ?? []) {
+  // A task defines the start if it has a cluster or opening steps.
+  for (const rule of history.end.run.options.disabledRules ?? []) {
     if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'at the start');
   }
   for (const id of history.commandEvents.filter((commandEvent) => commandEvent >= taskWorld.events)) {
@@ -59,19 +59,17 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
       return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, taskWorld);
     case 'setPreset':
       return optionChange(presetNamed(args['preset'] as PresetId).optionValues, task, taskWorld);
-    // The argument `way` is the read mode.
-    case 'setReads':
+    case 'setReadMode':
       return (
-        readChange(args['way'] as ReadModeId, task, taskWorld) ??
-        optionChange(optionsRequiredBy(args['way'] as ReadModeId), task, taskWorld)
+        readChange(args['mode'] as ReadModeId, task, taskWorld) ??
+        optionChange(optionsRequiredBy(args['mode'] as ReadModeId), task, taskWorld)
       );
     // `usual` means the cluster's default read mode.
     case 'read':
-      return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, taskWorld);
-    // These two commands change a setting. The argument `dial` is the setting's id.
-    case 'setDial':
-    case 'setClientDial':
-      return settingChange(String(args['dial']), Number(args['value']), task, taskWorld);
+      return args['mode'] === 'usual' ? null : readChange(args['mode'] as ReadModeId, task, taskWorld);
+    case 'changeSetting':
+    case 'changeClientSetting':
+      return settingChange(String(args['setting']), Number(args['value']), task, taskWorld);
     default:
       return null;
   }
@@ -88,8 +86,7 @@ function ruleChange(rule: DisabledRuleId, state: string, task: HomeworkTask, tas
 }
 
 function readChange(readMode: ReadModeId, { fieldsSetByTask }: HomeworkTask, { run, clients }: World): string | null {
-  // `reads` and `setReads` set the read mode.
-  const isFixed = fieldsSetByTask.has('reads') || run.commands.some(({ name }) => name === 'setReads');
+  const isFixed = fieldsSetByTask.has('reads') || run.commands.some(({ name }) => name === 'setReadMode');
   return isFixed && readMode !== clients.readMode
     ? `uses the read mode “${readModeOf(readMode).label}” instead of “${readModeOf(clients.readMode).label}”`
     : null;
@@ -103,7 +100,7 @@ function optionChange(
 ): string | null {
   const setsPreset = fieldsSetByTask.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
   const isFixed = (id: OptionId): boolean =>
-    fieldsSetByTask.has(id) ||
+    fieldsSetByTask.has(standardName(id)) ||
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.initialRun)[id];
@@ -121,6 +118,6 @@ function settingChange(
 ): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.
-  const isFixed = id !== 'clients' && (fieldsSetByTask.has(id) || run.commands.some(({ args }) => args['dial'] === id));
+  const isFixed = id !== 'clients' && (fieldsSetByTask.has(id) || run.commands.some(({ args }) => args['setting'] === id));
   return isFixed && value !== settings[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

@@ -3,7 +3,6 @@
  * acts.
  */
 import { statedCluster } from '../../formats/assignment/run-task.ts';
-import { standardName } from '../../formats/former-names.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { NOBODY } from '../../raft/core/types.ts';
 import { findCommand } from '../../sim/commands/index.ts';
@@ -83,22 +82,21 @@ const FIELD_LABELS: Readonly<Record<string, string>> = { seed: 'the seed', clock
 function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: number): Setting[] {
   const {
     servers,
-    dials: settings,
-    unsafe: disabledRules = [],
-    reads = DEFAULT_READ_MODE,
+    settings,
+    disabledRules = [],
+    readMode = DEFAULT_READ_MODE,
     maxEntries,
     snapshotParts,
     writeJitter,
-    askWithin,
+    requestVoteWithin,
   } = options;
-  // Scenario files call `askWithin` `requestVoteWithin`.
-  const fields = { seed, clock, reads, maxEntries, snapshotParts, writeJitter, askWithin };
+  const fields = { seed, clock, reads: readMode, maxEntries, snapshotParts, writeJitter, requestVoteWithin };
   const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
   return [
     { path: ['servers'], label: 'the number of servers', value: String(servers) },
     ...Object.entries(fields).map(([id, value = 'not set']) => ({
       path: [id],
-      label: FIELD_LABELS[id] ?? `“${standardName(id)}”`,
+      label: FIELD_LABELS[id] ?? `“${id}”`,
       value: String(value),
     })),
     ...OPTIONS.map(({ id, label }) => ({
@@ -112,7 +110,7 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: nu
       value: onOff(!disabledRules.includes(id)),
     })),
     ...SETTINGS.map((setting) => ({
-      path: ['dials', setting.id],
+      path: ['settings', setting.id],
       label: `the setting “${setting.label}”`,
       value: formatSetting(setting, settings[setting.id] ?? setting.default),
     })),
@@ -145,7 +143,10 @@ function openingDifference(end: World, openingWorld: World): string | null {
   }
   const beforeOpeningEnd = `before the steps are over at ${exactTimeText(openingWorld.now)}`;
   // Compare the times first. At equal times, compare how many events have already run at that time.
-  if (actual !== undefined && (actual.at - openingWorld.now || actual.after - openingWorld.eventsAtNow) < 0) {
+  if (
+    actual !== undefined &&
+    (actual.at - openingWorld.now || actual.eventsAtTime - openingWorld.eventsAtCurrentTime) < 0
+  ) {
     return `it has ${actionText(actual)}, ${beforeOpeningEnd}`;
   }
   if (end.now < openingWorld.now || end.events < openingWorld.events) {
@@ -161,7 +162,7 @@ const commandKey = (command: RunCommand | undefined): string =>
     : JSON.stringify([
         command.name,
         command.at,
-        command.after,
+        command.eventsAtTime,
         Object.entries(command.args).sort(([a], [b]) => (a < b ? -1 : 1)),
       ]);
 

@@ -2,7 +2,7 @@
 import { goalSentences } from '../../formats/assignment/goals.ts';
 import { openingSteps, statedCluster } from '../../formats/assignment/run-task.ts';
 import type { RunAssignment } from '../../formats/assignment/types.ts';
-import { formerName, withStandardKeys } from '../../formats/former-names.ts';
+import { standardName, withStandardKeys } from '../../formats/former-names.ts';
 import { findExpectation } from '../../formats/scenario/expectations/index.ts';
 import {
   runScenarioWithHistory,
@@ -15,7 +15,7 @@ import { timeText } from '../../sim/util/time.ts';
 import { isRecord } from '../../sim/util/validation.ts';
 
 export interface HomeworkTask extends RunAssignment {
-  /** The fields of `cluster` and `cluster.settings` that the file specifies, by their internal ids. */
+  /** The fields of `cluster` and `cluster.settings` that the file specifies, by their standard names. */
   readonly fieldsSetByTask: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
   readonly definesStart: boolean;
@@ -38,7 +38,7 @@ export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
   return {
     ...assignment,
     fieldsSetByTask: new Set(
-      Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field),
+      Object.keys({ ...fields, ...(settings as object) }).map((field) => standardName(field)),
     ),
     definesStart: cluster !== undefined || steps.length > 0,
     openingWorld: steps.length === 0 ? null : history.end,

@@ -98,8 +98,7 @@ describe('issuing a command', () => {
   test('before a command that came with the run creates a branch without that command', () => {
     const run = {
       ...defaultRun(1),
-      // `after` is the number of events with the same timestamp that run before the command.
-      commands: [{ at: 900 * MS, after: 0, name: 'crash', args: { server: 1 } } as const],
+      commands: [{ at: 900 * MS, eventsAtTime: 0, name: 'crash', args: { server: 1 } } as const],
     };
     const branches = createBranches(createHistory(run));
     runFor(branches, 500);
@@ -274,14 +273,14 @@ describe('undo and redo', () => {
     const end = state(branches);
     for (let keptCommandCount = commands.length - 1; keptCommandCount >= 0; keptCommandCount--) {
       undo(branches);
-      // Replay up to the command: to time `at`, and then through the `after` events that precede it at that time.
-      const { at, after } = commands[keptCommandCount]!;
+      // Replay up to the command: to time `at`, and then through the events that precede it at that time.
+      const { at, eventsAtTime } = commands[keptCommandCount]!;
       const replayedWorld = createWorld({
         ...shownHistory(branches).world.run,
         commands: commands.slice(0, keptCommandCount),
       });
       advanceTo(replayedWorld, at - 1);
-      while (replayedWorld.now < at || replayedWorld.eventsAtNow < after)
+      while (replayedWorld.now < at || replayedWorld.eventsAtCurrentTime < eventsAtTime)
         if (advanceTo(replayedWorld, at, 1) === 0) break;
       const { world } = shownHistory(branches);
       expect(world.events).toBe(replayedWorld.events);

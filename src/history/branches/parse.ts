@@ -36,15 +36,15 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
     if (problem !== '') problems.push(problem);
     return problem === '';
   });
-  const shownId = list.find(({ id }) => id === raw['shown'])?.id;
+  const shownId = list.find(({ id }) => id === raw['shownId'])?.id;
   if (shownId === undefined)
     return { validBranches: null, problems: [...problems, 'The selected branch is missing from the saved branches.'] };
   const minNextId = list.reduce((max, { id }) => Math.max(max, id), 0) + 1;
   return {
     validBranches: {
       list,
-      shown: shownId,
-      next: isInteger(raw['next'], minNextId, MAX_BRANCH_ID) ? raw['next'] : minNextId,
+      shownId,
+      nextId: isInteger(raw['nextId'], minNextId, MAX_BRANCH_ID) ? raw['nextId'] : minNextId,
     },
     problems,
   };
@@ -53,8 +53,7 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
 /** Returns the branch, or an error message if it is invalid. */
 function readBranch(raw: unknown, run: Run): StoredBranch | string {
   if (!isRecord(raw) || !isInteger(raw['id'], 1, MAX_BRANCH_ID)) return 'A saved branch has no valid number.';
-  // The stored fields say whether a command created the branch, and how many commands it shares with its parent.
-  const { id, name, parent, acted: startsWithCommand, shared: sharedCommandCount } = raw;
+  const { id, name, parent, startsWithCommand, sharedCommandCount } = raw;
   const errorMessage = (detail: string) => `Branch ${id}: ${detail}`;
   if (
     typeof name !== 'string' ||
@@ -76,7 +75,7 @@ function readBranch(raw: unknown, run: Run): StoredBranch | string {
     return errorMessage('its commands are inconsistent with its fork point.');
   }
   const trimmedName = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');
-  return { id, name: trimmedName, parent, fork, acted: startsWithCommand, end, shared: sharedCommandCount, commands };
+  return { id, name: trimmedName, parent, fork, startsWithCommand, end, sharedCommandCount, commands };
 }
 
 /** Returns an error message if the branch does not descend from the root, and '' if it does. */

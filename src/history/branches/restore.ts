@@ -23,7 +23,7 @@ export interface RestoredBranches {
  */
 export function restoreBranches(
   run: Run,
-  { list: storedBranches, shown: shownId, next: nextId }: StoredBranches,
+  { list: storedBranches, shownId, nextId }: StoredBranches,
   isOutOfTime: () => boolean,
   options: HistoryOptions = {},
 ): RestoredBranches | null {
@@ -39,8 +39,14 @@ export function restoreBranches(
     const { id, name, parent, fork, commands } = branch;
     if (!catchUp(history, branch.end, isOutOfTime)) shortenedIds.push(id);
     if (id !== shownId) dropCaches(history);
-    // `acted` says whether the branch's first command created the branch.
-    restoredById.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
+    restoredById.set(id, {
+      id,
+      name,
+      parent,
+      fork,
+      firstCommand: branch.startsWithCommand ? commands[0]! : null,
+      history,
+    });
   }
   if (!restoredById.has(shownId)) return null;
   const list = sortById([...restoredById.values()]);
@@ -72,7 +78,7 @@ function historyAtFork(
   branch: StoredBranch,
   options: HistoryOptions,
 ): History | null {
-  const { fork, shared: sharedCommandCount, commands } = branch;
+  const { fork, sharedCommandCount, commands } = branch;
   if (branch.parent === NO_BRANCH) return createHistory({ ...run, commands }, options);
   if (parent === undefined || endMoment(parent.history).events < fork.events) return null;
   const history = forkHistory(parent.history, fork);

@@ -143,16 +143,18 @@ describe('invalid stored branches', () => {
     [{ name: 7 }, 'Branch 2: its name'],
     [{ parent: 2 }, 'Branch 2 has a cycle among its parent branches.'],
     [{ parent: 9 }, 'Branch 2 descends from a branch that is missing.'],
-    // `acted` says whether a command created the branch, and `shared` counts the commands inherited from its parent.
-    [{ parent: 0, acted: false, shared: 0 }, 'Branch 2 does not descend from the original run.'],
+    [
+      { parent: 0, startsWithCommand: false, sharedCommandCount: 0 },
+      'Branch 2 does not descend from the original run.',
+    ],
     [{ fork: { events: 5, now: -1 } }, 'Branch 2: its fork point and end point must be valid times'],
     [{ end: { events: 0, now: 0 } }, 'Branch 2: its fork point and end point must be valid times'],
     [{ commands: [] }, 'Branch 2: its commands are inconsistent with its fork point'],
     [
-      { commands: [{ at: 0, after: 0, name: 'crash', args: { server: 1 } }] },
+      { commands: [{ at: 0, eventsAtTime: 0, name: 'crash', args: { server: 1 } }] },
       'Branch 2: its commands are inconsistent with its fork point',
     ],
-    [{ commands: [{ at: 0, after: 0, name: 'explode', args: {} }] }, 'Branch 2: Command 1: Unknown command'],
+    [{ commands: [{ at: 0, eventsAtTime: 0, name: 'explode', args: {} }] }, 'Branch 2: Command 1: Unknown command'],
   ])('%j drops only that branch, with a message', (changes, problem) => {
     const { validBranches, problems } = parseBranches(withChangedBranch(changes), defaultRun(1));
     expect(validBranches?.list.map(({ id }) => id)).toEqual([1]);
@@ -160,7 +162,7 @@ describe('invalid stored branches', () => {
     expect(problems[0]).toMatch(problem);
   });
 
-  test.each([null, 7, [], {}, { list: {} }, { list: [] }, { list: [null] }, { ...twoBranches(), shown: 3 }])(
+  test.each([null, 7, [], {}, { list: {} }, { list: [] }, { list: [null] }, { ...twoBranches(), shownId: 3 }])(
     'rejects %j, which has no branch to show',
     (raw) => {
       const { validBranches, problems } = parseBranches(raw, defaultRun(1));
@@ -172,7 +174,7 @@ describe('invalid stored branches', () => {
 
   test('a branch whose shared commands do not match its parent is reported as lost', () => {
     const run = defaultRun(1);
-    const { validBranches } = parseBranches(withChangedBranch({ shared: 3 }), run);
+    const { validBranches } = parseBranches(withChangedBranch({ sharedCommandCount: 3 }), run);
     expect(restoreBranches(run, validBranches!, neverOutOfTime)!.lostIds).toEqual([2]);
   });
 });

@@ -6,7 +6,7 @@ import { type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
 /** The redo stack and removed branches are not saved. */
 export function serializeBranches({ list, shownId, nextId }: Branches): StoredBranches {
-  return { list: list.map(serializeBranch), shown: shownId, next: nextId };
+  return { list: list.map(serializeBranch), shownId, nextId };
 }
 
 function serializeBranch({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {
@@ -18,10 +18,9 @@ function serializeBranch({ id, name, parent, fork, firstCommand, history }: Bran
     name,
     parent,
     fork,
-    // Whether the first of `commands` created the branch.
-    acted: firstCommand !== null,
+    startsWithCommand: firstCommand !== null,
     end: endMoment(history),
-    shared: sharedCommandCount,
+    sharedCommandCount,
     commands,
   };
 }

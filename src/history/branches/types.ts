@@ -41,18 +41,18 @@ export interface StoredBranch {
   readonly parent: BranchId;
   readonly fork: Moment;
   /** Whether the first of `commands` created the branch. */
-  readonly acted: boolean;
+  readonly startsWithCommand: boolean;
   readonly end: Moment;
   /** The number of commands that the branch shares with its parent. */
-  readonly shared: number;
+  readonly sharedCommandCount: number;
   /** The commands after the shared ones. */
   readonly commands: readonly RunCommand[];
 }
 export interface StoredBranches {
   readonly list: readonly StoredBranch[];
-  readonly shown: BranchId;
+  readonly shownId: BranchId;
   /** The id that the next branch will get. */
-  readonly next: BranchId;
+  readonly nextId: BranchId;
 }
 
 /**

@@ -27,8 +27,7 @@ const neverOutOfTime = () => false;
 const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
 const disabledRulesRun: Run = {
   ...manualRun,
-  // `unsafe` lists the disabled rules: one vote per term, and the current-term commit rule.
-  options: { ...manualRun.options, unsafe: ['votesTwice', 'commitsByCount'] },
+  options: { ...manualRun.options, disabledRules: ['votesTwice', 'commitsByCount'] },
 };
 
 function manualDriver(run: Run) {
@@ -64,7 +63,7 @@ function twoLeaders(
 /** Formats each command as its name, its arguments and "time.position", where the position orders events at one time. */
 const commandSummaries = (history: History) =>
   history.end.run.commands.map(
-    ({ name, args, at, after }) => `${name} ${Object.values(args).join(' ')} ${at}.${after}`,
+    ({ name, args, at, eventsAtTime }) => `${name} ${Object.values(args).join(' ')} ${at}.${eventsAtTime}`,
   );
 
 test('enables a rule that was disabled from the start, repeats the same commands and avoids the violation', () => {

@@ -97,8 +97,7 @@ function isDisabledIn({ disabledRules, options, clients }: World, id: WhatIfSwit
 }
 
 function commandThatEnables(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
-  // The `way` argument is the read mode.
-  if (isReadModeId(id)) return { name: 'setReads', args: { way: id } };
+  if (isReadModeId(id)) return { name: 'setReadMode', args: { mode: id } };
   return isDisabledRuleId(id)
     ? { name: 'setRule', args: { rule: id, state: 'on' } }
     : { name: 'setOption', args: { option: id, state: 'on' } };
@@ -108,12 +107,12 @@ const setsSwitch = ({ name, args }: RunCommand, id: WhatIfSwitch): boolean =>
   name === commandThatEnables(id).name && (isReadModeId(id) || (args['rule'] ?? args['option']) === id);
 
 /** Whether the command selects a different read mode, either for all clients or for a single read. */
-const selectsOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
-  isReadModeId(id) && isReadModeId(way) && way !== id;
+const selectsOtherReadMode = ({ args: { mode } }: RunCommand, id: WhatIfSwitch): boolean =>
+  isReadModeId(id) && isReadModeId(mode) && mode !== id;
 
 /**
- * Removes the commands that set this switch, and makes every read use the new read mode. A command's `after` counts
- * the earlier events at the same time, so it is adjusted for the removed commands and for the one added at `addedAt`.
+ * Removes the commands that set this switch, and makes every read use the new read mode. A command's
+ * `eventsAtTime` is adjusted for the removed commands and for the one added at `addedAt`.
  * `addedAt` is -1 if no command was added.
  */
 function withoutSwitchCommands(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
@@ -129,8 +128,8 @@ function withoutSwitchCommands(id: WhatIfSwitch, commands: readonly RunCommand[]
     else
       keptCommands.push({
         ...command,
-        args: selectsOtherReadMode(command, id) ? { ...command.args, way: id } : command.args,
-        after: Math.max(0, command.after + positionShift),
+        args: selectsOtherReadMode(command, id) ? { ...command.args, mode: id } : command.args,
+        eventsAtTime: Math.max(0, command.eventsAtTime + positionShift),
       });
   }
   return keptCommands;

@@ -128,7 +128,12 @@ test('offers no timers for crashed or paused servers', () => {
 test('ignores later commands of the run when listing choices in the past', () => {
   const world = settledWorld();
   // The command is due immediately, after the events that have already run at the current time.
-  const laterCommand = { at: world.now, after: world.eventsAtNow, name: 'crash', args: { server: 1 } } as const;
+  const laterCommand = {
+    at: world.now,
+    eventsAtTime: world.eventsAtCurrentTime,
+    name: 'crash',
+    args: { server: 1 },
+  } as const;
   const fork = forkWorld(world);
   fork.run = { ...world.run, commands: [laterCommand] };
   expect(listChoices(fork)).toEqual(listChoices(world));

@@ -26,8 +26,8 @@ function manualWorld(
   enabledOptions: readonly OptionId[] = ['noop', 'fastBacktrack'],
 ): World {
   const run = defaultRun(1, servers);
-  const settings = { ...run.options.dials, diskLatency };
-  const options = { ...run.options, ...toRunOptions(enabledOptions), dials: settings };
+  const settings = { ...run.options.settings, diskLatency };
+  const options = { ...run.options, ...toRunOptions(enabledOptions), settings };
   const world = createWorld({ ...run, options, clock: 'manual' });
   advanceTo(world, 0);
   return world;

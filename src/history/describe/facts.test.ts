@@ -106,8 +106,7 @@ test('reports the new target, not a timeout, when one transfer replaces another'
 test('reports the actual time since the last leader contact when the user expires that timer early', () => {
   const run = runWith({}, 3);
   const world = settledWorld({ ...run, options: { ...run.options, stickiness: true } });
-  // The `silence` command expires the timer that measures the time since the last leader contact.
-  const { outcomes } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
+  const { outcomes } = describeEvent(executeCommand(world, 'expireMinTimeout', { server: followerOf(world) }));
   const sinceContact = world.now - nodeOf(world, followerOf(world)).minElectionTimer.setAt;
   expect(sinceContact).toBeLessThan(world.settings.electionTimeoutMin);
   expect(outcomes).toContainEqual({

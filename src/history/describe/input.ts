@@ -82,7 +82,7 @@ function messageOutcomes(
       return readIndexResponseOutcomes(delivery, body);
     // The read or the client's operation describes these.
     case 'ReadIndexRequest':
-    case 'ClientAnswer':
+    case 'ClientResponse':
       return [];
   }
 }

@@ -42,7 +42,7 @@ describe('every event has a well-formed causal chain', () => {
     (seed) => {
       const [preVote, checkQuorum, stickiness] = [seed % 2 === 0, seed > 2, seed % 3 === 0];
       const settings = { ...DEFAULT_SETTINGS, compactAfter: seed % 4 };
-      const history = randomCommandHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, dials: settings });
+      const history = randomCommandHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, settings });
       // Lets lagging followers receive their snapshots.
       advance(history, history.world.now + 500 * MS);
       expectValidChains(history);

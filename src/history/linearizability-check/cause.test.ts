@@ -25,8 +25,7 @@ function conflictIn(history: History): LinearizabilityConflict | null {
 }
 
 const turnOn = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
-// `way` is the read mode.
-const USE_LEASE_READS: ScriptStep = ['setReads', { way: 'lease' }];
+const USE_LEASE_READS: ScriptStep = ['setReadMode', { mode: 'lease' }];
 // A number in a script is a wait in milliseconds. The helpers are `writeX(value, server, client)` and `readX(readMode,
 // server)`, where 'usual' is the default mode.
 const leaseReadScript = (stepBeforeElection: ScriptStep, ...stepsBeforeRead: ScriptStep[]): ScriptStep[] => [
@@ -47,7 +46,7 @@ const leaseReadScript = (stepBeforeElection: ScriptStep, ...stepsBeforeRead: Scr
  * server but not its clock, and `silence` makes its minimum election timeout expire.
  */
 const forcedElection = (
-  ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'silence')[]
+  ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'expireMinTimeout')[]
 ): ScriptStep[] => [
   USE_LEASE_READS,
   writeX('1', 1),
@@ -66,7 +65,7 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   ['a single read with an unsafe mode', readAtOldLeaderScript('leader'), { readMode: 'leader' }, 'readIndex'],
   [
     'an unsafe default read mode',
-    [['setReads', { way: 'any' }], ...readAtOldLeaderScript('usual')],
+    [['setReadMode', { mode: 'any' }], ...readAtOldLeaderScript('usual')],
     { readMode: 'any' },
     'log',
   ],
@@ -96,7 +95,7 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
     { command: { name: 'pause' } },
     'readIndex',
   ],
-  ['timers that expire early', forcedElection('silence'), { command: { name: 'timeout' } }, 'readIndex'],
+  ['timers that expire early', forcedElection('expireMinTimeout'), { command: { name: 'timeout' } }, 'readIndex'],
   ['a retry without a session', RETRIED_INCREMENT_SCRIPT, { kind: 'noSession' }, 'sessions'],
   [
     'sessions that execute duplicates',

@@ -18,15 +18,14 @@ export function countClientsToCheck({ end: { run }, timeline }: History): number
 }
 
 function clientsIn({ options, commands }: Run): number {
-  // `dials` is the stored name of the run's settings, and `dial` is the argument that holds a setting's id.
   let count = Math.max(
-    ...Object.entries(options.dials).map(([setting, value]) => clientsImpliedBy({ dial: setting, value })),
+    ...Object.entries(options.settings).map(([setting, value]) => clientsImpliedBy({ setting, value })),
   );
   for (const { name, args } of commands) count = Math.max(count, clientsImpliedBy(args), Number(name === 'read'));
   return count;
 }
 
-function clientsImpliedBy({ client = 0, dial: settingId, value }: CommandArgs): number {
+function clientsImpliedBy({ client = 0, setting: settingId, value }: CommandArgs): number {
   // The arguments may name a client or change a setting. A single client counts only if it reads or retries.
   const highestClient = Number(settingId === 'clients' ? value : client);
   return highestClient > 1

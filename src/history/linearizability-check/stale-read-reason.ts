@@ -84,12 +84,11 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
 
 /**
  * Whether a command can end leader stickiness early. `silence` expires a follower's minimum election timeout, and
- * `dial` names the setting that a command changes.
  */
 const endsStickiness = ({ name, args }: RunCommand): boolean =>
   name === 'timeout' ||
-  name === 'silence' ||
-  args['dial'] === 'electionTimeoutMin' ||
+  name === 'expireMinTimeout' ||
+  args['setting'] === 'electionTimeoutMin' ||
   (args['option'] === 'stickiness' && args['state'] === 'off');
 
 const worldAfterEvent = (history: History, { id, at }: SimEvent): World =>

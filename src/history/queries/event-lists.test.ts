@@ -65,7 +65,7 @@ function recordLongRun(): { history: History; allEvents: SimEvent[] } {
   issue('crash', { server: leaderOf(history.world) || 1 });
   runFor(2000);
   issue('healAll', {});
-  issue('setDial', { dial: 'loss', value: 0 });
+  issue('changeSetting', { setting: 'loss', value: 0 });
   runFor(35_000);
   issue('write', WRITE);
   runFor(500);

@@ -7,7 +7,7 @@ import { findNextEvent } from './event-search.ts';
 test('the key events of a change by joint consensus include the leader’s C_old,new and C_new', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
-  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
+  issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
   advance(history, 3_000_000);
   const nextChange = (from: number) => findNextEvent(history, from, KEY_EVENT_MARKS & EventMark.configurationChange);
   const joint = nextChange(0)!;

@@ -240,7 +240,7 @@ test('lists the period of each configuration, and none if the membership never c
   const wholeRun = { ...NO_LIMITS, from: 0, to: 10_000 * MS };
   advance(history, 1000 * MS);
   expect(queryTimeline(history, wholeRun).configurations).toEqual([]);
-  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [] });
+  issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [] });
   advance(history, 2000 * MS);
   const { configurations, tracks } = queryTimeline(history, wholeRun);
   expect(configurations.map(({ configuration }) => configuration)).toEqual([

@@ -35,7 +35,7 @@ interface Observation {
 const CHANGES = [
   ['addServer', { as: 'voter', leader: 0 }],
   ['partition', { sides: [[1], [2, 3, 4]] }],
-  ['changeMembers', { voters: [1, 2, 3, 4, 5, 6], learners: [], leader: 0 }],
+  ['changeMembership', { voters: [1, 2, 3, 4, 5, 6], learners: [], leader: 0 }],
   ['healAll', {}],
   ['replaceServer', { server: 1, leader: 0 }],
   ['removeServer', { server: 2, leader: 0 }],

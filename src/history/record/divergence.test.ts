@@ -17,8 +17,8 @@ test.each([1, 2, 3, 4, 5, 6])('finds the first event that differs between two br
   const branches = createBranches(history);
   const fork = Math.floor(events / 2);
   seek(history, { events: fork, now: 0 });
-  // `setDial` changes a setting. Issued in the past, any command creates a branch.
-  issueOnBranch(branches, 'setDial', { dial: 'loss', value: 7 });
+  // Issued in the past, any command creates a branch.
+  issueOnBranch(branches, 'changeSetting', { setting: 'loss', value: 7 });
   const forkedHistory = shownHistory(branches);
   const divergence = firstDivergentEvent(history, forkedHistory);
   expect(divergence).toBe(firstDivergentEvent(forkedHistory, history));

@@ -134,7 +134,7 @@ describe('the event list', () => {
     (name) => {
       const history = settledHistory();
       issueCommand(history, 'write', { ...WRITE, target: leaderOf(history.world) });
-      const findResponse = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientAnswer');
+      const findResponse = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientResponse');
       while (findResponse() === undefined) stepEvent(history);
       const { id } = issueCommand(history, name, { message: findResponse()!.id });
       const { outcomes } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;

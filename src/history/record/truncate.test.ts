@@ -59,7 +59,7 @@ describe('a truncated history', () => {
     advance(history, cutPoint.now + 3000 * MS);
     expect(stateHash(history.world)).toBe(finalHash);
     truncateHistory(history, cutPoint);
-    issueCommand(history, 'setDial', { dial: 'loss', value: 5 });
+    issueCommand(history, 'changeSetting', { setting: 'loss', value: 5 });
     expect(history.end.run.commands.at(-1)!.at).toBe(cutPoint.now);
   });
 

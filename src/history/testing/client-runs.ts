@@ -41,13 +41,13 @@ export function randomClientHistory(seed: number, watch?: (history: History) => 
   const settings = {
     ...clientSettings,
     // A low limit on the number of sessions makes sessions expire.
-    mostSessions: 2 + random(1),
+    maxSessions: 2 + random(1),
     loss: random(80),
     diskLatency: random(1) * 3 * MS,
   };
   const run = runWith(settings, seed % 7 === 0 ? 1 : 3 + 2 * random(1), seed);
   const randomOptions = { sessions: random(2) > 0, monotonicReads: random(1) === 0, preVote: random(2) === 0 };
-  const options = { ...run.options, ...randomOptions, reads: readMode, leases: usesLeases, stickiness: usesLeases };
+  const options = { ...run.options, ...randomOptions, readMode, leases: usesLeases, stickiness: usesLeases };
   const history = createHistory({ ...run, options });
   for (let i = 0; i < 30; i++) {
     advance(history, history.world.now + random(200 * MS));

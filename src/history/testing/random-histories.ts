@@ -19,9 +19,8 @@ export function randomCommandHistory(seed: number, commandCount = 60, options: P
   // `random(max)` returns an integer from 0 to `max`, inclusive.
   const random = createRandomSource(seed);
   const run = runWith({ diskLatency: random(1) * 5 * MS }, 1 + random(4), seed);
-  // `dials` holds the run's settings.
-  const settings = { ...run.options.dials, ...options.dials };
-  const history = createHistory({ ...run, options: { ...run.options, ...options, dials: settings } });
+  const settings = { ...run.options.settings, ...options.settings };
+  const history = createHistory({ ...run, options: { ...run.options, ...options, settings } });
   for (let i = 0; i < commandCount; i++) {
     advance(history, history.world.now + random(100 * MS));
     const definition = randomCommand(random);

@@ -40,7 +40,7 @@ function inputOf({
   if (envelope === null) return null;
   const { from, body } = envelope;
   if (body.type === 'ClientRequest') return { type: 'clientRequest', request: body.request, command: body.command };
-  return body.type === 'ClientAnswer' ? null : { type: 'message', from, message: body };
+  return body.type === 'ClientResponse' ? null : { type: 'message', from, message: body };
 }
 
 /** Repeats the step, and also the disk completion that follows in the same event if the disk has no latency. */

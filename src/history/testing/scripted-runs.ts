@@ -30,9 +30,9 @@ export const writeX = (value: string, target: number, client = 1): ScriptStep =>
 /** Reads the key x. The mode 'usual' means the run's default read mode. */
 export const readX = (readMode: ReadModeId | 'usual', target: number): ScriptStep => [
   'read',
-  { key: 'x', way: readMode, target },
+  { key: 'x', mode: readMode, target },
 ];
-export const changeSetting = (id: SettingId, value: number): ScriptStep => ['setDial', { dial: id, value }];
+export const changeSetting = (id: SettingId, value: number): ScriptStep => ['changeSetting', { setting: id, value }];
 export const disableRule = (rule: DisabledRuleId): ScriptStep => ['setRule', { rule, state: 'off' }];
 export const ISOLATE_LEADER: ScriptStep = [
   'partition',
@@ -74,7 +74,7 @@ export const RETRIED_INCREMENT_SCRIPT: readonly ScriptStep[] = [
 
 /** Four automatic clients on a network with message loss and a partition. */
 export const automaticClientsScript = (readMode: ReadModeId, retries: number): ScriptStep[] => [
-  ['setReads', { way: readMode }],
+  ['setReadMode', { mode: readMode }],
   changeSetting('clients', 4),
   changeSetting('writeRate', 12),
   changeSetting('readRate', 12),

@@ -68,8 +68,8 @@ export function replayEvent(
   node.server = serverBeforeInput(before, input);
   if (input.type === 'timeout') simEvent.timer = input.timer;
   if (input.type === 'crash' || input.type === 'restart')
-    // `at` and `after` place a command in a recorded run, so their values don't matter here.
-    simEvent.command = { at: 0, after: 0, name: input.type, args: { server: id } };
+    // `at` and `eventsAtTime` place a command in a recorded run, so their values don't matter here.
+    simEvent.command = { at: 0, eventsAtTime: 0, name: input.type, args: { server: id } };
   if (input.type === 'message')
     simEvent.envelope = { ...ENVELOPE_DEFAULTS, from: input.from, to: id, body: input.message };
   if (input.type !== 'crash') stepServer(world, node, input);

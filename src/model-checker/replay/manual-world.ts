@@ -64,13 +64,14 @@ export function prepareWorld(originalWorld: World, downServers: readonly ServerI
   if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll', {});
   if (!world.options.noop) assumptions.push('New leaders do not append a no-op entry.');
   if (world.settings.compactAfter > 0) {
-    applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
+    applyManualCommand(world, 'changeSetting', { setting: 'compactAfter', value: 0 });
     assumptions.push(
       'Automatic log compaction is turned off, so the search bounds determine how many snapshots the servers can take.',
     );
   }
   if (world.settings.diskLatency > 0 || world.nodes.some(({ pendingWrites }) => pendingWrites.length > 0)) {
-    if (world.settings.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+    if (world.settings.diskLatency > 0)
+      applyManualCommand(world, 'changeSetting', { setting: 'diskLatency', value: 0 });
     for (const node of world.nodes)
       while (node.pendingWrites.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
     assumptions.push('Pending disk writes finish before the first step, and later disk writes take no time.');

@@ -100,7 +100,7 @@ function playEvent(
   const servesRead = clientResponses.some(({ answer }) => answer.status === 'read');
   // Delivers the client responses that this event sent.
   for (const { id, sendEventId, body } of world.heldMessages.slice()) {
-    const status = sendEventId === simEvent.id && body.type === 'ClientAnswer' ? body.answer.status : null;
+    const status = sendEventId === simEvent.id && body.type === 'ClientResponse' ? body.answer.status : null;
     if (status === 'applied' || (status === 'read' && servesRead))
       applyManualCommand(world, 'deliver', { message: id });
   }
@@ -132,7 +132,7 @@ function commandFor(
       return messageMap.deliver({ from: input.from, to: server, message: input.message }, laterUses);
     case 'timeout': {
       if (input.timer === 'heartbeat') return applyManualCommand(world, 'heartbeat', { server });
-      if (input.timer === 'minElection') return applyManualCommand(world, 'silence', { server });
+      if (input.timer === 'minElection') return applyManualCommand(world, 'expireMinTimeout', { server });
       const checksQuorum = before.server.volatile.role.name === 'leader' && world.options.checkQuorum === true;
       return applyManualCommand(world, checksQuorum ? 'checkQuorum' : 'timeout', { server });
     }
@@ -142,13 +142,13 @@ function commandFor(
       // Use a new client, because monotonic reads would protect a client that has already seen a newer value (RI-6).
       return sendClientRequest('read', {
         key: PLACEHOLDER_WRITE.key,
-        way: input.mode,
+        mode: input.mode,
         client: Math.min(world.clients.all.length + 1, MAX_CLIENTS),
       });
     case 'transfer':
       return applyManualCommand(world, 'transfer', { server, to: input.to });
     case 'changeMembers':
-      return applyManualCommand(world, 'changeMembers', {
+      return applyManualCommand(world, 'changeMembership', {
         voters: input.voters,
         learners: input.learners,
         leader: server,

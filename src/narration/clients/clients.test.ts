@@ -30,8 +30,7 @@ const onServer = (
   name: 'crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'timeout' | 'compact',
   server: number,
 ): ScriptStep => [name, { server }];
-// `way` is the read mode.
-const ENABLE_LEASES: readonly ScriptStep[] = [['setReads', { way: 'lease' }], 100];
+const ENABLE_LEASES: readonly ScriptStep[] = [['setReadMode', { mode: 'lease' }], 100];
 const RESTART_VOTER: readonly ScriptStep[] = [...ENABLE_LEASES, onServer('crash', 2), onServer('restart', 2)];
 /** S2 has just been elected and receives a read before its no-op entry is committed. */
 const NEW_LEADER: readonly ScriptStep[] = [
@@ -219,8 +218,7 @@ describe('the explanation of a write', () => {
   test('traces a rejected write to the expiration of its session', () => {
     const history = scriptedHistory([
       enableOption('sessions'),
-      // `mostSessions` is the maximum number of sessions.
-      changeSetting('mostSessions', 1),
+      changeSetting('maxSessions', 1),
       writeX('1', 1),
       90,
       writeX('2', 1, 2),

@@ -99,7 +99,7 @@ function responseArrivalTime({ world }: History, request: number, deadline: numb
     event = processNextEvent(futureWorld)
   ) {
     const { body } = event.envelope ?? {};
-    if (event.lossReason === null && body?.type === 'ClientAnswer' && body.request === request) return event.at;
+    if (event.lossReason === null && body?.type === 'ClientResponse' && body.request === request) return event.at;
   }
   return Infinity;
 }

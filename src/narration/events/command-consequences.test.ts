@@ -24,9 +24,11 @@ test('only a leader is said to send its snapshot', () => {
 test('the minimum election timeout frees a follower’s vote, and times a leader’s catch-up round', () => {
   const world = worldWithPreVote();
   const [leader, follower] = [leaderOf(world), followerOf(world)];
-  expect(reasonOf(world, 'silence', { server: follower })).toBe(`S${follower} is free to vote for a new leader.`);
+  expect(reasonOf(world, 'expireMinTimeout', { server: follower })).toBe(
+    `S${follower} is free to vote for a new leader.`,
+  );
   executeCommand(world, 'addServer', { as: 'voter', leader });
-  expect(reasonOf(world, 'silence', { server: leader })).toBe(`S${leader} aborts the membership change.`);
+  expect(reasonOf(world, 'expireMinTimeout', { server: leader })).toBe(`S${leader} aborts the membership change.`);
 });
 
 test('a quorum check states its result', () => {
@@ -41,5 +43,5 @@ test('a membership change without a new voter mentions no catch-up', () => {
   const world = worldWithPreVote();
   const leader = leaderOf(world);
   const args = { voters: [leader, followerOf(world)], learners: [], leader };
-  expect(reasonOf(world, 'changeMembers', args)).toMatch(new RegExp(`^S${leader} appends `));
+  expect(reasonOf(world, 'changeMembership', args)).toMatch(new RegExp(`^S${leader} appends `));
 });

@@ -27,7 +27,7 @@ const COMMAND_CONSEQUENCES: Readonly<Record<CommandName, Consequence>> = {
       : 'The server compacts its own log without involving a leader.',
   transfer: 'The leader accepts no new commands until the transfer completes or an election timeout passes.',
   checkQuorum: 'The leader counts the servers that have replied since its last check.',
-  silence: ({ isAtLeader }) =>
+  expireMinTimeout: ({ isAtLeader }) =>
     isAtLeader
       ? 'The leader concludes that the current catch-up round has taken too long.'
       : 'The server stops waiting to hear from a leader.',
@@ -39,7 +39,7 @@ const COMMAND_CONSEQUENCES: Readonly<Record<CommandName, Consequence>> = {
   replaceServer: 'The leader adds the new server before it removes the old one (dissertation §4.4).',
   removeServer: 'The server leaves the cluster when the leader completes the membership change.',
   addServer: 'The new server starts with an empty log.',
-  changeMembers: 'The leader carries out membership changes one after another.',
+  changeMembership: 'The leader carries out membership changes one after another.',
 
   write: 'The client waits for a response.',
   read: 'The client waits for a response.',
@@ -61,11 +61,11 @@ const COMMAND_CONSEQUENCES: Readonly<Record<CommandName, Consequence>> = {
   hold: 'The message stays in the network until you release it.',
   release: 'The message is in flight again.',
 
-  setDial: 'The new value applies from now on.',
-  setClientDial: 'The new value applies from now on.',
+  changeSetting: 'The new value applies from now on.',
+  changeClientSetting: 'The new value applies from now on.',
   setClock: '',
   setOption: '',
   setPreset: '',
-  setReads: '',
+  setReadMode: '',
   setRule: '',
 };

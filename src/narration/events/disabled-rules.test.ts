@@ -174,7 +174,7 @@ function describeClusterEvent(
       return describeEvent({
         ...event,
         kind: 'command',
-        command: { at: 0, after: 0, name: 'restart', args: { server } } as RunCommand,
+        command: { at: 0, eventsAtTime: 0, name: 'restart', args: { server } } as RunCommand,
       });
     default:
       return describeEvent(event);
@@ -227,9 +227,13 @@ test('no rule is reported as violated in random runs of correct Raft', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const random = createRandomSource(seed);
     const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);
-    // `dials` holds the run's settings.
-    const settings = { ...run.options.dials, loss: random(60), duplication: random(60), diskLatency: random(2) * 4000 };
-    const world = createWorld({ ...run, options: { ...run.options, dials: settings, noop: random(1) === 0 } });
+    const settings = {
+      ...run.options.settings,
+      loss: random(60),
+      duplication: random(60),
+      diskLatency: random(2) * 4000,
+    };
+    const world = createWorld({ ...run, options: { ...run.options, settings, noop: random(1) === 0 } });
     for (let i = 0; i < 1500; i++) {
       const definition = randomCommand(random);
       const runsCommand = random(5) === 0 && definition.id !== 'setRule';

@@ -17,11 +17,11 @@ export const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set([
   'heartbeat',
   'completeWrite',
   'checkQuorum',
-  'silence',
+  'expireMinTimeout',
 ]);
 
 /** Actions whose effect depends on the server's state. */
-const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([...TRIGGER_COMMANDS, 'changeMembers']);
+const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([...TRIGGER_COMMANDS, 'changeMembership']);
 
 /** Describes the most relevant outcome of the event. */
 export function sentenceOf(row: EventRow): Sentence {

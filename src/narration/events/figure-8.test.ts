@@ -22,8 +22,7 @@ function runFigure8c(disabledRules: readonly DisabledRuleId[]) {
     ...baseRun,
     clock: 'manual',
     initial: [serverState(1, [2]), serverState(2, [2]), serverState(3, [2]), serverState(4, []), serverState(5, [3])],
-    // `unsafe` lists the disabled rules.
-    options: { ...baseRun.options, noop: false, unsafe: disabledRules },
+    options: { ...baseRun.options, noop: false, disabledRules },
   });
   const deliver = (from: number, to: number) => {
     const message = messagesInFlight(world).find((candidate) => candidate.from === from && candidate.to === to)!;

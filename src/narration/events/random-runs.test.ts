@@ -94,7 +94,7 @@ test('explanations of membership changes under faults are well-formed and true',
     expect(seenCases).toContain(expectedCase);
 });
 const MEMBERSHIP_COMMANDS: readonly CommandName[] = [
-  'changeMembers',
+  'changeMembership',
   'addServer',
   'removeServer',
   'promote',

@@ -31,13 +31,12 @@ interface Firing {
 function* firings(seed: number, servers: number): Generator<Firing> {
   const random = createRandomSource(seed);
   const run = defaultRun(seed, servers);
-  // `dials` holds the simulator's numeric settings.
   const settings = {
-    ...run.options.dials,
+    ...run.options.settings,
     ...{ loss: random(60), duplication: random(60), diskLatency: random(1) * 4000, compactAfter: random(4) },
   };
   const randomOptions = Object.fromEntries(OPTION_IDS.map((id) => [id, random(1) === 0]));
-  const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, dials: settings } });
+  const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, settings } });
   for (let i = 0; i < 1500; i++) {
     const definition = randomCommand(random);
     const event =
@@ -58,7 +57,7 @@ function* rareFirings(): Generator<Firing> {
   const run = defaultRun(1, 3);
   const world = createWorld({
     ...run,
-    options: { ...run.options, dials: { ...run.options.dials, duplication: 1000 } },
+    options: { ...run.options, settings: { ...run.options.settings, duplication: 1000 } },
   });
   const runFor = function* (milliseconds: number): Generator<Firing> {
     for (const end = world.now + milliseconds * 1000; world.now < end;) {

@@ -19,7 +19,7 @@ const MEMBERSHIP_RULES = DISABLED_RULE_IDS.filter(
 );
 
 const COMMAND_NAMES = [
-  'changeMembers',
+  'changeMembership',
   'addServer',
   'removeServer',
   'promote',
@@ -35,8 +35,7 @@ function* randomEvents(seed: number, disabledRule: DisabledRuleId): Generator<Si
   const random = createRandomSource(seed);
   const run = runWith({ loss: random(60), diskLatency: 1000 }, 3 + random(2), seed);
   const randomOptions = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
-  // `unsafe` lists the disabled rules.
-  const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, unsafe: [disabledRule] } });
+  const world = createWorld({ ...run, options: { ...run.options, ...randomOptions, disabledRules: [disabledRule] } });
   for (let i = 0; i < 1200; i++) {
     const definition = commandDefinition(COMMAND_NAMES[random(COMMAND_NAMES.length - 1)]!);
     const event =

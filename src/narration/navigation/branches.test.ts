@@ -14,7 +14,7 @@ const branch: BranchInfo = {
   name: '',
   parent: 1,
   fork: { events: 9, now: 1_288_000 },
-  firstCommand: { at: 1_288_000, after: 0, name: 'crash', args: { server: 5 } },
+  firstCommand: { at: 1_288_000, eventsAtTime: 0, name: 'crash', args: { server: 5 } },
   end: { events: 12, now: 1_318_000 },
   firstLeader: null,
 };
@@ -52,7 +52,7 @@ describe('the text of a branch', () => {
     const world = createWorld(defaultRun(1));
     for (const command of COMMANDS) {
       const args = randomArgs(world, command, createRandomSource(7));
-      const name = branchName({ ...branch, firstCommand: { at: 0, after: 0, name: command.id, args } });
+      const name = branchName({ ...branch, firstCommand: { at: 0, eventsAtTime: 0, name: command.id, args } });
       expect(name, command.id).toMatch(/^[A-Zm]/);
       expect(name, command.id).not.toMatch(/undefined|\.$/);
     }

@@ -18,8 +18,8 @@ import type { MessageView } from '../state/cluster-view.ts';
 /** Creates a world with the manual clock, in which a disk write finishes only when the test completes it. */
 function createManualWorld(servers: number, diskLatency = 5000): World {
   const run = defaultRun(1, servers);
-  const dials = { ...run.options.dials, diskLatency };
-  const world = createWorld({ ...run, options: { ...run.options, dials }, clock: 'manual' });
+  const settings = { ...run.options.settings, diskLatency };
+  const world = createWorld({ ...run, options: { ...run.options, settings }, clock: 'manual' });
   advanceTo(world, 0);
   return world;
 }

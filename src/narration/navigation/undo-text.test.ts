@@ -5,7 +5,7 @@ import type { MessageSummary } from '../../sim/state/types.ts';
 import { undoText } from './undo-text.ts';
 
 const undoableCommand = (name: CommandName, args: CommandArgs, message?: MessageSummary) =>
-  ({ kind: 'command', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
+  ({ kind: 'command', command: { at: 0, eventsAtTime: 0, name, args }, ...(message && { message }) }) as const;
 
 test('names a command by the sentence that describes it', () => {
   expect(undoText('Undo', undoableCommand('crash', { server: 3 }))).toBe('Undo crash S3');
@@ -26,8 +26,7 @@ test('names a message by its sender and type', () => {
 });
 
 test('uses the command’s label if its sentence is too long or does not start with “You”', () => {
-  // `setDial` changes a setting.
-  expect(undoText('Undo', undoableCommand('setDial', { dial: 'electionTimeoutMax', value: 400_000 }))).toBe(
+  expect(undoText('Undo', undoableCommand('changeSetting', { setting: 'electionTimeoutMax', value: 400_000 }))).toBe(
     'Undo change a setting',
   );
   expect(undoText('Undo', undoableCommand('timeout', { server: 1 }))).toBe('Undo make S1 time out');

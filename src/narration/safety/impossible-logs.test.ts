@@ -41,6 +41,5 @@ test('servers without a starting log count as new servers', () => {
 test('there is no warning for a run without starting logs or with a rule turned off', () => {
   expect(impossibleStartWarning(defaultRun(1, 3))).toBe('');
   const run = runWithLogs([1, 2], [2]);
-  // `unsafe` lists the disabled rules.
-  expect(impossibleStartWarning({ ...run, options: { ...run.options, unsafe: ['votesTwice'] } })).toBe('');
+  expect(impossibleStartWarning({ ...run, options: { ...run.options, disabledRules: ['votesTwice'] } })).toBe('');
 });

@@ -44,6 +44,7 @@ export function impossibleLogsWarning(logs: readonly ServerLog[]): string {
 /** The warning for a run's starting logs; '' if no problem is found, or if the run starts with a rule turned off. */
 export function impossibleStartWarning(run: Run): string {
   const { initial: initialServers = [], options } = run;
-  // `options.unsafe` lists the disabled rules, and is absent if there are none.
-  return initialServers.length === 0 || options.unsafe !== undefined ? '' : impossibleLogsWarning(startingLogs(run));
+  return initialServers.length === 0 || options.disabledRules !== undefined
+    ? ''
+    : impossibleLogsWarning(startingLogs(run));
 }

@@ -24,7 +24,7 @@ export function stateHash(world: World): number {
   };
   for (const value of [
     world.now,
-    world.eventsAtNow,
+    world.eventsAtCurrentTime,
     world.events,
     world.nextMessageId,
     world.nextSeq,
@@ -37,7 +37,7 @@ export function stateHash(world: World): number {
   for (const { id, default: defaultValue, addedAfterFirstRelease: addedAfterRelease } of SETTING_LIST) {
     // A newer setting is hashed only if it differs from its default, for the same reason.
     if (addedAfterRelease !== true) add(world.settings[id]);
-    else if (world.settings[id] !== defaultValue) [id, world.settings[id]].forEach(add);
+    else if (world.settings[id] !== defaultValue) [hashedName(id), world.settings[id]].forEach(add);
   }
   for (const { id } of OPTIONS) {
     if (world.options[id] !== (world.run.options[id] ?? false)) add(id);
@@ -60,6 +60,9 @@ export function stateHash(world: World): number {
   openOperations.forEach((operation) => addOperation(add, operation));
   return hash >>> 0;
 }
+
+/** A renamed setting is hashed by its released name, so that runs keep their hashes. */
+const hashedName = (id: string): string => (id === 'maxSessions' ? 'mostSessions' : id);
 
 const SETTING_LIST: readonly SettingDefinition[] = SETTINGS;
 

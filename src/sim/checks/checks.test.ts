@@ -43,7 +43,7 @@ function manualCluster(disabledRule: DisabledRuleId, logs: readonly (readonly nu
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
   const world = createWorld({
     ...run,
-    options: { ...options, noop: false, unsafe: [disabledRule] },
+    options: { ...options, noop: false, disabledRules: [disabledRule] },
     clock: 'manual',
     initial,
   });
@@ -137,7 +137,7 @@ test('reports no violation when a resumed server takes two snapshots in one even
     const world = settledWorld(runWith({ diskLatency: 20 * MS, writeRate: 100, compactAfter: 1 }, 1, seed));
     executeCommand(world, 'pause', { server: 1 });
     advanceTo(world, world.now + 50 * MS);
-    executeCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+    executeCommand(world, 'changeSetting', { setting: 'diskLatency', value: 0 });
     executeCommand(world, 'resume', { server: 1 });
     advanceTo(world, world.now + 50 * MS);
     expect(toArray(world.violations)).toEqual([]);

@@ -41,7 +41,7 @@ const MEMBERSHIP_COMMANDS = [
   'promote',
   'demote',
   'replaceServer',
-  'changeMembers',
+  'changeMembership',
   'write',
   'timeout',
 ];
@@ -91,7 +91,7 @@ function compareWithOracle(
   const random = createRandomSource(seed);
   const run: Run = defaultRun(seed, hasTwoCandidates ? 3 : 1 + random(4));
   const settings = {
-    ...run.options.dials,
+    ...run.options.settings,
     loss: random(1) * random(100),
     duplication: random(1) * random(100),
     diskLatency: random(1) * random(20_000),
@@ -99,10 +99,9 @@ function compareWithOracle(
     compactAfter: random(1) * random(6),
   };
   const optionValues = toRunOptions(OPTION_IDS.filter(() => random(1) === 0));
-  // A run calls its settings `dials` and its disabled rules `unsafe`.
-  const options = { ...run.options, ...optionValues, maxEntries: 1 + random(3), dials: settings };
+  const options = { ...run.options, ...optionValues, maxEntries: 1 + random(3), settings };
   const initial = random(1) === 0 && !hasTwoCandidates ? [] : randomLogs(random, run.options.servers);
-  const world = createWorld({ ...run, options: { ...options, unsafe: disabledRules }, initial });
+  const world = createWorld({ ...run, options: { ...options, disabledRules }, initial });
   const oracle = createSafetyOracle(world);
   // Once Log Matching is violated, index and term no longer identify an entry, so "committed" has no clear meaning.
   const logMatchingFailed = () => oracle.violations.some((violation) => violation.includes('logMatching'));

@@ -72,7 +72,7 @@ function writeChoices({ nodes, isClockManual }: World): EnabledChoice[] {
     }));
 }
 
-type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence';
+type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'expireMinTimeout';
 
 function timerChoices(world: World): EnabledChoice[] {
   return world.nodes
@@ -94,7 +94,7 @@ function timerChoices(world: World): EnabledChoice[] {
  */
 function timerCommand({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
   if (kind === 'heartbeat') return 'heartbeat';
-  if (kind === 'minElection') return 'silence';
+  if (kind === 'minElection') return 'expireMinTimeout';
   return server.volatile.role.name === 'leader' && options.checkQuorum === true ? 'checkQuorum' : 'timeout';
 }
 

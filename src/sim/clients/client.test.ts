@@ -117,8 +117,9 @@ describe('a client', () => {
   test('reports an unknown outcome if the response to an executed write is lost', () => {
     const world = settledWorld();
     write(world, 'x', '1', leaderOf(world));
-    while (!messagesInFlight(world).some(({ body }) => body.type === 'ClientAnswer')) advanceTo(world, world.now + MS);
-    const response = messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!;
+    while (!messagesInFlight(world).some(({ body }) => body.type === 'ClientResponse'))
+      advanceTo(world, world.now + MS);
+    const response = messagesInFlight(world).find(({ body }) => body.type === 'ClientResponse')!;
     executeCommand(world, 'drop', { message: response.id });
     advanceTo(world, world.now + DEFAULT_SETTINGS.clientTimeout);
     expect(onlyOperation(world)).toMatchObject({ outcome: 'unknown', result: '', attempts: 1 });

@@ -73,7 +73,7 @@ export function startWorkloadOperation(world: World, client: SimClient): void {
 
 /** Handles a response. A response to a request that the client no longer waits for has no effect. */
 export function receiveResponse(world: World, { body, from, sendEventId }: Envelope): void {
-  if (body.type !== 'ClientAnswer') return;
+  if (body.type !== 'ClientResponse') return;
   const operation = findOpenOperation(world, body.request);
   if (operation === undefined) {
     world.currentEvent.operation = findEndedOperation(world, body.request);

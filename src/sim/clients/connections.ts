@@ -11,7 +11,7 @@ const NO_REPLY: ApplyResult = { result: '', remark: '' };
 
 /** Stores the request and returns the corresponding input for Raft. */
 export function acceptRequest(node: SimNode, clientRequest: ClientRequest): Input {
-  const { request, command, way: readMode, seen: lastSeenIndex = 0 } = clientRequest;
+  const { request, command, readMode, highestSeenIndex: lastSeenIndex = 0 } = clientRequest;
   node.requests.push(clientRequest);
   return readMode === undefined
     ? { type: 'clientRequest', request, command }
@@ -27,7 +27,7 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   // `applyResults` has the results of the entries applied in this event, starting at log index `firstResultIndex`.
   if (answer.status === 'applied') reply = world.applyResults[answer.index - world.firstResultIndex] ?? NO_REPLY;
   if (answer.status === 'read') reply = readKey(node.stateMachine, String(command['key']));
-  const body: ClientResponse = { type: 'ClientAnswer', client, request, answer, result: reply.result };
+  const body: ClientResponse = { type: 'ClientResponse', client, request, answer, result: reply.result };
   // A remark marks a duplicate command, an expired session, or a read of a key without a value.
   const response = reply.remark === '' ? body : { ...body, remark: reply.remark };
   world.currentEvent.servedRequests = withItem(world.currentEvent.servedRequests, { request: clientRequest, response });

@@ -26,8 +26,7 @@ const verdict = (world: World) => checkHistory(clientHistory(world).checkerOpera
  */
 function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandArgs = {}) {
   const world = settledWorld();
-  // Commands call the read mode `way`.
-  if (mode === 'lease') executeCommand(world, 'setReads', { way: mode });
+  if (mode === 'lease') executeCommand(world, 'setReadMode', { mode });
   write(world, 'x', '1');
   wait(world, 200);
   const oldLeader = leaderOf(world);
@@ -37,7 +36,7 @@ function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandA
   executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
   while (world.clients.pendingOperations.length > 0) processNextEvent(world);
   executeCommand(world, 'resume', { server: oldLeader });
-  executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader });
+  executeCommand(world, 'read', { key: 'x', mode, target: oldLeader });
   wait(world, 3000);
   return world;
 }
@@ -46,7 +45,7 @@ test.each(READ_MODE_IDS)('distinguishes a missing key from an empty value in rea
   const world = settledWorld();
   write(world, 'x', '');
   wait(world, 200);
-  for (const key of ['x', 'y']) executeCommand(world, 'read', { key, way: mode });
+  for (const key of ['x', 'y']) executeCommand(world, 'read', { key, mode });
   wait(world, 200);
   expect(clientHistory(world).checkerOperations.slice(1)).toMatchObject([{ result: '' }, { result: null }]);
 });
@@ -93,7 +92,7 @@ test('RI-6: with monotonic reads, a lagging server does not respond to a client 
     executeCommand(world, 'partition', { sides: [[isolatedServer]] });
     write(world, 'x', '1', leaderOf(world));
     wait(world, 100);
-    executeCommand(world, 'read', { way: 'any', target: isolatedServer });
+    executeCommand(world, 'read', { mode: 'any', target: isolatedServer });
     wait(world, 100);
     return lastOperation(world).outcome;
   };
@@ -110,10 +109,10 @@ test('reading a value from the starting logs is linearizable', () => {
 
 test('each client runs one operation at a time at its own rate, until the setting is changed for all clients', () => {
   const world = settledWorld(runWith({ clients: 3 }));
-  executeCommand(world, 'setClientDial', { client: 2, dial: 'readRate', value: 10 });
-  executeCommand(world, 'setClientDial', { client: 3, dial: 'writeRate', value: 100 });
+  executeCommand(world, 'changeClientSetting', { client: 2, setting: 'readRate', value: 10 });
+  executeCommand(world, 'changeClientSetting', { client: 3, setting: 'writeRate', value: 100 });
   wait(world, 5000);
-  executeCommand(world, 'setDial', { dial: 'readRate', value: 0 });
+  executeCommand(world, 'changeSetting', { setting: 'readRate', value: 0 });
   wait(world, 5000);
   const operationsOf = (id: number) => clientHistory(world).operations.filter(({ client }) => client === id);
   expect([operationsOf(1).length, Math.round(operationsOf(2).length / 10)]).toEqual([0, 5]);
@@ -123,11 +122,11 @@ test('each client runs one operation at a time at its own rate, until the settin
 
 test('choosing lease reads again turns a required option back on', () => {
   const world = settledWorld();
-  executeCommand(world, 'setReads', { way: 'lease' });
+  executeCommand(world, 'setReadMode', { mode: 'lease' });
   // The command is rejected with 'readsAreSo', which means that the read mode is already set.
-  expect(executeCommand(world, 'setReads', { way: 'lease' }).rejection?.reason).toBe('readsAreSo');
+  expect(executeCommand(world, 'setReadMode', { mode: 'lease' }).rejection?.reason).toBe('readsAreSo');
   executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
-  executeCommand(world, 'setReads', { way: 'lease' });
+  executeCommand(world, 'setReadMode', { mode: 'lease' });
   expect(world.options.stickiness).toBe(true);
 });
 
@@ -146,7 +145,7 @@ test.each([
       }
     }
   }
-  executeCommand(world, 'setReads', { way: 'lease' });
+  executeCommand(world, 'setReadMode', { mode: 'lease' });
   wait(world, 500);
   expect(leaderOf(world)).toBe(leader);
   expect(heartbeatRoundsOf(world.nodes[leader - 1]!.server).leaseUntil > world.now).toBe(!hasTransfer);

@@ -29,10 +29,9 @@ export function requestFor(world: World, operation: SimOperation): ClientRequest
   const { client, request, readMode } = operation;
   const body: ClientRequest = { type: 'ClientRequest', client, request, command: commandFor(world, operation) };
   if (readMode === null || readMode === 'log') return body;
-  // `way` is the read mode.
   return world.options.monotonicReads === true
-    ? { ...body, way: readMode, seen: clientOf(world.clients, client).highestSeenIndex }
-    : { ...body, way: readMode };
+    ? { ...body, readMode, highestSeenIndex: clientOf(world.clients, client).highestSeenIndex }
+    : { ...body, readMode };
 }
 
 function commandFor(
@@ -40,7 +39,7 @@ function commandFor(
   { command, needsSession, clientId, sequenceNum }: SimOperation,
 ): Command {
   // The session limit is stored in the entry, so every server uses the same limit whenever it applies it (CL-5, AP-2).
-  if (needsSession) return { op: 'register', most: settings.mostSessions };
+  if (needsSession) return { op: 'register', maxSessions: settings.maxSessions };
   if (clientId === 0) return command;
   const unansweredSequenceNums = clients.pendingOperations
     .filter((other) => other.clientId === clientId)

@@ -9,13 +9,13 @@ import { clientHistory } from './client-history.ts';
  * The remark is 'repeated' for a cached response, and 'expired' if the session had expired.
  */
 function retryIncrement(sessions: 'on' | 'off', beforeRetry = (_: World) => {}) {
-  // `mostSessions` is the session limit, so a second client's session expires the first.
-  const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
+  // `maxSessions` is the session limit, so a second client's session expires the first.
+  const world = settledWorld(runWith({ retries: 1, maxSessions: 1 }, 3));
   executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
   executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
   while (world.nodes.every(({ stateMachine }) => stateMachine.keys.length === 0)) processNextEvent(world);
   executeCommand(world, 'drop', {
-    message: messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!.id,
+    message: messagesInFlight(world).find(({ body }) => body.type === 'ClientResponse')!.id,
   });
   advanceTo(world, world.now + 200 * MS);
   beforeRetry(world);
@@ -51,7 +51,7 @@ test('CL-4: the outcome stays unknown if the session expires before the retry', 
 });
 
 test('a write that was sent only once is retried in a new session if its session has expired', () => {
-  const world = settledWorld(runWith({ mostSessions: 1 }));
+  const world = settledWorld(runWith({ maxSessions: 1 }));
   executeCommand(world, 'setOption', { option: 'sessions' });
   for (const client of [1, 2, 1]) {
     executeCommand(world, 'write', { op: 'increment', client });
@@ -63,7 +63,7 @@ test('a write that was sent only once is retried in a new session if its session
 });
 
 test('concurrent writes from one client share one session', () => {
-  const world = settledWorld(runWith({ mostSessions: 1 }));
+  const world = settledWorld(runWith({ maxSessions: 1 }));
   executeCommand(world, 'setOption', { option: 'sessions' });
   for (let i = 0; i < 3; i++) executeCommand(world, 'write', { op: 'increment' });
   advanceTo(world, world.now + 300 * MS);

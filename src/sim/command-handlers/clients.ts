@@ -21,7 +21,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   },
   read: {
     check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
-    apply: (world, { key, way: readMode, target, client = FIRST_CLIENT }) => {
+    apply: (world, { key, mode: readMode, target, client = FIRST_CLIENT }) => {
       invokeOperation(
         world,
         ensureClient(world, client),

@@ -31,8 +31,7 @@ export function executeCommand<Name extends CommandName>(world: World, name: Nam
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) throw new Error(parsed.problem);
   const { run, nextCommandIndex } = world;
-  // `after` is the number of events that precede the command at the same instant.
-  const command: RunCommand = { at: world.now, after: world.eventsAtNow, ...parsed.command };
+  const command: RunCommand = { at: world.now, eventsAtTime: world.eventsAtCurrentTime, ...parsed.command };
   world.run = { ...run, commands: run.commands.toSpliced(nextCommandIndex, 0, command) };
   executeNextCommand(world);
   return world.currentEvent;

@@ -46,7 +46,7 @@ describe('a requested membership change', () => {
     wait(singleServerWorld, 1000);
     expect(members(singleServerWorld)).toBe('{S1, S2, S3, S4, S5}');
     const jointWorld = settledWorld(defaultRun(1, 3));
-    expect(tryCommand(jointWorld, 'changeMembers', { voters: [5, 4, 3, 2, 1] })).toBe('');
+    expect(tryCommand(jointWorld, 'changeMembership', { voters: [5, 4, 3, 2, 1] })).toBe('');
     wait(jointWorld, 1000);
     expect(members(jointWorld)).toBe('{S1, S2, S3, S4, S5}');
   });
@@ -93,7 +93,7 @@ describe('a requested membership change', () => {
 
   test('is queued if it is requested during joint consensus', () => {
     const world = settledWorld(defaultRun(1, 3));
-    tryCommand(world, 'changeMembers', { voters: [1, 2, 3, 4, 5] });
+    tryCommand(world, 'changeMembership', { voters: [1, 2, 3, 4, 5] });
     // `outgoing` is C_old during joint consensus, and is empty otherwise.
     while (currentConfiguration(world).outgoing.length === 0) wait(world, 1);
     const server = nonLeader(world);
@@ -126,17 +126,25 @@ describe('a membership command is rejected with an explanation', () => {
   const follower = nonLeader(world);
 
   test.each<[CommandName, CommandArgs, string]>([
-    ['changeMembers', {}, 'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].'],
-    ['changeMembers', { voters: [] }, 'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].'],
-    ['changeMembers', { voters: [1, 1, 2] }, 'Change membership: Voters: S1 is listed twice.'],
+    ['changeMembership', {}, 'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].'],
     [
-      'changeMembers',
+      'changeMembership',
+      { voters: [] },
+      'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].',
+    ],
+    ['changeMembership', { voters: [1, 1, 2] }, 'Change membership: Voters: S1 is listed twice.'],
+    [
+      'changeMembership',
       { voters: [1, 52] },
       'Change membership: Voters must be a list of server numbers, such as [1, 2, 3]. A cluster has at most 51 servers, S1 to S51.',
     ],
-    ['changeMembers', { voters: [1, 2], learners: [2] }, 'S2 cannot be both a voter and a learner.'],
-    ['changeMembers', { voters: [1, 2, 9] }, 'There is no S9 yet. The next server to be added will be S4.'],
-    ['changeMembers', { voters: [3, 1, 2] }, 'The cluster already has this configuration or is about to change to it.'],
+    ['changeMembership', { voters: [1, 2], learners: [2] }, 'S2 cannot be both a voter and a learner.'],
+    ['changeMembership', { voters: [1, 2, 9] }, 'There is no S9 yet. The next server to be added will be S4.'],
+    [
+      'changeMembership',
+      { voters: [3, 1, 2] },
+      'The cluster already has this configuration or is about to change to it.',
+    ],
     ['addServer', { as: 'witness' }, 'Add a server: Member type must be voter or learner, not “witness”.'],
     ['addServer', { leader: 9 }, 'There is no S9: this cluster has servers S1 to S3.'],
     ['removeServer', { server: 4 }, 'There is no S4: this cluster has servers S1 to S3.'],
@@ -242,7 +250,7 @@ describe('undo and redo', () => {
     ['removeServer', { server: 1, leader: 0 }],
     ['replaceServer', { server: 2, leader: 0 }],
     ['demote', { server: 3, leader: 0 }],
-    ['changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 }],
+    ['changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 }],
   ])('restore the state before and after %s', (name, args) => {
     const branches = createBranches(createHistory(defaultRun(1, 3)));
     const currentWorld = () => shownHistory(branches).world;

@@ -82,7 +82,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       requestMembershipChanges(world, leader, withMemberStatus(plannedMembers, newServerId, memberStatus));
     },
   },
-  changeMembers: {
+  changeMembership: {
     check: (world, { voters, learners, leader }) => {
       const problem = noLeader(world, leader);
       if (problem !== null) return problem;

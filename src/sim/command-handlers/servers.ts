@@ -177,8 +177,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       fireTimer(world, nodeOf(world, server), 'election');
     },
   },
-  // Expires the timer for the minimum election timeout.
-  silence: {
+  expireMinTimeout: {
     check: (world, { server }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;

@@ -11,7 +11,7 @@ describe('switching leases back on', () => {
   /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */
   function historyAtElection(): History {
     // `way` is the read mode. A number waits that many milliseconds, and `writeX` takes a value, a server and a client.
-    const history = scriptedHistory([['setReads', { way: 'lease' }], writeX('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
+    const history = scriptedHistory([['setReadMode', { mode: 'lease' }], writeX('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
     while (history.world.nodes[1]!.server.volatile.role.name === 'follower') advance(history, history.world.now + 1000);
     return history;
   }
@@ -34,7 +34,7 @@ describe('switching leases back on', () => {
 
   test('lets the leader earn a new lease with its next heartbeat', () => {
     const history = scriptedHistory([
-      ['setReads', { way: 'lease' }],
+      ['setReadMode', { mode: 'lease' }],
       200,
       setOption('leases', 'off'),
       setOption('leases', 'on'),

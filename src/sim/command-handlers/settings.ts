@@ -24,31 +24,31 @@ import { atApplySwitchRejection } from './at-apply-guard.ts';
 import type { CommandHandlers } from './handler.ts';
 import { rejectCommand } from './preconditions.ts';
 
-// Stored commands call a setting `dial`. The rejection `dialStandsThere` and those whose names end in "So", such as
+// Stored commands call a setting `setting`. The rejection `dialStandsThere` and those whose names end in "So", such as
 // `clockIsSo`, mean that the requested value is already set.
 // `ruleHasRival` means that a conflicting rule is already off.
 export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
-  setDial: {
-    check: (world, { dial: settingId, value }) => {
+  changeSetting: {
+    check: (world, { setting: settingId, value }) => {
       const { label } = findSetting(settingId)!;
       const hasNoOverrides = !world.clients.all.some(({ settingOverrides }) => settingId in settingOverrides);
       if (hasNoOverrides && world.settings[settingId] === value) {
         return rejectCommand('dialStandsThere', {
-          dial: label.toLowerCase(),
+          setting: label.toLowerCase(),
           value: formatSetting(findSetting(settingId)!, value),
         });
       }
       const problem = settingsProblem({ ...world.settings, [settingId]: value });
       return problem === null ? null : rejectCommand('outOfRange', { problem });
     },
-    apply: (world, { dial: settingId, value }) => {
+    apply: (world, { setting: settingId, value }) => {
       world.settings = { ...world.settings, [settingId]: value };
       applySettingToClients(world, settingId);
     },
   },
-  setClientDial: {
+  changeClientSetting: {
     check: () => null,
-    apply: (world, { client: id = FIRST_CLIENT, dial: settingId, value }) => {
+    apply: (world, { client: id = FIRST_CLIENT, setting: settingId, value }) => {
       const client = ensureClient(world, id);
       client.settingOverrides = { ...client.settingOverrides, [settingId]: value };
       ensureWorkload(world, client, world.events);
@@ -89,13 +89,13 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       switchOptions(world, presetNamed(preset).optionValues);
     },
   },
-  setReads: {
-    check: ({ clients, options }, { way: mode }) => {
+  setReadMode: {
+    check: ({ clients, options }, { mode }) => {
       const requiredOptions = Object.keys(optionsRequiredBy(mode)) as OptionId[];
       const isUnchanged = clients.readMode === mode && requiredOptions.every((id) => options[id] === true);
       return isUnchanged ? rejectCommand('readsAreSo', { mode: readModeOf(mode).label }) : null;
     },
-    apply: (world, { way: mode }) => {
+    apply: (world, { mode }) => {
       world.clients.readMode = mode;
       switchOptions(world, optionsRequiredBy(mode));
     },

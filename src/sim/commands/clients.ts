@@ -60,12 +60,12 @@ export const CLIENT_COMMANDS = [
     shortcut: 'R',
     params: [
       KEY_PARAM,
-      // The released name `way` means the read mode. `usual` selects the current mode of all clients (`setReads`).
-      { name: 'way', type: 'choice', label: 'Read mode', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
+      // `usual` selects the read mode that is set for all clients.
+      { name: 'mode', type: 'choice', label: 'Read mode', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
       { name: 'target', type: 'target', label: 'Target server', meaningOfZero: 'a server that the client chooses' },
       CLIENT_PARAM,
     ],
-    sentence: ({ key, way: readMode, target, client = FIRST_CLIENT }) =>
+    sentence: ({ key, mode: readMode, target, client = FIRST_CLIENT }) =>
       `C${client} reads ${key}${target === 0 ? '' : ` from S${target}`}${isReadModeId(readMode) ? ` in “${readModeOf(readMode).label}” mode` : ''}.`,
     summary: () => 'Client read',
     shortSummary: ({ key }) => `get ${key}`,

@@ -139,7 +139,7 @@ describe('invalid arguments', () => {
       'Partition: Sides: S2 is listed twice, but each server can be on only one side.',
     ],
     ['partition', { sides: [] }, 'Partition: Sides must be groups of server numbers, such as [[1, 2], [3, 4, 5]].'],
-    ['setDial', { dial: 'latency', value: 2_000_000 }, 'Latency must be between 0 ms and 1000 ms.'],
+    ['changeSetting', { setting: 'latency', value: 2_000_000 }, 'Latency must be between 0 ms and 1000 ms.'],
   ])('are rejected for %s %j', (name, args, sentence) => {
     expect(parseProblem(name, args)).toBe(sentence);
   });
@@ -170,10 +170,10 @@ describe('a rejected command', () => {
     ['healAll', {}, 'There are no links to heal.'],
     ['drop', { message: 1 }, 'Message m1 is no longer in flight.'],
     ['drop', { message: 100_000 }, 'Message m100000 has not been sent yet.'],
-    ['setDial', { dial: 'latency', value: 5000 }, 'The latency is already 5 ms.'],
+    ['changeSetting', { setting: 'latency', value: 5000 }, 'The latency is already 5 ms.'],
     [
-      'setDial',
-      { dial: 'electionTimeoutMin', value: 400_000 },
+      'changeSetting',
+      { setting: 'electionTimeoutMin', value: 400_000 },
       'The minimum election timeout (400 ms) must not be longer than the maximum election timeout (300 ms).',
     ],
   ])('is an event that gives the reason: %s %j', (name, args, sentence) => {

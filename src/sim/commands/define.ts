@@ -5,7 +5,7 @@
 import type { Index, RoleName, ServerId } from '../../raft/core/types.ts';
 import type { ArgsOf, CommandArgs, CommandParam } from './params.ts';
 
-/** The kind of object that a command applies to, which decides the menus that offer it. `dial` means a setting. */
+/** The kind of object that a command applies to, which decides the menus that offer it. */
 export type CommandSubject =
   | 'server'
   | 'membership'
@@ -13,7 +13,7 @@ export type CommandSubject =
   | 'message'
   | 'network'
   | 'client'
-  | 'dial'
+  | 'setting'
   | 'clock'
   | 'option'
   | 'rule';

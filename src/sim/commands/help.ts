@@ -20,7 +20,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, string>> = {
     'The leader brings the target’s log up to date, then sends TimeoutNow so that the target starts an election immediately.',
   checkQuorum:
     'The leader counts the servers that have replied since its last check, and steps down if it hasn’t heard from a majority.',
-  silence:
+  expireMinTimeout:
     'The server acts as if the minimum election timeout had passed. A follower can then vote for a candidate again. A leader that is adding a server concludes that the current catch-up round has taken too long.',
   stall:
     'The server stops but its clock keeps running, as in a long garbage collection pause. When you resume the server, its timers may be overdue.',
@@ -36,7 +36,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, string>> = {
     'The leader removes the server from the configuration. The removed server keeps running and is not notified.',
   addServer:
     'Starts a new server with an empty log. To join as a voter, the server must first catch up with the leader’s log. It can join as a learner without catching up.',
-  changeMembers:
+  changeMembership:
     'The leader changes the configuration to the servers that you choose. If more than one voter is added or removed, the leader uses joint consensus.',
 
   write:
@@ -62,8 +62,8 @@ export const COMMAND_HELP: Readonly<Record<CommandName, string>> = {
   hold: 'The message stays in the network until you release, deliver or drop it.',
   release: 'A held message is released and arrives after the base latency.',
 
-  setDial: 'Changes a setting for the rest of the run. Messages that are already in flight are not affected.',
-  setClientDial:
+  changeSetting: 'Changes a setting for the rest of the run. Messages that are already in flight are not affected.',
+  changeClientSetting:
     'Gives one client its own request rate, timeout or retry limit, until you change that setting for all clients.',
   setClock:
     'With the manual clock, nothing happens until you choose the next event. When you switch back to the automatic clock, waiting messages and timers are rescheduled.',
@@ -71,7 +71,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, string>> = {
     'Turns a protocol option on or off at every server. The five safety properties never depend on an option, but options can affect availability and the guarantees that clients get.',
   setPreset:
     'Sets several options to match the ones used in the Raft paper, in etcd or in hashicorp/raft. A preset sets only these options, and is not a full model of a real system.',
-  setReads:
+  setReadMode:
     'Sets the read mode of all clients. Choosing lease reads also turns on leader leases, leader stickiness and CheckQuorum.',
   setRule: 'Turning off a rule can break Raft’s guarantees, which shows why the rule is needed.',
 };

@@ -65,7 +65,7 @@ export const MEMBERSHIP_COMMANDS = [
     summary: ({ as: memberType }) => (memberType === 'learner' ? 'Learner added' : 'Server added'),
   }),
   defineCommand({
-    id: 'changeMembers',
+    id: 'changeMembership',
     label: 'Change membership',
     subject: 'membership',
     shortcut: 'Shift+I',

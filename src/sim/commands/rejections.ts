@@ -1,7 +1,7 @@
 /**
  * The reasons why a command can be rejected, and their text. Traces contain these keys, so they are released names, and
  * each key's sentence defines it. A key that ends in "So" means that nothing would change, `way` is one direction of a
- * link, and `dial` is a setting.
+ * link, and `setting` is a setting.
  */
 
 const NO_MAJORITY_TEXT =
@@ -77,7 +77,7 @@ const SENTENCES = {
     `Configuration entry ${index} is still in flight to S${server}, so changing this option now could allow two leaders in one term. Wait until S${server} has applied the entry or the message is lost.`,
   tooManyServers: ({ servers }) => `A run can have at most ${servers} servers.`,
   outOfRange: ({ problem }) => String(problem),
-  dialStandsThere: ({ dial: setting, value }) => `The ${setting} is already ${value}.`,
+  dialStandsThere: ({ setting, value }) => `The ${setting} is already ${value}.`,
 } satisfies Record<string, (facts: RejectionFacts) => string>;
 
 export type CommandRejectionReason = keyof typeof SENTENCES;

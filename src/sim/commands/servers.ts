@@ -148,8 +148,7 @@ export const SERVER_COMMANDS = [
       server?.status === 'up' && server.role === 'leader' && server.respondedServers !== undefined,
   }),
   defineCommand({
-    // The released id of the command that files call `expireMinTimeout`.
-    id: 'silence',
+    id: 'expireMinTimeout',
     label: 'Expire minimum timeout',
     subject: 'server',
     shortcut: '',

@@ -1,7 +1,4 @@
-/**
- * Commands that change settings, options and rules during a run. Links store the names `dial` (a setting) and `way` (a
- * read mode), so those can't be renamed.
- */
+/** Commands that change settings, options and rules during a run. */
 import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { OPTION_IDS, optionOf, presetNamed, PRESETS } from '../settings/options.ts';
 import { DEFAULT_READ_MODE, READ_MODE_IDS, readModeOf } from '../settings/read-modes.ts';
@@ -13,13 +10,13 @@ const CLIENT_SETTINGS = SETTINGS.filter((setting) => 'scope' in setting && setti
 
 export const SETTING_COMMANDS = [
   defineCommand({
-    id: 'setDial',
+    id: 'changeSetting',
     label: 'Change a setting',
-    subject: 'dial',
+    subject: 'setting',
     shortcut: '',
     params: [
       {
-        name: 'dial',
+        name: 'setting',
         type: 'choice',
         label: 'Setting',
         choices: SETTINGS.map(({ id }) => id),
@@ -28,20 +25,20 @@ export const SETTING_COMMANDS = [
       // Each setting has its own range, which `validateArgs` checks.
       { name: 'value', type: 'integer', label: 'Value', min: 0, max: Math.max(...SETTINGS.map(({ max }) => max)) },
     ],
-    validateArgs: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
-    sentence: ({ dial: settingId, value }) =>
+    validateArgs: ({ setting: settingId, value }) => settingProblem(findSetting(settingId)!, value),
+    sentence: ({ setting: settingId, value }) =>
       `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)}.`,
     summary: () => 'Setting changed',
   }),
   defineCommand({
-    id: 'setClientDial',
+    id: 'changeClientSetting',
     label: 'Change a client setting',
-    subject: 'dial',
+    subject: 'setting',
     shortcut: '',
     params: [
       { name: 'client', type: 'client', label: 'Client' },
       {
-        name: 'dial',
+        name: 'setting',
         type: 'choice',
         label: 'Setting',
         choices: CLIENT_SETTINGS.map(({ id }) => id),
@@ -55,8 +52,8 @@ export const SETTING_COMMANDS = [
         max: Math.max(...CLIENT_SETTINGS.map(({ max }) => max)),
       },
     ],
-    validateArgs: ({ dial: settingId, value }) => settingProblem(findSetting(settingId)!, value),
-    sentence: ({ client = FIRST_CLIENT, dial: settingId, value }) =>
+    validateArgs: ({ setting: settingId, value }) => settingProblem(findSetting(settingId)!, value),
+    sentence: ({ client = FIRST_CLIENT, setting: settingId, value }) =>
       `You set the ${findSetting(settingId)!.label.toLowerCase()} to ${formatSetting(findSetting(settingId)!, value)} for C${client}.`,
     summary: () => 'Setting changed',
   }),
@@ -94,14 +91,14 @@ export const SETTING_COMMANDS = [
     summary: ({ preset }) => `Preset: ${presetNamed(preset).label}`,
   }),
   defineCommand({
-    id: 'setReads',
+    id: 'setReadMode',
     label: 'Choose a read mode',
     subject: 'option',
     shortcut: '',
-    params: [{ name: 'way', type: 'choice', label: 'Read mode', choices: READ_MODE_IDS, default: DEFAULT_READ_MODE }],
-    sentence: ({ way: readMode }) =>
+    params: [{ name: 'mode', type: 'choice', label: 'Read mode', choices: READ_MODE_IDS, default: DEFAULT_READ_MODE }],
+    sentence: ({ mode: readMode }) =>
       `You set the read mode to “${readModeOf(readMode).label}”${readMode === 'lease' ? ', with leader leases, leader stickiness and CheckQuorum turned on' : ''}.`,
-    summary: ({ way: readMode }) => `Read mode: ${readModeOf(readMode).label}`,
+    summary: ({ mode: readMode }) => `Read mode: ${readModeOf(readMode).label}`,
   }),
   defineCommand({
     id: 'setRule',

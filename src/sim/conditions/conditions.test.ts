@@ -192,7 +192,7 @@ describe('running until a condition stops', () => {
     executeCommand(world, 'addServer', { as: 'voter', leader: 0 });
     const s4BecomesVoter = predicateAt('becomesVoter', 4);
     expect(s4BecomesVoter(world, runUntil(world, 'membersChange', {}))).toBe(true);
-    executeCommand(world, 'changeMembers', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
+    executeCommand(world, 'changeMembership', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
     const event = runUntil(world, 'membersChange', {});
     expect([4, 5, 6].map((server) => predicateAt('becomesVoter', server)(world, event))).toEqual([false, true, true]);
     expect(configurationText(currentConfiguration(world))).toBe('{S1, S2, S3, S5, S6}, learner S4');
@@ -276,7 +276,7 @@ describe('running until a condition stops', () => {
     const results: boolean[] = [];
     while (results.length < 2) {
       const event = processNextEvent(world)!;
-      if (event.envelope?.body.type === 'ClientAnswer') results.push(holds(world, event, { outcome: 'any' }));
+      if (event.envelope?.body.type === 'ClientResponse') results.push(holds(world, event, { outcome: 'any' }));
     }
     expect([results, world.currentEvent.operation!.returnedAt]).toEqual([[true, false], world.now]);
   });

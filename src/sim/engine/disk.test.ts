@@ -8,7 +8,7 @@ test('writes complete in order, even if the disk latency drops while they are pe
   const world = settledWorld(runWith({}, 1));
   const node = world.nodes[0]!;
   for (const value of [80 * MS, 30 * MS, 0]) {
-    executeCommand(world, 'setDial', { dial: 'diskLatency', value });
+    executeCommand(world, 'changeSetting', { setting: 'diskLatency', value });
     executeCommand(world, 'write', { op: 'increment', key: 'x', value: '', target: 1 });
     advanceTo(world, world.now + 20 * MS);
   }
@@ -22,11 +22,11 @@ test('writes complete in order, even if the disk latency drops while they are pe
 
 test('a leader is elected soon after a disk that was too slow for elections becomes fast again', () => {
   const world = settledWorld();
-  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 1000 * MS });
+  executeCommand(world, 'changeSetting', { setting: 'diskLatency', value: 1000 * MS });
   executeCommand(world, 'crash', { server: leaderOf(world) });
   advanceTo(world, 60_000 * MS);
   expect(leaderOf(world)).toBe(0);
-  executeCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
+  executeCommand(world, 'changeSetting', { setting: 'diskLatency', value: 0 });
   advanceTo(world, 65_000 * MS);
   expect(leaderOf(world)).toBeGreaterThan(0);
 });

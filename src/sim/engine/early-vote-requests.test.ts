@@ -15,12 +15,12 @@ import { MS } from '../util/time.ts';
 
 function slowDiskRun(seed: number, options: Partial<Run['options']>): Run {
   const run = defaultRun(seed);
-  const settings = { ...run.options.dials, latency: MS, jitter: 0, diskLatency: 5 * MS };
-  return { ...run, options: { ...run.options, ...options, dials: settings } };
+  const settings = { ...run.options.settings, latency: MS, jitter: 0, diskLatency: 5 * MS };
+  return { ...run, options: { ...run.options, ...options, settings } };
 }
 
 /**
- * Returns a world in which S1 has just timed out. With the run option `askWithin` (microseconds), a candidate sends
+ * Returns a world in which S1 has just timed out. With the run option `requestVoteWithin` (microseconds), a candidate sends
  * RequestVote within that time instead of waiting for its disk.
  */
 function worldWithCandidate(run: Run) {
@@ -30,15 +30,15 @@ function worldWithCandidate(run: Run) {
   return world;
 }
 
-test('RequestVote waits until the new term is on disk (PS-1), unless askWithin is set', () => {
+test('RequestVote waits until the new term is on disk (PS-1), unless requestVoteWithin is set', () => {
   expect(messagesInFlight(worldWithCandidate(slowDiskRun(1, {})))).toEqual([]);
-  const sentRequests = messagesInFlight(worldWithCandidate(slowDiskRun(1, { askWithin: 3 * MS })));
+  const sentRequests = messagesInFlight(worldWithCandidate(slowDiskRun(1, { requestVoteWithin: 3 * MS })));
   expect(sentRequests.map(({ to }) => to)).toEqual([2, 3, 4, 5]);
 });
 
-test('with askWithin, a candidate sends all requests after one random delay within that limit', () => {
+test('with requestVoteWithin, a candidate sends all requests after one random delay within that limit', () => {
   const delays = Array.from({ length: 50 }, (_, seed) => {
-    const delays = messagesInFlight(worldWithCandidate(slowDiskRun(seed, { askWithin: 3 * MS }))).map(
+    const delays = messagesInFlight(worldWithCandidate(slowDiskRun(seed, { requestVoteWithin: 3 * MS }))).map(
       ({ deliverAt }) => deliverAt - MS,
     );
     expect(new Set(delays).size).toBe(1);
@@ -50,8 +50,8 @@ test('with askWithin, a candidate sends all requests after one random delay with
 });
 
 /** Otherwise, late votes could elect a server that has since crashed and lost the log that they were granted for. */
-test('RequestVote waits until the candidate’s log is on disk, even with askWithin', () => {
-  const world = createWorld(slowDiskRun(1, { askWithin: 0 }));
+test('RequestVote waits until the candidate’s log is on disk, even with requestVoteWithin', () => {
+  const world = createWorld(slowDiskRun(1, { requestVoteWithin: 0 }));
   advanceTo(world, 1000 * MS);
   const node = world.nodes[followerOf(world) - 1]!;
   const requests = () =>
@@ -65,8 +65,8 @@ test('RequestVote waits until the candidate’s log is on disk, even with askWit
   expect(requests()).toHaveLength(4);
 });
 
-test('the candidate’s own vote counts only once it is on disk (PS-2), even with askWithin', () => {
-  const world = worldWithCandidate(slowDiskRun(1, { askWithin: 0 }));
+test('the candidate’s own vote counts only once it is on disk (PS-2), even with requestVoteWithin', () => {
+  const world = worldWithCandidate(slowDiskRun(1, { requestVoteWithin: 0 }));
   const role = () => world.nodes[0]!.server.volatile.role;
   // `votes` is indexed by server id, and 1 means a granted vote. A 'written' event is a finished disk write.
   expect(role()).toMatchObject({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
@@ -84,8 +84,8 @@ test('writeJitter adds a random delay within that limit to a disk write', () => 
   expect(new Set(dueTimes).size).toBeGreaterThan(40);
 });
 
-test('writeJitter and askWithin have no effect without disk latency', () => {
-  const hashes = [{}, { writeJitter: 4 * MS, askWithin: 3 * MS }].map((options) => {
+test('writeJitter and requestVoteWithin have no effect without disk latency', () => {
+  const hashes = [{}, { writeJitter: 4 * MS, requestVoteWithin: 3 * MS }].map((options) => {
     const run = defaultRun(7);
     const world = createWorld({ ...run, options: { ...run.options, ...options } });
     for (let events = 0; events < 500; events++) processNextEvent(world);
@@ -94,12 +94,12 @@ test('writeJitter and askWithin have no effect without disk latency', () => {
   expect(hashes[1]).toBe(hashes[0]);
 });
 
-test('parseRun keeps writeJitter and askWithin, and rejects an invalid value', () => {
-  const run = slowDiskRun(1, { writeJitter: 5 * MS, askWithin: 6 * MS });
+test('parseRun keeps writeJitter and requestVoteWithin, and rejects an invalid value', () => {
+  const run = slowDiskRun(1, { writeJitter: 5 * MS, requestVoteWithin: 6 * MS });
   expect(parseRun(run)).toEqual({ ok: true, run });
   expect(parseRun(slowDiskRun(1, {}))).toEqual({ ok: true, run: slowDiskRun(1, {}) });
-  expect(parseRun(slowDiskRun(1, { askWithin: -1 }))).toEqual({
+  expect(parseRun(slowDiskRun(1, { requestVoteWithin: -1 }))).toEqual({
     ok: false,
-    problem: 'The option “askWithin” must be a whole number from 0 to 1000000.',
+    problem: 'The option “requestVoteWithin” must be a whole number from 0 to 1000000.',
   });
 });

@@ -33,7 +33,7 @@ export function finishEvent(world: World, kind: EventKind): void {
     world.eventHash ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(messageId, 0x85ebca6b),
   );
   world.events++;
-  world.eventsAtNow++;
+  world.eventsAtCurrentTime++;
 }
 
 function marksOf(world: World, { firedRules, before, beforeCompaction, after }: EventDraft): number {

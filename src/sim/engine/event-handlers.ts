@@ -42,7 +42,7 @@ export function deliverMessage(world: World, envelope: Envelope): void {
     stepServer(world, node, { type: 'message', from, message: envelope.body as ServerMessage });
   }
 }
-type ServerMessage = Exclude<Envelope['body'], { type: 'ClientRequest' | 'ClientAnswer' }>;
+type ServerMessage = Exclude<Envelope['body'], { type: 'ClientRequest' | 'ClientResponse' }>;
 
 export function loseMessage(world: World, envelope: Envelope, reason: LossReason): void {
   setEventMessage(world, envelope);

@@ -51,8 +51,8 @@ describe('switching to the manual clock', () => {
 
   test('also holds messages that were going to be lost', () => {
     const world = settledWorld();
-    // `setDial` changes a setting. The loss rate is in thousandths, so every message is lost.
-    executeCommand(world, 'setDial', { dial: 'loss', value: 1000 });
+    // The loss rate is in thousandths, so every message is lost.
+    executeCommand(world, 'changeSetting', { setting: 'loss', value: 1000 });
     executeCommand(world, 'heartbeat', { server: leaderOf(world) });
     expect(messagesInFlight(world).every(({ fate }) => fate === 'lose')).toBe(true);
     switchToManual(world);
@@ -179,12 +179,12 @@ test('the clock mode is copied to forks and changes the state hash', () => {
 
 /** Like the hashes in `determinism.test.ts`, this one may change only with `SIMULATOR_VERSION`. */
 test('a run that switches clock modes has its recorded state hash', () => {
-  // `after` is the number of events that precede a command at the same instant. A `target` of 0 lets the client choose.
+  // A `target` of 0 lets the client choose.
   const commands: RunCommand[] = [
-    { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
-    { at: 1002 * MS, after: 0, name: 'setClock', args: { clock: 'manual' } },
-    { at: 1003 * MS, after: 0, name: 'timeout', args: { server: 2 } },
-    { at: 1400 * MS, after: 0, name: 'setClock', args: { clock: 'auto' } },
+    { at: 1000 * MS, eventsAtTime: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
+    { at: 1002 * MS, eventsAtTime: 0, name: 'setClock', args: { clock: 'manual' } },
+    { at: 1003 * MS, eventsAtTime: 0, name: 'timeout', args: { server: 2 } },
+    { at: 1400 * MS, eventsAtTime: 0, name: 'setClock', args: { clock: 'auto' } },
   ];
   const world = createWorld({ ...runWith({ diskLatency: 3 * MS }), commands });
   advanceTo(world, 3000 * MS);

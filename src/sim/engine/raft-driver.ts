@@ -94,10 +94,10 @@ function send(world: World, node: SimNode, { to, message, after: requiredWrite }
 }
 
 function sendAfterWrite(world: World, node: SimNode, to: ServerId, message: Message, requiredWriteId: WriteId): void {
-  // With `askWithin`, RequestVote is sent within that time instead of waiting for the new term to be on disk.
-  const { askWithin } = world.run.options;
-  if (askWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
-    transmit(world, node.id, to, message, voteRequestDelay(world, node, askWithin));
+  // With `requestVoteWithin`, RequestVote is sent within that time instead of waiting for the new term to be on disk.
+  const { requestVoteWithin } = world.run.options;
+  if (requestVoteWithin !== undefined && message.type === 'RequestVoteRequest' && hasWrittenLog(node))
+    transmit(world, node.id, to, message, voteRequestDelay(world, node, requestVoteWithin));
   else node.sendsAwaitingDisk.push({ requiredWriteId, to, message, response: null });
 }
 

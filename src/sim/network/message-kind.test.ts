@@ -15,7 +15,7 @@ import { MS } from '../util/time.ts';
  */
 function worldWithLeader(logs: readonly number[][], diskLatency = 0): World {
   const run = defaultRun(1, 3);
-  const options = { ...run.options, noop: false, dials: { ...run.options.dials, diskLatency } };
+  const options = { ...run.options, noop: false, settings: { ...run.options.settings, diskLatency } };
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
   const world = createWorld({ ...run, clock: 'manual', options, initial });
   advanceTo(world, MS);

@@ -33,7 +33,7 @@ export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
       return body.success ? 'readIndexGranted' : 'readIndexRefused';
     case 'ClientRequest':
       return 'clientRequest';
-    case 'ClientAnswer':
+    case 'ClientResponse':
       return 'clientAnswer';
   }
 }

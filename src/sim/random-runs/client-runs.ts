@@ -1,7 +1,6 @@
 /**
  * Random runs in which several clients write and read during faults, followed by a linearizability check. A run
- * respects the assumptions of its read modes and retry policy, so the safe ones must always pass. In a run's options,
- * `dials` are the settings and `unsafe` lists the disabled rules.
+ * respects the assumptions of its read modes and retry policy, so the safe ones must always pass.
  */
 import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -85,8 +84,7 @@ export function injectFault(
 export function readAtEveryLeader(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
   for (const { id, server } of world.nodes) {
     if (server.volatile.role.name === 'leader')
-      // `way` is the read mode.
-      executeCommand(world, 'read', { key: 'xyz'[random(2)]!, way: pickRandom(modes, random), target: id });
+      executeCommand(world, 'read', { key: 'xyz'[random(2)]!, mode: pickRandom(modes, random), target: id });
   }
 }
 
@@ -119,19 +117,18 @@ export function randomClientRun(
   } = options;
   const run = randomRun(seed, random, servers, enabledOptions);
   const settings = toRunSettings({
-    ...run.options.dials,
+    ...run.options.settings,
     clients: 2 + random(4),
     writeRate: 5 + random(20),
     readRate: 5 + random(40),
     clientTimeout: 50_000 + random(300_000),
     retries: retryPolicy === 'none' ? 0 : 1 + random(4),
-    // The session limit.
-    mostSessions: 2 + random(10),
+    maxSessions: 2 + random(10),
   });
-  const clientOptions = { reads: modes[0]!, sessions: retryPolicy === 'sessions', leases: modes.includes('lease') };
+  const clientOptions = { readMode: modes[0]!, sessions: retryPolicy === 'sessions', leases: modes.includes('lease') };
   const parsed = parseRun({
     ...run,
-    options: { ...run.options, ...clientOptions, dials: settings, unsafe: extraDisabledRules },
+    options: { ...run.options, ...clientOptions, settings, disabledRules: extraDisabledRules },
   });
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed.run;
@@ -150,11 +147,8 @@ const FAULTS: readonly CommandName[] = [
   'delay',
   'compact',
 ];
-/**
- * Leases assume that none of these happens (LL-2). Forcing the election timeout (`timeout`) or the minimum election
- * timeout (`silence`) to expire is equivalent to a clock jump.
- */
-const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'silence'];
+/** Leases assume that none of these happens (LL-2). Forcing a timeout to expire is equivalent to a clock jump. */
+const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'expireMinTimeout'];
 
 function executeRandomFault(world: World, random: RandomSource, faults: readonly CommandName[]): void {
   const server = 1 + random(world.nodes.length - 1);
@@ -196,7 +190,7 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, bre
   if (oldLeader === null || oldLeader === rival) return;
   // Stop the writes, because a rival that has missed one can't win.
   const { writeRate } = world.settings;
-  executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
+  executeCommand(world, 'changeSetting', { setting: 'writeRate', value: 0 });
   advanceTo(world, world.now + world.settings.electionTimeoutMin);
   executeCommand(world, 'cut', { a: oldLeader.id, b: rival.id });
   advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
@@ -208,8 +202,8 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, bre
   const id = world.clients.nextOperationId;
   executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
   advanceUntil(world, () => world.clients.pendingOperations.every((operation) => operation.id !== id));
-  executeCommand(world, 'read', { key: 'x', way: mode, target: oldLeader.id });
-  executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
+  executeCommand(world, 'read', { key: 'x', mode, target: oldLeader.id });
+  executeCommand(world, 'changeSetting', { setting: 'writeRate', value: writeRate });
 }
 
 /** Runs until `isDone` returns true, but for at most one election timeout. */
@@ -247,7 +241,7 @@ function answersReads(world: World, modes: readonly ReadModeId[]): boolean {
   for (let i = 0; i < 10 && world.clients.pendingOperations.length > 0; i++)
     advanceTo(world, world.now + TIME_TO_ELECT);
   const firstOperationId = world.clients.nextOperationId;
-  for (const mode of modes) executeCommand(world, 'read', { key: 'n', way: mode });
+  for (const mode of modes) executeCommand(world, 'read', { key: 'n', mode });
   executeCommand(world, 'write', { key: 'last', value: 'word' });
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
   const answeredReads = toArray(world.clients.finishedOperations).filter(

@@ -1,8 +1,7 @@
 /**
  * Random runs that use all features together: starting logs, busy clients, faults, options that are switched mid-run,
  * and membership changes that add several servers together. Besides safety and linearizability, they check that every
- * membership change finishes or is aborted once the faults stop, and that a paused server does nothing. In commands, a
- * `dial` is a setting and a `way` is a read mode.
+ * membership change finishes or is aborted once the faults stop, and that a paused server does nothing.
  */
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -73,7 +72,7 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
 function randomStart({ seed, options: { servers } }: Run, random: RandomSource): readonly InitialServer[] {
   const run = defaultRun(seed, servers);
   const world = createWorld(
-    { ...run, options: { ...run.options, dials: toRunSettings({ writeRate: 10 }) } },
+    { ...run, options: { ...run.options, settings: toRunSettings({ writeRate: 10 }) } },
     { runsSafetyChecks: false },
   );
   for (let step = random(12); step >= 0; step--) {
@@ -91,7 +90,7 @@ const SWITCHABLE_OPTIONS = OPTION_IDS.filter((id) => id !== 'sessions');
 function switchOption(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
   const action = random(7);
   if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, random).id });
-  else if (action === 1) executeCommand(world, 'setReads', { way: pickRandom(modes, random) });
+  else if (action === 1) executeCommand(world, 'setReadMode', { mode: pickRandom(modes, random) });
   else {
     const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE_OPTIONS, random);
     executeCommand(world, 'setOption', { option, state: world.options[option] === true ? 'off' : 'on' });
@@ -109,7 +108,7 @@ const SETTINGS = [
 
 function changeSetting(world: World, random: RandomSource): void {
   const [setting, max] = pickRandom(SETTINGS, random);
-  executeCommand(world, 'setDial', { dial: setting, value: random(1) * random(max) });
+  executeCommand(world, 'changeSetting', { setting, value: random(1) * random(max) });
 }
 
 /** Adds two or three voters in one change. Half of the time, one of them crashes before it hears from the leader. */
@@ -119,7 +118,7 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
   if (leader === null || newServers.at(-1)! > maxServers) return;
   const { voters, learners } = pendingConfiguration(world, leader.id);
   const remainingVoters = voters.filter(() => random(4) > 0);
-  const { rejection } = executeCommand(world, 'changeMembers', {
+  const { rejection } = executeCommand(world, 'changeMembership', {
     voters: [...remainingVoters, ...newServers],
     learners,
   });
@@ -154,7 +153,7 @@ function commandPausedServer(world: World, random: RandomSource, mayDisturbClock
 function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
   const { writeRate } = world.settings;
   healAllFaults(world, (name, args) => void executeCommand(world, name, args));
-  executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
+  executeCommand(world, 'changeSetting', { setting: 'writeRate', value: writeRate });
   advanceTo(world, world.now + SECOND);
   addSeveralServers(world, random, MAX_RANDOM_SERVERS + 3);
   const catchUpBefore = catchUpOf(world);
@@ -172,7 +171,7 @@ function catchUpOf(world: World): readonly ServerId[] | null {
 
 function recover(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
-  executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
+  executeCommand(world, 'changeSetting', { setting: 'writeRate', value: 0 });
   // `true` says that the run may have changed the membership.
   return checkLiveness(world, random, true);
 }

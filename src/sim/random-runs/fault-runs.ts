@@ -1,8 +1,4 @@
-/**
- * Random runs with every kind of fault, followed by a liveness check. Only tests and the CLI use them. In a run's
- * options, `dials` are the settings, `unsafe` lists the disabled rules, and `snapshotParts` is the number of chunks in
- * a snapshot. `random(max)` returns an integer from 0 to `max`.
- */
+/** Random runs with every kind of fault, followed by a liveness check. Only tests and the CLI use them. */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { newestLeader } from '../analysis/configuration.ts';
 import {
@@ -67,13 +63,11 @@ export function simulateFaultRun(
 ): RandomRunResult {
   const random = createRandomSource(seed);
   const run = randomRun(seed, random, servers, enabledOptions);
-  const world = createWorld(
-    disabledRules.length === 0 ? run : { ...run, options: { ...run.options, unsafe: disabledRules } },
-  );
+  const world = createWorld(disabledRules.length === 0 ? run : { ...run, options: { ...run.options, disabledRules } });
   const commands =
     enabledOptions === undefined
       ? FAULT_RUN_COMMANDS
-      : FAULT_RUN_COMMANDS.filter(({ id }) => id !== 'setOption' && id !== 'setReads');
+      : FAULT_RUN_COMMANDS.filter(({ id }) => id !== 'setOption' && id !== 'setReadMode');
   const changesMembers = random(1) === 0;
   for (let step = 0; step < steps; step++) {
     // Wait for up to 1 µs to 0.25 s, with the limit drawn on a logarithmic scale.
@@ -124,7 +118,7 @@ export function randomRun(
       ...toRunOptions(enabledOptions),
       maxEntries: 1 + random(9),
       snapshotParts: 1 + random(3),
-      dials: settings,
+      settings,
     },
   };
 }

@@ -49,7 +49,7 @@ export function healAllFaults(world: World, execute: CommandFunction<void>): voi
   const settingsToReset = SETTINGS.filter(({ id }) => id !== 'compactAfter');
   // Do two passes, because the minimum election timeout is rejected while it would exceed the maximum, and vice versa.
   for (const { id } of [...settingsToReset, ...settingsToReset])
-    execute('setDial', { dial: id, value: DEFAULT_SETTINGS[id] });
+    execute('changeSetting', { setting: id, value: DEFAULT_SETTINGS[id] });
   // Send the messages that the manual clock is holding.
   execute('setClock', { clock: 'auto' });
   execute('healAll', {});

@@ -14,7 +14,7 @@ export interface PausedActivity {
  * Commands that are not checked. The first two make the network resend earlier messages, and the others can cancel a
  * lease.
  */
-const EXEMPT_COMMANDS: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReads'];
+const EXEMPT_COMMANDS: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReadMode'];
 
 /** Replays the first `events` events of a run and returns the first one that breaks the invariant, or null. */
 export function pausedActivityIn(run: Run, events: number): PausedActivity | null {

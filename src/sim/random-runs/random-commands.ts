@@ -30,7 +30,7 @@ const MEMBERSHIP_CHANGES = [
   'promote',
   'demote',
   'replaceServer',
-  'changeMembers',
+  'changeMembership',
 ] as const;
 
 /** The commands that fault runs draw from. Membership changes are drawn separately. */
@@ -95,11 +95,10 @@ export function randomArgs(
     const lastApplied = world.nodes[Number(args['server']) - 1]!.stateMachine.lastApplied;
     return { ...args, upTo: random(lastApplied + 1) };
   }
-  if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, random) };
-  // Commands call a setting `dial`.
-  if (!('dial' in args)) return args;
+  if (definition.id === 'changeMembership') return { ...args, ...randomMembers(world, random) };
+  if (!('setting' in args)) return args;
   // Stay near the setting's default. Extreme values stall the cluster for minutes, and have their own tests.
-  const setting = findSetting(String(args['dial']))!;
+  const setting = findSetting(String(args['setting']))!;
   const max = Math.min(setting.max, setting.min + 4 * Math.max(setting.default, setting.step));
   return { ...args, value: setting.min + random(max - setting.min) };
 }

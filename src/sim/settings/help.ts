@@ -21,7 +21,7 @@ export const SETTING_HELP: Readonly<Record<SettingId, string>> = {
   clientTimeout: 'The time that a client waits for a response before its request times out.',
   retries:
     'The maximum number of times that a client resends a write whose outcome is unknown. Retrying is safe only with client sessions.',
-  mostSessions:
+  maxSessions:
     'The maximum number of client sessions that servers keep. When a new session would exceed the limit, the least recently used session expires.',
   driftBound:
     'The leader shortens its lease to allow for clock drift. The lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',

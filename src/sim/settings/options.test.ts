@@ -78,7 +78,7 @@ test('a follower remembers hearing from a leader for the minimum election timeou
   };
   advanceTo(world, world.now + 100 * MS);
   expect(timerDurations()).toEqual([150 * MS]);
-  executeCommand(world, 'setDial', { dial: 'timerJitter', value: 10 * MS });
+  executeCommand(world, 'changeSetting', { setting: 'timerJitter', value: 10 * MS });
   advanceTo(world, world.now + 200 * MS);
   const durationsWithJitter = timerDurations();
   expect(durationsWithJitter.length).toBeGreaterThan(3);

@@ -175,7 +175,7 @@ export const SETTINGS = [
     scope: 'eachClient',
   },
   {
-    id: 'mostSessions',
+    id: 'maxSessions',
     label: 'Session limit',
     unit: 'count',
     min: 1,

@@ -6,8 +6,7 @@ import { timeText } from '../util/time.ts';
 
 /** Returns one line for each changed setting and for each command, such as "0.532 s  Crash S3." */
 export function describeActions({ options, commands }: Run): string[] {
-  // `dials` is the stored name of the settings.
-  const settings = { ...DEFAULT_SETTINGS, ...options.dials };
+  const settings = { ...DEFAULT_SETTINGS, ...options.settings };
   const settingLines = SETTINGS.filter(({ id }) => settings[id] !== DEFAULT_SETTINGS[id]).map(
     (setting) => `${timeText(0)}  ${setting.label}: ${formatSetting(setting, settings[setting.id])}.`,
   );

@@ -38,11 +38,10 @@ export function shrinkRun(
   }
 
   function resetSettings(): void {
-    // `dials` is the stored name of the settings.
-    for (const id of Object.keys(smallest.options.dials) as SettingId[]) {
-      if (smallest.options.dials[id] === DEFAULT_SETTINGS[id]) continue;
-      const dials = toRunSettings({ ...smallest.options.dials, [id]: DEFAULT_SETTINGS[id] });
-      if (settingsProblem(dials) === null) attempt({ ...smallest, options: { ...smallest.options, dials } });
+    for (const id of Object.keys(smallest.options.settings) as SettingId[]) {
+      if (smallest.options.settings[id] === DEFAULT_SETTINGS[id]) continue;
+      const settings = toRunSettings({ ...smallest.options.settings, [id]: DEFAULT_SETTINGS[id] });
+      if (settingsProblem(settings) === null) attempt({ ...smallest, options: { ...smallest.options, settings } });
     }
   }
 

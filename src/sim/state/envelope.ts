@@ -30,12 +30,12 @@ export interface ClientRequest {
   readonly request: RequestId;
   readonly command: Command;
   /** The read mode, for a read that doesn't go through the log. */
-  readonly way?: ReadMode;
+  readonly readMode?: ReadMode;
   /** The highest index that the client has seen. Set only with monotonic reads (RI-6). */
-  readonly seen?: Index;
+  readonly highestSeenIndex?: Index;
 }
 export interface ClientResponse {
-  readonly type: 'ClientAnswer';
+  readonly type: 'ClientResponse';
   readonly client: number;
   readonly request: RequestId;
   /** Raft's response to the request, such as a redirect or the index at which the command was applied. */

@@ -157,8 +157,7 @@ function execute(machine: StateMachine, applied: Index, command: Command): State
     case 'register':
       return withSessions(
         withSameStore(machine, applied, ''),
-        // `most` is the maximum number of sessions to keep.
-        registerClient(sessions, applied, Number(command['most'])),
+        registerClient(sessions, applied, Number(command['maxSessions'])),
       );
     default:
       return withSameStore(machine, applied, 'unknown operation');

@@ -45,13 +45,13 @@ export interface RunOptions extends RunOptionValues {
   /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries: number;
   /** The clients' read mode; absent for ReadIndex. */
-  readonly reads?: ReadModeId;
+  readonly readMode?: ReadModeId;
   /** The number of InstallSnapshot chunks per snapshot; absent for the default in `raft`. */
   readonly snapshotParts?: number;
-  /** The initial settings (`dials` is their stored name). Later changes are commands. */
-  readonly dials: RunSettings;
+  /** The initial settings. Later changes are commands. */
+  readonly settings: RunSettings;
   /** The rules that are off from the start; absent if all rules are on. */
-  readonly unsafe?: readonly DisabledRuleId[];
+  readonly disabledRules?: readonly DisabledRuleId[];
   /** The maximum random delay added to each disk write, if the disk has latency; absent for none. */
   readonly writeJitter?: Micros;
   /**
@@ -59,7 +59,7 @@ export interface RunOptions extends RunOptionValues {
    * written to disk, as in the paper's measurements (§9.3). If absent, it waits for that write (PS-1). Its log must be
    * durable either way, and its own vote and its messages as leader still wait for the disk, so safety is not affected.
    */
-  readonly askWithin?: Micros;
+  readonly requestVoteWithin?: Micros;
 }
 
 export interface InitialServer {
@@ -70,10 +70,11 @@ export interface InitialServer {
   readonly log: readonly Term[];
 }
 
-/** A command and its position in the run: at time `at`, after `after` events (commands included) at that same time. */
+/** A command and its position in the run. */
 export interface RunCommand extends NamedCommand {
   readonly at: Micros;
-  readonly after: number;
+  /** The number of events, including commands, that come before it at exactly the time `at`. */
+  readonly eventsAtTime: number;
 }
 
 /** `written` is a finished disk write, `client` is a client's own timer, and `lost` is a lost message. */

@@ -33,7 +33,7 @@ export interface World {
   settings: Settings;
   now: Micros;
   /** The number of events that have happened at exactly `now`. */
-  eventsAtNow: number;
+  eventsAtCurrentTime: number;
   /** The number of events so far, which is also the id of the next event. */
   events: number;
   /** The number of messages delivered between servers. */

@@ -4,8 +4,7 @@ import { MS } from '../util/time.ts';
 
 export function runWith(settings: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);
-  // `dials` is the stored name of the settings.
-  return { ...run, options: { ...run.options, dials: { ...run.options.dials, ...settings } } };
+  return { ...run, options: { ...run.options, settings: { ...run.options.settings, ...settings } } };
 }
 
 /** Returns a world after one simulated second, by which time it normally has a stable leader. */

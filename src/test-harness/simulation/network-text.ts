@@ -19,9 +19,8 @@ export function describeNetworkChange(
       return `Messages ${link} are delayed by ${Number(args['by']) / MS} ms.`;
     case 'healAll':
       return 'All links are healed.';
-    case 'setDial': {
-      // `dial` is the stored name for a setting.
-      const setting = findSetting(String(args['dial']))!;
+    case 'changeSetting': {
+      const setting = findSetting(String(args['setting']))!;
       return `The network’s ${setting.label.toLowerCase()} is set to ${formatSetting(setting, Number(args['value']))}.`;
     }
     default:

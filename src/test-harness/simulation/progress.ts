@@ -26,9 +26,8 @@ const TIME_PER_ENTRY = 4 * DEFAULT_SETTINGS.heartbeatInterval;
 
 export function checkProgress(simulation: Simulation, sendsCommands: boolean): void {
   const { world } = simulation;
-  // `dial` is the stored name for a setting.
-  for (const dial of ['loss', 'duplication', 'jitter'] as const)
-    simulation.execute('setDial', { dial, value: DEFAULT_SETTINGS[dial] });
+  for (const setting of ['loss', 'duplication', 'jitter'] as const)
+    simulation.execute('changeSetting', { setting, value: DEFAULT_SETTINGS[setting] });
   const majority = findConnectedMajority(world);
   if (majority !== undefined && majority.length < world.nodes.length) checkGroup(simulation, majority, sendsCommands);
   simulation.execute('healAll', {});

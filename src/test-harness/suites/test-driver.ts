@@ -92,11 +92,10 @@ export class TestDriver {
 
   /** Sets the rates in percent, and the jitter in milliseconds. */
   setNetwork(settings: { readonly loss?: number; readonly duplication?: number; readonly jitter?: number }): void {
-    // `dial` is the stored name for a setting.
-    for (const dial of ['loss', 'duplication', 'jitter'] as const) {
-      const value = settings[dial];
+    for (const setting of ['loss', 'duplication', 'jitter'] as const) {
+      const value = settings[setting];
       if (value !== undefined)
-        this.execute('setDial', { dial, value: value * (dial === 'jitter' ? MS : PER_MILLE_PER_PERCENT) });
+        this.execute('changeSetting', { setting, value: value * (setting === 'jitter' ? MS : PER_MILLE_PER_PERCENT) });
     }
   }
 
@@ -118,8 +117,7 @@ export class TestDriver {
   }
 
   read(target: ServerId): void {
-    // `way` is the stored name for the read mode.
-    this.execute('read', { key: 'x', way: 'log', target });
+    this.execute('read', { key: 'x', mode: 'log', target });
   }
 
   replicate(leader: ServerId, count = 1): void {

@@ -6,8 +6,8 @@ import { actions, type LinkStart, type ShareLink, type State, useStore } from '.
  * Selects a key for the paused position, or '' during playback. The key can still change until the worker's last frame
  * arrives.
  */
-const selectMoment = ({ playing, historyVersion, clock, eventCount, eventsAtNow }: State) =>
-  playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtNow}`;
+const selectMoment = ({ playing, historyVersion, clock, eventCount, eventsAtCurrentTime }: State) =>
+  playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtCurrentTime}`;
 
 /**
  * Pauses playback, so that the shared position is fixed. Returns a key for that position, or '' until playback has

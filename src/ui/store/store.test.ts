@@ -226,8 +226,7 @@ describe('runs', () => {
     expect(state().run!.seed).toBe(4242);
     expect(state().run!.seed).not.toBe(seed);
     expect(state().clock).toBe(0);
-    // `dials` holds the settings.
-    expect(options.dials.latency).not.toBe(20_000);
+    expect(options.settings.latency).not.toBe(20_000);
   });
 
   test.each(['#nonsense', '#cluster?servers=99', '#1broken'])(

@@ -220,14 +220,13 @@ export const sampleState: State = {
   run: {
     simulatorVersion: 1,
     seed: 4711,
-    // `dials` holds the simulation settings.
-    options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, dials: sampleSettings },
+    options: { servers: 5, noop: true, fastBacktrack: true, maxEntries: 64, settings: sampleSettings },
     clock: 'auto',
     commands: [
       {
         at: 1104 * MS,
         // The number of events at that time that precede the command.
-        after: 0,
+        eventsAtTime: 0,
         name: 'partition',
         args: {
           sides: [
@@ -279,7 +278,7 @@ export const sampleState: State = {
   disabledRules: [],
   eventCount: 141,
   recordedEnd: { events: 141, now: SAMPLE_TIME },
-  eventsAtNow: 1,
+  eventsAtCurrentTime: 1,
   isManualClock: false,
   branch: 1,
   branches: [],

@@ -234,7 +234,7 @@ export interface OpenRunOptions {
   readonly at: Micros;
   readonly events?: number;
   /** An alternative to `events`: the number of events that have happened at exactly `at`. */
-  readonly taken?: number;
+  readonly eventsAtTime?: number;
   /** How far to replay the run, when that is further than `at`. */
   readonly known?: Moment;
 }

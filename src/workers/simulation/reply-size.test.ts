@@ -7,8 +7,7 @@ import type { SimulationReply } from './protocol.ts';
 import { createSimulationService } from './service.ts';
 import { TEST_VIEWPORT } from './testing/test-client.ts';
 
-// Checks the maximum size of replies after structured cloning, under heavy load and many faults. In commands and runs,
-// a `dial` is a setting.
+// Checks the maximum size of replies after structured cloning, under heavy load and many faults.
 
 /**
  * Returns a function that measures a value's clone in a separate context. Once a field has held a fraction, V8 stores it
@@ -58,10 +57,9 @@ describe.each(cases)(
         measure(name, await handle({ type: 'runCommand', name, args, view: TEST_VIEWPORT }));
       if (clients > 1) {
         for (const [setting, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
-          await command('setDial', { dial: setting, value });
+          await command('changeSetting', { setting, value });
         await command('setOption', { option: 'sessions', state: 'on' });
-        // `way` is the read mode.
-        await command('setReads', { way: 'follower' });
+        await command('setReadMode', { mode: 'follower' });
       }
       let now = 0;
       const view = { ...TEST_VIEWPORT, inspectedServer: 1 };
@@ -78,10 +76,11 @@ describe.each(cases)(
         if (i % 10 === 1) await command('addServer', {});
         if (i % 10 === 4) await command('removeServer', { server: 1 + (i % servers) });
         if (i % 10 === 6) await command('demote', { server: 1 + ((i + 1) % servers) });
-        if (i % 20 === 8) await command('changeMembers', { voters: evenIds(servers), learners: [] });
-        if (i === 8) await command('setDial', { dial: 'compactAfter', value: 4 });
-        if (i === 12) for (const id of ['loss', 'duplication']) await command('setDial', { dial: id, value: 200 });
-        if (i === 22) await command('setDial', { dial: 'latency', value: 50_000 });
+        if (i % 20 === 8) await command('changeMembership', { voters: evenIds(servers), learners: [] });
+        if (i === 8) await command('changeSetting', { setting: 'compactAfter', value: 4 });
+        if (i === 12)
+          for (const id of ['loss', 'duplication']) await command('changeSetting', { setting: id, value: 200 });
+        if (i === 22) await command('changeSetting', { setting: 'latency', value: 50_000 });
         if (i % 10 === 0) {
           const query = { filter: 'all', server: 0, before: Infinity, limit: 1000 } as const;
           measure('events', await handle({ type: 'getEvents', query }));
@@ -104,9 +103,9 @@ test('the data for the space-time diagram is at most 220 kB, however much is req
   const handle = createSimulationService(() => 0);
   const sizeOf = createSizeMeter();
   const run = defaultRun(7, 9);
-  const settings = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
+  const settings = { ...run.options.settings, latency: 100_000, heartbeatInterval: 20_000 };
   // Start late in the run, where message and event ids take more bytes.
-  await handle({ type: 'openRun', run: { ...run, options: { ...run.options, dials: settings } }, at: 120_000_000 });
+  await handle({ type: 'openRun', run: { ...run, options: { ...run.options, settings } }, at: 120_000_000 });
   let largestSize = 0;
   const maxCounts = { messages: 0, events: 0 };
   for (const span of [500_000, 800_000, 1_100_000, 1_300_000, 1_500_000, 2_500_000]) {

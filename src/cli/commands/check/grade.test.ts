@@ -128,7 +128,7 @@ test('computes the key of a log puzzle, and leaves it out of the students’ cop
 test('gives a point for each goal of a run, but none for a shortcut', async () => {
   const history = createHistory(defaultRun(1, 3));
   advance(history, 1_000_000);
-  const start = { at: history.end.now, after: history.end.eventsAtNow };
+  const start = { at: history.end.now, eventsAtTime: history.end.eventsAtCurrentTime };
   issueCommand(history, 'crash', { server: 3 });
   const goals = [
     { name: 'leader', value: 'S2' },

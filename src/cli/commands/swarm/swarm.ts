@@ -165,7 +165,7 @@ function progressText(seeds: number, totalSeeds: number, minutes: number, startT
 function readDisabledRules(text: string) {
   const disabledRules = readRules('--unsafe', text);
   const run = defaultRun(1);
-  const parsed = parseRun({ ...run, options: { ...run.options, unsafe: disabledRules } });
+  const parsed = parseRun({ ...run, options: { ...run.options, disabledRules } });
   if (!parsed.ok) throw new UsageError(`--unsafe: ${parsed.problem}`);
   return disabledRules;
 }

@@ -44,12 +44,12 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
       ...options,
       noop: false,
       // The paper measured a local network with SSDs. A disk write takes up to `writeJitter` longer than usual, and a
-      // candidate sends RequestVote within `askWithin`, even if its own disk write is still in progress.
+      // candidate sends RequestVote within `requestVoteWithin`, even if its own disk write is still in progress.
       writeJitter: 5 * MS,
-      askWithin: 6 * MS,
-      // `dials` holds the simulator's settings. The times are in microseconds.
-      dials: {
-        ...options.dials,
+      requestVoteWithin: 6 * MS,
+      // The times are in microseconds.
+      settings: {
+        ...options.settings,
         latency: 300,
         jitter: 300,
         diskLatency: 5 * MS,
@@ -61,7 +61,7 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
     },
     initial: LOGS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: NOBODY, log })),
     // S1 times out at time 0, after the boot event of each server.
-    commands: [{ at: 0, after: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
+    commands: [{ at: 0, eventsAtTime: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
   };
 }
 
@@ -82,9 +82,9 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
   const measurementStart = { events: world.events, now: world.now };
   executeCommand(world, 'crash', { server: FIRST_LEADER });
   // A position is a time and the number of events that have already run at that time.
-  const crashPosition = { at: world.now, after: world.eventsAtNow };
+  const crashPosition = { at: world.now, eventsAtTime: world.eventsAtCurrentTime };
   const hasLeader = runUntilLeaderIsKnown(world, measurementStart.now + setting.timeLimit);
-  const end = { at: world.now, after: world.eventsAtNow };
+  const end = { at: world.now, eventsAtTime: world.eventsAtCurrentTime };
   const notes = [
     { ...crashPosition, note: trialText.crash },
     {

@@ -32,19 +32,19 @@ function workload(servers: number, simulatedSeconds: number): Run {
   const run = defaultRun(1, servers);
   const commands: RunCommand[] = [];
   for (let at = SECOND; at < simulatedSeconds * SECOND; at += COMMAND_INTERVAL_MICROS) {
-    // A `target` of 0 lets the client choose the server. `after` counts the earlier events at the same time.
+    // A `target` of 0 lets the client choose the server.
     const args = { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 };
-    commands.push({ at, after: 0, name: 'write', args });
+    commands.push({ at, eventsAtTime: 0, name: 'write', args });
   }
   const settings = {
-    ...run.options.dials,
+    ...run.options.settings,
     latency: 10_000,
     jitter: 5_000,
     heartbeatInterval: 50_000,
     electionTimeoutMin: 150_000,
     electionTimeoutMax: 300_000,
   };
-  return { ...run, options: { ...run.options, dials: settings }, commands };
+  return { ...run, options: { ...run.options, settings }, commands };
 }
 
 function createEngine(variant: EngineVariant, servers: number, simulatedSeconds: number): Engine {

@@ -15,9 +15,8 @@ const ROUND_DURATION = 20 * SECOND;
 /** Creates a run in which a client writes every 100 ms, and one in every `roundsPerFaultyRound` rounds has faults. */
 export function createFaultyRun(servers: number, duration: Micros, roundsPerFaultyRound = 1): Run {
   const commands: RunCommand[] = [];
-  // `after` counts the earlier events at the same time.
   const addCommand = <Name extends CommandName>(at: Micros, name: Name, args: CommandInput<Name>) =>
-    commands.push({ at, after: 0, name, args });
+    commands.push({ at, eventsAtTime: 0, name, args });
   for (let at = SECOND; at < duration; at += SECOND / 10) {
     // A `target` of 0 lets the client choose the server.
     addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });

@@ -11,12 +11,13 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
  */
 export function hashKeyframe(frame: Frame): number {
   if (!frame.isFullState || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
-  // `manual` is true under the manual clock, and `eventsAtNow` counts the events at exactly the time `now`.
-  const { now, events, eventsAtNow, manual, servers, timers, messages, omittedMessageCount, logs, network } = frame;
+  // `manual` is true under the manual clock.
+  const { now, events, eventsAtCurrentTime, manual, servers, timers, messages, omittedMessageCount, logs, network } =
+    frame;
   return hash(
     JSON.stringify(
       [
-        [now, events, eventsAtNow, manual, omittedMessageCount],
+        [now, events, eventsAtCurrentTime, manual, omittedMessageCount],
         servers,
         timers,
         messages,
@@ -48,13 +49,12 @@ export class CommandTracker {
   }
 
   /** Returns a key for the frame's position: its event count, its time, and a hash of the commands executed so far. */
-  positionOf({ now, events, eventsAtNow }: Frame): string {
+  positionOf({ now, events, eventsAtCurrentTime }: Frame): string {
     let [low, high] = [0, this.commands.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      const { at, after } = this.commands[middle]!;
-      // `after` counts the events at the time `at` that precede the command.
-      if (at < now || (at === now && after < eventsAtNow)) low = middle + 1;
+      const { at, eventsAtTime } = this.commands[middle]!;
+      if (at < now || (at === now && eventsAtTime < eventsAtCurrentTime)) low = middle + 1;
       else high = middle;
     }
     return `${events} ${now} ${this.hashes[low]}`;

@@ -34,7 +34,7 @@ test('every layout has a letter, and layouts, letters and keywords are unique', 
 // A mismatch would only make links longer. Don't fix one by changing the base values, because existing links depend on
 // them.
 test('the base options and settings of links match the current defaults', () => {
-  const { servers: _, dials: settings, ...options } = defaultRun(1).options;
+  const { servers: _, settings, ...options } = defaultRun(1).options;
   expect(BASE_OPTIONS).toEqual(options);
   expect(BASE_SETTINGS).toEqual(settings);
 });

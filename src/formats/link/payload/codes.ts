@@ -11,17 +11,16 @@ export type CommandLayout = readonly [command: CommandName, ...params: readonly 
 
 /**
  * The values of the arguments that a layout omits, by command. A `leader` of 0 means the current leader, a `target` of
- * 0 lets the client choose, and an `upTo` of 0 means all applied entries. `way` is the read mode, where `usual` is the
- * cluster's default, and `lose` is the persistent state that a restart loses.
+ * 0 lets the client choose, and an `upTo` of 0 means all applied entries.
  */
 export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
   addServer: { as: 'voter', leader: 0 },
-  changeMembers: { learners: [], leader: 0 },
+  changeMembership: { learners: [], leader: 0 },
   compact: { upTo: 0 },
   delay: { by: 80_000 },
   demote: { leader: 0 },
   promote: { leader: 0 },
-  read: { way: 'usual', client: 1 },
+  read: { mode: 'usual', client: 1 },
   removeServer: { leader: 0 },
   replaceServer: { leader: 0 },
   restart: { lose: 'none' },
@@ -53,8 +52,7 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['duplicate', 'message'],
   ['hold', 'message'],
   ['release', 'message'],
-  // `setDial` changes a setting.
-  ['setDial', 'dial', 'value'],
+  ['changeSetting', 'setting', 'value'],
   ['setClock', 'clock'],
   ['write', 'op', 'key', 'value', 'target'],
   ['restart', 'server', 'lose'],
@@ -66,8 +64,7 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['setOption', 'option', 'state'],
   ['setPreset', 'preset'],
   ['checkQuorum', 'server'],
-  // `silence` makes a server's minimum election timeout expire.
-  ['silence', 'server'],
+  ['expireMinTimeout', 'server'],
   ['addServer'],
   ['addServer', 'as', 'leader'],
   ['removeServer', 'server'],
@@ -78,17 +75,20 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
   ['demote', 'server', 'leader'],
   ['replaceServer', 'server'],
   ['replaceServer', 'server', 'leader'],
-  ['changeMembers', 'voters'],
-  ['changeMembers', 'voters', 'learners', 'leader'],
+  ['changeMembership', 'voters'],
+  ['changeMembership', 'voters', 'learners', 'leader'],
   ['write', 'op', 'key', 'value', 'target', 'client'],
   ['read', 'key', 'target'],
-  ['read', 'key', 'way', 'target', 'client'],
+  ['read', 'key', 'mode', 'target', 'client'],
 ];
 
 /** The letter for each layout, at the same index as in `COMMAND_LAYOUTS`. */
 export const COMMAND_LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** Option names, setting names and choice values. A keyword's code is its index. Unlisted words are written out. */
+/**
+ * Option names, setting names and choice values, by their released names (see `released-run.ts`). A keyword's code is
+ * its index. Unlisted words are written out.
+ */
 export const KEYWORDS: readonly string[] = [
   'set',
   'delete',
@@ -116,7 +116,6 @@ export const KEYWORDS: readonly string[] = [
   'on',
   'off',
   'writeJitter',
-  // The former name of `requestVoteWithin`, the time within which a candidate sends RequestVote.
   'askWithin',
   'preVote',
   'checkQuorum',

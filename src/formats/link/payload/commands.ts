@@ -19,17 +19,17 @@ import { COMMAND_LETTERS, OMITTED_ARGS, type CommandLayout, COMMAND_LAYOUTS, KEY
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { createCommandTextReader, type CommandTextReader, encodeSmallNumber } from './command-text.ts';
 import { linkMessages } from '../messages.ts';
+import { currentName, releasedName } from '../../released-run.ts';
 
 /** The limit on the number of commands in a run. */
 const MAX_COMMANDS = 100_000;
 
 /** `baseTime` is the time that the first command's time is relative to. No command may be earlier. */
 export function encodeCommands(commands: readonly RunCommand[], baseTime: number, layouts = COMMAND_LAYOUTS): string {
-  // `at` is a command's time, and `after` counts the earlier events at that time.
-  let [at, after, previousMessageId] = [baseTime, -1, 0];
+  let [at, eventsAtTime, previousMessageId] = [baseTime, -1, 0];
   const texts = commands.map((command) => {
     const timeDelta = command.at - at;
-    const position = timeDelta === 0 ? command.after - after - 1 : command.after;
+    const position = timeDelta === 0 ? command.eventsAtTime - eventsAtTime - 1 : command.eventsAtTime;
     const layout = shortestLayoutFor(command, layouts);
     const args = paramsOf(layout).map(({ name, type }) => {
       const value = command.args[name]!;
@@ -39,7 +39,7 @@ export function encodeCommands(commands: readonly RunCommand[], baseTime: number
       previousMessageId = value as number;
       return encodeArgument('integer', delta);
     });
-    ({ at, after } = command);
+    ({ at, eventsAtTime } = command);
     return `${timeDelta || ''}${formatCommandPosition(position)}${encodeLayout(layout, layouts)}${args.join('')}`;
   });
   return texts.join('');
@@ -50,11 +50,11 @@ export function decodeCommands(raw: unknown, baseTime: number, layouts = COMMAND
   if (typeof raw !== 'string') throw new InvalidLinkError(linkMessages.commandsUnreadable);
   const reader = createCommandTextReader(raw);
   const commands: RunCommand[] = [];
-  let [at, after, previousMessageId] = [baseTime, -1, 0];
+  let [at, eventsAtTime, previousMessageId] = [baseTime, -1, 0];
   while (!reader.isAtEnd()) {
     const timeDelta = reader.readDigits();
     const position = readCommandPosition(reader);
-    after = timeDelta === 0 ? after + position + 1 : position;
+    eventsAtTime = timeDelta === 0 ? eventsAtTime + position + 1 : position;
     at += timeDelta;
     const layout = readLayout(reader, layouts);
     const args: Record<string, unknown> = { ...OMITTED_ARGS[layout[0]] };
@@ -62,7 +62,7 @@ export function decodeCommands(raw: unknown, baseTime: number, layouts = COMMAND
       if (type === 'message') previousMessageId += reader.readInteger();
       args[name] = type === 'message' ? previousMessageId : readArgument(type, reader);
     }
-    commands.push({ at, after, name: layout[0], args: args as RunCommand['args'] });
+    commands.push({ at, eventsAtTime, name: layout[0], args: args as RunCommand['args'] });
     if (commands.length > MAX_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MAX_COMMANDS));
   }
   return commands;
@@ -100,7 +100,7 @@ const NAMED_COMMAND_PREFIX = '!';
 
 function encodeLayout(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string {
   const letter = COMMAND_LETTERS[layouts.indexOf(layout)];
-  return letter ?? `${NAMED_COMMAND_PREFIX}${encodeText(layout[0])}`;
+  return letter ?? `${NAMED_COMMAND_PREFIX}${encodeText(releasedName(layout[0]))}`;
 }
 
 function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
@@ -114,7 +114,7 @@ function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS):
 }
 
 function layoutNamed(name: string): CommandLayout | undefined {
-  const definition = findCommand(name);
+  const definition = findCommand(currentName(name));
   return definition && fullLayout(definition.id);
 }
 
@@ -138,8 +138,9 @@ function encodeArgument(type: CommandParam['type'], value: RunCommand['args'][st
     case 'integer':
       return `${value as number},`;
     case 'choice': {
-      const code = KEYWORDS.indexOf(value as string);
-      return code < 0 ? `'${encodeText(value as string)}` : encodeSmallNumber(code);
+      const word = releasedName(value as string);
+      const code = KEYWORDS.indexOf(word);
+      return code < 0 ? `'${encodeText(word)}` : encodeSmallNumber(code);
     }
     case 'text':
       return encodeText(value as string);
@@ -164,7 +165,9 @@ function readArgument(type: CommandParam['type'], reader: CommandTextReader): un
     case 'integer':
       return reader.readInteger();
     case 'choice':
-      return reader.skipIf("'") ? reader.readText(reader.readSmallNumber()) : keywordOf(reader.readSmallNumber());
+      return currentName(
+        reader.skipIf("'") ? reader.readText(reader.readSmallNumber()) : keywordOf(reader.readSmallNumber()),
+      );
     case 'text':
       return reader.readText(reader.readSmallNumber());
     case 'servers':

@@ -36,9 +36,8 @@ export function decodePayload(text: string): SharedRun {
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
   if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.timeAfterEnd);
   const branches = field(11) === 0 ? null : readBranches(field(11), run);
-  // `branches.shown` is the id of the current branch.
   const shownRun =
-    branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shown) });
+    branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shownId) });
   return {
     run: { ...shownRun, simulatorVersion: version },
     branches,
@@ -61,12 +60,12 @@ function readRun(field: (position: number) => unknown): Run {
     simulatorVersion: Math.min(requireInteger(field(0)), SIMULATOR_VERSION),
     seed: field(1),
     clock: field(3) === 1 ? 'manual' : 'auto',
-    options: { ...options, servers: field(2), dials: settings },
+    options: { ...options, servers: field(2), settings },
     commands,
     ...initialServers,
   });
   requireKnownKeys(options, run.options);
-  requireKnownKeys(settings, run.options.dials);
+  requireKnownKeys(settings, run.options.settings);
   return run;
 }
 
@@ -80,10 +79,7 @@ function readBranches(raw: unknown, run: Run): StoredBranches {
   if (!isList(raw) || raw.length - 2 > MAX_BRANCHES)
     throw new InvalidLinkError(linkMessages.tooManyBranches(MAX_BRANCHES));
   const [shownId, nextId, ...list] = raw;
-  const { validBranches: branches, problems } = parseBranches(
-    { shown: shownId, next: nextId, list: list.map(readBranch) },
-    run,
-  );
+  const { validBranches: branches, problems } = parseBranches({ shownId, nextId, list: list.map(readBranch) }, run);
   const [problem] = problems;
   if (branches === null || problem !== undefined) throw new InvalidLinkError(problem ?? linkMessages.invalidRun);
   return branches;
@@ -99,10 +95,9 @@ function readBranch(raw: unknown): unknown {
     name: name === 0 ? '' : name,
     parent,
     fork,
-    // Whether the branch was created by its first command.
-    acted: commandFlag === 1,
+    startsWithCommand: commandFlag === 1,
     end,
-    shared: sharedCommandCount,
+    sharedCommandCount,
     commands: decodeCommands(commands, fork.now),
   };
 }
@@ -111,7 +106,10 @@ function readBranch(raw: unknown): unknown {
 function commandsOfBranch({ list }: StoredBranches, id: number): readonly RunCommand[] {
   const branch = list.find((candidate) => candidate.id === id);
   if (branch === undefined) return [];
-  return [...commandsOfBranch({ list } as StoredBranches, branch.parent).slice(0, branch.shared), ...branch.commands];
+  return [
+    ...commandsOfBranch({ list } as StoredBranches, branch.parent).slice(0, branch.sharedCommandCount),
+    ...branch.commands,
+  ];
 }
 
 function requireMoment(events: number, now: number): Moment {

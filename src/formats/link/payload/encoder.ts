@@ -20,7 +20,7 @@ import type { SharedRun } from '../types.ts';
  * state, title, branches, story, the story's slides. An empty field is 0, and trailing zeros are omitted.
  */
 export function encodePayload({ run, branches, moment, end, viewState, title, story }: SharedRun): string {
-  const { servers, dials: settings, ...options } = run.options;
+  const { servers, settings, ...options } = run.options;
   const fields: unknown[] = [
     run.simulatorVersion,
     run.seed,
@@ -48,11 +48,7 @@ const zeroIfEmpty = (list: readonly unknown[]) => (list.length === 0 ? 0 : list)
 const encodeInitialServers = ({ initial = [] }: Run) =>
   initial.map(({ id, currentTerm, votedFor, log }) => [id, currentTerm, votedFor, ...log]);
 
-const encodeBranches = ({ shown: shownId, next: nextId, list }: StoredBranches) => [
-  shownId,
-  nextId,
-  ...list.map(encodeBranch),
-];
+const encodeBranches = ({ shownId, nextId, list }: StoredBranches) => [shownId, nextId, ...list.map(encodeBranch)];
 
 /**
  * Encodes a branch as [id, name, parent, fork events, fork time, 1 if a command created the branch, events and time
@@ -63,9 +59,9 @@ const encodeBranch = ({
   name,
   parent,
   fork,
-  acted: createdByCommand,
+  startsWithCommand: createdByCommand,
   end,
-  shared: sharedCommandCount,
+  sharedCommandCount,
   commands,
 }: StoredBranch) => [
   id,

@@ -12,18 +12,17 @@ const layouts = COMMAND_LAYOUTS.map((layout): CommandLayout => (hasNoLetter(layo
 const BASE_TIME = 0;
 
 test('a command without a letter is encoded by name, with all of its arguments', () => {
-  // `at` is a command's time in microseconds, and `after` counts the earlier events at that time.
   const commands: RunCommand[] = [
-    { at: 5, after: 0, name: 'partition', args: { sides: [[1, 2], [3]] } },
-    { at: 5, after: 1, name: 'crash', args: { server: 2 } },
-    { at: 900, after: 0, name: 'delay', args: { message: 7, by: 2000 } },
+    { at: 5, eventsAtTime: 0, name: 'partition', args: { sides: [[1, 2], [3]] } },
+    { at: 5, eventsAtTime: 1, name: 'crash', args: { server: 2 } },
+    { at: 900, eventsAtTime: 0, name: 'delay', args: { message: 7, by: 2000 } },
   ];
   expect(parseRun({ ...defaultRun(1, 3), commands }).ok).toBe(true);
   expect(decodeCommands(encodeCommands(commands, BASE_TIME, layouts), BASE_TIME, layouts)).toEqual(commands);
 });
 
 test('decoding an unknown command name reports an unknown action', () => {
-  const delay: RunCommand = { at: 1, after: 0, name: 'delay', args: { message: 7, by: 2000 } };
+  const delay: RunCommand = { at: 1, eventsAtTime: 0, name: 'delay', args: { message: 7, by: 2000 } };
   const textWithUnknownName = encodeCommands([delay], BASE_TIME, layouts).replace('delay', 'relay');
   expect(() => decodeCommands(textWithUnknownName, BASE_TIME)).toThrow(/an unknown action/);
 });

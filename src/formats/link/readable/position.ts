@@ -6,7 +6,7 @@ import { MAX_RUN_TIME, SECOND } from '../../../sim/util/time.ts';
 import type { LinkPosition } from '../types.ts';
 
 /** Uses three decimals if that is exact, and otherwise six. */
-export function formatPosition({ at: time, taken: eventCount }: LinkPosition): string {
+export function formatPosition({ at: time, eventsAtTime: eventCount }: LinkPosition): string {
   const fraction = String(time % SECOND).padStart(6, '0');
   return `${Math.floor(time / SECOND)}.${fraction.endsWith('000') ? fraction.slice(0, 3) : fraction}.${eventCount}`;
 }
@@ -15,5 +15,5 @@ export function formatPosition({ at: time, taken: eventCount }: LinkPosition): s
 export function parsePosition(text: string): LinkPosition | null {
   const [, seconds, fraction = '', eventCount = '0'] = /^(\d{1,8})(?:\.(\d{1,6})(?:\.(\d{1,7}))?)?s?$/.exec(text) ?? [];
   const time = Number(seconds) * SECOND + Number(fraction.padEnd(6, '0'));
-  return seconds === undefined || time > MAX_RUN_TIME ? null : { at: time, taken: Number(eventCount) };
+  return seconds === undefined || time > MAX_RUN_TIME ? null : { at: time, eventsAtTime: Number(eventCount) };
 }

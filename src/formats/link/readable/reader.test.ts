@@ -77,12 +77,11 @@ describe('a lesson link', () => {
   });
 });
 
-// A position has the time `at` in microseconds, and the number of events `taken` at exactly that time.
 describe('a scenario link', () => {
   test('contains the scenario name, and the position and view state as parameters', async () => {
     expect(writeScenarioLink('figure-8', null, {})).toBe('#figure-8');
     const viewState = { view: 'space-time', tab: 'rules', selection: 'S3', viewAsServer: 2, rule: 'CM-1' } as const;
-    expect(writeScenarioLink('figure-8', { at: 1_288_000, taken: 2 }, viewState)).toBe(
+    expect(writeScenarioLink('figure-8', { at: 1_288_000, eventsAtTime: 2 }, viewState)).toBe(
       '#figure-8?at=1.288.2&view=space-time&tab=rules&select=S3&as=2&rule=CM-1',
     );
     expect(await readLink('#figure-8?view=logs')).toEqual({
@@ -102,7 +101,7 @@ describe('a scenario link', () => {
   ])('parses at=%s', async (text, at, eventCount) => {
     expect(await readLink(`#split-vote?at=${text}`)).toMatchObject({
       name: 'split-vote',
-      position: { at, taken: eventCount },
+      position: { at, eventsAtTime: eventCount },
     });
   });
 
@@ -112,12 +111,12 @@ describe('a scenario link', () => {
     const selection = fc.constantFrom('S3', 'm7', 'S1-S2', 'S1:4', 'e120');
     await fc.assert(
       fc.asyncProperty(at, eventCount, selection, async (at, eventCount, selection) => {
-        const hash = writeScenarioLink('read-only-2', { at, taken: eventCount }, { selection });
+        const hash = writeScenarioLink('read-only-2', { at, eventsAtTime: eventCount }, { selection });
         const viewState = { selection };
         expect(await readLink(hash)).toEqual({
           kind: 'scenario',
           name: 'read-only-2',
-          position: { at, taken: eventCount },
+          position: { at, eventsAtTime: eventCount },
           viewState,
         });
       }),
@@ -152,7 +151,7 @@ describe('a readable link still opens after an email or chat app has altered it'
     ['with non-breaking spaces', LINK.replaceAll(/([?:])/g, '\u00a0$1')],
   ])('%s', async (_, hash) => {
     expect(await readLink(hash)).toEqual(await readLink(LINK));
-    expect(await readLink(hash)).toMatchObject({ kind: 'scenario', position: { at: 1_288_000, taken: 2 } });
+    expect(await readLink(hash)).toMatchObject({ kind: 'scenario', position: { at: 1_288_000, eventsAtTime: 2 } });
   });
 });
 
@@ -191,7 +190,10 @@ test.each([
   ['#cluster?seed=7\u00a012', { kind: 'cluster', seed: 7 }],
   ['#cluster?servers=3 5', { kind: 'cluster', servers: 3 }],
   ['#cluster?seed=7 & servers=9 5', { kind: 'cluster', seed: 7, servers: 9 }],
-  ['#figure-8?at=0.05 3', { kind: 'scenario', name: 'figure-8', position: { at: 50_000, taken: 0 }, viewState: {} }],
+  [
+    '#figure-8?at=0.05 3',
+    { kind: 'scenario', name: 'figure-8', position: { at: 50_000, eventsAtTime: 0 }, viewState: {} },
+  ],
   ['#figure-8 3', { kind: 'scenario', name: 'figure-8', position: null, viewState: {} }],
 ])('a space ends the link, so later digits are not appended to a number: %s', async (hash, expected) => {
   expect(await readLink(hash)).toEqual(expected);

@@ -41,7 +41,7 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   const crashedServer = world.nodes.find(({ status }) => status === 'down');
   const hasCutLink = world.cutLinks.some((state) => state === 1);
   const value = String(1 + world.run.commands.length);
-  // `random(n)` includes n. A write with `target` 0 lets the client choose the server, and `setDial` changes a setting.
+  // `random(n)` includes n. A write with `target` 0 lets the client choose the server.
   const kind = random(9);
   if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: 0 });
   else if (kind === 3 && crashedServer) issueCommand(history, 'restart', { server: crashedServer.id });
@@ -49,7 +49,7 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   else if (kind === 4 && hasCutLink) issueCommand(history, 'healAll', {});
   else if (kind === 4) issueCommand(history, 'partition', { sides: randomSides(world.nodes.length, random) });
   else if (kind === 5) issueCommand(history, 'timeout', { server });
-  else if (kind === 6) issueCommand(history, 'setDial', { dial: 'latency', value: 500 * (1 + random(60)) });
+  else if (kind === 6) issueCommand(history, 'changeSetting', { setting: 'latency', value: 500 * (1 + random(60)) });
   else if (message === undefined) issueCommand(history, 'heartbeat', { server });
   else if (kind === 7) issueCommand(history, 'drop', { message });
   else if (kind === 8) issueCommand(history, 'delay', { message, by: 80_000 });

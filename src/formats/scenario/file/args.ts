@@ -1,6 +1,6 @@
 /**
  * Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. A verb is a step that
- * expands to several commands, such as `elect`. In internal names, `dial` means "setting".
+ * expands to several commands, such as `elect`.
  */
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
@@ -53,7 +53,7 @@ export function readArgs({ id, params }: ParameterizedDefinition, args: FileArgs
   const internalArgs = Object.fromEntries(
     includedParams.map((param) => [param.name, readValue(param, args[param.name])]),
   );
-  if (!changesSetting(id) || !isInMilliseconds(internalArgs['dial'])) return internalArgs;
+  if (!changesSetting(id) || !isInMilliseconds(internalArgs['setting'])) return internalArgs;
   return { ...internalArgs, value: toMicros(internalArgs['value'] as number) };
 }
 
@@ -63,7 +63,7 @@ export function writeArgs({ id, params }: ParameterizedDefinition, args: StepAct
   const fileArgs = withStandardKeys(
     Object.fromEntries(writtenParams.map((param) => [param.name, writeValue(param, args[param.name]!)])),
   );
-  if (!changesSetting(id) || !isInMilliseconds(args['dial'])) return fileArgs;
+  if (!changesSetting(id) || !isInMilliseconds(args['setting'])) return fileArgs;
   return { ...fileArgs, value: toMilliseconds(args['value'] as Micros) };
 }
 const isEmptyValue = (value: StepActionValue | undefined): boolean =>
@@ -73,7 +73,7 @@ const isEmptyValue = (value: StepActionValue | undefined): boolean =>
   (typeof value === 'object' && 'length' in value && value.length === 0) ||
   value === '';
 
-const changesSetting = (id: string): boolean => id === 'setDial' || id === 'setClientDial';
+const changesSetting = (id: string): boolean => id === 'changeSetting' || id === 'changeClientSetting';
 /** The `value` of a setting needs its own schema, because its unit depends on the setting. */
 const isSettingValue = (id: string, param: VerbParam): boolean => changesSetting(id) && param.name === 'value';
 const isInMilliseconds = (setting: unknown): boolean => findSetting(String(setting))?.unit === 'ms';

@@ -1,6 +1,6 @@
 /**
  * Tests that client steps and expectations in scenario files are read, run and written correctly. Some fields use their
- * former names: `dial` (setting), `way` (read mode) and `answer` (response).
+ * the former name `answer` (response).
  */
 import { expect, test } from 'vitest';
 import { stateHash } from '../../../sim/index.ts';
@@ -30,14 +30,14 @@ test.each(['C0', 'C21', 'S2', '', 1.5, null])('rejects %j as a client', (client)
 
 test("a client setting is given in that setting's unit", () => {
   const parsedValue = (setting: string, value: number): unknown =>
-    buildScenario({}, [{ do: 'setClientDial', dial: setting, value }]).steps[0]!.action!.args['value'];
+    buildScenario({}, [{ do: 'changeClientSetting', setting, value }]).steps[0]!.action!.args['value'];
   expect([parsedValue('clientTimeout', 250), parsedValue('retries', 3)]).toEqual([250_000, 3]);
   expect(() => parsedValue('clientTimeout', 5)).toThrow('between 10 ms and 10000 ms');
 });
 
 test('lease reads turn on the options that they need, unless the file overrides them', () => {
   const scenario = buildScenario({ reads: 'Lease', stickiness: false }, []);
-  expect(scenario.initialRun.options).toMatchObject({ reads: 'lease', leases: true, checkQuorum: true });
+  expect(scenario.initialRun.options).toMatchObject({ readMode: 'lease', leases: true, checkQuorum: true });
   expect(scenario.initialRun.options.stickiness).not.toBe(true);
   expect(parseValidScenario(writeScenario(scenario))).toEqual(scenario);
 });
@@ -45,11 +45,11 @@ test('lease reads turn on the options that they need, unless the file overrides 
 test('a follower read can be delivered message by message under the manual clock', () => {
   const steps = [
     ...COMMIT_X_STEPS,
-    { do: 'clientRead', client: 'C2', target: 'S3', way: 'follower' },
+    { do: 'clientRead', client: 'C2', target: 'S3', mode: 'follower' },
     { do: 'deliver', message: { type: 'ReadIndex', from: 'S3', to: 'S1' } },
     { do: 'replicate', from: 'S1', to: 'S3' },
     { do: 'deliver', message: { type: 'ReadIndexResponse', from: 'S1', to: 'S3' }, expect: { waiting: 'C2' } },
-    { do: 'deliver', message: { type: 'ClientAnswer', from: 'S3', to: 'client' } },
+    { do: 'deliver', message: { type: 'ClientResponse', from: 'S3', to: 'client' } },
   ];
   expect(
     failureMessagesOf(runSteps(MANUAL_CLUSTER, steps, { answer: { c2: 1 }, waiting: [], linearizable: true })),
@@ -57,10 +57,10 @@ test('a follower read can be delivered message by message under the manual clock
 });
 
 test('a message description can select a response by its client', () => {
-  const deliverResponse = { do: 'deliver', message: { type: 'ClientAnswer', from: 1, to: 'c2' } };
+  const deliverResponse = { do: 'deliver', message: { type: 'ClientResponse', from: 1, to: 'c2' } };
   const steps = [
     ...COMMIT_X_STEPS,
-    ...[1, 2, 3].map((client) => ({ do: 'clientRead', way: 'leader', client })),
+    ...[1, 2, 3].map((client) => ({ do: 'clientRead', mode: 'leader', client })),
     deliverResponse,
     deliverResponse,
   ];
@@ -76,7 +76,7 @@ test('reports a client request that cannot reach the server because of a cut lin
 });
 
 test('a failed response expectation names the client', () => {
-  const steps = [...COMMIT_X_STEPS, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
+  const steps = [...COMMIT_X_STEPS, { do: 'clientRead', client: 2, target: 'S3', mode: 'any' }, { do: 'deliverAll' }];
   expect(
     failureMessagesOf(runSteps(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true })),
   ).toEqual([
@@ -93,16 +93,16 @@ test('a recording of every client and clock command replays to the same state ha
     writeRate: 5,
     clientTimeout: 120,
     retries: 2,
-    mostSessions: 2,
+    maxSessions: 2,
     driftBound: 0,
   };
   const steps = [
-    { do: 'setClientDial', client: 'C2', dial: 'clientTimeout', value: 50 },
-    { do: 'setClientDial', client: 'C1', dial: 'retries', value: 0 },
+    { do: 'changeClientSetting', client: 'C2', setting: 'clientTimeout', value: 50 },
+    { do: 'changeClientSetting', client: 'C1', setting: 'retries', value: 0 },
     { do: 'write', client: 'C5', op: 'increment' },
-    { do: 'read', client: 'C4', way: 'log', target: 'S2' },
+    { do: 'read', client: 'C4', mode: 'log', target: 'S2' },
     { do: 'cutClient', client: 'C2', servers: 'S1-S3' },
-    { do: 'setReads', way: 'lease' },
+    { do: 'setReadMode', mode: 'lease' },
     { do: 'drift', server: 'S1', rate: 50 },
     // `stall` pauses a server but leaves its clock running.
     { do: 'stall', server: 'S2' },
@@ -111,14 +111,14 @@ test('a recording of every client and clock command replays to the same state ha
     { do: 'cutClient', client: 'C2' },
   ];
   const originalRun = runSteps(
-    { reads: 'follower', sessions: true, monotonicReads: true, dials: settings },
+    { reads: 'follower', sessions: true, monotonicReads: true, settings },
     steps.map((step) => ({ after: 100, ...step })),
   );
   const { world } = originalRun.history;
   // The end position is a time and the number of events that have already run at that time.
   const recording = recordScenario({
     run: world.run,
-    end: { at: world.now, after: world.eventsAtNow },
+    end: { at: world.now, eventsAtTime: world.eventsAtCurrentTime },
     title: 'Again',
   });
   const replay = runScenarioWithHistory(parseValidScenario(writeScenario(recording)));

@@ -30,9 +30,10 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     seed = DEFAULT_SEED,
     clock,
     preset,
-    dials: settings,
+    settings,
     initial = {},
     unsafe: disabledRules,
+    reads: readMode,
     ...options
   } = cluster;
   const defaults = defaultRun(seed, servers, preset);
@@ -40,14 +41,11 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     ...defaults,
     simulatorVersion: simulatorVersion ?? defaults.simulatorVersion,
     clock: clock ?? defaults.clock,
-    options: { ...defaults.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
+    options: { ...defaults.options, ...optionsRequiredBy(readMode ?? DEFAULT_READ_MODE), ...options, readMode },
   };
-  // In a run's options, `unsafe` lists the disabled rules, `dials` holds the settings, and `reads` is the read mode.
   const withDisabledRules =
-    disabledRules === undefined || disabledRules.length === 0
-      ? baseRun
-      : withOptions(baseRun, { unsafe: disabledRules });
-  const withSettings = withOptions(withDisabledRules, { dials: toRunSettings(readSettings(settings ?? {})) });
+    disabledRules === undefined || disabledRules.length === 0 ? baseRun : withOptions(baseRun, { disabledRules });
+  const withSettings = withOptions(withDisabledRules, { settings: toRunSettings(readSettings(settings ?? {})) });
   const initialServers = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
   const completeRun =
     initialServers.length === 0
@@ -58,7 +56,7 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
   const stages: { path: string[]; run: unknown }[] = [
     { path: ['cluster'], run: baseRun },
     { path: ['cluster', 'unsafe'], run: withDisabledRules },
-    { path: ['cluster', 'dials'], run: withSettings },
+    { path: ['cluster', 'settings'], run: withSettings },
     ...initialServers.map(({ name, server }) => ({
       path: ['cluster', 'initial', name],
       run: { ...withDisabledRules, initial: [server] },
@@ -78,13 +76,13 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
 }
 
 export function writeCluster({ simulatorVersion, seed, clock, options, initial }: Run): object {
-  const { servers, dials: settings, unsafe: disabledRules, ...otherOptions } = options;
+  const { servers, settings, disabledRules, ...otherOptions } = options;
   const defaults = defaultRun(seed, servers);
   const changedOptions = Object.entries(otherOptions).filter(
     ([name, value]) => defaults.options[name as 'noop'] !== value,
   );
   // The reader turns on the options that the read mode requires, so write them explicitly if they are off.
-  const impliedOptions = Object.keys(optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE)).map(
+  const impliedOptions = Object.keys(optionsRequiredBy(options.readMode ?? DEFAULT_READ_MODE)).map(
     (id) => [id, false] as const,
   );
   const changedSettings = SETTINGS.filter(
@@ -95,12 +93,14 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
     servers,
     seed,
     ...(clock === defaults.clock ? {} : { clock }),
-    ...Object.fromEntries([...impliedOptions, ...changedOptions]),
+    ...Object.fromEntries(
+      [...impliedOptions, ...changedOptions].map(([name, value]) => [name === 'readMode' ? 'reads' : name, value]),
+    ),
     ...(disabledRules === undefined || disabledRules.length === 0 ? {} : { unsafe: disabledRules.map(standardName) }),
     ...(changedSettings.length === 0
       ? {}
       : {
-          dials: Object.fromEntries(
+          settings: Object.fromEntries(
             changedSettings.map(({ id }) => [standardName(id), writeSetting(id, settings[id]!)]),
           ),
         }),

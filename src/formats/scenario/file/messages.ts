@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { CLIENT, type MessageId } from '../../../sim/index.ts';
 import { showValue } from '../../../sim/util/validation.ts';
 import { FOCUS_MESSAGE_TYPES } from '../../focus.ts';
-import { standardName } from '../../former-names.ts';
 import type { MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
 import {
@@ -17,14 +16,9 @@ import {
   keywordSchema,
 } from '../values/schemas.ts';
 
-/** A parsed scenario keeps the former name of the response to a client. Scenario files use its standard name. */
-const MESSAGE_TYPES: readonly MessageRef['type'][] = FOCUS_MESSAGE_TYPES.map((type) =>
-  type === 'ClientResponse' ? 'ClientAnswer' : type,
-);
-
 export const MESSAGE_FORMAT_HINT = `an id such as "m7", or a description such as { "type": "RequestVote", "from": "S1", "to": "S3" }`;
 const messageProblem = ({ input }: { readonly input: unknown }): string =>
-  `A message must be ${MESSAGE_FORMAT_HINT}, not “${showValue(input)}”. The message types are ${MESSAGE_TYPES.map(standardName).join(', ')}.`;
+  `A message must be ${MESSAGE_FORMAT_HINT}, not “${showValue(input)}”. The message types are ${FOCUS_MESSAGE_TYPES.join(', ')}.`;
 
 /** A sender or receiver. A bare number means a server. */
 const endpointSchema = v.union(
@@ -32,7 +26,7 @@ const endpointSchema = v.union(
   messageProblem,
 );
 const messageRefSchema = objectSchema('A message', {
-  type: keywordSchema('The message type', MESSAGE_TYPES),
+  type: keywordSchema('The message type', FOCUS_MESSAGE_TYPES),
   from: endpointSchema,
   to: endpointSchema,
 });
@@ -63,5 +57,5 @@ export function writeMessage(message: MessageId | MessageRef): string | object {
   if (typeof message === 'number') return `m${message}`;
   const clientText = message.client === undefined ? 'client' : clientName(message.client);
   const writeEndpoint = (id: number): string => (id === CLIENT ? clientText : serverName(id));
-  return { type: standardName(message.type), from: writeEndpoint(message.from), to: writeEndpoint(message.to) };
+  return { type: message.type, from: writeEndpoint(message.from), to: writeEndpoint(message.to) };
 }

@@ -7,12 +7,12 @@ import type { ProblemReporter } from './problem-reporter.ts';
 import type { JsonPath } from './json-parser.ts';
 
 /** Whether a step with this verb may name servers that don't exist yet, because the step creates them. */
-export const mayNameNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembers';
+export const mayNameNewServers = (verb: string): boolean => verb === 'addServer' || verb === 'changeMembership';
 
 /** Returns the number of servers after the action, given the number before it. */
 export function serverCountAfter(action: StepAction | null, serverCount: number): number {
   if (action?.verb === 'addServer' || action?.verb === 'replaceServer') return serverCount + 1;
-  return action?.verb === 'changeMembers'
+  return action?.verb === 'changeMembership'
     ? Math.max(serverCount, ...membersIn(action.args).map(({ server }) => server))
     : serverCount;
 }
@@ -30,7 +30,7 @@ export function checkNewServers(
   const nextId = serverCount + 1;
   const tooHighMessage = (server: ServerId, expected: ServerId) =>
     `S${server} does not exist yet. New servers are numbered in order, so the next one must be S${expected}.`;
-  if (verb === 'changeMembers') {
+  if (verb === 'changeMembership') {
     const newServers = membersIn(args).filter(({ server }) => server > serverCount);
     newServers.sort((a, b) => a.server - b.server);
     const index = newServers.findIndex(({ server }, i) => server > nextId + i);

@@ -7,7 +7,7 @@ import type { Scenario, ScenarioStep } from '../types.ts';
 /** A position in a run: the time, and the number of events already processed at exactly that time. */
 export interface RunPosition {
   readonly at: Micros;
-  readonly after: number;
+  readonly eventsAtTime: number;
 }
 
 export interface ScenarioRecording {
@@ -25,12 +25,15 @@ export interface ScenarioRecording {
 /** Running the returned scenario reproduces the run, with the same commands and the same final state. */
 export function recordScenario({ run, end, title, notes = [] }: ScenarioRecording): Scenario {
   const { commands, ...start } = run;
-  const commandSteps = commands.map(({ at, after, name, args }) =>
-    stepAt({ at, after }, { action: { verb: name, args } }),
+  const commandSteps = commands.map(({ at, eventsAtTime, name, args }) =>
+    stepAt({ at, eventsAtTime }, { action: { verb: name, args } }),
   );
-  const noteSteps = notes.map(({ at, after, ...fields }, i) =>
+  const noteSteps = notes.map(({ at, eventsAtTime, ...fields }, i) =>
     // A file can have a headline or a focus only where it has a note or a question.
-    stepAt({ at, after }, fields.note !== '' || fields.question ? withOwnLabel(fields, `question-${i + 1}`) : {}),
+    stepAt(
+      { at, eventsAtTime },
+      fields.note !== '' || fields.question ? withOwnLabel(fields, `question-${i + 1}`) : {},
+    ),
   );
   return {
     title,
@@ -63,11 +66,19 @@ const withOwnLabel = (step: Partial<ScenarioStep>, label: string): Partial<Scena
 /** A step that waits for an exact position. */
 type PositionedStep = ScenarioStep & { readonly wait: Extract<ScenarioStep['wait'], { readonly kind: 'at' }> };
 
-function stepAt({ at, after }: RunPosition, fields: Partial<ScenarioStep>): PositionedStep {
-  return { action: null, note: '', question: null, label: '', expect: [], ...fields, wait: { kind: 'at', at, after } };
+function stepAt({ at, eventsAtTime }: RunPosition, fields: Partial<ScenarioStep>): PositionedStep {
+  return {
+    action: null,
+    note: '',
+    question: null,
+    label: '',
+    expect: [],
+    ...fields,
+    wait: { kind: 'at', at, eventsAtTime },
+  };
 }
 
 /** The sort is stable, so at the same position commands stay ahead of notes. */
 function byPosition({ wait: a }: PositionedStep, { wait: b }: PositionedStep): number {
-  return a.at - b.at || a.after - b.after;
+  return a.at - b.at || a.eventsAtTime - b.eventsAtTime;
 }

@@ -288,8 +288,7 @@ export const clusterSchema = objectSchema('“cluster”', {
       integerSchema('“writeJitter”', 0, 1_000_000),
     ),
   ),
-  // Files call this field `requestVoteWithin`.
-  askWithin: optional(
+  requestVoteWithin: optional(
     withDescription(
       'The maximum delay, in microseconds, before a candidate sends RequestVote. If this is set, the candidate does not wait until its new term is on disk.',
       integerSchema('“requestVoteWithin”', 0, 1_000_000),
@@ -301,8 +300,7 @@ export const clusterSchema = objectSchema('“cluster”', {
       listSchema('“unsafe”', keywordSchema('A disabled rule', DISABLED_RULE_IDS), 50),
     ),
   ),
-  // Files call this field `settings`.
-  dials: optional(settingsSchema),
+  settings: optional(settingsSchema),
   initial: optional(withDescription('The initial currentTerm, votedFor and log of each server.', initialSchema)),
 });
 

@@ -13,7 +13,7 @@ const COMMAND_BY_SHORTHAND: ReadonlyMap<string, string> = new Map([
   ['add', 'addServer'],
   ['remove', 'removeServer'],
   ['replace', 'replaceServer'],
-  ['joint', 'changeMembers'],
+  ['joint', 'changeMembership'],
 ]);
 
 /** Returns the step unchanged if it doesn't use shorthand. */
@@ -27,7 +27,7 @@ export function expandShorthand(step: unknown): unknown {
 
 function argsOf(name: string, text: string): object {
   // Only C_new is needed, because the leader already knows C_old.
-  if (name === 'changeMembers') return { voters: text.split(/->|→/).at(-1) };
+  if (name === 'changeMembership') return { voters: text.split(/->|→/).at(-1) };
   const [, server = '', learner] = /^(.*?)\s*(learner)?$/i.exec(text) ?? [];
   return { ...(server !== '' && { server }), ...(learner !== undefined && { as: 'learner' }) };
 }

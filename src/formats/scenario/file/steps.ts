@@ -122,7 +122,7 @@ function readWait(
   if (n !== undefined && at === undefined) {
     report([...path, 'n'], '“n” counts the events at the time given by “at”, but this step has no “at”.', 'key');
   }
-  if (at !== undefined) return { kind: 'at', at: toMicros(at), after: n ?? 0 };
+  if (at !== undefined) return { kind: 'at', at: toMicros(at), eventsAtTime: n ?? 0 };
   if (after !== undefined) return { kind: 'delay', duration: toMicros(after) };
   if (when === undefined) return null;
   const { condition, within = DEFAULT_WAIT_LIMIT_MS } = when;

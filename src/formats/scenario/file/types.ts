@@ -28,14 +28,13 @@ export interface FileCluster extends Readonly<Partial<Record<OptionId, boolean>>
   /** The maximum random delay added to each disk write, in microseconds. */
   readonly writeJitter?: number;
   /**
-   * A candidate sends RequestVote within this many microseconds instead of waiting for its disk. Files call this
-   * `requestVoteWithin`.
+   * A candidate sends RequestVote within this many microseconds instead of waiting for its disk.
    */
-  readonly askWithin?: number;
+  readonly requestVoteWithin?: number;
   /** The ids of the disabled rules. */
   readonly unsafe?: readonly string[];
-  /** The file's `settings`. Each value is in its setting's unit: milliseconds, parts per thousand, or a count. */
-  readonly dials?: Readonly<Record<string, number>>;
+  /** Each value is in its setting's unit: milliseconds, parts per thousand, or a count. */
+  readonly settings?: Readonly<Record<string, number>>;
   readonly initial?: Readonly<Record<string, FileServer>>;
 }
 

@@ -98,7 +98,7 @@ describe.each(Array.from({ length: 24 }, (_, i) => i + 1))('the recording of ran
   advance(originalHistory, originalHistory.world.now + SECOND);
   const { world } = originalHistory;
   // A position is a time and the number of events that have already run at that time.
-  const end = { at: world.now, after: world.eventsAtNow };
+  const end = { at: world.now, eventsAtTime: world.eventsAtCurrentTime };
   const text = writeScenario(recordScenario({ run: world.run, end, title: 'A random run' }));
 
   test('replays to the same state hash', () => {
@@ -116,11 +116,11 @@ test('recorded notes are sorted by position, after any command at the same posit
   const [firstCommand, secondCommand] = run.commands;
   const scenario = recordScenario({
     run,
-    end: { at: 60 * SECOND, after: 0 },
+    end: { at: 60 * SECOND, eventsAtTime: 0 },
     title: 'Noted',
     notes: [
-      { at: secondCommand!.at, after: secondCommand!.after, note: 'then this' },
-      { at: firstCommand!.at, after: firstCommand!.after + 1, note: 'this' },
+      { at: secondCommand!.at, eventsAtTime: secondCommand!.eventsAtTime, note: 'then this' },
+      { at: firstCommand!.at, eventsAtTime: firstCommand!.eventsAtTime + 1, note: 'this' },
     ],
   });
   const notes = scenario.steps.filter(({ action, note }) => action === null && note !== '').map(({ note }) => note);

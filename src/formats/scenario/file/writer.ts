@@ -47,8 +47,7 @@ function writeWait(wait: ScenarioStep['wait']): object {
   if (wait === null) return {};
   switch (wait.kind) {
     case 'at':
-      // `wait.after` counts the events at that time that come before the step. Files call it `n`.
-      return { at: toMilliseconds(wait.at), ...(wait.after === 0 ? {} : { n: wait.after }) };
+      return { at: toMilliseconds(wait.at), ...(wait.eventsAtTime === 0 ? {} : { n: wait.eventsAtTime }) };
     case 'delay':
       return { after: toMilliseconds(wait.duration) };
     case 'until': {

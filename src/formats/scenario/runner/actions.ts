@@ -9,7 +9,6 @@ import {
   type World,
 } from '../../../sim/index.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
-import { standardName } from '../../former-names.ts';
 import type { StepAction, StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import type { VerbContext } from '../verbs/define.ts';
 import { findVerb } from '../verbs/index.ts';
@@ -57,7 +56,7 @@ function resolveMessageRefs(world: World, args: StepActionArgs): Record<string, 
     }
     const message = messagesInFlight(world).find((envelope) => matchesRef(value, envelope));
     if (message === undefined)
-      return `No ${standardName(value.type)} from ${endpointName(value.from, value)} to ${endpointName(value.to, value)} is in flight.`;
+      return `No ${value.type} from ${endpointName(value.from, value)} to ${endpointName(value.to, value)} is in flight.`;
     resolvedArgs[name] = message.id;
   }
   return resolvedArgs;

@@ -7,7 +7,7 @@ import { type CommandArgs, type CommandName, commandRejectionText, newestLeader,
 import { runSteps, failureMessagesOf } from '../testing/scenarios.ts';
 
 const MANUAL_CLUSTER = { clock: 'manual', servers: 3 };
-// The scripts use some former field names: `goesBy` (configuration), `dials` (settings) and `loseAll` (dropAll).
+// The scripts use some former field names: `goesBy` (configuration) and `loseAll` (dropAll).
 const ELECT_S1 = [
   { do: 'timeout', server: 'S1' },
   { do: 'deliverAll' },
@@ -123,8 +123,8 @@ test('turning off the Configuration at apply time option is rejected until a dep
 });
 
 test('a change is aborted when one of two new servers is dead, although clients keep the other one busy', () => {
-  const history = runWithoutFailures({ servers: 3, dials: { writeRate: 10 } }, [
-    { at: 1000, do: 'changeMembers', voters: 'S1-S5' },
+  const history = runWithoutFailures({ servers: 3, settings: { writeRate: 10 } }, [
+    { at: 1000, do: 'changeMembership', voters: 'S1-S5' },
     { do: 'crash', server: 'S5' },
     { after: 1000, do: 'addServer', server: 'S6', as: 'learner' },
     { after: 1000, expect: { members: 'S1-S3', learners: ['S6'] } },
@@ -138,7 +138,7 @@ test.each<[CommandName, CommandArgs]>([
   ['demote', { server: 3 }],
   ['promote', { server: 4 }],
   ['replaceServer', { server: 3 }],
-  ['changeMembers', { voters: [1, 2], learners: [] }],
+  ['changeMembership', { voters: [1, 2], learners: [] }],
 ])('a paused leader rejects %s, whether or not the command names that leader', (name, args) => {
   const history = runWithoutFailures(MANUAL_CLUSTER, [
     ...ELECT_S1,

@@ -21,7 +21,7 @@ const MESSAGE_TYPES = [
   'RequestVoteResponse',
   'AppendEntries',
   'AppendEntriesResponse',
-  'ClientAnswer',
+  'ClientResponse',
 ] as const;
 
 /** Returns a random argument. It is usually valid, but may refer to a server or message that doesn't exist. */
@@ -64,8 +64,7 @@ function randomAction(random: RandomSource): StepAction {
 function randomWait(random: RandomSource): StepWait | null {
   switch (random(5)) {
     case 0:
-      // `after` is the number of events at that time that come before the step.
-      return { kind: 'at', at: random(500_000), after: random(4) };
+      return { kind: 'at', at: random(500_000), eventsAtTime: random(4) };
     case 1:
       return { kind: 'delay', duration: random(100_000) };
     case 2: {
@@ -83,7 +82,7 @@ test.each(Array.from({ length: 60 }, (_, i) => i + 1))(
     const random = createRandomSource(seed);
     const clock = random(2) === 0 ? 'auto' : 'manual';
     const settings = { diskLatency: random(1) * 5, jitter: random(1) * 5 };
-    const baseScenario = buildScenario({ servers: SERVERS, seed, clock, dials: settings }, [{ after: 1 }]);
+    const baseScenario = buildScenario({ servers: SERVERS, seed, clock, settings }, [{ after: 1 }]);
     const steps = Array.from({ length: 40 }, (): ScenarioStep => {
       const action = random(5) === 0 ? null : randomAction(random);
       return { wait: randomWait(random), action, note: 'Something.', question: null, label: '', expect: [] };

@@ -10,7 +10,7 @@ const CRASH = { do: 'crash', server: 'S3' } as const;
 
 /** Lists each command as [time in ms, number of earlier events at that time, name]. */
 const commands = ({ result }: ScenarioWithHistory) =>
-  result.run.commands.map(({ at, after, name }) => [at / 1000, after, name]);
+  result.run.commands.map(({ at, eventsAtTime, name }) => [at / 1000, eventsAtTime, name]);
 const events = ({ history }: ScenarioWithHistory): SimEvent[] => [...eventsFrom(history, 0)];
 
 test('a label marks the moment just after its step, and does not change the run', () => {

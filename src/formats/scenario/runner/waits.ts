@@ -20,7 +20,7 @@ export function waitForStep(state: ScenarioRunState, wait: StepWait | null, prev
     case undefined:
       return '';
     case 'at':
-      return advanceToPosition(state, wait.at, wait.after);
+      return advanceToPosition(state, wait.at, wait.eventsAtTime);
     case 'delay':
       advanceTo(state, state.history.world.now + wait.duration);
       // The manual clock normally advances by 1 ms before each command. An explicit wait replaces that delay.
@@ -31,20 +31,20 @@ export function waitForStep(state: ScenarioRunState, wait: StepWait | null, prev
   }
 }
 
-/** Processes all events before the time `at`, and then `after` events at exactly that time. */
-function advanceToPosition(state: ScenarioRunState, at: Micros, after: number): string {
+/** Processes all events before the time `at`, and then `eventsAtTime` events at exactly that time. */
+function advanceToPosition(state: ScenarioRunState, at: Micros, eventsAtTime: number): string {
   const { world } = state.history;
   state.skipsManualDelay = true;
   if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
-  // `eventsAtNow` is the number of events already processed at exactly the current time.
-  if (at === world.now && after < world.eventsAtNow) {
-    return `This step is scheduled for ${at / MS} ms with n = ${after}, but the event count at that time is already ${world.eventsAtNow}.`;
+  if (at === world.now && eventsAtTime < world.eventsAtCurrentTime) {
+    return `This step is scheduled for ${at / MS} ms with n = ${eventsAtTime}, but the event count at that time is already ${world.eventsAtCurrentTime}.`;
   }
   if (at > world.now) {
     advanceTo(state, at - 1);
     if (state.stopReason === '') passTimeTo(world, at);
   }
-  if (state.stopReason === '' && after > world.eventsAtNow) advanceTo(state, at, after - world.eventsAtNow);
+  if (state.stopReason === '' && eventsAtTime > world.eventsAtCurrentTime)
+    advanceTo(state, at, eventsAtTime - world.eventsAtCurrentTime);
   return '';
 }
 

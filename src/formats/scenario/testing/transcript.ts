@@ -7,10 +7,11 @@ import type { RuleReport } from '../../../raft/core/reports.ts';
 import type { Entry } from '../../../raft/core/log.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import { eventsFrom, type History } from '../../../history/index.ts';
-import { type ArgValue, type SimEvent, toArray } from '../../../sim/index.ts';
+import { type ArgValue, type CommandArgs, type SimEvent, toArray } from '../../../sim/index.ts';
 import { configurationText } from '../../../sim/analysis/configuration.ts';
 import { logTermsText } from '../expectations/helpers.ts';
 import type { ScenarioResult } from '../types.ts';
+import { toReleasedRun } from '../../released-run.ts';
 
 export function formatTranscript({ result, history }: { result: ScenarioResult; history: History }): string {
   const lines: string[] = [];
@@ -49,8 +50,9 @@ function describeEvent(event: SimEvent): string {
   const message = envelope === null ? '' : `m${envelope.id} ${routeText(envelope)} ${bodyText(envelope)}`;
   const loss = lossReason === null ? '' : ` lost (${lossReason})`;
   if (command !== null) {
-    const args = Object.entries(command.args).map(([name, value]) => `${name}=${argText(value)}`);
-    const commandText = message === '' ? [command.name, ...args].join(' ') : `${command.name} ${message}`;
+    const released = toReleasedRun(command) as { name: string; args: CommandArgs };
+    const args = Object.entries(released.args).map(([name, value]) => `${name}=${argText(value)}`);
+    const commandText = message === '' ? [released.name, ...args].join(' ') : `${command.name} ${message}`;
     return `do ${commandText}${loss}${rejection === null ? '' : ` refused (${rejection.reason})`}`;
   }
   if (message !== '') return `${message}${loss}`;
@@ -99,7 +101,7 @@ function bodyText({ body }: Envelope): string {
     case 'ClientRequest':
       return Object.values(body.command).join(' ');
     // A response to a client. Its `remark` says whether the key had no value, or how the session affected the result.
-    case 'ClientAnswer':
+    case 'ClientResponse':
       return [body.answer.status, body.answer.status === 'read' && body.result, body.remark].filter(Boolean).join(' ');
   }
 }

@@ -10,7 +10,7 @@ import type { ScenarioWithHistory } from '../runner/runner.ts';
 import { MANUAL_CLUSTER, runSteps, failureMessagesOf } from '../testing/scenarios.ts';
 import { VERBS } from './index.ts';
 
-// `via` lists the voters. The scripts also use former names: `goesBy` (configuration), `dials` (settings), `refuses`
+// `via` lists the voters. The scripts also use former names: `goesBy` (configuration), `refuses`
 // (rejects), `silence` (expireMinTimeout) and `loseAll` (dropAll).
 const ELECT = { do: 'elect', server: 'S1', via: ['S2'] } as const;
 const WRITE = { do: 'client', target: 'S1', key: 'x', value: '1' } as const;
@@ -88,7 +88,7 @@ describe('elect', () => {
   });
 
   test('completes the disk writes of the candidate and the voter', () => {
-    const outcome = runSteps({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, [ELECT], { leader: 'S1' });
+    const outcome = runSteps({ ...MANUAL_CLUSTER, settings: { diskLatency: 10 } }, [ELECT], { leader: 'S1' });
     expect(failureMessagesOf(outcome)).toEqual([]);
     expect(commandsIssued(outcome).filter((name) => name === 'completeWrite')).toHaveLength(2);
   });
@@ -198,7 +198,7 @@ describe('replicate', () => {
 });
 
 test('deliverAll delivers messages and completes disk writes until nothing is in flight', () => {
-  const cluster = { ...MANUAL_CLUSTER, dials: { diskLatency: 10 } };
+  const cluster = { ...MANUAL_CLUSTER, settings: { diskLatency: 10 } };
   const outcome = runSteps(cluster, [ELECT, WRITE, { do: 'deliverAll' }], {
     log: { S1: '1', S2: '1', S3: '1' },
     clients: ['done'],
@@ -240,7 +240,7 @@ describe('snapshot', () => {
 
   test('writes the snapshot to disk before the next step', () => {
     const steps = [...TEN_ENTRIES, SNAPSHOT, { do: 'crash', server: 'S1' }];
-    const outcome = runSteps({ ...MANUAL_CLUSTER, dials: { diskLatency: 10 } }, steps, {
+    const outcome = runSteps({ ...MANUAL_CLUSTER, settings: { diskLatency: 10 } }, steps, {
       lastIncludedIndex: { S1: 8 },
     });
     expect(failureMessagesOf(outcome)).toEqual([]);
@@ -284,7 +284,7 @@ describe('replicate, when the follower needs compacted entries', () => {
 describe('elect, with PreVote or leader stickiness', () => {
   const S1_LEADS = [ELECT, REPLICATE_TO_S2];
   const ELECT_S3 = { do: 'elect', server: 'S3', via: ['S2'] } as const;
-  const EXPIRE_AT_S2 = { do: 'silence', server: 'S2' } as const;
+  const EXPIRE_AT_S2 = { do: 'expireMinTimeout', server: 'S2' } as const;
 
   test('requests pre-votes first, and requests votes only after a majority grants them', () => {
     const cluster = { ...MANUAL_CLUSTER, preVote: true };

@@ -31,7 +31,7 @@ function responseOutcomes(
 ): ClientOutcome[] {
   // The client receives nothing if the response is lost, or if a command only delays or otherwise manipulates it.
   const arrives = lossReason === null && (command === null || command.name === 'deliver');
-  if (!arrives || envelope?.body.type !== 'ClientAnswer') return [];
+  if (!arrives || envelope?.body.type !== 'ClientResponse') return [];
   const { from, body } = envelope;
   const text = operation === null ? '' : clientCommandText(operation.command);
   return [{ what: 'clientHears', client: body.client, from, command: text, responseKind: classify(body) }];

@@ -13,7 +13,7 @@ export const responseOutcomes = (event: SimEvent): RequestHandlingOutcome[] =>
   event.servedRequests.map((servedRequest) => describeResponse(event, servedRequest));
 
 function describeResponse(event: SimEvent, servedRequest: ServedRequest): RequestHandlingOutcome {
-  const { client, command, way: readMode } = servedRequest.request;
+  const { client, command, readMode } = servedRequest.request;
   const { answer, result, remark } = servedRequest.response;
   const text = clientCommandText(command);
   if (answer.status === 'notLeader') {
@@ -53,7 +53,7 @@ function previousWaitOf({ before, envelope }: SimEvent, { request: clientRequest
 }
 
 function servedBy(event: SimEvent, servedRequest: ServedRequest): EventOutcomeOf<'servesRead'>['servedBy'] {
-  const { way: readMode = 'log' } = servedRequest.request;
+  const { readMode = 'log' } = servedRequest.request;
   const previousWait = previousWaitOf(event, servedRequest);
   // A read waits either for lastApplied to reach its readIndex ('apply'), or for the leader to send one ('leader').
   if (previousWait === 'apply') return 'applying';

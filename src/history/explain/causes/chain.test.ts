@@ -92,7 +92,7 @@ describe('the causal chain of an election timeout', () => {
   test('starts at a random message loss', () => {
     const history = settledHistory(runWith({ heartbeatInterval: 140 * MS }));
     // Loss is measured in thousandths, so every message is lost.
-    issueCommand(history, 'setDial', { dial: 'loss', value: 1000 });
+    issueCommand(history, 'changeSetting', { setting: 'loss', value: 1000 });
     const { id, server } = stepUntil(history, 'startsElection');
     const { causes } = explain(history, { about: 'event', event: id });
     expect(causes[0]).toMatchObject({

@@ -87,10 +87,9 @@ function readCauses(history: History, response: ServerResponse): Candidates {
  */
 function leaseViolationCauses(history: History, read: SimEvent, election: SimEvent): Candidates {
   const renewalEventId = lastLeaseRenewal(history, read)?.id ?? 0;
-  // The command `silence` makes a server's minimum election timeout expire.
   const commandEvent = lastCommand(history, election.id, ({ name, args }) => {
     if (name === 'restart') return !activeRules(RECOVERY_RULES, read.options).delaysVoteAfterRestart();
-    return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'silence';
+    return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'expireMinTimeout';
   });
   const drifts = [read.server, election.server].map((server) => activeDriftCommand(history, election.id, server));
   return [...drifts, commandEvent !== null && commandEvent.id > renewalEventId ? commandEvent : null];

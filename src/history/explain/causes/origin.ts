@@ -179,7 +179,7 @@ function bootOf(history: History, server: ServerId): SimEvent | null {
   }
   return null;
 }
-const SERVER_ADDING_COMMANDS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceServer', 'changeMembers']);
+const SERVER_ADDING_COMMANDS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceServer', 'changeMembership']);
 
 /**
  * Returns the event that sent the message. Ids increase over time, so a binary search finds one that is no longer in

@@ -57,7 +57,7 @@ test('Figure 10: reports two elections in one term with disjoint majorities', ()
   const history = manualHistory(3, 'switchesDirectly', 'changesBeforeCommit', 'addsBehind');
   elect(history, 1, [2]);
   // With `leader: 0`, the command goes to the current leader.
-  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
+  issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
   advance(history, history.world.now);
   deliver(history, 1, 4);
   elect(history, 2, [3]);

@@ -141,7 +141,7 @@ function slowSettingChange(history: History, { id, at, waitStartedAt: timerSetAt
   const matchingEvent = lastCommand(
     history,
     id,
-    ({ name, args }) => name === 'setDial' && SLOWING_SETTINGS.has(String(args['dial'])),
+    ({ name, args }) => name === 'changeSetting' && SLOWING_SETTINGS.has(String(args['setting'])),
   );
   return matchingEvent !== null && Number(matchingEvent.command!.args['value']) >= waitTime ? matchingEvent : null;
 }

@@ -83,13 +83,13 @@ describe('explaining an unsent entry', () => {
 
   test('includes the change of the compaction setting when the snapshot was automatic', () => {
     const { history, leader, follower } = laggingFollowerRun();
-    issueCommand(history, 'setDial', { dial: 'compactAfter', value: 4 });
+    issueCommand(history, 'changeSetting', { setting: 'compactAfter', value: 4 });
     write(history, 1);
     issueCommand(history, 'healAll', {});
     const { id } = stepUntil(history, 'installsSnapshot');
     expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual([
       'partition: causedLag',
-      'setDial: command',
+      'changeSetting: command',
       `S${leader} compacts: state`,
       'healAll: command',
       `S${leader} sendsChunk: message`,

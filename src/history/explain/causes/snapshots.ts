@@ -120,4 +120,5 @@ const fallsBehindStep = (history: History, event: SimEvent, server: ServerId): C
 });
 
 /** Whether the command changes the setting for automatic log compaction. */
-const setsCompaction = ({ name, args }: RunCommand): boolean => name === 'setDial' && args['dial'] === 'compactAfter';
+const setsCompaction = ({ name, args }: RunCommand): boolean =>
+  name === 'changeSetting' && args['setting'] === 'compactAfter';

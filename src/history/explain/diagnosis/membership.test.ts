@@ -32,7 +32,7 @@ describe('the diagnosis of a pending membership change', () => {
   test('an abort names only the new server that stalled', () => {
     const history = clusterWithLeader();
     // With `leader: 0`, the command goes to the current leader.
-    issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
+    issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
     issueCommand(history, 'crash', { server: 5 });
     runFor(history, 400);
     const { event } = explain(history, { about: 'change' });
@@ -84,7 +84,7 @@ describe('the diagnosis of a pending membership change', () => {
 
   test('reports joint consensus until the change completes', () => {
     const history = clusterWithLeader();
-    issueCommand(history, 'changeMembers', { voters: [1], learners: [], leader: 0 });
+    issueCommand(history, 'changeMembership', { voters: [1], learners: [], leader: 0 });
     expect(diagnose(history, { about: 'change' })).toMatchObject({ wait: { rule: 'JC-1', index: 2 } });
     runFor(history, 200);
     expect(diagnose(history, { about: 'change' })).toBeNull();

@@ -66,7 +66,7 @@ function waitOf(
   // After a rejection, the client pauses before it tries another server.
   if (clientPhase === 'waitingToRetry') return { server, for: 'retryDelay' };
   if (clientOf(world.clients, client).disconnectedServers.includes(server)) return { server, for: 'cut' };
-  const message = messageWait(world, request, 'ClientAnswer') ?? messageWait(world, request, 'ClientRequest');
+  const message = messageWait(world, request, 'ClientResponse') ?? messageWait(world, request, 'ClientRequest');
   if (message !== null) return message;
   // The server does not have the request, so it crashed after the client sent it or a message was lost.
   if (!node.requests.some((openRequest) => openRequest.request === request))
@@ -83,7 +83,7 @@ function waitOf(
 
 const WAIT_KIND_BY_MESSAGE = {
   ClientRequest: 'request',
-  ClientAnswer: 'response',
+  ClientResponse: 'response',
   ReadIndexRequest: 'readIndexRequest',
   ReadIndexResponse: 'readIndex',
 } as const;

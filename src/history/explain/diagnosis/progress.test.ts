@@ -248,7 +248,7 @@ describe('the diagnosis of an uncommitted entry', () => {
   test('reports no missing replicas for an earlier-term entry when that commit rule is disabled', () => {
     const run = defaultRun(1, 3);
     const initialStates = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: [1, 2] }));
-    const options = { ...run.options, noop: false, unsafe: ['commitsByCount'] as const };
+    const options = { ...run.options, noop: false, disabledRules: ['commitsByCount'] as const };
     const history = createHistory({ ...run, initial: initialStates, options });
     const findServerWithCommit = () =>
       history.world.nodes.find(({ server }) => server.volatile.commitIndex === 2)?.id ?? 0;
@@ -541,7 +541,7 @@ describe('the diagnosis of a missing leader', () => {
       ...baseRun,
       clock: 'manual',
       initial: [{ id: 3, currentTerm: 1, votedFor: 0, log: [1] }],
-      options: { ...baseRun.options, unsafe: ['votesTwice', 'votesForAnyLog', 'halfIsEnough'] },
+      options: { ...baseRun.options, disabledRules: ['votesTwice', 'votesForAnyLog', 'halfIsEnough'] },
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
@@ -553,7 +553,7 @@ describe('the diagnosis of a missing leader', () => {
 
   test('blames the disabled rule when an up-to-date candidate is denied a vote', () => {
     const baseRun = defaultRun(1, 3);
-    const options = { ...baseRun.options, unsafe: ['wantsLongerLog'] as const };
+    const options = { ...baseRun.options, disabledRules: ['wantsLongerLog'] as const };
     const history = createHistory({ ...baseRun, clock: 'manual', options });
     advance(history, 0);
     issueCommand(history, 'timeout', { server: 1 });

@@ -326,8 +326,8 @@ function slowVoteRound({ settings, run, isClockManual }: World) {
     timerJitter,
   } = settings;
   const writeTime = diskLatency === 0 ? 0 : diskLatency + (run.options.writeJitter ?? 0);
-  // `askWithin`, if set, replaces the time that a candidate takes to persist its vote before it sends its requests.
-  const roundTime = (run.options.askWithin ?? writeTime) + writeTime + 2 * (latency + jitter);
+  // `requestVoteWithin`, if set, replaces the time that a candidate takes to persist its vote before it sends its requests.
+  const roundTime = (run.options.requestVoteWithin ?? writeTime) + writeTime + 2 * (latency + jitter);
   return isClockManual || roundTime <= minElectionTimeout
     ? null
     : { roundTime, minElectionTimeout, maxElectionTimeout: electionTimeoutMax + timerJitter };

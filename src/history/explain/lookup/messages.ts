@@ -31,7 +31,7 @@ const REPLY_TYPES: Readonly<Partial<Record<Body['type'], Body['type']>>> = {
   AppendEntriesRequest: 'AppendEntriesResponse',
   InstallSnapshotRequest: 'InstallSnapshotResponse',
   ReadIndexRequest: 'ReadIndexResponse',
-  ClientRequest: 'ClientAnswer',
+  ClientRequest: 'ClientResponse',
 };
 
 export const isReply = ({ body }: Envelope): boolean => Object.values(REPLY_TYPES).includes(body.type);

@@ -47,7 +47,7 @@ export interface ServerResponse {
  */
 export function serverResponseOf(history: History, subject: SimEvent): ServerResponse | null {
   const { envelope, kind, command, servedRequests } = subject;
-  const isDelivery = envelope?.body.type === 'ClientAnswer' && (kind === 'deliver' || command?.name === 'deliver');
+  const isDelivery = envelope?.body.type === 'ClientResponse' && (kind === 'deliver' || command?.name === 'deliver');
   const response = isDelivery
     ? envelope.body
     : (servedRequests.find(({ request }) => request.command['op'] === 'get') ?? servedRequests[0])?.response;

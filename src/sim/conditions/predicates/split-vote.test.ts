@@ -63,9 +63,8 @@ test('in random runs without crashes, a term with a split vote never gets a lead
   let splitVoteCount = 0;
   for (let seed = 1; seed <= 30; seed++) {
     const run = defaultRun(seed, 3 + (seed % 3));
-    // `dials` is the stored name of the settings.
-    const settings = { ...run.options.dials, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
-    const world = createWorld({ ...run, options: { ...run.options, dials: settings } });
+    const settings = { ...run.options.settings, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
+    const world = createWorld({ ...run, options: { ...run.options, settings } });
     const splitTerms = new Set<number>();
     const termsWithLeader = new Set<number>();
     while (world.now < 1_000_000) {

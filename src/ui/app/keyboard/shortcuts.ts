@@ -155,7 +155,7 @@ const explicitShortcuts: readonly Shortcut[] = [
     {
       chords: ['Shift+I'],
       action: 'members',
-      commands: ['changeMembers'],
+      commands: ['changeMembership'],
       run: ({ state }) => {
         // The membership tool is part of the cluster view, which the space-time diagram hides.
         if (state.historyView === 'spaceTime') actions.openDialog('membershipChange');

@@ -164,7 +164,7 @@ test.each([
   ['remove', 'act/removeServer'],
   ['remove S2', 'act/removeServer'],
   ['replace a server', 'act/replaceServer'],
-  ['joint consensus', 'act/changeMembers'],
+  ['joint consensus', 'act/changeMembership'],
   ['learner', 'act/addServer'],
   ['demote', 'act/demote'],
   ['promote S4', 'act/promote'],

@@ -30,7 +30,7 @@ const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
 /**
  * Commands that other results cover: each setting and option has its own result, and healing a link heals both ways.
  */
-const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['setDial', 'setOption', 'healOneWay'];
+const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['changeSetting', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
 const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.openModelChecker(preset);
@@ -76,8 +76,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     title: `Read mode: ${label}`,
     help: asSentence(description),
     shortcutKey: '',
-    // `way` is the id of the read mode.
-    run: () => triggerShortcut({ run: ({ command }) => command('setReads', { way: id }) }),
+    run: () => triggerShortcut({ run: ({ command }) => command('setReadMode', { mode: id }) }),
   }));
   return [
     ...commandActions,
@@ -165,9 +164,9 @@ function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean):
     return () =>
       triggerShortcut({ run: ({ state, command }) => command(id, { clock: state.isManualClock ? 'auto' : 'manual' }) });
   // Match only a shortcut's primary command. All membership commands open the membership tool.
-  const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'membership' ? 'changeMembers' : id));
+  const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'membership' ? 'changeMembership' : id));
   if (key) return () => triggerShortcut(key);
   if (!hasPanel) return null;
-  if (id === 'setReads' || params.some(({ type }) => type === 'client')) return actions.openClientSettings;
+  if (id === 'setReadMode' || params.some(({ type }) => type === 'client')) return actions.openClientSettings;
   return subject === 'option' ? actions.openOptions : () => actions.openPanel(subject === 'rule' ? 'rules' : 'network');
 }

@@ -1,7 +1,6 @@
 /**
- * Tests how the progress of a server replacement is derived, using handmade states. S2 is being replaced with S4.
- * The status 'none' means that a server is not a member. A command's `after` is the number of events at its time that
- * precede it.
+ * Tests how the progress of a server replacement is derived, using handmade states. S2 is being replaced with S4. The
+ * status 'none' means that a server is not a member.
  */
 import { expect, test } from 'vitest';
 import type { CommandArgs } from '../../../sim/commands/params.ts';
@@ -10,7 +9,7 @@ import type { ServerState, State } from '../../store/index.ts';
 import { sampleState, makeServer } from '../../testing/scene.ts';
 import { currentReplacement, unawareRemovedServers } from './replacement.ts';
 
-const command = (name: CommandName, args: CommandArgs, at = 100) => ({ at, after: 1, name, args });
+const command = (name: CommandName, args: CommandArgs, at = 100) => ({ at, eventsAtTime: 1, name, args });
 // `leader: 0` sends the request to the current leader.
 const replaceCommand = command('replaceServer', { server: 2, leader: 0 });
 
@@ -31,7 +30,7 @@ function stateWith(
     run: runWithReplacement,
     membership,
     clock: 200,
-    eventsAtNow: 0,
+    eventsAtCurrentTime: 0,
     ...changes,
   };
 }
@@ -70,8 +69,8 @@ test('reports a replacement as abandoned if the current leader is not working on
 
 test('reports no replacement before its command has run, or after another membership command', () => {
   expect(currentReplacement(stateWith({}, { clock: 99 }))).toBeNull();
-  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtNow: 1 }))).toBeNull();
-  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtNow: 2 }))).not.toBeNull();
+  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtCurrentTime: 1 }))).toBeNull();
+  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtCurrentTime: 2 }))).not.toBeNull();
   const replacementAfter = (...commands: readonly ReturnType<typeof command>[]) =>
     currentReplacement(
       stateWith({}, { run: { ...sampleState.run!, options: { ...sampleState.run!.options, servers: 3 }, commands } }),
@@ -79,7 +78,7 @@ test('reports no replacement before its command has run, or after another member
   expect(replacementAfter(replaceCommand, command('addServer', {}))).toBeNull();
   // New servers are numbered consecutively.
   expect(
-    replacementAfter(command('changeMembers', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.newServer,
+    replacementAfter(command('changeMembership', { voters: [1, 2, 5], learners: [4] }), replaceCommand)?.newServer,
   ).toBe(6);
   expect(replacementAfter(command('addServer', {}), replaceCommand)?.newServer).toBe(5);
 });

@@ -13,7 +13,7 @@ export interface ServerReplacement {
 /** The current step: the new server catches up, then it joins, and then the old server is removed. */
 export type ReplacementStep = 'catchingUp' | 'addingNewServer' | 'removingOldServer' | 'done';
 
-type ReplacementState = Pick<State, 'run' | 'clock' | 'eventsAtNow' | 'servers' | 'membership'>;
+type ReplacementState = Pick<State, 'run' | 'clock' | 'eventsAtCurrentTime' | 'servers' | 'membership'>;
 
 /** Returns null if no replacement has been requested, or if another membership change has been requested since. */
 export function currentReplacement(state: ReplacementState): ServerReplacement | null {
@@ -40,14 +40,14 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
 function findLastReplacementRequest({
   run,
   clock,
-  eventsAtNow: eventsAtCurrentTime,
+  eventsAtCurrentTime,
 }: ReplacementState): Pick<ServerReplacement, 'oldServer' | 'newServer'> | null {
   let serverCount = run?.options.servers ?? 0;
   let request: Pick<ServerReplacement, 'oldServer' | 'newServer'> | null = null;
-  for (const { at, after: eventsBeforeCommand, name, args } of run?.commands ?? []) {
+  for (const { at, eventsAtTime: eventsBeforeCommand, name, args } of run?.commands ?? []) {
     if (at > clock || (at === clock && eventsBeforeCommand >= eventsAtCurrentTime)) break;
     if (name === 'replaceServer') request = { oldServer: Number(args.server), newServer: ++serverCount };
-    if (name !== 'addServer' && name !== 'changeMembers') continue;
+    if (name !== 'addServer' && name !== 'changeMembership') continue;
     request = null;
     const requestedIds = [args.voters, args.learners].flatMap((ids) => (Array.isArray(ids) ? ids.map(Number) : []));
     serverCount = name === 'addServer' ? serverCount + 1 : Math.max(serverCount, ...requestedIds);

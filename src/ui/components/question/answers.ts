@@ -32,7 +32,7 @@ const RPC_TYPE_BY_KIND: RpcTypeByKind = {
   readIndexGranted: 'ReadIndexResponse',
   readIndexRefused: 'ReadIndexResponse',
   clientRequest: 'ClientRequest',
-  clientAnswer: 'ClientAnswer',
+  clientAnswer: 'ClientResponse',
 };
 
 export const messageRefOf = ({ kind, from, to }: Pick<MessageInFlight, 'kind' | 'from' | 'to'>): AnswerMessageRef => ({

@@ -17,7 +17,7 @@ const MESSAGES: Readonly<Record<AnswerMessageRef['type'], string>> = {
   ReadIndex: 'ReadIndex',
   ReadIndexResponse: 'ReadIndex reply',
   ClientRequest: 'client request',
-  ClientAnswer: 'client response',
+  ClientResponse: 'client response',
 };
 
 export const questionText = {
@@ -35,7 +35,7 @@ export const questionText = {
   message: ({ type, from, to }: AnswerMessageRef) =>
     type === 'ClientRequest'
       ? `${MESSAGES[type]} to ${server(to)}`
-      : type === 'ClientAnswer'
+      : type === 'ClientResponse'
         ? `${MESSAGES[type]} from ${server(from)}`
         : `${MESSAGES[type]} from ${server(from)} to ${server(to)}`,
   entry: (id: number, index: number) => `entry ${index} on S${id}`,

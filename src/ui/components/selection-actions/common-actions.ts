@@ -113,7 +113,6 @@ export function addClientAction({ network }: ActionContext): SelectionAction {
     label: actionText.addClient,
     help: actionText.addClientHelp,
     disabledReason: count < MAX_CLIENTS ? '' : actionText.reasons.tooManyClients(MAX_CLIENTS),
-    // `setDial` is the released name of the command that changes a setting.
-    effect: commandEffect('setDial', { dial: 'clients', value: count + 1 }),
+    effect: commandEffect('changeSetting', { setting: 'clients', value: count + 1 }),
   };
 }

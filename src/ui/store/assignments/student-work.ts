@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
 import { readStoredRun } from '../run/stored-run-reader.ts';
-import type { StoredRun } from '../run/stored-run.ts';
+import { type StoredRun, toStorageValue } from '../run/stored-run.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 
 /** Each kind of assignment uses one of `choices`, `answers` and `run`. */
@@ -53,7 +53,8 @@ export function createStudentWork(storage: DeviceStorage) {
       // Another tab may have answered other questions.
       const work = loadWork(id);
       const newWork = { ...work, ...getChanges(work) };
-      if (storage.save(`work.${id}`, newWork)) unstoredIds.delete(id);
+      if (storage.save(`work.${id}`, { ...newWork, run: newWork.run && toStorageValue(newWork.run) }))
+        unstoredIds.delete(id);
       else unstoredIds.add(id);
       useWork.setState({ [id]: newWork });
     },

@@ -145,14 +145,22 @@ describe('bookmarks', () => {
     await flushPromises();
     firstVisit.actions.addBookmark('here');
     firstVisit.environment.closePage();
-    const { recordedEnd, eventCount, clock, eventsAtNow, branches, bookmarks, undoLabel } = firstVisit.state();
+    const { recordedEnd, eventCount, clock, eventsAtCurrentTime, branches, bookmarks, undoLabel } = firstVisit.state();
 
     const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
     const { state, actions } = testStore;
     actions.continuePreviousRun();
     await waitForBranches(testStore, 2);
     const currentBranch = branches.find(({ id }) => id === 2)!;
-    expect(state()).toMatchObject({ clock, eventCount, eventsAtNow, recordedEnd, branch: 2, bookmarks, undoLabel });
+    expect(state()).toMatchObject({
+      clock,
+      eventCount,
+      eventsAtCurrentTime,
+      recordedEnd,
+      branch: 2,
+      bookmarks,
+      undoLabel,
+    });
     expect(state().branches).toEqual(
       branches.map((info) => (info === currentBranch ? { ...info, end: recordedEnd } : info)),
     );
@@ -168,8 +176,8 @@ describe('bookmarks', () => {
   test('from the old storage format, which had no branches, are moved to the first branch', async () => {
     const storage = new FakeStorage();
     const bookmarks = [{ id: 4, branch: 3, moment: { events: 10, now: 5 }, note: 'old' }];
-    // `after` counts the events at that time that precede the command. `known`, below, is the end of the recorded run.
-    const run = { ...defaultRun(1), commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
+    // `known`, below, is the end of the recorded run.
+    const run = { ...defaultRun(1), commands: [{ at: SECOND, eventsAtTime: 0, name: 'crash', args: { server: 2 } }] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: SECOND, known: 2 * SECOND, bookmarks }));
     const { state, actions } = await startTestStore(
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),

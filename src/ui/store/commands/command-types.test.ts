@@ -28,11 +28,10 @@ test('an unknown, missing or mistyped argument is a type error', async () => {
   expect(await actions.command('healAll', { server: 1 })).toMatch(/unknown argument “server”/);
 });
 
-// `setDial` and `setClientDial` change a setting, and their `dial` argument is the setting's id.
 test('a value that is not one of the choices is a type error', async () => {
   const { actions } = await startTestStore();
   // @ts-expect-error The setting is called `latency`.
-  expect(await actions.command('setDial', { dial: 'latenci', value: 1000 })).toMatch(
+  expect(await actions.command('changeSetting', { setting: 'latenci', value: 1000 })).toMatch(
     /Setting must be .*, not “latenci”/,
   );
   // @ts-expect-error The option is called `preVote`.
@@ -40,7 +39,9 @@ test('a value that is not one of the choices is a type error', async () => {
   // @ts-expect-error `setRule` takes an id such as `votesTwice`, not a Figure 2 id.
   expect(await actions.command('setRule', { rule: 'RV-3', state: 'off' })).toMatch(/must be .*, not “RV-3”/);
   // @ts-expect-error Latency is not a setting of one client.
-  expect(await actions.command('setClientDial', { dial: 'latency', value: 1 })).toMatch(/must be .*, not “latency”/);
+  expect(await actions.command('changeClientSetting', { setting: 'latency', value: 1 })).toMatch(
+    /must be .*, not “latency”/,
+  );
 });
 
 test('arguments that have a default can be omitted', async () => {

@@ -66,8 +66,7 @@ export function createCommands({ store, notices, view, session, search, eventLis
     command: command as CommandFunction<Promise<string>>,
     // Releasing a slider at its old value must not add a command.
     changeSetting: async (setting: SettingId, value: number): Promise<string> =>
-      // `setDial` is the command that changes a setting.
-      getState().network.settings[setting] === value ? '' : command('setDial', { dial: setting, value }),
+      getState().network.settings[setting] === value ? '' : command('changeSetting', { setting, value }),
   };
 }
 

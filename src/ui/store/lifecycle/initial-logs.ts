@@ -45,11 +45,10 @@ function createRunWithLogs(
   const serverCount = servers.length;
   const states = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
   const initialServers = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
-  // The crashes come after the boot events, of which there is one per server. `after` is the number of events that
-  // precede a command at the same time.
+  // The crashes come after the boot events, of which there is one per server.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))
-    .map((server, i): RunCommand => ({ at: 0, after: serverCount + i, name: 'crash', args: { server } }));
+    .map((server, i): RunCommand => ({ at: 0, eventsAtTime: serverCount + i, name: 'crash', args: { server } }));
   return {
     run: { ...defaultRun(seed, serverCount), initial: initialServers, commands },
     recordedEnd: { events: serverCount + commands.length, now: 0 },

@@ -2,7 +2,7 @@
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import { withoutDemoWrites } from '../run/demo-run.ts';
-import type { StoredRun } from '../run/stored-run.ts';
+import { type StoredRun, toStorageValue } from '../run/stored-run.ts';
 import { countUserCommands } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
@@ -55,7 +55,7 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
 
   function overwrite(storedRun: StoredRun): void {
     if (savedRun !== null) discard();
-    storage.save(KEY, storedRun);
+    storage.save(KEY, toStorageValue(storedRun));
   }
 
   return {

@@ -34,7 +34,7 @@ export function createRunCapture({ store, session, policy }: Dependencies) {
   /** Whether `getCurrent` has all branches. */
   const hasAllBranches = (): boolean => {
     const { branches, branch } = getState();
-    return branches.length < 2 || withCurrentBranch(getState(), exportedBranches)?.shown === branch;
+    return branches.length < 2 || withCurrentBranch(getState(), exportedBranches)?.shownId === branch;
   };
 
   return {
@@ -76,11 +76,11 @@ function withCurrentBranch(
   exportedBranches: StoredBranches | null,
 ): StoredBranches | null {
   if (run === null || branches.length < 2 || !exportedBranches?.list.some(({ id }) => id === branch)) return null;
-  // A stored branch omits its first `shared` commands, which it has in common with its parent.
+  // A stored branch omits the commands that it has in common with its parent.
   const list = exportedBranches.list.map((storedBranch) =>
     storedBranch.id === branch
-      ? { ...storedBranch, end: recordedEnd, commands: run.commands.slice(storedBranch.shared) }
+      ? { ...storedBranch, end: recordedEnd, commands: run.commands.slice(storedBranch.sharedCommandCount) }
       : storedBranch,
   );
-  return { ...exportedBranches, list, shown: branch };
+  return { ...exportedBranches, list, shownId: branch };
 }

@@ -221,16 +221,15 @@ const isIntegerInRange = (n: number, low: number, high: number) => Number.isInte
 function createFreshRun(run: Run, seed: number, servers: number, network: State['network']): Run {
   const { initial: initialServers, ...rest } = run;
   const isSameSize = servers === run.options.servers;
-  // In a run's options, `reads` is the default read mode, and `dials` holds the settings, such as latency.
   const options =
     isSameSize && seed === run.seed
       ? run.options
       : {
           ...run.options,
           ...network.options,
-          reads: network.defaultReadMode,
+          readMode: network.defaultReadMode,
           servers,
-          dials: toRunSettings(network.settings),
+          settings: toRunSettings(network.settings),
         };
   // Starting logs belong to specific servers, so they are dropped when the size changes.
   return { ...rest, ...(isSameSize && initialServers ? { initial: initialServers } : {}), seed, options, commands: [] };

@@ -41,7 +41,7 @@ export type LinkTarget =
       /** The view state from the link; null to keep the current view. */
       readonly viewState: LinkViewState | null;
       /** Returns the notice to show once the run is open, or '' for none. */
-      readonly getNotice: (position: Pick<RunState, 'clock' | 'eventsAtNow'>) => string;
+      readonly getNotice: (position: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>) => string;
       /** The part of the notice that even an embed must show. */
       readonly warning: string;
     };
@@ -75,7 +75,7 @@ export function createLinkResolver({ environment, previousRun, scenarios, lesson
       events: moment.events,
       // The end of the recorded part of the run.
       known: end,
-      branch: branches?.shown ?? FIRST_BRANCH,
+      branch: branches?.shownId ?? FIRST_BRANCH,
       branches,
       bookmarks: [],
       scenario: await scenarioOf(sharedRun, scenarios),
@@ -152,7 +152,7 @@ async function scenarioOf(
   } else if (story.length > 0) {
     const steps = story.map((step, index) => ({ ...step, index }));
     // The story in a link belongs to the branch that the link shows.
-    const branch = branches?.shown ?? FIRST_BRANCH;
+    const branch = branches?.shownId ?? FIRST_BRANCH;
     // `acts` are the scenario's own commands. It has no library name and no source text.
     return { name: '', title, story: steps, acts: run.commands, text: '', branch };
   }
@@ -185,12 +185,11 @@ async function readScenario(
   const positionedRun: StoredRun = isPastEnd
     ? { ...rest, at: end, events: storedRun.known.events }
     : { ...rest, ...linkPosition };
-  const getNotice = ({ clock, eventsAtNow: eventsAtCurrentTime }: Pick<RunState, 'clock' | 'eventsAtNow'>): string => {
+  const getNotice = ({ clock, eventsAtCurrentTime }: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>): string => {
     if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);
-    // `taken` is the number of events that the link expects at exactly its time.
-    const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.taken;
+    const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.eventsAtTime;
     return hasFewerEvents
-      ? linkText.fewerEvents(title, clock, eventsAtCurrentTime, linkPosition.taken)
+      ? linkText.fewerEvents(title, clock, eventsAtCurrentTime, linkPosition.eventsAtTime)
       : linkText.scenario(title, clock);
   };
   return { kind: 'run', storedRun: positionedRun, viewState, getNotice, warning: '' };

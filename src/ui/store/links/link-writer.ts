@@ -65,11 +65,11 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
   }
 
   async function linkToCurrentMoment(state: State, branches: StoredBranches | null): Promise<string> {
-    const { run, scenario, eventCount, clock, eventsAtNow } = state;
+    const { run, scenario, eventCount, clock, eventsAtCurrentTime } = state;
     const viewState = toViewParams(state);
     if (clock === 0 && eventCount <= startOf(run!).events) return linkToStart(state, branches, viewState);
     if (await isUnmodifiedLibraryScenario(state))
-      return writeScenarioLink(scenario!.name, { at: clock, taken: eventsAtNow }, viewState);
+      return writeScenarioLink(scenario!.name, { at: clock, eventsAtTime: eventsAtCurrentTime }, viewState);
     return linkToWholeRun(state, { branches, viewState, moment: { events: eventCount, now: clock } });
   }
 
@@ -88,7 +88,7 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     const { moment } = story.at(-1)!;
     const eventsAtSameTime = await countEventsAtTimeOf(moment);
     const precedesQuestion = (command: RunCommand): boolean =>
-      command.at < moment.now || (command.at === moment.now && command.after < eventsAtSameTime);
+      command.at < moment.now || (command.at === moment.now && command.eventsAtTime < eventsAtSameTime);
     const run = { ...state.run!, commands: state.run!.commands.filter(precedesQuestion) };
     return encodeRun({ ...runEndingAt(run, moment), title: state.scenario?.title ?? '', story });
   }

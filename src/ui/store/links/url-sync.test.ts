@@ -22,7 +22,7 @@ const visibleState = async ({ state, actions }: TestStore) => {
   const {
     clock,
     eventCount,
-    eventsAtNow,
+    eventsAtCurrentTime,
     servers,
     logs,
     messagesInFlight,
@@ -45,7 +45,7 @@ const visibleState = async ({ state, actions }: TestStore) => {
   const fields = {
     clock,
     events: eventCount,
-    eventsAtNow,
+    eventsAtCurrentTime,
     messages: messagesInFlight,
     cuts: network.cuts,
     branch,
@@ -412,9 +412,9 @@ describe('a time in a scenario link', () => {
 
   test('with too high an event number opens after the last event at that time, with a notice', async () => {
     const { state } = await openLink('figure-8?at=0.05.900');
-    const { clock, eventsAtNow, notices } = state();
+    const { clock, eventsAtCurrentTime, notices } = state();
     expect(clock).toBe(50_000);
-    expect(eventsAtNow).toBeLessThan(900);
+    expect(eventsAtCurrentTime).toBeLessThan(900);
     expect(notices[0]!.text).toMatch(
       /paused at 0\.05 s\. The link points to event 900, but (no|only \d+) events? occur/,
     );

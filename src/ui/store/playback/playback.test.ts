@@ -386,8 +386,7 @@ describe('the manual clock', () => {
     async (preset) => {
       const { state, actions } = await startPaused();
       await actions.command('setPreset', { preset });
-      // `setDial` changes a simulation setting.
-      await actions.command('setDial', { dial: 'diskLatency', value: 5000 });
+      await actions.command('changeSetting', { setting: 'diskLatency', value: 5000 });
       await actions.command('setClock', { clock: 'manual' });
       const counts = new Set<string>();
       for (let i = 0; i < 40; i++) {

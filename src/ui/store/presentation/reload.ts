@@ -9,6 +9,7 @@ import type { SliceStore } from '../slice.ts';
 import { tryParseJson } from '../storage/device-storage.ts';
 import { slidePosition } from './slide-positions.ts';
 import type { PresentationPlace } from './state.ts';
+import { toStorageValue } from '../run/stored-run.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -25,7 +26,8 @@ const storedSlide = v.object({
 });
 
 export function serializePlace({ lesson: openLesson, run }: PresentationPlace): string {
-  if (openLesson === null) return JSON.stringify(run);
+  const runValue = run && toStorageValue(run);
+  if (openLesson === null) return JSON.stringify(runValue);
   const { lesson, isFromScenario, position, handCounts, earlierHandCounts, plan } = openLesson;
   const slide = {
     lessonId: isFromScenario ? '' : lesson.id,
@@ -34,7 +36,7 @@ export function serializePlace({ lesson: openLesson, run }: PresentationPlace): 
     handCounts: { ...earlierHandCounts, ...(handCounts.length > 0 && { [position.step]: handCounts }) },
     plan: plan && { json: toPlanJson(plan.source), item: plan.itemIndexes[plan.part] },
   };
-  return JSON.stringify({ ...(isFromScenario && !plan && run), slide });
+  return JSON.stringify({ ...(isFromScenario && !plan && runValue), slide });
 }
 
 interface Dependencies {

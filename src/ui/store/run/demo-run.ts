@@ -18,7 +18,9 @@ export const EARLY_WRITE_TIMES = [260 * MS, 340 * MS];
 const OPENING_TIME = 430 * MS;
 
 export function createDemoRun(): StoredRun {
-  const commands = EARLY_WRITE_TIMES.map((at, i) => ({ name: 'write', args: DEMO_WRITES[i]!, at, after: 0 }) as const);
+  const commands = EARLY_WRITE_TIMES.map(
+    (at, i) => ({ name: 'write', args: DEMO_WRITES[i]!, at, eventsAtTime: 0 }) as const,
+  );
   return {
     ...toStoredRun({ ...defaultRun(DEFAULT_SEED), commands }),
     at: OPENING_TIME,

@@ -45,12 +45,11 @@ const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
   }),
   fc.record({
     do: fc.constant('command' as const),
-    // `setDial` changes a simulation setting.
-    name: fc.constant('setDial'),
+    name: fc.constant('changeSetting'),
     args: fc.constantFrom(
-      { dial: 'loss', value: 300 },
-      { dial: 'writeRate', value: 50 },
-      { dial: 'compactAfter', value: 4 },
+      { setting: 'loss', value: 300 },
+      { setting: 'writeRate', value: 50 },
+      { setting: 'compactAfter', value: 4 },
     ),
   }),
   fc.record({
@@ -79,7 +78,7 @@ const arbitraryAction: fc.Arbitrary<Action> = fc.oneof(
   }),
   fc.record({
     do: fc.constant('command' as const),
-    name: fc.constant('changeMembers'),
+    name: fc.constant('changeMembership'),
     args: fc.record({ voters: fc.constantFrom([1, 2, 3], [4, 5, 6], [3, 4, 5, 6, 7]) }),
   }),
 );
@@ -192,7 +191,7 @@ test('the command names in the random actions exist in the registry', () => {
     'cut',
     'healLink',
     'write',
-    'setDial',
+    'changeSetting',
     'partition',
     'healAll',
     'compact',

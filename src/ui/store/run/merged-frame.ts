@@ -56,7 +56,7 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
     nextEventAt: frame.nextEventAt,
     eventCount: frame.events,
     isManualClock: frame.manual,
-    eventsAtNow: frame.eventsAtNow,
+    eventsAtCurrentTime: frame.eventsAtCurrentTime,
     recordedEnd: sameMoment(previous.recordedEnd, frame.end) ? previous.recordedEnd : frame.end,
     // `heldAt` is the frame's name for the last moment that a lesson lets the user reach.
     playbackLimit:

@@ -55,7 +55,7 @@ export interface RunState {
   /** The end of the recorded part of this branch. */
   readonly recordedEnd: Moment;
   /** The number of events that have happened at exactly `clock`. It is exact only while paused. */
-  readonly eventsAtNow: number;
+  readonly eventsAtCurrentTime: number;
   /** Whether the clock is manual, so that the user chooses each event. */
   readonly isManualClock: boolean;
   /** The current branch. `branches` lists all branches, including this one. */
@@ -141,7 +141,7 @@ export const initialRunState: RunState = {
   playbackLimit: null,
   isConditionMet: false,
   recordedEnd: { events: 0, now: 0 },
-  eventsAtNow: 0,
+  eventsAtCurrentTime: 0,
   isManualClock: false,
   branch: 0,
   branches: [],

@@ -6,6 +6,7 @@ import type { Run } from '../../../sim/index.ts';
 import { parseRun } from '../../../sim/run-parser.ts';
 import type { Bookmark, OpenScenario } from './state.ts';
 import { FIRST_BRANCH, MAX_BOOKMARKS, type StoredRun, trimBookmarkNote } from './stored-run.ts';
+import { fromReleasedRun } from '../../../formats/released-run.ts';
 
 /** Returns null if the value is invalid. Also reads the older format, which stored only the current branch. */
 export function readStoredRun(value: unknown): StoredRun | null {
@@ -19,7 +20,7 @@ export function readStoredRun(value: unknown): StoredRun | null {
     bookmarks,
     scenario,
   } = value as Record<string, unknown>;
-  const parsed = parseRun(value.run);
+  const parsed = parseRun(fromReleasedRun(value.run));
   const end = isNonNegativeInteger(storedEnd)
     ? { events: Number.MAX_SAFE_INTEGER, now: storedEnd }
     : readMoment(storedEnd);
@@ -33,7 +34,7 @@ export function readStoredRun(value: unknown): StoredRun | null {
     ...position,
     known: end,
     branch: currentBranch,
-    branches,
+    branches: fromReleasedRun(branches),
     bookmarks: validBookmarks,
     scenario: openScenario,
   };
@@ -55,7 +56,7 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
     assignment,
   } = (value ?? {}) as Record<string, unknown>;
   if (typeof name !== 'string' || typeof title !== 'string' || typeof text !== 'string') return null;
-  const parsed = parseRun({ ...run, commands: scenarioCommands });
+  const parsed = parseRun({ ...run, commands: fromReleasedRun(scenarioCommands) });
   const steps = Array.isArray(story) ? story.map(readStoryStep) : [null];
   const isReadable = steps.every((step) => step !== null);
   const scenario = {

@@ -3,6 +3,8 @@ import type { BranchId, Moment } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { Bookmark, OpenScenario, RunState } from './state.ts';
+import { toReleasedRun } from '../../../formats/released-run.ts';
+import type { StoredBranches } from '../../../history/branches/types.ts';
 
 /** This is the stored format, so its field names are fixed. */
 export interface StoredRun {
@@ -12,7 +14,7 @@ export interface StoredRun {
   /** The number of events so far. It is omitted during playback, when it isn't exact. */
   readonly events?: number;
   /** An alternative to `events`: the number of events at exactly `at`. */
-  readonly taken?: number;
+  readonly eventsAtTime?: number;
   /** The end of the recorded part of the run. */
   readonly known: Moment;
   readonly branch: BranchId;
@@ -22,6 +24,14 @@ export interface StoredRun {
   /** The scenario that the run started as, if any. */
   readonly scenario: OpenScenario | null;
 }
+
+/** Returns the value to write to storage, which `readStoredRun` reads. */
+export const toStorageValue = ({ run, branches, scenario, ...fields }: StoredRun): object => ({
+  ...fields,
+  run: toReleasedRun(run),
+  branches: branches && toReleasedRun(branches as StoredBranches),
+  scenario: scenario && { ...scenario, acts: toReleasedRun(scenario.acts) },
+});
 
 export const FIRST_BRANCH = 1;
 

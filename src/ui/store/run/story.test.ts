@@ -30,9 +30,13 @@ const branch = (id: number, parent: number, events: number): BranchInfo => ({
   end: { events: 100, now: 1000 },
   firstLeader: null,
 });
-/** `at` is the simulated time, and `after` is the number of events at that time that precede the command. */
-const crash = (at: number, server: number): RunCommand => ({ at, after: 0, name: 'crash', args: { server } });
-const setRule = (at: number): RunCommand => ({ at, after: 0, name: 'setRule', args: { rule: 'x', state: 'on' } });
+const crash = (at: number, server: number): RunCommand => ({ at, eventsAtTime: 0, name: 'crash', args: { server } });
+const setRule = (at: number): RunCommand => ({
+  at,
+  eventsAtTime: 0,
+  name: 'setRule',
+  args: { rule: 'x', state: 'on' },
+});
 
 const story = [step(0, 0, 0), step(2, 5, 50), step(3, 5, 80), step(4, 9, 90)];
 /** The scenario's own commands, which a scenario stores as `acts`. */
@@ -67,7 +71,11 @@ describe('the story of a scenario', () => {
   test('still applies on a branch that differs only in its rules', () => {
     const replayedCommands = [
       setRule(0),
-      ...scenarioCommands.map((command) => ({ ...command, after: command.after + 1, args: { ...command.args } })),
+      ...scenarioCommands.map((command) => ({
+        ...command,
+        eventsAtTime: command.eventsAtTime + 1,
+        args: { ...command.args },
+      })),
     ];
     const branches = [branch(1, 0, 0), branch(2, 1, 0)];
     // The `setRule` command shifts the event numbers on this branch.
@@ -81,7 +89,7 @@ describe('the story of a scenario', () => {
     const userCommands = [crash(40, 1), crash(60, 3)];
     const branches = [branch(1, 0, 0), branch(2, 1, 5)];
     const onBranch = (events: number, clock: number, eventsAtCurrentTime = 0) =>
-      stateAt(events, clock, userCommands, { branches, branch: 2, eventsAtNow: eventsAtCurrentTime });
+      stateAt(events, clock, userCommands, { branches, branch: 2, eventsAtCurrentTime });
     expect(story.map((storyStep) => isStepOnBranch(onBranch(20, 200), storyStep))).toEqual([true, true, false, false]);
     expect([
       hasLeftScenario(onBranch(5, 60)),

@@ -133,13 +133,13 @@ export function findNextQuestionMoment(state: PositionState): Moment | null {
 }
 
 /** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */
-export function hasLeftScenario(state: PositionState & Pick<RunState, 'eventsAtNow'>): boolean {
-  const { scenario, clock, eventsAtNow: eventsAtCurrentTime } = state;
+export function hasLeftScenario(state: PositionState & Pick<RunState, 'eventsAtCurrentTime'>): boolean {
+  const { scenario, clock, eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);
-  // A command's `after` is the number of events that precede it at the same time.
   const hasRunUserCommand =
-    inBranch !== undefined && (inBranch.at < clock || (inBranch.at === clock && inBranch.after < eventsAtCurrentTime));
+    inBranch !== undefined &&
+    (inBranch.at < clock || (inBranch.at === clock && inBranch.eventsAtTime < eventsAtCurrentTime));
   const hasMissedScenarioCommand = inScenario !== undefined && inScenario.at <= clock;
   return (
     (hasRunUserCommand || hasMissedScenarioCommand) &&

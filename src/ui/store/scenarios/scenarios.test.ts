@@ -68,11 +68,11 @@ describe('a library scenario', () => {
     await environment.advance(600);
     await eventually(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
     const receiver = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = environment.hash));
-    const { clock, eventCount, eventsAtNow } = state();
+    const { clock, eventCount, eventsAtCurrentTime } = state();
     expect(receiver.state()).toMatchObject({
       clock,
       eventCount,
-      eventsAtNow,
+      eventsAtCurrentTime,
       scenario: { name: 'figure-8' },
       playing: false,
     });

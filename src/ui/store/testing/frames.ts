@@ -8,7 +8,7 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     // Whether the clock is manual.
     manual: false,
     nextEventAt: Infinity,
-    eventsAtNow: 0,
+    eventsAtCurrentTime: 0,
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
     // The moment that a lesson keeps playback from passing.
     heldAt: null,

@@ -23,8 +23,7 @@ const crashBranch: BranchInfo = {
   name: 'My crash',
   parent: 1,
   fork: moment(1270 * MS),
-  // `after` is the number of events that precede the command at the same time.
-  firstCommand: { at: 1270 * MS, after: 0, name: 'crash', args: { server: 5 } },
+  firstCommand: { at: 1270 * MS, eventsAtTime: 0, name: 'crash', args: { server: 5 } },
   end: moment(1318 * MS),
   firstLeader: null,
 };

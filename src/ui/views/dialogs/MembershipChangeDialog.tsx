@@ -44,7 +44,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
   );
   const confirm = async () => {
     // The reason that the command was rejected, or '' if it was accepted.
-    const rejection = await actions.command('changeMembers', targetMembers);
+    const rejection = await actions.command('changeMembership', targetMembers);
     if (rejection === '') onClose();
     else setProblem(rejection);
   };

@@ -21,10 +21,9 @@ test.each(['', '[]', '{"goal": 7, "sections": "x"}', 'no JSON at all'])('returns
 test("a run without a scenario prints the user's actions up to the current time as its steps", () => {
   const run: Run = {
     ...sampleState.run!,
-    // `at` is the time in microseconds, and `after` is the number of events that precede the command at that time.
     commands: [
-      { at: 500_000, after: 20, name: 'crash', args: { server: 3 } },
-      { at: 900_000, after: 31, name: 'restart', args: { server: 3 } },
+      { at: 500_000, eventsAtTime: 20, name: 'crash', args: { server: 3 } },
+      { at: 900_000, eventsAtTime: 31, name: 'restart', args: { server: 3 } },
     ],
   };
   expect(handoutStepsOfRun(run, 600_000).map(({ moment, note }) => [moment.now, note])).toEqual([

@@ -154,7 +154,7 @@ export function handoutStepsOfRun(run: Run, until: Micros): OpenScenario['story'
     .filter(({ at }) => at <= until)
     .map((command, index) => ({
       index,
-      moment: { events: command.after, now: command.at },
+      moment: { events: command.eventsAtTime, now: command.at },
       note: `${actionName(command)}.`,
       question: null,
     }));

@@ -29,7 +29,7 @@ test('returns null if the run has branched off or ends before the question', () 
   // This command is not one of the scenario's.
   const run = {
     ...sampleState.run!,
-    commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const],
+    commands: [{ at: 500_000, eventsAtTime: 9, name: 'crash', args: { server: 1 } } as const],
   };
   expect(firstQuestionMoment({ ...sampleState, scenario, run })).toBeNull();
   expect(firstQuestionMoment({ ...sampleState, scenario, recordedEnd: { events: 80, now: 1_000_000 } })).toBeNull();

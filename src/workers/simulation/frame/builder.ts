@@ -76,7 +76,7 @@ export function buildFrame(
     events: world.events,
     manual: world.isClockManual,
     nextEventAt: visibleNextEventTime(history),
-    eventsAtNow: world.eventsAtNow,
+    eventsAtCurrentTime: world.eventsAtCurrentTime,
     end: endMoment(history),
     // A frozen history ends here, so that a lesson doesn't reveal what comes next.
     heldAt: history.isFrozen ? endMoment(history) : null,

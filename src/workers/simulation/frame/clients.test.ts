@@ -18,7 +18,7 @@ beforeEach(async () => {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await advanceToMs(500);
   // Every message takes 5 ms.
-  await command('setDial', { dial: 'jitter', value: 0 });
+  await command('changeSetting', { setting: 'jitter', value: 0 });
 });
 afterEach(() => client.close());
 
@@ -48,7 +48,7 @@ test('frames show a read while it is in flight, while it waits for heartbeats, a
 
 test('a busy client’s operations do not displace the last operation of a quiet client', async () => {
   await command('write', { key: 'q', value: '1', target: 1, client: 2 });
-  await command('setClientDial', { dial: 'writeRate', value: 50 });
+  await command('changeClientSetting', { setting: 'writeRate', value: 50 });
   const { clientOperations } = await advanceToMs(2000);
   expect(clientOperations!.map(({ client }) => client)).toEqual([2, 1, 1, 1, 1, 1, 1, 1]);
 });
@@ -57,7 +57,7 @@ test.each([
   [-1, 'done'],
   [1, 'pending'],
 ])('with a slow clock, a read %i ms from the reported end of the lease is %s', async (offsetMs, outcome) => {
-  await command('setReads', { way: 'lease' });
+  await command('setReadMode', { mode: 'lease' });
   await advanceToMs(700);
   await command('partition', { sides: [[1]] });
   // S1's clock now runs at 25% of normal speed.
@@ -77,7 +77,7 @@ test.each([
   ['pause', false],
   ['stall', true],
 ])('after %s, the lease still has an end time: %s', async (name, hasEndTime) => {
-  await command('setReads', { way: 'lease' });
+  await command('setReadMode', { mode: 'lease' });
   await advanceToMs(700);
   expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.endsAt)).toBe(hasEndTime);
 });

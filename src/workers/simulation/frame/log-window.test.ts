@@ -44,7 +44,7 @@ test.each([
 ])('marks C_old,new and C_new only in a change by joint consensus (to %j)', (voters, phases) => {
   const world = createWorld(defaultRun(1, 3));
   advanceTo(world, 1_000_000);
-  executeCommand(world, 'changeMembers', { voters, learners: [], leader: newestLeader(world)!.id });
+  executeCommand(world, 'changeMembership', { voters, learners: [], leader: newestLeader(world)!.id });
   advanceTo(world, 2_000_000);
   const entries = pageViewOf(world).logs.entries.filter(({ kind }) => kind === 'configuration');
   expect(entries.map(({ jointPhase }) => jointPhase)).toEqual(phases);

@@ -7,7 +7,7 @@ import { membershipDependencies, membershipState, displayedConfiguration } from 
 function phasesOf(voters: readonly number[]): readonly string[] {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
-  issueCommand(history, 'changeMembers', { voters, learners: [], leader: newestLeader(history.world)!.id });
+  issueCommand(history, 'changeMembership', { voters, learners: [], leader: newestLeader(history.world)!.id });
   const phases: string[] = [];
   for (let event = 0; event < 400; event++) {
     const { step } = membershipState(history.world);
@@ -42,7 +42,7 @@ test('with a disabled rule, servers in a newer configuration than the leader’s
   const firstLeader = newestLeader(history.world)!;
   // Turns off joint consensus, so that the leader switches directly to the new configuration.
   issueCommand(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
-  issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: firstLeader.id });
+  issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: firstLeader.id });
   while (membershipState(history.world).current.voters.length < 5) stepEvent(history);
   // The other original servers haven't received the new configuration, so they elect their own leader.
   issueCommand(history, 'partition', { sides: [[firstLeader.id, 4, 5]] });

@@ -91,8 +91,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
     case 'ClientRequest': {
-      // `seen` is the highest log index that the client has seen, which monotonic reads use.
-      const { command, way: readMode = 'log', seen: lastSeenIndex } = body;
+      const { command, readMode = 'log', highestSeenIndex: lastSeenIndex } = body;
       const label = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
       return definedFields({
         command: clientCommandText(command),
@@ -101,7 +100,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
         ...serialOf(command),
       });
     }
-    case 'ClientAnswer':
+    case 'ClientResponse':
       return definedFields({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });
   }
 }

@@ -75,9 +75,9 @@ function futureLeaderTerms(world: World, events: number): Set<number> {
 describe.each([1, 2, 3, 4, 5, 7])('with %i servers', (size) => {
   test.each([0, 1, 2, 3, 4, 5, 6, 7])('the headline is true at every event, seed %i', (seed) => {
     const run = defaultRun(seed, size);
-    // `dials` holds the run's settings. `loss` is in parts per thousand, and `diskLatency` is in microseconds.
-    const settings = { ...run.options.dials, loss: 20 * (seed % 3), diskLatency: seed % 2 === 0 ? 4000 : 0 };
-    const world = createWorld({ ...run, options: { ...run.options, dials: settings } });
+    // `loss` is in parts per thousand, and `diskLatency` is in microseconds.
+    const settings = { ...run.options.settings, loss: 20 * (seed % 3), diskLatency: seed % 2 === 0 ? 4000 : 0 };
+    const world = createWorld({ ...run, options: { ...run.options, settings } });
     const random = createRandom(seed * 31 + size);
     for (let boots = 0; boots < size; boots++) processNextEvent(world);
     const leaderByTerm = new Map<number, number>();
@@ -149,7 +149,7 @@ function randomCommand(random: (limit: number) => number): [CommandName, Paramet
     ['delay', { message, by: 80_000 }],
     ['write', { op: 'increment', key: 'n', target: 0 }],
     ['write', { op: 'set', key: 'x', value: '7', target: server }],
-    ['setDial', { dial: 'loss', value: 100 }],
+    ['changeSetting', { setting: 'loss', value: 100 }],
   ];
   return commands[random(commands.length)]!;
 }

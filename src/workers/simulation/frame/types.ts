@@ -50,8 +50,8 @@ export interface Frame {
   readonly manual: boolean;
   /** When the next event is due. Infinity if nothing is scheduled, or if a hold hides what comes next. */
   readonly nextEventAt: Micros;
-  /** The number of events that have happened at exactly `now`. A command issued now gets this as its `after`. */
-  readonly eventsAtNow: number;
+  /** The number of events that have happened at exactly `now`. */
+  readonly eventsAtCurrentTime: number;
   /** The end of the recorded part of this branch. At the end, `end.events` equals `events`. */
   readonly end: Moment;
   /** The moment at which the branch is held (see `setHold`), which then equals `end`. Null if it is not held. */

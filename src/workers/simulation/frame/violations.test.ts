@@ -14,16 +14,15 @@ const END_TIME = (ELECTION_COUNT + 2) * INTERVAL;
  */
 function runWithManyViolations(): Run {
   const run = defaultRun(1, 3);
-  // `after` is the number of events that must precede a command at the same instant.
-  const commands: RunCommand[] = [{ at: MS, after: 0, name: 'cut', args: { a: 1, b: 2 } }];
+  const commands: RunCommand[] = [{ at: MS, eventsAtTime: 0, name: 'cut', args: { a: 1, b: 2 } }];
   for (let term = 1; term <= ELECTION_COUNT; term++)
     for (const name of ['crash', 'restart', 'timeout'] as const)
-      for (const server of [1, 2]) commands.push({ at: term * INTERVAL, after: 0, name, args: { server } });
+      for (const server of [1, 2]) commands.push({ at: term * INTERVAL, eventsAtTime: 0, name, args: { server } });
   for (const target of [1, 2]) {
     const args = { op: 'set', key: 'x', value: String(target), target };
-    commands.push({ at: END_TIME - INTERVAL, after: 0, name: 'write', args });
+    commands.push({ at: END_TIME - INTERVAL, eventsAtTime: 0, name: 'write', args });
   }
-  return { ...run, options: { ...run.options, unsafe: ['votesTwice'] }, commands };
+  return { ...run, options: { ...run.options, disabledRules: ['votesTwice'] }, commands };
 }
 
 test('a frame has the first 8 violations, and after them the first violation of every other property', async () => {

@@ -157,8 +157,8 @@ describe('running until a condition holds', () => {
 describe('a disabled rule', () => {
   const disabledRuleRun = () => {
     const run = doubleVoteRun();
-    // `unsafe` lists the disabled rules. With `forgetsVote`, a server forgets its vote when it crashes.
-    return { ...run, options: { ...run.options, unsafe: ['forgetsVote'] } };
+    // With `forgetsVote`, a server forgets its vote when it crashes.
+    return { ...run, options: { ...run.options, disabledRules: ['forgetsVote'] } };
   };
 
   test('is reported in the first frame, and again when it is turned on or off', async () => {
@@ -212,6 +212,5 @@ function doubleVoteRun() {
     [70_000, 'restart', { server: 2 }],
     [80_000, 'timeout', { server: 3 }],
   ] as const;
-  // `after` is the number of events that must precede a command at the same instant.
-  return { ...defaultRun(1, 3), commands: commands.map(([at, name, args]) => ({ at, after: 0, name, args })) };
+  return { ...defaultRun(1, 3), commands: commands.map(([at, name, args]) => ({ at, eventsAtTime: 0, name, args })) };
 }

@@ -95,16 +95,15 @@ describe('opening a run at a given time', () => {
   test('stops after the given number of events at that time, or after all of them if there are fewer', async () => {
     const run = defaultRun(1);
     const at = 0;
-    // `taken` is the number of events to run at exactly the time `at`.
-    expect(await client.frame({ type: 'openRun', run, at, taken: 2 })).toMatchObject({
+    expect(await client.frame({ type: 'openRun', run, at, eventsAtTime: 2 })).toMatchObject({
       now: 0,
       events: 2,
-      eventsAtNow: 2,
+      eventsAtCurrentTime: 2,
     });
-    expect(await client.frame({ type: 'openRun', run, at, taken: 99 })).toMatchObject({ now: 0, events: 5 });
-    const laterFrame = await client.frame({ type: 'openRun', run, at: 900_000, taken: 0 });
-    expect(laterFrame).toMatchObject({ now: 900_000, eventsAtNow: 0 });
-    const invalidReply = await client.request({ type: 'openRun', run, at, taken: -1 });
+    expect(await client.frame({ type: 'openRun', run, at, eventsAtTime: 99 })).toMatchObject({ now: 0, events: 5 });
+    const laterFrame = await client.frame({ type: 'openRun', run, at: 900_000, eventsAtTime: 0 });
+    expect(laterFrame).toMatchObject({ now: 900_000, eventsAtCurrentTime: 0 });
+    const invalidReply = await client.request({ type: 'openRun', run, at, eventsAtTime: -1 });
     expect(invalidReply).toMatchObject({ error: { kind: 'badRun' } });
   });
 });

@@ -90,7 +90,7 @@ test('pairs every reply with its own request, even with a slow disk, duplicates 
   const details = Array.from({ length: history.world.nextMessageId - 1 }, (_, i) => messageDetail(history, i + 1)!);
   const replies = details.filter(({ message, reply }: MessageDetail) => message.id === reply?.id);
   expect(new Set(replies.map(({ message }) => message.type))).toEqual(
-    new Set(['RequestVoteResponse', 'AppendEntriesResponse', 'ReadIndexResponse', 'ClientAnswer']),
+    new Set(['RequestVoteResponse', 'AppendEntriesResponse', 'ReadIndexResponse', 'ClientResponse']),
   );
   for (const { request, message: reply } of replies) {
     expect(request).toMatchObject({ from: reply.to, to: reply.from });

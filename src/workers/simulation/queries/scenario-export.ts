@@ -17,6 +17,6 @@ export function exportScenario(history: History, params: SimulationParams<'expor
 
 /** Converts a moment to a time and the number of events that have happened at exactly that time. */
 function positionOf(history: History, moment: Moment): RunPosition {
-  const { now, eventsAtNow } = worldAt(history, moment);
-  return { at: now, after: eventsAtNow };
+  const { now, eventsAtCurrentTime } = worldAt(history, moment);
+  return { at: now, eventsAtTime: eventsAtCurrentTime };
 }

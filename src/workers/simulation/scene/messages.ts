@@ -77,7 +77,7 @@ const FOCUS_TYPES: Readonly<Record<Envelope['body']['type'], FocusMessageType>> 
   ReadIndexRequest: 'ReadIndex',
   ReadIndexResponse: 'ReadIndexResponse',
   ClientRequest: 'ClientRequest',
-  ClientAnswer: 'ClientResponse',
+  ClientResponse: 'ClientResponse',
 };
 
 const KINDS: Readonly<Partial<Record<MessageCondition, readonly MessageKind[]>>> = {
@@ -195,7 +195,7 @@ export function toSceneMessage(history: History, sighting: Sighting, pattern: Me
       .slice(0, MAX_ENTRIES)
       .map((entry) => ({ index: entry.index, term: entry.term, text: entryText(entry), kind: entry.payload.kind })),
     entryCount: entries.length,
-    ...(body.type === 'ClientAnswer' && { answeredCommand: answeredCommand(history, envelope) }),
+    ...(body.type === 'ClientResponse' && { answeredCommand: answeredCommand(history, envelope) }),
     outcomes: status === 'delivered' ? describeRecordedEvent(history, endEvent!).outcomes : [],
   };
 }

@@ -32,12 +32,13 @@ const getEventRow = async (event: number) => {
 
 /** Returns the state in a full-state frame, without the revision numbers. */
 function stateIn(frame: Frame) {
-  const { now, events, eventsAtNow, nextEventAt, messages, timers, clientOperations, violations, canUndo } = frame;
+  const { now, events, eventsAtCurrentTime, nextEventAt, messages, timers, clientOperations, violations, canUndo } =
+    frame;
   const servers = frame.servers.map((server) => ({ ...server, revision: 0 }));
   return {
     now,
     events,
-    eventsAtNow,
+    eventsAtCurrentTime,
     nextEventAt,
     messages,
     timers,
@@ -85,7 +86,7 @@ describe('seeking', () => {
   test('has no events at the start, and clamps a target beyond the recorded run to its end', async () => {
     await openRun();
     const endFrame = await advanceTo(SECOND);
-    expect(await seek({ kind: 'start' })).toMatchObject({ now: 0, events: 0, eventsAtNow: 0 });
+    expect(await seek({ kind: 'start' })).toMatchObject({ now: 0, events: 0, eventsAtCurrentTime: 0 });
     expect(await seek({ kind: 'time', at: 900 * SECOND })).toMatchObject({ now: SECOND, events: endFrame.events });
     const distantTarget = { kind: 'moment', moment: { events: 1e9, now: 0 } } as const;
     expect(await seek(distantTarget)).toMatchObject({ now: SECOND, events: endFrame.events });
@@ -282,8 +283,8 @@ describe('searching', () => {
     for (let i = 0; i < 200; i++) {
       await client.frame({
         type: 'runCommand',
-        name: 'setDial',
-        args: { dial: 'loss', value: i % 50 },
+        name: 'changeSetting',
+        args: { setting: 'loss', value: i % 50 },
         view: TEST_VIEWPORT,
       });
     }

@@ -43,11 +43,11 @@ describe('a worker that restores exported branches', () => {
   test('shows the same moment of the same branch, and restores the other branches to their full length', async () => {
     const { shown, branches } = await exportForkedRun();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
-    const { now, events, eventsAtNow, nextEventAt, end, branch, canUndo } = shown;
+    const { now, events, eventsAtCurrentTime, nextEventAt, end, branch, canUndo } = shown;
     expect(frame).toMatchObject({
       now,
       events,
-      eventsAtNow,
+      eventsAtCurrentTime,
       nextEventAt,
       end,
       branch,
@@ -82,11 +82,11 @@ describe('a worker that restores exported branches', () => {
     });
   });
 
-  test.each([null, { list: [] }, { list: Array(20).fill(7), shown: 1 }])(
+  test.each([null, { list: [] }, { list: Array(20).fill(7), shownId: 1 }])(
     'opens only the current run if the branches are unusable: %j',
     async (branches) => {
       const { shown } = await exportForkedRun();
-      const runWithCrash = { ...run, commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
+      const runWithCrash = { ...run, commands: [{ at: SECOND, eventsAtTime: 0, name: 'crash', args: { server: 2 } }] };
       const frame = await restoringClient.frame({ type: 'restoreRun', run: runWithCrash, branches, at: shown.now });
       expect(frame).toMatchObject({ branch: 1, now: shown.now, branches: [{ id: 1 }] });
       expect(frame.servers[1]!.status).toBe('down');

@@ -114,15 +114,15 @@ export function seekToOpenPosition(
   position: OpenPosition,
   isOutOfTime: StopConditions['isOutOfTime'],
 ): void {
-  // `events` counts all events before the position. Its alternative, `taken`, counts those at exactly `at`.
-  const { known: replayEnd, events, taken } = position;
+  // A position has either `events`, which counts from the start of the run, or `eventsAtTime`.
+  const { known: replayEnd, events, eventsAtTime } = position;
   // Under the manual clock, don't move past the recorded time.
   const at = replayEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));
   const end = endMoment(history);
   const needsSimulation = events === undefined ? end.now <= at : end.events < events;
   if (needsSimulation) catchUp(history, { events: events ?? Infinity, now: at }, isOutOfTime);
   if (events !== undefined) return seek(history, { events, now: at });
-  const maxEventCount = taken === undefined ? Infinity : eventsBefore(history, at) + taken;
+  const maxEventCount = eventsAtTime === undefined ? Infinity : eventsBefore(history, at) + eventsAtTime;
   seekTime(history, at);
   if (maxEventCount < history.world.events) seek(history, { events: maxEventCount, now: at });
 }

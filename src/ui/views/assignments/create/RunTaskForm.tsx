@@ -23,17 +23,24 @@ const MAX_LISTED_ACTIONS = 50;
 
 /** Creates a task from the run that is open in the Playground. */
 export function RunTaskForm(): ReactNode {
-  const { run, clock, eventsAtNow, headline } = useStoreFields('run', 'clock', 'eventsAtNow', 'headline');
+  const { run, clock, eventsAtCurrentTime, headline } = useStoreFields(
+    'run',
+    'clock',
+    'eventsAtCurrentTime',
+    'headline',
+  );
   const facts = useStoreFields('servers', 'logs', 'membership', 'violations');
   const draft = useDraft();
-  const pastActions = run!.commands.filter(({ at, after }) => (at - clock || after - eventsAtNow) < 0);
+  const pastActions = run!.commands.filter(
+    ({ at, eventsAtTime }) => (at - clock || eventsAtTime - eventsAtCurrentTime) < 0,
+  );
   const positions: Readonly<Record<string, RunPosition | undefined>> = {
-    beginning: { at: 0, after: 0 },
+    beginning: { at: 0, eventsAtTime: 0 },
     ...Object.fromEntries(pastActions.entries()),
   };
   // The chosen action is gone if the instructor has opened another run since.
   const chosenStart = positions[draft.start];
-  const start = chosenStart ?? { at: clock, after: eventsAtNow };
+  const start = chosenStart ?? { at: clock, eventsAtTime: eventsAtCurrentTime };
   const hasLaterActions = pastActions.length < run!.commands.length;
   const solutionEnd = chosenStart ? 'now' : hasLaterActions ? 'recordedEnd' : null;
   const goals = draft.goals ?? suggestGoals(facts, !chosenStart);

@@ -116,7 +116,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
           <Button
             variant="primary"
             unavailable={!assessment.isPossible}
-            onClick={() => void runCommand('changeMembers', draft)}
+            onClick={() => void runCommand('changeMembership', draft)}
           >
             {membershipCardText.change}
           </Button>

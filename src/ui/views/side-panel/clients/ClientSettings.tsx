@@ -85,8 +85,7 @@ function ReadModeForm() {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        // `way` is the command's name for the read mode.
-        void runCommand('setReads', { way: readMode.id }).then(() => setPendingMode(null));
+        void runCommand('setReadMode', { mode: readMode.id }).then(() => setPendingMode(null));
       }}
     >
       <ReadModePicker value={readMode.id} onChange={setPendingMode} />

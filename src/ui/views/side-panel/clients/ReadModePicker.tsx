@@ -36,9 +36,6 @@ export function ReadModePicker({
   );
 }
 
-/**
- * Sets the read mode for all clients. Resolves to an error message, or to '' on success. The `way` argument is the read
- * mode.
- */
+/** Sets the read mode for all clients. Resolves to an error message, or to '' on success. */
 export const setReadMode = async (readMode: ReadModeId): Promise<string> =>
-  useStore.getState().network.defaultReadMode === readMode ? '' : actions.command('setReads', { way: readMode });
+  useStore.getState().network.defaultReadMode === readMode ? '' : actions.command('setReadMode', { mode: readMode });

@@ -25,8 +25,7 @@ export function settingNotes({ settings, options, clients }: NetworkState): Part
   }
   const anyClientRetries = clients.some((client) => (client.settings?.retries ?? settings.retries) > 0);
   if (anyClientRetries && !options.sessions) notes.retries = `${labels.mayExecuteTwice} ${notes.retries ?? ''}`.trim();
-  // `mostSessions` is the session limit.
-  if (options.sessions && settings.clients > settings.mostSessions) notes.mostSessions = labels.tooManyClients;
+  if (options.sessions && settings.clients > settings.maxSessions) notes.maxSessions = labels.tooManyClients;
   return notes;
 }
 

@@ -53,8 +53,8 @@ export function MoreClientDetails({ id }: { readonly id: number }) {
   const count = useStore(({ network }) => network.settings.clients);
   const { runCommand, rejection } = useCommand();
   const add = async () => {
-    // The `setDial` command changes a setting. `runCommand` resolves to '' on success.
-    if ((await runCommand('setDial', { dial: 'clients', value: count + 1 })) === '') selectClient(count + 1);
+    // `runCommand` resolves to '' on success.
+    if ((await runCommand('changeSetting', { setting: 'clients', value: count + 1 })) === '') selectClient(count + 1);
   };
   return (
     <>

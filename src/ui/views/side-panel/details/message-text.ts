@@ -17,7 +17,7 @@ export const MESSAGE_NAMES: Readonly<Record<MessageRecord['type'], string>> = {
   ReadIndexRequest: 'ReadIndex',
   ReadIndexResponse: 'ReadIndex reply',
   ClientRequest: 'Client request',
-  ClientAnswer: 'Client response',
+  ClientResponse: 'Client response',
 };
 
 /** What each kind of reply says about its request: as a label, and as the action in "Why did S3 …?". */

@@ -14,7 +14,7 @@ const labels = {
     heartbeat: 'Heartbeat timers',
     checkQuorum: 'CheckQuorum timers',
     timeout: 'Election timers',
-    silence: 'Leader contact timers',
+    expireMinTimeout: 'Leader contact timers',
   } satisfies Record<TimerCommandName, string>,
 } as const;
 

@@ -13,11 +13,11 @@ const choice = (subject: NextEventChoice['subject']): NextEventChoice => ({
 const timer = (
   server: number,
   timer: TimerKind = 'election',
-  name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence' = timer === 'election'
+  name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'expireMinTimeout' = timer === 'election'
     ? 'timeout'
     : timer === 'heartbeat'
       ? timer
-      : 'silence',
+      : 'expireMinTimeout',
 ): NextEventChoice => ({
   ...choice({ kind: 'timer', server, timer, fractionRemaining: 0.5 }),
   commands: [{ name, args: { server } }],

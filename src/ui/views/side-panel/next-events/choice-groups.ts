@@ -19,7 +19,7 @@ const MIN_GROUPED_TIMERS = 4;
  * The commands that make a timer expire. On a leader, the election timer's command is `checkQuorum`. `silence` expires
  * a follower's leader contact timer.
  */
-const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as const;
+const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'expireMinTimeout'] as const;
 export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 
 export function groupChoices(choices: readonly NextEventChoice[]): Groups {

@@ -54,10 +54,9 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
 
   const save = async (newValue: number): Promise<string> => {
     if (newValue === value) return '';
-    // `setClientDial` overrides a setting for one client.
     return client === 0 || setting.scope !== 'eachClient'
       ? actions.changeSetting(setting.id, newValue)
-      : actions.command('setClientDial', { client, dial: setting.id, value: newValue });
+      : actions.command('changeClientSetting', { client, setting: setting.id, value: newValue });
   };
   const commitDrag = async () => {
     if (draggedValue === null) return;
