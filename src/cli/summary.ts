@@ -29,7 +29,9 @@ export function summaryLines(history: History): string[] {
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionLines(run),
-    ...(disabledRules.length === 0 ? [] : [`Rules disabled at the start: ${disabledRules.map(standardName).join(', ')}`]),
+    ...(disabledRules.length === 0
+      ? []
+      : [`Rules disabled at the start: ${disabledRules.map(standardName).join(', ')}`]),
     `Leaders: ${leadersText(history)}`,
     `Committed entries: ${commitsText(history)}`,
     ...configurationLines(history),

@@ -3,6 +3,18 @@
  * may use either name, and output uses the standard one. For the names in stored runs, see `released-run.ts`.
  */
 
+/** Maps each former `MessageKind` to its standard name. `voteRefused` was also the name of a condition. */
+export const STANDARD_MESSAGE_KINDS: Readonly<Record<string, string>> = {
+  voteRequest: 'requestVote',
+  append: 'appendEntries',
+  stored: 'appendEntriesSuccess',
+  mismatch: 'appendEntriesRejected',
+  snapshotPart: 'snapshotChunkReply',
+  preVoteRefused: 'preVoteDenied',
+  readIndexRefused: 'readIndexRejected',
+  voteRefused: 'voteDenied',
+};
+
 /** Maps each former name to its standard name. A name means the same thing wherever it appears. */
 export const STANDARD_NAMES: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -27,7 +39,6 @@ export const STANDARD_NAMES: ReadonlyMap<string, string> = new Map(
     // Conditions
     splitVote: 'candidateTimesOut',
     asksFirst: 'startsPreVote',
-    voteRefused: 'voteDenied',
     leaderResigns: 'quorumCheckFails',
     successorStarts: 'transferTargetStartsElection',
     membersChange: 'membershipChangeCommitted',
@@ -35,13 +46,7 @@ export const STANDARD_NAMES: ReadonlyMap<string, string> = new Map(
     networkParts: 'networkPartitions',
     // Messages
     ClientAnswer: 'ClientResponse',
-    voteRequest: 'requestVote',
-    append: 'appendEntries',
-    stored: 'appendEntriesSuccess',
-    mismatch: 'appendEntriesRejected',
-    snapshotPart: 'snapshotChunkReply',
-    preVoteRefused: 'preVoteDenied',
-    readIndexRefused: 'readIndexRejected',
+    ...STANDARD_MESSAGE_KINDS,
     // Disabled rules
     timerHearsRefusals: 'deniedVoteResetsTimer',
     timerHearsPreVotes: 'preVoteResetsTimer',
@@ -71,3 +76,10 @@ export const alternateName = (name: string): string => STANDARD_NAMES.get(name) 
 /** A copy of `fields` whose keys are standard names. */
 export const withStandardKeys = <Value>(fields: Readonly<Record<string, Value>>): Record<string, Value> =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [standardName(name), value]));
+
+/**
+ * Returns a condition's name, or the value of one of its arguments, as the model checker's links and phrases have
+ * always spelled it. Those never had `splitVote`, which only scenario files did.
+ */
+export const releasedConditionWord = (word: string): string =>
+  word === 'candidateTimesOut' ? word : (formerName(word) ?? word);

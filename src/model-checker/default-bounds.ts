@@ -60,9 +60,8 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
         // Without this, the shortest run in which all running servers agree would just crash the server that differs.
         crashes: name === 'logsAgree' ? 0 : defaults.crashes,
         snapshots: /snapshot/.test(conditionText) ? 1 : defaults.snapshots,
-        changes: Number(/membersChange|becomesVoter/.test(conditionText)),
-        // `successorStarts` is the condition that a transfer target starts its election.
-        transfers: Number(/successorStarts|timeoutNow/.test(conditionText)),
+        changes: Number(/membershipChangeCommitted|becomesVoter/.test(conditionText)),
+        transfers: Number(/transferTargetStartsElection|timeoutNow/.test(conditionText)),
       };
     }
     default:

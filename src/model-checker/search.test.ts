@@ -116,18 +116,16 @@ describe('entries and elections', () => {
 });
 
 describe('conditions', () => {
-  // Some conditions have former names: `clientHears` (requestEnds), `asksFirst` (startsPreVote), `leaderResigns`
-  // (quorumCheckFails) and `networkParts` (networkPartitions).
   const ARGS: Partial<Record<ConditionName, CommandArgs>> = {
     termReaches: { term: 4 },
     commits: { index: 2 },
     applies: { server: 2, index: 2 },
-    messageArrives: { kind: 'mismatch', server: 3 },
-    clientHears: { outcome: 'done' },
+    messageArrives: { kind: 'appendEntriesRejected', server: 3 },
+    requestEnds: { outcome: 'done' },
   };
   const WORLDS: Partial<Record<ConditionName, () => World>> = {
-    asksFirst: () => runningWorld('etcd'),
-    leaderResigns: () => runningWorld('etcd'),
+    startsPreVote: () => runningWorld('etcd'),
+    quorumCheckFails: () => runningWorld('etcd'),
     logsAgree: () => withLogs('1', '1', ''),
     waitsForOwnTerm: () => withLogs('1', '', ''),
     violation: () => worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['votesTwice'] })),
@@ -156,7 +154,7 @@ describe('conditions', () => {
       excludedCondition: condition('leaderElected', { server: 1 }),
     });
     expect(witness.steps[1]!.description).toContain('so S2 becomes the leader');
-    const excludedCondition = condition('messageArrives', { kind: 'append', server: 3 });
+    const excludedCondition = condition('messageArrives', { kind: 'appendEntries', server: 3 });
     expect(resultKindOf(worldWithS3Behind, { kind: 'winsElection', server: 3, excludedCondition }, { steps: 8 })).toBe(
       'none',
     );
@@ -308,7 +306,7 @@ test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
   ['every value', { kind: 'expect', expect: { store: { S1: { x: '5' } } } }, { writes: 1 }],
   ['does not model time', { kind: 'staleRead', readMode: 'lease' }],
   ['requires a client read', { kind: 'staleRead' }, { reads: 0 }],
-  ['does not model partitions', { kind: 'condition', condition: condition('networkParts') }],
+  ['does not model partitions', { kind: 'condition', condition: condition('networkPartitions') }],
   ['Steps must be a whole number', { kind: 'committedEntryLost' }, { steps: 1.5 }],
   ['up to 9 servers', { kind: 'committedEntryLost' }, {}, runningWorld('paper', 10)],
 ])('rejects the query: %s', (problem, query, bounds = {}, world = runningWorld()) => {

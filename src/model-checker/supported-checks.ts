@@ -17,15 +17,15 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   leaderElected: 'server',
   startsElection: 'server',
   // A server starts a PreVote round.
-  asksFirst: 'server',
-  voteRefused: 'messages',
+  startsPreVote: 'server',
+  voteDenied: 'messages',
   voteSplits: 'cluster',
   candidateTimesOut: 'server',
   twoLeaders: 'cluster',
   // A leader steps down because of CheckQuorum.
-  leaderResigns: 'server',
+  quorumCheckFails: 'server',
   // The target of a leadership transfer starts its election.
-  successorStarts: 'server',
+  transferTargetStartsElection: 'server',
   termReaches: 'server',
   commits: 'server',
   applies: 'server',
@@ -35,11 +35,11 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   // A majority stores an entry from an earlier term, so commitIndex must wait.
   waitsForOwnTerm: 'server',
   // A membership change is committed.
-  membersChange: 'server',
+  membershipChangeCommitted: 'server',
   becomesVoter: 'server',
   messageArrives: 'messages',
   // A client's request ends.
-  clientHears: 'clients',
+  requestEnds: 'clients',
   serverCrashes: 'crashes',
   serverRestarts: 'crashes',
   violation: 'checks',
@@ -89,14 +89,13 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
 }
 
 function whyConditionUnsupported({ name, args }: NamedCondition): string | null {
-  // `networkParts` is the condition that the network is partitioned.
-  if (name === 'networkParts' || name === 'networkHeals') {
+  if (name === 'networkPartitions' || name === 'networkHeals') {
     return 'The model checker does not model partitions directly. It can drop any message, so it can reproduce the effect of any partition.';
   }
   if (name === 'clientWrites' || name === 'clientReads' || args['kind'] === 'clientRequest') {
     return 'A client can send a request at any time, so ask about the effect of the request instead.';
   }
-  if (name === 'clientHears' && args['outcome'] !== 'done') {
+  if (name === 'requestEnds' && args['outcome'] !== 'done') {
     return 'The model checker does not model time, so its clients never time out. The only supported outcome is “done”.';
   }
   if (name === 'leaseRenewed') return LEASES_UNSUPPORTED_TEXT;

@@ -81,8 +81,7 @@ describe('membership changes', () => {
       { after: 100, do: 'addServer', server: 'S4', expect: { members: 'S1 S2' } },
       { do: 'crash', server: 'S4' },
       { after: 600, do: 'write', key: 'y', value: '2' },
-      // `clientHears` is the former name of the condition `requestEnds`.
-      { when: { condition: 'clientHears', outcome: 'done', within: 1500 }, expect: { clients: ['done', 'done'] } },
+      { when: { condition: 'requestEnds', outcome: 'done', within: 1500 }, expect: { clients: ['done', 'done'] } },
     ]);
     expect(problems).toEqual([]);
   });

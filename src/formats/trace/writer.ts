@@ -6,6 +6,7 @@ import { toTraceMessage } from './messages.ts';
 import { changedServers, serverStatesOf } from './servers.ts';
 import type { TraceHeader, TraceLine } from './types.ts';
 import { toReleasedRun } from '../released-run.ts';
+import { releasedReason } from './released-rejections.ts';
 
 /**
  * Yields the JSON lines, without newlines, starting at line `from`. Line 0 is the header, line 1 is the initial state,
@@ -58,7 +59,7 @@ function initialStateLine(world: World): TraceLine {
 
 function eventLine(event: SimEvent, changed: TraceLine['changed']): TraceLine {
   const { id, at, kind, server, operation, envelope, lossReason, command, rejection, firedRules } = event;
-  const rejectionField = rejection === null ? {} : { refused: rejection.reason };
+  const rejectionField = rejection === null ? {} : { refused: releasedReason(rejection.reason) };
   return {
     // Traces number events from 1, but event ids start at 0.
     n: id + 1,

@@ -118,6 +118,7 @@ function settingChange(
 ): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.
-  const isFixed = id !== 'clients' && (fieldsSetByTask.has(id) || run.commands.some(({ args }) => args['setting'] === id));
+  const isFixed =
+    id !== 'clients' && (fieldsSetByTask.has(id) || run.commands.some(({ args }) => args['setting'] === id));
   return isFixed && value !== settings[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

@@ -37,9 +37,7 @@ export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
   const { settings, ...fields } = withStandardKeys(cluster ?? {});
   return {
     ...assignment,
-    fieldsSetByTask: new Set(
-      Object.keys({ ...fields, ...(settings as object) }).map((field) => standardName(field)),
-    ),
+    fieldsSetByTask: new Set(Object.keys({ ...fields, ...(settings as object) }).map((field) => standardName(field))),
     definesStart: cluster !== undefined || steps.length > 0,
     openingWorld: steps.length === 0 ? null : history.end,
     initiallyUnmetGoals: scenario.expect.filter((goal) => mismatchText(history, goal) !== '').map(({ name }) => name),

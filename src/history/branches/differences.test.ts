@@ -90,7 +90,7 @@ describe('messages', () => {
     executeCommand(a, 'timeout', { server: follower });
     executeCommand(b, 'heartbeat', { server: leader });
     expect(diffWorlds(a, b).find(({ what }) => what === 'messages')).toMatchObject({
-      a: expect.stringContaining(`voteRequest S${follower}-S`),
+      a: expect.stringContaining(`requestVote S${follower}-S`),
       b: expect.stringContaining(`heartbeat S${leader}-S`),
     });
   });

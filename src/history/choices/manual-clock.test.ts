@@ -79,8 +79,8 @@ test('offers only timers once the servers have booted', () => {
 test('elects a leader when the user delivers a majority of votes', () => {
   const world = manualWorld(5);
   expect(outcomesOf(fireTimer(world, 1))).toContain('startsElection');
-  expect(choiceKinds(world)).toEqual([...Array<string>(4).fill('voteRequest'), ...Array<string>(5).fill('timer')]);
-  for (const voter of [2, 3, 4, 5]) expect(outcomesOf(deliver(world, 'voteRequest', 1, voter))).toContain('votes');
+  expect(choiceKinds(world)).toEqual([...Array<string>(4).fill('requestVote'), ...Array<string>(5).fill('timer')]);
+  for (const voter of [2, 3, 4, 5]) expect(outcomesOf(deliver(world, 'requestVote', 1, voter))).toContain('votes');
   expect(outcomesOf(deliver(world, 'voteGranted', 2, 1))).toContain('countsVote');
   expect(leaderOf(world)).toBe(0);
   expect(outcomesOf(deliver(world, 'voteGranted', 4, 1))).toContain('becomesLeader');
@@ -91,14 +91,14 @@ test('produces a split vote when two candidates get two votes each and the fifth
   const world = manualWorld(5);
   fireTimer(world, 1);
   fireTimer(world, 5);
-  deliver(world, 'voteRequest', 1, 2);
-  deliver(world, 'voteRequest', 5, 4);
+  deliver(world, 'requestVote', 1, 2);
+  deliver(world, 'requestVote', 5, 4);
   deliver(world, 'voteGranted', 2, 1);
   deliver(world, 'voteGranted', 4, 5);
-  expect(outcomesOf(deliver(world, 'voteRequest', 1, 4))).toContain('deniesVote');
-  expect(outcomesOf(deliver(world, 'voteRequest', 5, 2))).toContain('deniesVote');
-  expect(outcomesOf(deliver(world, 'voteRequest', 5, 1))).toContain('deniesVote');
-  expect(outcomesOf(deliver(world, 'voteRequest', 1, 5))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'requestVote', 1, 4))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'requestVote', 5, 2))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'requestVote', 5, 1))).toContain('deniesVote');
+  expect(outcomesOf(deliver(world, 'requestVote', 1, 5))).toContain('deniesVote');
   const [s1, , s3, , s5] = world.nodes.map(({ server }) => server);
   expect([s1, s5].map((server) => server!.volatile.role)).toMatchObject([
     // `votes` is indexed by server id, and 1 means a granted vote.
@@ -132,7 +132,7 @@ describe('committing an entry when disk writes are completed manually', () => {
     // The candidate must persist its own term and vote before it sends RequestVote (PS-1).
     expect(choiceKinds(world)).toEqual(['write', 'timer', 'timer', 'timer']);
     completeWrite(world, 1);
-    deliver(world, 'voteRequest', 1, 2);
+    deliver(world, 'requestVote', 1, 2);
     expect(choiceKinds(world)).not.toContain('voteGranted');
     completeWrite(world, 2);
     deliver(world, 'voteGranted', 2, 1);
@@ -148,16 +148,15 @@ describe('committing an entry when disk writes are completed manually', () => {
     while (world.nodes[1]!.server.persistent.log.length < index) {
       const request = listChoices(world).find(({ subject }) => {
         const envelope = subject.kind === 'message' ? messageInFlight(world, subject.message)! : null;
-        return envelope?.to === 2 && messageKind(envelope) === 'append';
+        return envelope?.to === 2 && messageKind(envelope) === 'appendEntries';
       })!;
       choose(world, ({ subject }) => sameMessage(subject, request.subject));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBeLessThan(index);
-    // A 'stored' message is a successful AppendEntries response.
-    expect(choiceKinds(world)).not.toContain('stored');
+    expect(choiceKinds(world)).not.toContain('appendEntriesSuccess');
     while (world.nodes[1]!.pendingWrites.length > 0) completeWrite(world, 2);
-    while (choiceKinds(world).includes('stored')) {
-      const response = listChoices(world)[choiceKinds(world).indexOf('stored')]!;
+    while (choiceKinds(world).includes('appendEntriesSuccess')) {
+      const response = listChoices(world)[choiceKinds(world).indexOf('appendEntriesSuccess')]!;
       choose(world, ({ subject }) => sameMessage(subject, response.subject));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBe(index);
@@ -181,7 +180,7 @@ describe('availability extensions', () => {
       deliver(world, 'preVoteRequest', 1, 2);
       expect(outcomesOf(deliver(world, 'preVoteGranted', 2, 1))).toContain('startsElection');
     }
-    deliver(world, 'voteRequest', 1, 2);
+    deliver(world, 'requestVote', 1, 2);
     deliver(world, 'voteGranted', 2, 1);
     for (const follower of [2, 3]) deliver(world, 'heartbeat', 1, follower);
     expect(leaderOf(world)).toBe(1);
@@ -202,7 +201,7 @@ describe('availability extensions', () => {
 
   test('with CheckQuorum, a leader that gets no more responses steps down at its second check', () => {
     const world = worldWithLeader(['checkQuorum']);
-    deliver(world, 'stored', 2, 1);
+    deliver(world, 'appendEntriesSuccess', 2, 1);
     expect(outcomesOf(fireTimer(world, 1))).toContain('checksQuorum');
     expect(outcomesOf(fireTimer(world, 1))).toContain('stepsDownWithoutQuorum');
     expect(leaderOf(world)).toBe(0);
@@ -212,7 +211,7 @@ describe('availability extensions', () => {
     'the leader aborts a transfer that times out, with options %j',
     (enabledOptions) => {
       const world = worldWithLeader(enabledOptions);
-      deliver(world, 'stored', 2, 1);
+      deliver(world, 'appendEntriesSuccess', 2, 1);
       advanceTo(world, world.now + MANUAL_STEP_TIME);
       executeCommand(world, 'transfer', { server: 1, to: 3 });
       expect(outcomesOf(fireTimer(world, 1))).toContain('abortsTransfer');
@@ -222,11 +221,11 @@ describe('availability extensions', () => {
 
   test('a leadership transfer makes the target the leader', () => {
     const world = worldWithLeader([]);
-    deliver(world, 'stored', 3, 1);
+    deliver(world, 'appendEntriesSuccess', 3, 1);
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     executeCommand(world, 'transfer', { server: 1, to: 3 });
     expect(outcomesOf(deliver(world, 'timeoutNow', 1, 3))).toContain('startsElection');
-    deliver(world, 'voteRequest', 3, 1);
+    deliver(world, 'requestVote', 3, 1);
     expect(outcomesOf(deliver(world, 'voteGranted', 1, 3))).toContain('becomesLeader');
   });
 });
@@ -251,10 +250,9 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
   executeCommand(world, 'promote', { server: 2, leader: 0 });
   for (const [kind, from, to] of [
     ['heartbeat', 1, 2],
-    // A 'mismatch' is an AppendEntries response that reports a failed consistency check.
-    ['mismatch', 2, 1],
-    ['append', 1, 2],
-    ['stored', 2, 1],
+    ['appendEntriesRejected', 2, 1],
+    ['appendEntries', 1, 2],
+    ['appendEntriesSuccess', 2, 1],
   ] as const) {
     const heldMessages = world.heldMessages.filter((envelope) => {
       return envelope.from === from && envelope.to === to && messageKind(envelope) === kind;
@@ -270,11 +268,11 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
 test('transfers a snapshot chunk by chunk', () => {
   const world = manualWorld(3);
   fireTimer(world, 1);
-  deliver(world, 'voteRequest', 1, 2);
+  deliver(world, 'requestVote', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
   // The first AppendEntries carries the no-op entry.
-  deliver(world, 'append', 1, 2);
-  deliver(world, 'stored', 2, 1);
+  deliver(world, 'appendEntries', 1, 2);
+  deliver(world, 'appendEntriesSuccess', 2, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   // With `upTo: 0`, the server compacts every applied entry.
   expect(executeCommand(world, 'compact', { server: 1, upTo: 0 }).rejection).toBeNull();
@@ -283,10 +281,10 @@ test('transfers a snapshot chunk by chunk', () => {
   fireTimer(world, 1, 'heartbeat');
   // An empty state machine serializes to two characters, so the snapshot has two chunks.
   expect(outcomesOf(deliver(world, 'snapshot', 1, 3))).toContain('receivesChunk');
-  // A 'snapshotPart' message acknowledges a chunk.
-  expect(outcomesOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsChunk');
+  // A 'snapshotChunkReply' message acknowledges a chunk.
+  expect(outcomesOf(deliver(world, 'snapshotChunkReply', 3, 1))).toContain('sendsChunk');
   expect(outcomesOf(deliver(world, 'snapshot', 1, 3))).toContain('installsSnapshot');
-  deliver(world, 'stored', 3, 1);
+  deliver(world, 'appendEntriesSuccess', 3, 1);
   expect(world.nodes.map(({ server }) => server.persistent.log.base.index)).toEqual([1, 0, 1]);
 });
 

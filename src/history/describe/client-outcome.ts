@@ -32,7 +32,7 @@ export type ClientOutcome = { readonly client: number } & (
     }
   /** The client receives a response that does not carry the result of a pending operation. */
   | {
-      readonly what: 'clientHears';
+      readonly what: 'clientReceivesResponse';
       readonly from: ServerId;
       readonly command: string;
       /**

@@ -45,12 +45,12 @@ test('describes each event of an election', () => {
   expect(execute(world, 'timeout', { server: 1 })).toEqual([
     { what: 'startsElection', term: 1, waited: MS, isRepeat: false },
   ]);
-  expect(deliver(world, 'voteRequest', 1, 2)).toEqual([
+  expect(deliver(world, 'requestVote', 1, 2)).toEqual([
     { what: 'votes', candidate: 1, term: 1, isRepeat: false },
     { what: 'adoptsTerm', term: 1, from: 1, previousRole: 'follower' },
   ]);
   expect(execute(world, 'timeout', { server: 3 })[0]).toMatchObject({ what: 'startsElection', term: 1 });
-  expect(deliver(world, 'voteRequest', 3, 2)).toEqual([
+  expect(deliver(world, 'requestVote', 3, 2)).toEqual([
     { what: 'deniesVote', candidate: 3, term: 1, rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
   ]);
   expect(deliver(world, 'voteGranted', 2, 1)).toEqual([
@@ -66,7 +66,7 @@ test('describes each event of an election', () => {
 test('describes each event of a write', () => {
   const world = manualWorld();
   execute(world, 'timeout', { server: 1 });
-  deliver(world, 'voteRequest', 1, 2);
+  deliver(world, 'requestVote', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
   expect(execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 2 })).toEqual([
     { what: 'clientSends', client: 1, to: 2, command: 'x=1', attempt: 1 },
@@ -78,16 +78,17 @@ test('describes each event of a write', () => {
   ]);
   expect(deliver(world, 'clientAnswer', 2, 0)).toEqual([
     { what: 'clientSends', client: 1, to: 1, command: 'x=1', attempt: 2 },
-    { what: 'clientHears', client: 1, from: 2, command: 'x=1', responseKind: 'notLeader' },
+    { what: 'clientReceivesResponse', client: 1, from: 2, command: 'x=1', responseKind: 'notLeader' },
   ]);
   expect(deliver(world, 'clientRequest', 0, 1)).toEqual([
     { what: 'appendsCommand', index: 1, command: 'x=1', term: 1, client: 1 },
   ]);
-  // An 'append' is an AppendEntries request with entries, and 'stored' is a successful response.
-  expect(deliver(world, 'append', 1, 2)).toEqual([{ what: 'storesEntries', leader: 1, firstIndex: 1, lastIndex: 1 }]);
+  expect(deliver(world, 'appendEntries', 1, 2)).toEqual([
+    { what: 'storesEntries', leader: 1, firstIndex: 1, lastIndex: 1 },
+  ]);
   // The first response belongs to the earlier heartbeat.
-  deliver(world, 'stored', 2, 1);
-  expect(deliver(world, 'stored', 2, 1)).toEqual([
+  deliver(world, 'appendEntriesSuccess', 2, 1);
+  expect(deliver(world, 'appendEntriesSuccess', 2, 1)).toEqual([
     { what: 'commits', firstIndex: 1, lastIndex: 1, copies: 2, voterCount: 3, term: 1 },
     { what: 'countsReplica', from: 2, index: 1, copies: 2, needed: 2 },
     { what: 'respondsToClient', client: 1, command: 'x=1', status: 'applied', result: '1' },
@@ -105,7 +106,7 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
     { id: 3, currentTerm: 3, votedFor: 0, log: [1, 3] },
   ]);
   execute(world, 'timeout', { server: 1 });
-  deliver(world, 'voteRequest', 1, 3);
+  deliver(world, 'requestVote', 1, 3);
   deliver(world, 'voteGranted', 3, 1);
   expect(deliver(world, 'heartbeat', 1, 2)).toEqual([
     {
@@ -117,16 +118,15 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
     { what: 'followsLeader', leader: 1, term: 4, previousRole: 'follower' },
     { what: 'adoptsTerm', term: 4, from: 1, previousRole: 'follower' },
   ]);
-  // A 'mismatch' is the response to an AppendEntries request that failed the consistency check.
-  expect(deliver(world, 'mismatch', 2, 1)).toEqual([
+  expect(deliver(world, 'appendEntriesRejected', 2, 1)).toEqual([
     { what: 'lowersNextIndex', follower: 2, nextIndex: 2, previousNextIndex: 3 },
   ]);
-  expect(deliver(world, 'append', 1, 2)).toEqual([
+  expect(deliver(world, 'appendEntries', 1, 2)).toEqual([
     { what: 'deletesEntries', firstIndex: 2, lastIndex: 3, terms: [2, 2] },
     { what: 'storesEntries', leader: 1, firstIndex: 2, lastIndex: 2 },
   ]);
   // Entry 2 is now on two of three servers, but it is from term 3 and the current term is 4.
-  expect(deliver(world, 'stored', 2, 1)).toEqual([
+  expect(deliver(world, 'appendEntriesSuccess', 2, 1)).toEqual([
     { what: 'cannotCommitOlderTerm', index: 2, term: 3, copies: 2 },
     { what: 'countsReplica', from: 2, index: 2, copies: 2, needed: 2 },
   ]);
@@ -135,11 +135,11 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
 test('MC-9: a removed leader responds to the last command it commits before stepping down', () => {
   const world = manualWorld();
   execute(world, 'timeout', { server: 1 });
-  deliver(world, 'voteRequest', 1, 2);
+  deliver(world, 'requestVote', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
   const replicateTo = (to: number) => {
-    deliver(world, 'append', 1, to);
-    return deliver(world, 'stored', to, 1);
+    deliver(world, 'appendEntries', 1, to);
+    return deliver(world, 'appendEntriesSuccess', to, 1);
   };
   execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
   deliver(world, 'clientRequest', 0, 1);
@@ -150,9 +150,9 @@ test('MC-9: a removed leader responds to the last command it commits before step
   replicateTo(2);
   replicateTo(2);
   // S3 acknowledges all three entries with one response.
-  for (let i = 0; i < 3; i++) deliver(world, 'append', 1, 3);
+  for (let i = 0; i < 3; i++) deliver(world, 'appendEntries', 1, 3);
   const lastResponse = messagesInFlight(world).findLast(
-    (message) => messageKind(message) === 'stored' && message.from === 3,
+    (message) => messageKind(message) === 'appendEntriesSuccess' && message.from === 3,
   );
   expect(execute(world, 'deliver', { message: lastResponse!.id })).toEqual(
     expect.arrayContaining([
@@ -166,17 +166,17 @@ test('MC-9: a removed leader responds to the last command it commits before step
 test('LN-1: describes a heartbeat at a learner without an election timer reset', () => {
   const world = manualWorld();
   execute(world, 'timeout', { server: 1 });
-  deliver(world, 'voteRequest', 1, 2);
+  deliver(world, 'requestVote', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
   execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
   deliver(world, 'clientRequest', 0, 1);
-  deliver(world, 'append', 1, 2);
-  deliver(world, 'stored', 2, 1);
+  deliver(world, 'appendEntries', 1, 2);
+  deliver(world, 'appendEntriesSuccess', 2, 1);
   execute(world, 'addServer', { as: 'learner', leader: 1 });
-  deliver(world, 'append', 1, 4);
-  deliver(world, 'mismatch', 4, 1);
-  deliver(world, 'append', 1, 4);
-  deliver(world, 'stored', 4, 1);
+  deliver(world, 'appendEntries', 1, 4);
+  deliver(world, 'appendEntriesRejected', 4, 1);
+  deliver(world, 'appendEntries', 1, 4);
+  deliver(world, 'appendEntriesSuccess', 4, 1);
   execute(world, 'heartbeat', { server: 1 });
   expect(deliver(world, 'heartbeat', 1, 4)).toEqual([
     { what: 'receivesHeartbeat', leader: 1, term: 1, hasNoElectionTimer: true },

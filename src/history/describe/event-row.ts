@@ -105,8 +105,7 @@ const DISPLAY_ORDER: readonly EventOutcome['what'][] = [
   'clientRegisters',
   'clientQueues',
   'clientRetries',
-  // A client receives a response that carries no result, such as a rejection.
-  'clientHears',
+  'clientReceivesResponse',
   'respondsToClient',
   'queuedWhilePaused',
   'losesLeaderContact',

@@ -38,7 +38,7 @@ function deliver(world: World, kind: MessageKind, from: number, to: number): Fac
 test('reports the deciding values for an election, replication and commitment', () => {
   const world = manualWorld();
   expect(factsOf(world, 'timeout', { server: 1 })).toMatchObject({ 'EL-1': { currentTerm: 1 } });
-  expect(deliver(world, 'voteRequest', 1, 2)).toMatchObject({
+  expect(deliver(world, 'requestVote', 1, 2)).toMatchObject({
     'TM-1': { term: 1, currentTerm: 0, sender: 1 },
     'RV-2': { candidateId: 1, term: 1 },
     'RV-3': { candidateId: 1, lastLogTerm: 0, lastLogIndex: 0, ownLastLogTerm: 0, ownLastLogIndex: 0 },
@@ -50,12 +50,11 @@ test('reports the deciding values for an election, replication and commitment', 
     'EL-6': { index: 1, term: 1 },
     'LR-3': { nextIndex: 1, to: 1 },
   });
-  expect(deliver(world, 'append', 1, 2)).toMatchObject({
+  expect(deliver(world, 'appendEntries', 1, 2)).toMatchObject({
     'AE-2': { prevLogIndex: 0, prevLogTerm: 0 },
     'AE-4': { from: 1, to: 1 },
   });
-  // A 'stored' message is a successful AppendEntries response.
-  expect(deliver(world, 'stored', 2, 1)).toMatchObject({
+  expect(deliver(world, 'appendEntriesSuccess', 2, 1)).toMatchObject({
     'LR-4': { follower: 2, matchIndex: 1, nextIndex: 2 },
     'CM-1': { from: 1, to: 1, copies: 2, needed: 2, term: 1, currentTerm: 1 },
     'AP-1': { from: 1, to: 1 },
@@ -65,7 +64,7 @@ test('reports the deciding values for an election, replication and commitment', 
 test('reports the candidate that was denied a vote', () => {
   const world = manualWorld();
   for (const server of [1, 2]) factsOf(world, 'timeout', { server });
-  expect(deliver(world, 'voteRequest', 1, 2)).toEqual({
+  expect(deliver(world, 'requestVote', 1, 2)).toEqual({
     'RV-2': { votedFor: 2, term: 1, candidateId: 1 },
     'RV-5': { candidateId: 1 },
   });

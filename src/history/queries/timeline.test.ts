@@ -102,7 +102,7 @@ describe('timeline messages', () => {
     issueCommand(history, 'timeout', { server });
     advance(history, now + 20 * MS);
     const { messages } = queryTimeline(history, { from: now, to: now + 20 * MS, ...NO_LIMITS });
-    const requests = messages.filter(({ kind }) => kind === 'voteRequest');
+    const requests = messages.filter(({ kind }) => kind === 'requestVote');
     expect(requests.map(({ end, ignored }) => [end, ignored])).toEqual(requests.map(() => ['arrived', true]));
     expect(requests).toHaveLength(4);
     expect(messages.filter(({ ignored }) => ignored)).toEqual(requests);

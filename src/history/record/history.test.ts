@@ -138,8 +138,9 @@ describe('the event list', () => {
       while (findResponse() === undefined) stepEvent(history);
       const { id } = issueCommand(history, name, { message: findResponse()!.id });
       const { outcomes } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
-      // `clientHears` is the outcome in which a client receives a response.
-      const receiptOutcomes = outcomes.filter(({ what }) => what === 'clientHears' || what === 'clientFinishesWrite');
+      const receiptOutcomes = outcomes.filter(
+        ({ what }) => what === 'clientReceivesResponse' || what === 'clientFinishesWrite',
+      );
       expect(receiptOutcomes.length).toBe(name === 'deliver' ? 1 : 0);
     },
   );

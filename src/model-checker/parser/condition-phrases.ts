@@ -1,5 +1,5 @@
 /** Recognizes a condition by its sentence in "Run until", or by its name or label followed by its arguments. */
-import { standardName } from '../../formats/former-names.ts';
+import { releasedConditionWord, standardName } from '../../formats/former-names.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
@@ -82,7 +82,10 @@ function phrasesFor({ name, args }: NamedCondition, phrases: ConditionPhrases | 
     [name, ...values],
     [label, ...values],
   ];
-  return [sentence, ...nameForms.flatMap((words) => [words.join(' '), words.map(standardName).join(' ')])];
+  return [
+    sentence,
+    ...nameForms.flatMap((words) => [words.map(releasedConditionWord).join(' '), words.map(standardName).join(' ')]),
+  ];
 }
 
 /** A phrase without its verb endings. */

@@ -110,13 +110,11 @@ const RULES: readonly Rule[] = [
     `${CANDIDATE} (?:get|receives?) ${SERVER}'s vote${IN_TERM}`,
   ],
   [serverConditionGoal('startsElection'), `${SERVER_OR_ANY} (?:be|become) candidate`],
-  // `asksFirst` is the condition that a server starts a PreVote round.
   [
-    serverConditionGoal('asksFirst'),
+    serverConditionGoal('startsPreVote'),
     `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`,
   ],
-  // `membersChange` is the condition that a membership change is committed.
-  [() => condition('membersChange'), `(?:membership|configuration) change ${BE}committed`],
+  [() => condition('membershipChangeCommitted'), `(?:membership|configuration) change ${BE}committed`],
   [() => condition('voteSplits'), existencePattern('split vote'), `vote ${BE}split`],
   [() => condition('candidateTimesOut'), 'candidate start over'],
   [

@@ -93,17 +93,19 @@ test.each([0, 2])('accepts the sentence of every condition (server %i)', (server
 });
 
 test.each<[string, NamedCondition]>([
-  // `asksFirst` is the stored id of the condition that a server starts a PreVote round.
-  ['S2 asks who would vote for it', { name: 'asksFirst', args: { server: 2 } }],
-  ['asksFirst S2', { name: 'asksFirst', args: { server: 2 } }],
-  ['startsPreVote S2', { name: 'asksFirst', args: { server: 2 } }],
-  ['Can S2 become a pre-candidate?', { name: 'asksFirst', args: { server: 2 } }],
+  ['S2 asks who would vote for it', { name: 'startsPreVote', args: { server: 2 } }],
+  ['startsPreVote S2', { name: 'startsPreVote', args: { server: 2 } }],
+  ['startsPreVote S2', { name: 'startsPreVote', args: { server: 2 } }],
+  ['Can S2 become a pre-candidate?', { name: 'startsPreVote', args: { server: 2 } }],
   // The remaining ids are also former names. `mismatch` is a rejected AppendEntries.
-  ['Can it happen that a change of the members is committed?', { name: 'membersChange', args: {} }],
-  ['Can a configuration change be committed?', { name: 'membersChange', args: {} }],
-  ['a leader steps down for want of answers', { name: 'leaderResigns', args: { server: 0 } }],
-  ['a refused append arrives at S1', { name: 'messageArrives', args: { kind: 'mismatch', server: 1 } }],
-  ['messageArrives appendEntriesRejected S1', { name: 'messageArrives', args: { kind: 'mismatch', server: 1 } }],
+  ['Can it happen that a change of the members is committed?', { name: 'membershipChangeCommitted', args: {} }],
+  ['Can a configuration change be committed?', { name: 'membershipChangeCommitted', args: {} }],
+  ['a leader steps down for want of answers', { name: 'quorumCheckFails', args: { server: 0 } }],
+  ['a refused append arrives at S1', { name: 'messageArrives', args: { kind: 'appendEntriesRejected', server: 1 } }],
+  [
+    'messageArrives appendEntriesRejected S1',
+    { name: 'messageArrives', args: { kind: 'appendEntriesRejected', server: 1 } },
+  ],
 ])('accepts both former and standard wording: %s', (text, condition) => {
   expect(parseQuery(text)).toEqual({ ok: true, query: { kind: 'condition', condition } });
 });

@@ -50,7 +50,7 @@ export const CLIENT_SENTENCES = {
       richText`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatDuration(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
     ),
   // The client receives a response other than a result or a value.
-  clientHears: ({ client, from, responseKind }) => {
+  clientReceivesResponse: ({ client, from, responseKind }) => {
     switch (responseKind) {
       case 'notLeader':
         return rejectionSentence(

@@ -144,11 +144,11 @@ describe('accessible names', () => {
     );
   });
   test('describe a message and when it arrives', () => {
-    const request = message({ from: 4, to: 5, kind: 'voteRequest', term: 4, deliverAt: 1_293_000 });
+    const request = message({ from: 4, to: 5, kind: 'requestVote', term: 4, deliverAt: 1_293_000 });
     expect(messageAccessibleName(request, 1_288_000)).toBe(
       'RequestVote from S4 to S5, term 4, arrives in 5 milliseconds.',
     );
-    expect(messageAccessibleName(message({ kind: 'append', count: 2, fate: 'held' }), 0)).toBe(
+    expect(messageAccessibleName(message({ kind: 'appendEntries', count: 2, fate: 'held' }), 0)).toBe(
       'AppendEntries from S1 to S2, term 1, 2 entries, held.',
     );
     expect(messageAccessibleName(message({ from: 0, kind: 'clientRequest', term: 0, fate: 'lose' }), 0)).toBe(

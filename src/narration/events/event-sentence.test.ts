@@ -863,16 +863,16 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'solid',
     ],
   ],
-  clientHears: [
+  clientReceivesResponse: [
     [
-      { what: 'clientHears', client: 1, from: 2, command: 'x=8', responseKind: 'notLeader' },
+      { what: 'clientReceivesResponse', client: 1, from: 2, command: 'x=8', responseKind: 'notLeader' },
       'C1 receives a rejection from S2',
       'S2 did not accept the client’s request.',
       '',
       'hollow',
     ],
     [
-      { what: 'clientHears', client: 1, from: 2, command: '', responseKind: 'tooLate' },
+      { what: 'clientReceivesResponse', client: 1, from: 2, command: '', responseKind: 'tooLate' },
       'C1 receives a late response from S2',
       'The client is no longer waiting for this response.',
       '',
@@ -1058,7 +1058,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'fault',
     ],
     [
-      { what: 'lost', from: 2, to: 7, message: 'stored', lossReason: 'cut' },
+      { what: 'lost', from: 2, to: 7, message: 'appendEntriesSuccess', lossReason: 'cut' },
       'The AppendEntries reply from S2 is lost',
       'The link from S2 to S7 is cut.',
       'cut',
@@ -1072,7 +1072,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'fault',
     ],
     [
-      { what: 'lost', from: 1, to: 2, message: 'append', lossReason: 'dropped' },
+      { what: 'lost', from: 1, to: 2, message: 'appendEntries', lossReason: 'dropped' },
       'The AppendEntries from S1 is lost',
       'You drop the message before it reaches S2.',
       'you',

@@ -82,7 +82,7 @@ describe('a difference between branches', () => {
       'messages',
       [],
       'voteGranted S3-S4 t4, clientRequest client-S1',
-      'voteRefused S3-S4 t4',
+      'voteDenied S3-S4 t4',
       'In flight | Vote granted from S3 to S4, Client request from a client to S1 | Vote denied from S3 to S4',
     ],
     ['cuts', [], '1 2 | 3 4 5', 0, 'Network cuts | S1 and S2 | S3, S4 and S5 | none'],

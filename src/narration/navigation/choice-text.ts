@@ -16,7 +16,7 @@ export const CHOICE_TEXT = {
   unknownMessage: (message: MessageId): RichText => richText`Message m${message}`,
   message: ({ kind, from, to, count, client, requestKind }: MessageView): RichText => {
     const name = requestKind ? STATE_TEXT.nameParts.clientRequestKind[requestKind] : STATE_TEXT.nameParts.message[kind];
-    return richText`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
+    return richText`${kind === 'appendEntries' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
   },
   diskWrite: (server: ServerId): RichText => richText`${serverRef(server)}’s disk write`,
   timer: {

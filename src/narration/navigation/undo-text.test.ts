@@ -21,7 +21,7 @@ test('names a rule or option by its new state, and a preset by its name', () => 
 });
 
 test('names a message by its sender and type', () => {
-  const drop = undoableCommand('drop', { message: 2 }, { kind: 'voteRequest', from: 1, to: 3 });
+  const drop = undoableCommand('drop', { message: 2 }, { kind: 'requestVote', from: 1, to: 3 });
   expect(undoText('Redo', drop)).toBe('Redo drop S1’s RequestVote');
 });
 

@@ -27,7 +27,7 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
   const canGrantVote = (voter: ServerView) => {
     const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
     const mayVote = votedFor === 0 || isRuleDisabled(view, 'votesTwice');
-    const getsRequest = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
+    const getsRequest = !isCut(view, id, voter.id) || isInFlight('requestVote', id, voter.id);
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
   };
   const possibleVoters = serversOf(view).filter(

@@ -127,7 +127,7 @@ function overviewOf(view: ClusterView): Overview {
     reachesQuorum: (server) => hasQuorum(reachableVoters(server)),
     mayStillWin: (candidate) => mayStillWin(view, candidate),
     hasRepliesInFlight: (to) =>
-      view.messagesInFlight.some((m) => m.to === to && (m.kind === 'voteGranted' || m.kind === 'voteRefused')),
+      view.messagesInFlight.some((m) => m.to === to && (m.kind === 'voteGranted' || m.kind === 'voteDenied')),
   };
 }
 

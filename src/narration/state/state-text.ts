@@ -101,23 +101,23 @@ interface Tally {
   readonly isVoter: boolean;
 }
 const messageKinds: Readonly<Record<MessageKind, string>> = {
-  voteRequest: 'RequestVote',
+  requestVote: 'RequestVote',
   voteGranted: 'Vote granted',
-  voteRefused: 'Vote denied',
+  voteDenied: 'Vote denied',
   heartbeat: 'Heartbeat',
-  append: 'AppendEntries',
-  stored: 'Success',
-  mismatch: 'Rejected (log mismatch)',
+  appendEntries: 'AppendEntries',
+  appendEntriesSuccess: 'Success',
+  appendEntriesRejected: 'Rejected (log mismatch)',
   oldTerm: 'Rejected (stale term)',
   snapshot: 'InstallSnapshot',
-  snapshotPart: 'InstallSnapshot reply',
+  snapshotChunkReply: 'InstallSnapshot reply',
   preVoteRequest: 'PreVote',
   preVoteGranted: 'Pre-vote granted',
-  preVoteRefused: 'Pre-vote denied',
+  preVoteDenied: 'Pre-vote denied',
   timeoutNow: 'TimeoutNow',
   readIndexRequest: 'ReadIndex',
   readIndexGranted: 'ReadIndex reply',
-  readIndexRefused: 'ReadIndex rejected',
+  readIndexRejected: 'ReadIndex rejected',
   clientRequest: 'Client request',
   clientAnswer: 'Client response',
 };
@@ -349,7 +349,11 @@ export const STATE_TEXT = {
     fromTo: (kind: string, from: string, to: string): string => `${kind} from ${from} to ${to}`,
     client: (id?: number): string => (id === undefined ? 'a client' : `client ${id}`),
     count: (kind: MessageKind, count: number): string =>
-      kind === 'append' ? pluralize(count, 'entry', 'entries') : kind === 'stored' ? `matchIndex ${count}` : '',
+      kind === 'appendEntries'
+        ? pluralize(count, 'entry', 'entries')
+        : kind === 'appendEntriesSuccess'
+          ? `matchIndex ${count}`
+          : '',
     arrives: (span: Micros): string => (span === 0 ? 'due to arrive now' : `arrives in ${spokenSpan(span)}`),
     held: 'held',
     willBeLost: 'will be lost',

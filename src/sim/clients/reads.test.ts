@@ -123,8 +123,8 @@ test('each client runs one operation at a time at its own rate, until the settin
 test('choosing lease reads again turns a required option back on', () => {
   const world = settledWorld();
   executeCommand(world, 'setReadMode', { mode: 'lease' });
-  // The command is rejected with 'readsAreSo', which means that the read mode is already set.
-  expect(executeCommand(world, 'setReadMode', { mode: 'lease' }).rejection?.reason).toBe('readsAreSo');
+  // The command is rejected with 'readModeUnchanged', which means that the read mode is already set.
+  expect(executeCommand(world, 'setReadMode', { mode: 'lease' }).rejection?.reason).toBe('readModeUnchanged');
   executeCommand(world, 'setOption', { option: 'stickiness', state: 'off' });
   executeCommand(world, 'setReadMode', { mode: 'lease' });
   expect(world.options.stickiness).toBe(true);

@@ -19,7 +19,7 @@ export function atApplySwitchRejection(world: World): CommandRejection | null {
     [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
   );
   if (nodeWithUnappliedConfiguration !== undefined)
-    return rejectCommand('membersUnsettled', { server: nodeWithUnappliedConfiguration.id });
+    return rejectCommand('configurationNotApplied', { server: nodeWithUnappliedConfiguration.id });
   return world.options.membersAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
 }
 
@@ -28,7 +28,7 @@ function switchOnRejection(world: World): CommandRejection | null {
   const writingNode = world.nodes.find((node) =>
     node.pendingWrites.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
   );
-  if (writingNode !== undefined) return rejectCommand('membersUnsettled', { server: writingNode.id });
+  if (writingNode !== undefined) return rejectCommand('configurationNotApplied', { server: writingNode.id });
   for (const { to, body } of pendingMessages(world)) {
     const index = unappliedConfigurationIn(world, to, body);
     if (index !== null) return rejectCommand('configurationInFlight', { server: to, index });

@@ -34,8 +34,8 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   cutClient: {
     check: (world, { client = FIRST_CLIENT, servers }) => {
       const disconnectedServers = world.clients.all[client - 1]?.disconnectedServers ?? [];
-      // `clientLinksAreSo` means that the client is already disconnected from exactly these servers.
-      if (countDifferences(disconnectedServers, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
+      if (countDifferences(disconnectedServers, servers) === 0)
+        return rejectCommand('clientLinksUnchanged', { client });
       return unknownServer(world, Math.max(1, ...servers));
     },
     apply: (world, { client = FIRST_CLIENT, servers }) => {

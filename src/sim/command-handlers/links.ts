@@ -7,8 +7,6 @@ import { isCut, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { isFaulty, rejectCommand, unknownLink, unknownServer } from './preconditions.ts';
 
-// Most rejections mean that nothing would change: the link already has this loss or delay (`linkIsSo`), it is healthy
-// in this direction (`wayIsOpen`), or the partition already exists (`sidesAsTheyAre`).
 export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   cut: {
     check: (world, { a, b }) =>
@@ -29,7 +27,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   flakyLink: {
     check: (world, { from, to, loss }) =>
       unknownLink(world, from, to) ??
-      (findDegradedLink(world, from, to)?.loss === loss ? rejectCommand('linkIsSo', { from, to }) : null),
+      (findDegradedLink(world, from, to)?.loss === loss ? rejectCommand('linkUnchanged', { from, to }) : null),
     apply: (world, { from, to, loss }) => {
       degradeLink(world, from, to, { loss });
     },
@@ -37,7 +35,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   slowLink: {
     check: (world, { from, to, by: delay }) =>
       unknownLink(world, from, to) ??
-      (findDegradedLink(world, from, to)?.delay === delay ? rejectCommand('linkIsSo', { from, to }) : null),
+      (findDegradedLink(world, from, to)?.delay === delay ? rejectCommand('linkUnchanged', { from, to }) : null),
     apply: (world, { from, to, by: delay }) => {
       degradeLink(world, from, to, { delay });
     },
@@ -53,7 +51,8 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   healOneWay: {
     check: (world, { from, to }) =>
-      unknownLink(world, from, to) ?? (isFaulty(world, from, to) ? null : rejectCommand('wayIsOpen', { from, to })),
+      unknownLink(world, from, to) ??
+      (isFaulty(world, from, to) ? null : rejectCommand('directionIsOpen', { from, to })),
     apply: (world, { from, to }) => {
       restoreLink(world, from, to);
     },
@@ -65,7 +64,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
         if (rejection !== null) return rejection;
       }
       if (sides.length === 1 && sides[0]!.length === world.nodes.length) return rejectCommand('oneSide');
-      return linksToChange(world, sides).length === 0 ? rejectCommand('sidesAsTheyAre') : null;
+      return linksToChange(world, sides).length === 0 ? rejectCommand('partitionUnchanged') : null;
     },
     apply: (world, { sides }) => {
       for (const { from, to, crossesPartition } of linksToChange(world, sides)) {

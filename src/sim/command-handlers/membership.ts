@@ -1,10 +1,4 @@
-/**
- * Executes the commands that request a membership change from the leader.
- *
- * `check` returns the reason to reject a command, or null. Among the reasons, `votesAlready` and `learnsAlready` mean
- * that the server is already a voter or a learner, and `noMember` that it is not a member. `lastMember` means that it
- * is the only voter, and `cannotChange` that the addressed server is not a leader.
- */
+/** Executes the commands that request a membership change from the leader. */
 import { countDifferences } from '../../raft/core/configuration.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { plannedConfiguration } from '../../raft/membership/changes.ts';
@@ -27,7 +21,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
     check: (world, { server, leader }) =>
       unknownServer(world, server) ??
       noLeader(world, leader) ??
-      (pendingConfiguration(world, leader).voters.includes(server) ? rejectCommand('votesAlready', { server }) : null),
+      (pendingConfiguration(world, leader).voters.includes(server) ? rejectCommand('alreadyVoter', { server }) : null),
     apply: (world, { server, leader }) => {
       requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'voter'));
     },
@@ -37,8 +31,8 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       const problem = unknownServer(world, server) ?? noLeader(world, leader);
       if (problem !== null) return problem;
       const { voters, learners } = pendingConfiguration(world, leader);
-      if (learners.includes(server)) return rejectCommand('learnsAlready', { server });
-      return voters.length === 1 && voters[0] === server ? rejectCommand('lastMember', { server }) : null;
+      if (learners.includes(server)) return rejectCommand('alreadyLearner', { server });
+      return voters.length === 1 && voters[0] === server ? rejectCommand('onlyVoter', { server }) : null;
     },
     apply: (world, { server, leader }) => {
       requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'learner'));
@@ -49,7 +43,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       const problem = unknownServer(world, server) ?? clusterFull(world) ?? noLeader(world, leader);
       if (problem !== null) return problem;
       const { voters, learners } = pendingConfiguration(world, leader);
-      return voters.includes(server) || learners.includes(server) ? null : rejectCommand('noMember', { server });
+      return voters.includes(server) || learners.includes(server) ? null : rejectCommand('notAMember', { server });
     },
     apply: (world, { server, leader }) => {
       const plannedMembers = pendingConfiguration(world, leader);
@@ -67,8 +61,8 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       const problem = unknownServer(world, server) ?? noLeader(world, leader);
       if (problem !== null) return problem;
       const { voters, learners } = pendingConfiguration(world, leader);
-      if (!voters.includes(server) && !learners.includes(server)) return rejectCommand('noMember', { server });
-      return voters.length === 1 && voters[0] === server ? rejectCommand('lastMember', { server }) : null;
+      if (!voters.includes(server) && !learners.includes(server)) return rejectCommand('notAMember', { server });
+      return voters.length === 1 && voters[0] === server ? rejectCommand('onlyVoter', { server }) : null;
     },
     apply: (world, { server, leader }) => {
       requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'none'));
@@ -89,12 +83,11 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       // New servers must have the next unused ids, without a gap.
       const outOfOrderId = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
       if (outOfOrderId !== undefined)
-        return rejectCommand('notTheNext', { server: outOfOrderId, next: world.nodes.length + 1 });
+        return rejectCommand('notNextServerId', { server: outOfOrderId, next: world.nodes.length + 1 });
       const plannedMembers = pendingConfiguration(world, leader);
       const isUnchanged =
         countDifferences(plannedMembers.voters, voters) + countDifferences(plannedMembers.learners, learners) === 0;
-      // The cluster already has this configuration or is about to change to it.
-      return isUnchanged ? rejectCommand('membersAreSo') : null;
+      return isUnchanged ? rejectCommand('configurationUnchanged') : null;
     },
     apply: (world, { voters, learners, leader }) => {
       const leaderId = targetLeader(world, leader);
@@ -110,13 +103,13 @@ function noLeader(world: World, leader: ServerId): CommandRejection | null {
     const currentLeader = newestLeader(world);
     if (currentLeader !== null) return notRunning(world, currentLeader.id);
     if (findElectionDeadlock(world) !== null) return rejectCommand('electionDeadlock');
-    return rejectCommand(hasMajority(connectivityOf(world)) ? 'nobodyLeads' : 'noMajority');
+    return rejectCommand(hasMajority(connectivityOf(world)) ? 'clusterHasNoLeader' : 'noMajority');
   }
   const rejection = notRunning(world, leader);
   if (rejection !== null) return rejection;
   return nodeOf(world, leader).server.volatile.role.name === 'leader'
     ? null
-    : rejectCommand('cannotChange', { server: leader });
+    : rejectCommand('changeNeedsLeader', { server: leader });
 }
 
 const targetLeader = (world: World, leader: ServerId): ServerId => leader || newestLeader(world)!.id;

@@ -148,14 +148,12 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const problem = unknownServer(world, server) ?? unknownServer(world, to) ?? notRunning(world, server);
       if (problem !== null) return problem;
       const { role } = nodeOf(world, server).server.volatile;
-      // The rejections' keys are released names. This one means that the server is not a leader.
-      if (role.name !== 'leader') return rejectCommand('leadsNobody', { server });
-      if (to === server) return rejectCommand('leadsAlready', { server });
+      if (role.name !== 'leader') return rejectCommand('transferNeedsLeader', { server });
+      if (to === server) return rejectCommand('targetIsLeader', { server });
       if (!isVoterIn(configurationOf(nodeOf(world, server).server, world.options), to)) {
-        return rejectCommand('cannotLead', { server: to });
+        return rejectCommand('targetIsNotVoter', { server: to });
       }
-      // The leader is already transferring leadership to this target.
-      if (to === role.extras.transferee) return rejectCommand('handsOverAlready', { server, to });
+      if (to === role.extras.transferee) return rejectCommand('alreadyTransferring', { server, to });
       return nodeOf(world, to).status === 'down' ? rejectCommand('serverIsDown', { server: to }) : null;
     },
     apply: (world, { server, to }) => {
@@ -170,8 +168,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       if (rejection !== null) return rejection;
       // Check the option, not the timer: during a leadership transfer, the timer also runs without CheckQuorum.
       const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
-      // `checksNothing` means that the server is not a leader with CheckQuorum on.
-      return isLeader && world.options.checkQuorum === true ? null : rejectCommand('checksNothing', { server });
+      return isLeader && world.options.checkQuorum === true ? null : rejectCommand('noQuorumCheck', { server });
     },
     apply: (world, { server }) => {
       fireTimer(world, nodeOf(world, server), 'election');
@@ -181,9 +178,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) => {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
-      // `waitsForNobody` means that the timer is not running, in which case its deadline is Infinity.
       return nodeOf(world, server).minElectionTimer.deadline === Infinity
-        ? rejectCommand('waitsForNobody', { server })
+        ? rejectCommand('minTimeoutNotRunning', { server })
         : null;
     },
     apply: (world, { server }) => {
@@ -198,11 +194,10 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       nodeOf(world, server).isPausedWithClockRunning = true;
     },
   },
-  // Sets the speed of the server's clock. The rejection `clockRunsSo` means that it already has that speed.
   drift: {
     check: (world, { server, rate }) =>
       notRunning(world, server) ??
-      (nodeOf(world, server).clock.ratePercent === rate ? rejectCommand('clockRunsSo', { server, rate }) : null),
+      (nodeOf(world, server).clock.ratePercent === rate ? rejectCommand('clockRateUnchanged', { server, rate }) : null),
     apply: (world, { server, rate }) => {
       const node = nodeOf(world, server);
       const previousRate = node.clock.ratePercent;

@@ -24,16 +24,13 @@ import { atApplySwitchRejection } from './at-apply-guard.ts';
 import type { CommandHandlers } from './handler.ts';
 import { rejectCommand } from './preconditions.ts';
 
-// Stored commands call a setting `setting`. The rejection `dialStandsThere` and those whose names end in "So", such as
-// `clockIsSo`, mean that the requested value is already set.
-// `ruleHasRival` means that a conflicting rule is already off.
 export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   changeSetting: {
     check: (world, { setting: settingId, value }) => {
       const { label } = findSetting(settingId)!;
       const hasNoOverrides = !world.clients.all.some(({ settingOverrides }) => settingId in settingOverrides);
       if (hasNoOverrides && world.settings[settingId] === value) {
-        return rejectCommand('dialStandsThere', {
+        return rejectCommand('settingUnchanged', {
           setting: label.toLowerCase(),
           value: formatSetting(findSetting(settingId)!, value),
         });
@@ -56,7 +53,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   },
   setClock: {
     check: (world, { clock }) =>
-      world.isClockManual === (clock === 'manual') ? rejectCommand('clockIsSo', { clock }) : null,
+      world.isClockManual === (clock === 'manual') ? rejectCommand('clockModeUnchanged', { clock }) : null,
     apply: (world, { clock }) => {
       if (clock === 'manual') switchToManualClock(world);
       else switchToAutoClock(world);
@@ -66,7 +63,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     check: (world, { option, state }) => {
       const isOn = state === 'on';
       if ((world.options[option] === true) === isOn) {
-        return rejectCommand('optionIsSo', { option: optionOf(option).label, state });
+        return rejectCommand('optionUnchanged', { option: optionOf(option).label, state });
       }
       // `membersAtApply` makes a configuration take effect when it is applied. Switching it is unsafe during a change.
       return option === 'membersAtApply' ? atApplySwitchRejection(world) : null;
@@ -80,7 +77,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       const targetPreset = presetNamed(preset);
       const currentValues = optionValuesOf(world);
       if (matchesPreset(currentValues, targetPreset))
-        return rejectCommand('presetIsSo', { preset: targetPreset.label });
+        return rejectCommand('presetUnchanged', { preset: targetPreset.label });
       return targetPreset.optionValues.membersAtApply === currentValues.membersAtApply
         ? null
         : atApplySwitchRejection(world);
@@ -93,7 +90,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     check: ({ clients, options }, { mode }) => {
       const requiredOptions = Object.keys(optionsRequiredBy(mode)) as OptionId[];
       const isUnchanged = clients.readMode === mode && requiredOptions.every((id) => options[id] === true);
-      return isUnchanged ? rejectCommand('readsAreSo', { mode: readModeOf(mode).label }) : null;
+      return isUnchanged ? rejectCommand('readModeUnchanged', { mode: readModeOf(mode).label }) : null;
     },
     apply: (world, { mode }) => {
       world.clients.readMode = mode;
@@ -103,11 +100,11 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setRule: {
     check: ({ disabledRules }, { rule, state }) => {
       if (disabledRules.includes(rule) === (state === 'off'))
-        return rejectCommand('ruleIsSo', { rule: disabledRuleName(rule), state });
+        return rejectCommand('ruleUnchanged', { rule: disabledRuleName(rule), state });
       const conflictingRule = state === 'off' ? conflictingDisabledRule(rule, disabledRules) : undefined;
       return conflictingRule === undefined
         ? null
-        : rejectCommand('ruleHasRival', { rule: disabledRuleName(conflictingRule) });
+        : rejectCommand('conflictingRuleIsOff', { rule: disabledRuleName(conflictingRule) });
     },
     /** Turning the last rule back on restores the paper's rules, but not the safety guarantees. */
     apply: (world, { rule, state }) => {

@@ -18,5 +18,5 @@ test('rejects an impossible leadership transfer with the reason', () => {
   expect(tryTransfer({ server: leader, to })).toBe('');
   expect(tryTransfer({ server: leader, to })).toBe(`S${leader} is already transferring leadership to S${to}.`);
   // The leader's timer runs during a transfer, but a quorum check still requires CheckQuorum.
-  expect(executeCommand(world, 'checkQuorum', { server: leader }).rejection?.reason).toBe('checksNothing');
+  expect(executeCommand(world, 'checkQuorum', { server: leader }).rejection?.reason).toBe('noQuorumCheck');
 });

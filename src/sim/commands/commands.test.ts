@@ -94,7 +94,7 @@ test('reports the loss of volatile state (PS-4) on a restart, but not on the fir
 });
 
 test('a command names its message by type, sender and recipient', () => {
-  const summary = { kind: 'voteRequest', from: 1, to: 4 } as const;
+  const summary = { kind: 'requestVote', from: 1, to: 4 } as const;
   expect(commandSentence('deliver', { message: 7 }, messageName(summary))).toBe('You deliver S1’s RequestVote to S4.');
   expect(commandSentence('delay', { message: 7, by: 80_000 }, messageName(summary))).toBe(
     'You delay S1’s RequestVote to S4 by 80 ms.',

@@ -1,8 +1,4 @@
-/**
- * The reasons why a command can be rejected, and their text. Traces contain these keys, so they are released names, and
- * each key's sentence defines it. A key that ends in "So" means that nothing would change, `way` is one direction of a
- * link, and `setting` is a setting.
- */
+/** The reasons why a command can be rejected, and their text. */
 
 const NO_MAJORITY_TEXT =
   'A membership change needs a majority of the voters to be running and connected. Restart or reconnect the missing voters first. Forcing a new configuration without a majority is not part of Raft and can lose committed data.';
@@ -23,25 +19,25 @@ const SENTENCES = {
   sameServer: ({ server }) => `A link must connect two different servers, but both ends are S${server}.`,
   linkIsCut: ({ from, to }) => `The link from S${from} to S${to} is already cut.`,
   linkIsOpen: ({ from, to }) => `The link between S${from} and S${to} is already working.`,
-  wayIsOpen: ({ from, to }) => `The link from S${from} to S${to} is already working.`,
-  linkIsSo: ({ from, to }) => `The link from S${from} to S${to} already has that setting.`,
-  clientLinksAreSo: ({ client }) => `This would not change which servers C${client} can reach.`,
-  clockRunsSo: ({ server, rate }) => `S${server}’s clock already runs at ${rate}% of normal speed.`,
-  readsAreSo: ({ mode }) => `The read mode is already “${mode}”.`,
+  directionIsOpen: ({ from, to }) => `The link from S${from} to S${to} is already working.`,
+  linkUnchanged: ({ from, to }) => `The link from S${from} to S${to} already has that setting.`,
+  clientLinksUnchanged: ({ client }) => `This would not change which servers C${client} can reach.`,
+  clockRateUnchanged: ({ server, rate }) => `S${server}’s clock already runs at ${rate}% of normal speed.`,
+  readModeUnchanged: ({ mode }) => `The read mode is already “${mode}”.`,
   nothingIsCut: () => 'There are no links to heal.',
   oneSide: () => 'A partition needs at least two sides, but all servers are on the same side.',
-  sidesAsTheyAre: () => 'The network already has this partition.',
+  partitionUnchanged: () => 'The network already has this partition.',
   messageGone: ({ message }) => `Message m${message} is no longer in flight.`,
   messageUnknown: ({ message }) => `Message m${message} has not been sent yet.`,
   messageIsHeld: ({ message }) => `Message m${message} is already being held.`,
   messageIsNotHeld: ({ message }) => `Message m${message} is not being held.`,
   manualClock: () => 'With the manual clock, every message waits until you deliver it. Choose Deliver instead.',
-  clockIsSo: ({ clock }) => `The clock is already ${clock === 'manual' ? 'manual' : 'automatic'}.`,
-  ruleIsSo: ({ rule, state }) => `The ${rule} is already ${state}.`,
-  ruleHasRival: ({ rule }) =>
+  clockModeUnchanged: ({ clock }) => `The clock is already ${clock === 'manual' ? 'manual' : 'automatic'}.`,
+  ruleUnchanged: ({ rule, state }) => `The ${rule} is already ${state}.`,
+  conflictingRuleIsOff: ({ rule }) =>
     `The ${rule} is already off, and these two rules cannot be off at the same time. Turn that rule back on first.`,
-  optionIsSo: ({ option, state }) => `The ${option} option is already ${state}.`,
-  presetIsSo: ({ preset }) => `The options already match the ${preset} preset.`,
+  optionUnchanged: ({ option, state }) => `The ${option} option is already ${state}.`,
+  presetUnchanged: ({ preset }) => `The options already match the ${preset} preset.`,
   notApplied: ({ server, index, applied }) =>
     applied === 0
       ? `S${server} can’t take a snapshot because it hasn’t applied any entries yet.`
@@ -50,26 +46,26 @@ const SENTENCES = {
     snapshotIndex === 0 && index === 0
       ? `S${server} can’t take a snapshot because it hasn’t applied any entries yet.`
       : `S${server}’s snapshot already covers the log up to index ${snapshotIndex}.`,
-  leadsNobody: ({ server }) => `S${server} is not a leader, so it can’t transfer leadership.`,
-  leadsAlready: ({ server }) => `S${server} is already the leader. Choose a different server as the target.`,
-  handsOverAlready: ({ server, to }) => `S${server} is already transferring leadership to S${to}.`,
-  checksNothing: ({ server }) => `S${server} can check its quorum only if it is a leader and CheckQuorum is on.`,
-  waitsForNobody: ({ server }) => `S${server}’s timer for the minimum election timeout is not running.`,
-  nobodyLeads: () => 'A membership change needs a leader. Wait until one is elected.',
+  transferNeedsLeader: ({ server }) => `S${server} is not a leader, so it can’t transfer leadership.`,
+  targetIsLeader: ({ server }) => `S${server} is already the leader. Choose a different server as the target.`,
+  alreadyTransferring: ({ server, to }) => `S${server} is already transferring leadership to S${to}.`,
+  noQuorumCheck: ({ server }) => `S${server} can check its quorum only if it is a leader and CheckQuorum is on.`,
+  minTimeoutNotRunning: ({ server }) => `S${server}’s timer for the minimum election timeout is not running.`,
+  clusterHasNoLeader: () => 'A membership change needs a leader. Wait until one is elected.',
   electionDeadlock: () =>
     'A membership change needs a leader, but no server can be elected anymore. Choose “Why?” for an explanation of the deadlock.',
   noMajority: () => NO_MAJORITY_TEXT,
-  cannotChange: ({ server }) =>
+  changeNeedsLeader: ({ server }) =>
     `S${server} is not a leader, so it can’t change the membership. Send the request to the leader.`,
-  noMember: ({ server }) => `S${server} is not a member of the cluster.`,
-  notTheNext: ({ server, next: nextServer }) =>
+  notAMember: ({ server }) => `S${server} is not a member of the cluster.`,
+  notNextServerId: ({ server, next: nextServer }) =>
     `There is no S${server} yet. The next server to be added will be S${nextServer}.`,
-  cannotLead: ({ server }) => `S${server} is not a voter, so it can’t become leader. Promote it to voter first.`,
-  lastMember: ({ server }) => `S${server} is the only voter. Add another voter first.`,
-  votesAlready: ({ server }) => `S${server} is already a voter or is about to become one.`,
-  learnsAlready: ({ server }) => `S${server} is already a learner or is about to become one.`,
-  membersAreSo: () => 'The cluster already has this configuration or is about to change to it.',
-  membersUnsettled: ({ server }) =>
+  targetIsNotVoter: ({ server }) => `S${server} is not a voter, so it can’t become leader. Promote it to voter first.`,
+  onlyVoter: ({ server }) => `S${server} is the only voter. Add another voter first.`,
+  alreadyVoter: ({ server }) => `S${server} is already a voter or is about to become one.`,
+  alreadyLearner: ({ server }) => `S${server} is already a learner or is about to become one.`,
+  configurationUnchanged: () => 'The cluster already has this configuration or is about to change to it.',
+  configurationNotApplied: ({ server }) =>
     `S${server} has not applied its latest configuration entry, so changing this option now could allow two leaders in one term. Wait until S${server} has applied the entry.`,
   staleLeader: ({ server }) =>
     `S${server} is still the leader of an old term, so changing this option now could lose committed entries. Wait until it has stepped down.`,
@@ -77,7 +73,7 @@ const SENTENCES = {
     `Configuration entry ${index} is still in flight to S${server}, so changing this option now could allow two leaders in one term. Wait until S${server} has applied the entry or the message is lost.`,
   tooManyServers: ({ servers }) => `A run can have at most ${servers} servers.`,
   outOfRange: ({ problem }) => String(problem),
-  dialStandsThere: ({ setting, value }) => `The ${setting} is already ${value}.`,
+  settingUnchanged: ({ setting, value }) => `The ${setting} is already ${value}.`,
 } satisfies Record<string, (facts: RejectionFacts) => string>;
 
 export type CommandRejectionReason = keyof typeof SENTENCES;

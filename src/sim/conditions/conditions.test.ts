@@ -156,13 +156,13 @@ describe('running until a condition stops', () => {
   test('when a server starts an election, whether after PreVote or after TimeoutNow', () => {
     const run = defaultRun(1);
     const world = createWorld({ ...run, options: { ...run.options, preVote: true } });
-    // `asksFirst` is the start of a PreVote round, and `successorStarts` is the transfer target's election.
-    expect(runUntil(world, 'asksFirst', { server: 0 }).timer).toBe('election');
+    // `startsPreVote` is the start of a PreVote round, and `transferTargetStartsElection` is the transfer target's election.
+    expect(runUntil(world, 'startsPreVote', { server: 0 }).timer).toBe('election');
     expect(runUntil(world, 'startsElection', { server: 0 }).envelope!.body.type).toBe('PreVoteResponse');
     const { server } = runUntil(world, 'leaderElected', { server: 0 });
     const to = server === 1 ? 2 : 1;
     executeCommand(world, 'transfer', { server, to });
-    const event = runUntil(world, 'successorStarts', { server: to });
+    const event = runUntil(world, 'transferTargetStartsElection', { server: to });
     expect(predicateAt('startsElection', to)(world, event)).toBe(true);
   });
 
@@ -171,7 +171,7 @@ describe('running until a condition stops', () => {
     const world = settledWorld({ ...run, options: { ...run.options, checkQuorum: true } });
     const server = leaderOf(world);
     executeCommand(world, 'partition', { sides: [[server]] });
-    const { before, after } = runUntil(world, 'leaderResigns', { server });
+    const { before, after } = runUntil(world, 'quorumCheckFails', { server });
     expect(after!.persistent).toBe(before!.persistent);
     expect(after!.volatile.role.name).toBe('follower');
   });
@@ -188,16 +188,16 @@ describe('running until a condition stops', () => {
 
   test('when the leader has committed a whole membership change, single-server or joint', () => {
     const world = settledWorld(defaultRun(1, 3));
-    // `leader: 0` sends the request to the current leader. `membersChange` holds when the change is committed.
+    // `leader: 0` sends the request to the current leader. `membershipChangeCommitted` holds when the change is committed.
     executeCommand(world, 'addServer', { as: 'voter', leader: 0 });
     const s4BecomesVoter = predicateAt('becomesVoter', 4);
-    expect(s4BecomesVoter(world, runUntil(world, 'membersChange', {}))).toBe(true);
+    expect(s4BecomesVoter(world, runUntil(world, 'membershipChangeCommitted', {}))).toBe(true);
     executeCommand(world, 'changeMembership', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
-    const event = runUntil(world, 'membersChange', {});
+    const event = runUntil(world, 'membershipChangeCommitted', {});
     expect([4, 5, 6].map((server) => predicateAt('becomesVoter', server)(world, event))).toEqual([false, true, true]);
     expect(configurationText(currentConfiguration(world))).toBe('{S1, S2, S3, S5, S6}, learner S4');
     executeCommand(world, 'removeServer', { server: leaderOf(world), leader: 0 });
-    expect(predicateAt('becomesVoter', 0)(world, runUntil(world, 'membersChange', {}))).toBe(false);
+    expect(predicateAt('becomesVoter', 0)(world, runUntil(world, 'membershipChangeCommitted', {}))).toBe(false);
   });
 
   test('when a given server applies a given index', () => {
@@ -238,8 +238,7 @@ describe('running until a condition stops', () => {
     executeCommand(world, 'partition', { sides: [[server]] });
     advanceTo(world, world.now + 1000 * MS);
     executeCommand(world, 'healLink', { a: server, b: followerOf(world) });
-    // The kind 'mismatch' is an AppendEntries rejection, and 'oldTerm' is a rejection for a stale term.
-    const event = runUntil(world, 'messageArrives', { kind: 'mismatch', server });
+    const event = runUntil(world, 'messageArrives', { kind: 'appendEntriesRejected', server });
     expect(messageKind(event.envelope!)).toBe('oldTerm');
   });
 
@@ -249,7 +248,7 @@ describe('running until a condition stops', () => {
     executeCommand(world, 'timeout', { server: 1 });
     const [firstMessage, secondMessage] = messagesInFlight(world);
     const holds = predicateFor('messageArrives');
-    const args = { kind: 'voteRequest', server: 0 };
+    const args = { kind: 'requestVote', server: 0 };
     const holdsAfter = (name: CommandName, message: number) =>
       holds(world, executeCommand(world, name, { message }), args);
     expect(holdsAfter('deliver', firstMessage!.id)).toBe(true);
@@ -263,8 +262,8 @@ describe('running until a condition stops', () => {
   test('when a client gets its result', () => {
     const world = settledWorld();
     write(world, 'x', '1');
-    // `clientHears` holds when a client's request ends with the given outcome.
-    expect(runUntil(world, 'clientHears', { outcome: 'done' }).operation!.result).toBe('1');
+    // `requestEnds` holds when a client's request ends with the given outcome.
+    expect(runUntil(world, 'requestEnds', { outcome: 'done' }).operation!.result).toBe('1');
   });
 
   test('only once if two responses to one request arrive at the same time', () => {
@@ -272,7 +271,7 @@ describe('running until a condition stops', () => {
     write(world, 'x', '1', leaderOf(world));
     const [request] = messagesInFlight(world).filter(({ body }) => body.type === 'ClientRequest');
     executeCommand(world, 'duplicate', { message: request!.id });
-    const holds = predicateFor('clientHears');
+    const holds = predicateFor('requestEnds');
     const results: boolean[] = [];
     while (results.length < 2) {
       const event = processNextEvent(world)!;
@@ -284,7 +283,7 @@ describe('running until a condition stops', () => {
   test('when a client gives up because there is no leader', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1');
-    expect(runUntil(world, 'clientHears', { outcome: 'gaveUp' }).operation!.attempts).toBe(20);
+    expect(runUntil(world, 'requestEnds', { outcome: 'gaveUp' }).operation!.attempts).toBe(20);
   });
 
   test('when the given safety property is violated, and not for another one', () => {
@@ -344,8 +343,8 @@ describe('conditions about the user’s actions', () => {
     const world = settledWorld();
     const holdsAfter = (name: CommandName, args: CommandArgs) => {
       const event = executeCommand(world, name, args);
-      // `networkParts` holds when the network becomes partitioned.
-      return [predicateAt('networkParts', 0)(world, event), predicateAt('networkHeals', 0)(world, event)];
+      // `networkPartitions` holds when the network becomes partitioned.
+      return [predicateAt('networkPartitions', 0)(world, event), predicateAt('networkHeals', 0)(world, event)];
     };
     expect(holdsAfter('partition', { sides: [[1, 2]] })).toEqual([true, false]);
     expect(holdsAfter('healAll', {})).toEqual([false, true]);

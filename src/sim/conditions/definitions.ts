@@ -25,27 +25,24 @@ const INDEX_PARAM = {
 export const serverOrAny = (server: ServerId, anyServerText: string): string =>
   server === 0 ? anyServerText : `S${server}`;
 
-/**
- * The messages that can arrive at a server. `mismatch` means any rejected AppendEntries, because existing scenario
- * files use it that way.
- */
+/** The messages that can arrive at a server. */
 const MESSAGE_KINDS = {
-  voteRequest: 'a RequestVote request',
+  requestVote: 'a RequestVote request',
   voteGranted: 'a vote',
-  voteRefused: 'a RequestVote rejection',
+  voteDenied: 'a RequestVote rejection',
   heartbeat: 'a heartbeat',
-  append: 'an AppendEntries request with entries',
-  stored: 'an acknowledgment',
-  mismatch: 'an AppendEntries rejection',
+  appendEntries: 'an AppendEntries request with entries',
+  appendEntriesSuccess: 'an acknowledgment',
+  appendEntriesRejected: 'an AppendEntries rejection',
   snapshot: 'an InstallSnapshot chunk',
-  snapshotPart: 'an InstallSnapshot reply',
+  snapshotChunkReply: 'an InstallSnapshot reply',
   preVoteRequest: 'a PreVote request',
   preVoteGranted: 'a pre-vote',
-  preVoteRefused: 'a PreVote rejection',
+  preVoteDenied: 'a PreVote rejection',
   timeoutNow: 'a TimeoutNow request',
   readIndexRequest: 'a ReadIndex request',
   readIndexGranted: 'a ReadIndex reply',
-  readIndexRefused: 'a ReadIndex rejection',
+  readIndexRejected: 'a ReadIndex rejection',
   clientRequest: 'a client request',
 } as const satisfies Partial<Record<MessageKind, string>>;
 
@@ -94,13 +91,13 @@ export const CONDITIONS = [
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election`,
   }),
   defineCondition({
-    id: 'asksFirst',
+    id: 'startsPreVote',
     params: [SERVER_PARAM],
     label: 'a server starts a PreVote round',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts a PreVote round`,
   }),
   defineCondition({
-    id: 'voteRefused',
+    id: 'voteDenied',
     params: [SERVER_PARAM],
     label: 'a vote is denied',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} denies a vote`,
@@ -124,13 +121,13 @@ export const CONDITIONS = [
     sentence: () => 'two servers are leaders at the same time',
   }),
   defineCondition({
-    id: 'leaderResigns',
+    id: 'quorumCheckFails',
     params: [SERVER_PARAM],
     label: 'a leader steps down because of CheckQuorum',
     sentence: ({ server }) => `${serverOrAny(server, 'a leader')} steps down because of CheckQuorum`,
   }),
   defineCondition({
-    id: 'successorStarts',
+    id: 'transferTargetStartsElection',
     params: [SERVER_PARAM],
     label: 'a transfer target starts an election',
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election after receiving TimeoutNow`,
@@ -178,7 +175,7 @@ export const CONDITIONS = [
     sentence: () => 'a majority stores an entry from an earlier term, but the leader cannot advance commitIndex',
   }),
   defineCondition({
-    id: 'membersChange',
+    id: 'membershipChangeCommitted',
     params: [],
     label: 'a membership change is committed',
     sentence: () => 'a membership change is committed',
@@ -192,7 +189,7 @@ export const CONDITIONS = [
   defineCondition({
     id: 'messageArrives',
     params: [
-      { name: 'kind', type: 'choice', label: 'Message', choices: keysOf(MESSAGE_KINDS), default: 'voteRequest' },
+      { name: 'kind', type: 'choice', label: 'Message', choices: keysOf(MESSAGE_KINDS), default: 'requestVote' },
       SERVER_PARAM,
     ],
     label: 'a message arrives',
@@ -211,7 +208,7 @@ export const CONDITIONS = [
     sentence: ({ server }) => `a client sends a read${server === 0 ? '' : ` to S${server}`}`,
   }),
   defineCondition({
-    id: 'clientHears',
+    id: 'requestEnds',
     params: [{ name: 'outcome', type: 'choice', label: 'Outcome', choices: keysOf(REQUEST_OUTCOMES), default: 'any' }],
     label: 'a client request ends',
     sentence: ({ outcome }) => REQUEST_OUTCOMES[outcome],
@@ -268,7 +265,7 @@ export const CONDITIONS = [
     sentence: ({ server }) => `${serverOrAny(server, 'a server')} restarts`,
   }),
   defineCondition({
-    id: 'networkParts',
+    id: 'networkPartitions',
     params: [],
     label: 'the network is partitioned',
     sentence: () => 'the network is partitioned',

@@ -37,7 +37,7 @@ const newestMessage = (world: World, from: number, to: number) =>
 test('classifies an AppendEntries that fails the consistency check (AE-2) as a mismatch', () => {
   const world = worldWithLeader([[1, 1], [1], [1, 1]]);
   deliver(world, 1, 2);
-  expect(messageKind(newestMessage(world, 2, 1))).toBe('mismatch');
+  expect(messageKind(newestMessage(world, 2, 1))).toBe('appendEntriesRejected');
 });
 
 test.each([0, 5 * MS])(
@@ -58,7 +58,6 @@ test('classifies InstallSnapshot replies as a stale term, a received chunk or an
   const kindOf = (replyFields: { received: number; installed: boolean; oldTerm: boolean }) =>
     messageKind({ ...envelope, body: { ...reply, ...replyFields } });
   expect(kindOf({ received: 0, installed: false, oldTerm: true })).toBe('oldTerm');
-  // 'snapshotPart' is the reply to a chunk, and 'stored' is a successful acknowledgment.
-  expect(kindOf({ received: 4, installed: false, oldTerm: false })).toBe('snapshotPart');
-  expect(kindOf({ received: 8, installed: true, oldTerm: false })).toBe('stored');
+  expect(kindOf({ received: 4, installed: false, oldTerm: false })).toBe('snapshotChunkReply');
+  expect(kindOf({ received: 8, installed: true, oldTerm: false })).toBe('appendEntriesSuccess');
 });

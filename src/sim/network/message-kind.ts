@@ -2,35 +2,33 @@ import type { Term } from '../../raft/core/types.ts';
 import type { Envelope } from '../state/envelope.ts';
 import type { MessageKind, MessageSummary } from '../state/types.ts';
 
-/** Classifies a message for display. An AppendEntries rejection is either `oldTerm` (AE-1) or `mismatch` (AE-2). */
+/** Classifies a message for display. A rejection for a stale term (AE-1) has its own kind, `oldTerm`. */
 export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
   switch (body.type) {
     case 'RequestVoteRequest':
-      return 'voteRequest';
+      return 'requestVote';
     case 'RequestVoteResponse':
-      return body.voteGranted ? 'voteGranted' : 'voteRefused';
+      return body.voteGranted ? 'voteGranted' : 'voteDenied';
     case 'AppendEntriesRequest':
-      return body.entries.length === 0 ? 'heartbeat' : 'append';
+      return body.entries.length === 0 ? 'heartbeat' : 'appendEntries';
     case 'AppendEntriesResponse':
-      // 'stored' is an acknowledgment, and `oldTerm` means that the request had a stale term.
-      if (body.success) return 'stored';
-      return body.oldTerm ? 'oldTerm' : 'mismatch';
+      if (body.success) return 'appendEntriesSuccess';
+      return body.oldTerm ? 'oldTerm' : 'appendEntriesRejected';
     case 'InstallSnapshotRequest':
       return 'snapshot';
     case 'InstallSnapshotResponse':
-      if (body.installed) return 'stored';
-      // `snapshotPart` acknowledges a chunk of a snapshot that is not installed yet.
-      return body.oldTerm ? 'oldTerm' : 'snapshotPart';
+      if (body.installed) return 'appendEntriesSuccess';
+      return body.oldTerm ? 'oldTerm' : 'snapshotChunkReply';
     case 'PreVoteRequest':
       return 'preVoteRequest';
     case 'PreVoteResponse':
-      return body.voteGranted ? 'preVoteGranted' : 'preVoteRefused';
+      return body.voteGranted ? 'preVoteGranted' : 'preVoteDenied';
     case 'TimeoutNowRequest':
       return 'timeoutNow';
     case 'ReadIndexRequest':
       return 'readIndexRequest';
     case 'ReadIndexResponse':
-      return body.success ? 'readIndexGranted' : 'readIndexRefused';
+      return body.success ? 'readIndexGranted' : 'readIndexRejected';
     case 'ClientRequest':
       return 'clientRequest';
     case 'ClientResponse':

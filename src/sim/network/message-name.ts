@@ -3,28 +3,24 @@ import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
 import { CLIENT, type MessageKind, type MessageSummary } from '../state/types.ts';
 
-/**
- * `stored` and `mismatch` are AppendEntries replies: success, and a failed consistency check. `oldTerm` rejects a
- * request for its stale term.
- */
 const NOUNS: Readonly<Record<MessageKind, string>> = {
-  voteRequest: 'RequestVote',
+  requestVote: 'RequestVote',
   voteGranted: 'vote',
-  voteRefused: 'RequestVote rejection',
+  voteDenied: 'RequestVote rejection',
   heartbeat: 'heartbeat',
-  append: 'AppendEntries',
-  stored: 'acknowledgment',
-  mismatch: 'AppendEntries rejection',
+  appendEntries: 'AppendEntries',
+  appendEntriesSuccess: 'acknowledgment',
+  appendEntriesRejected: 'AppendEntries rejection',
   oldTerm: 'rejection',
   snapshot: 'InstallSnapshot',
-  snapshotPart: 'InstallSnapshot reply',
+  snapshotChunkReply: 'InstallSnapshot reply',
   preVoteRequest: 'PreVote request',
   preVoteGranted: 'pre-vote',
-  preVoteRefused: 'PreVote rejection',
+  preVoteDenied: 'PreVote rejection',
   timeoutNow: 'TimeoutNow',
   readIndexRequest: 'ReadIndex request',
   readIndexGranted: 'ReadIndex reply',
-  readIndexRefused: 'ReadIndex rejection',
+  readIndexRejected: 'ReadIndex rejection',
   clientRequest: 'request',
   clientAnswer: 'response',
 };

@@ -88,7 +88,7 @@ describe('links', () => {
     expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).rejection).toBeNull();
     expect([world.cutLinks[linkIndex(world, 1, 2)], world.cutLinks[linkIndex(world, 2, 1)]]).toEqual([0, 1]);
     // The command is rejected, because this direction already works.
-    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).rejection?.reason).toBe('wayIsOpen');
+    expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).rejection?.reason).toBe('directionIsOpen');
   });
 
   test('a partition replaces the previous one, and unlisted servers form one more side', () => {
@@ -107,7 +107,7 @@ describe('links', () => {
           [2, 1],
         ],
       }).rejection?.reason,
-    ).toBe('sidesAsTheyAre');
+    ).toBe('partitionUnchanged');
     executeCommand(world, 'partition', { sides: [[1], [2, 3], [4]] });
     expect(partitionSides(world)).toEqual([[1], [2, 3], [4], [5]]);
     expect(executeCommand(world, 'partition', { sides: [[1, 2, 3, 4, 5]] }).rejection?.reason).toBe('oneSide');

@@ -203,25 +203,22 @@ export interface MessageSummary {
 
 /** A message's kind for display. Each kind has its own glyph and name. */
 export type MessageKind =
-  | 'voteRequest'
+  | 'requestVote'
   | 'voteGranted'
-  | 'voteRefused'
+  | 'voteDenied'
   | 'heartbeat'
-  | 'append'
-  /** AppendEntries replies: success (`stored`), a failed consistency check (`mismatch`), and a stale term. */
-  | 'stored'
-  | 'mismatch'
+  | 'appendEntries'
+  | 'appendEntriesSuccess'
+  | 'appendEntriesRejected'
   | 'oldTerm'
-  /** An InstallSnapshot chunk, and the reply that acknowledges a chunk. */
   | 'snapshot'
-  | 'snapshotPart'
+  | 'snapshotChunkReply'
   | 'preVoteRequest'
   | 'preVoteGranted'
-  | 'preVoteRefused'
+  | 'preVoteDenied'
   | 'timeoutNow'
-  /** A follower's ReadIndex request, and the leader's reply with or without a readIndex (RI-5). */
   | 'readIndexRequest'
   | 'readIndexGranted'
-  | 'readIndexRefused'
+  | 'readIndexRejected'
   | 'clientRequest'
   | 'clientAnswer';

@@ -22,37 +22,36 @@ export const labelPriorityOf = ({ kind }: { readonly kind: string }): number =>
   PRIORITY_BY_KIND[kind] ?? LOWEST_PRIORITY;
 
 /**
- * 'stored', 'mismatch' and 'oldTerm' are AppendEntries replies: a success, a log mismatch and a stale term.
- * 'snapshotPart' acknowledges a snapshot chunk.
+ * 'snapshotChunkReply' acknowledges a snapshot chunk.
  */
 const PRIORITY_BY_KIND: Readonly<Record<string, number>> = {
-  voteRequest: 0,
+  requestVote: 0,
   voteGranted: 0,
-  voteRefused: 0,
+  voteDenied: 0,
   preVoteRequest: 0,
   preVoteGranted: 0,
-  preVoteRefused: 0,
+  preVoteDenied: 0,
   timeoutNow: 0,
   readIndexRequest: 1,
   readIndexGranted: 1,
-  readIndexRefused: 1,
-  mismatch: 1,
+  readIndexRejected: 1,
+  appendEntriesRejected: 1,
   oldTerm: 1,
-  append: 1,
+  appendEntries: 1,
   snapshot: 1,
   clientRequest: 2,
   clientAnswer: 2,
-  stored: 3,
-  snapshotPart: 3,
+  appendEntriesSuccess: 3,
+  snapshotChunkReply: 3,
   heartbeat: 4,
 };
 
 /**
  * Messages in one group share a label: a server's messages of one kind, and all successful AppendEntries replies
- * ('stored'), which would otherwise repeat one word around the leader.
+ *, which would otherwise repeat one word around the leader.
  */
 export const labelGroupOf = ({ from, kind }: { readonly from: number; readonly kind: string }): string =>
-  kind === 'stored' ? kind : `${from} ${kind}`;
+  kind === 'appendEntriesSuccess' ? kind : `${from} ${kind}`;
 
 /** Returns the ids of the messages to label, at most one of each group. */
 export function chooseLabeledMessages(
@@ -78,4 +77,5 @@ export function chooseLabeledMessages(
 }
 
 /** Whether a message is a heartbeat, or a successful AppendEntries reply such as the reply to a heartbeat. */
-export const isHeartbeatTraffic = (kind: MessageKind): boolean => kind === 'heartbeat' || kind === 'stored';
+export const isHeartbeatTraffic = (kind: MessageKind): boolean =>
+  kind === 'heartbeat' || kind === 'appendEntriesSuccess';

@@ -19,5 +19,5 @@ test('adds a rim each time the colors repeat, up to two rims', () => {
 test('colors a pre-vote by the current term, not by the proposed term', () => {
   expect(['preVoteRequest', 'preVoteGranted'].map((kind) => colorTermOfMessage(kind, 4))).toEqual([3, 3]);
   // A denied pre-vote carries the voter's own term.
-  expect(['preVoteRefused', 'voteRequest'].map((kind) => colorTermOfMessage(kind, 4))).toEqual([4, 4]);
+  expect(['preVoteDenied', 'requestVote'].map((kind) => colorTermOfMessage(kind, 4))).toEqual([4, 4]);
 });

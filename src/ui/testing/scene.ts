@@ -102,7 +102,7 @@ export const sampleMessages: readonly MessageInFlight[] = [
   makeMessage(74, {
     from: 4,
     to: 1,
-    kind: 'voteRequest',
+    kind: 'requestVote',
     term: 4,
     fate: 'lose',
     sentAt: SAMPLE_TIME - 18 * MS,
@@ -111,7 +111,7 @@ export const sampleMessages: readonly MessageInFlight[] = [
   makeMessage(75, {
     from: 4,
     to: 2,
-    kind: 'voteRequest',
+    kind: 'requestVote',
     term: 4,
     fate: 'lose',
     sentAt: SAMPLE_TIME - 18 * MS,
@@ -120,7 +120,7 @@ export const sampleMessages: readonly MessageInFlight[] = [
   makeMessage(76, {
     from: 4,
     to: 5,
-    kind: 'voteRequest',
+    kind: 'requestVote',
     term: 4,
     sentAt: SAMPLE_TIME - 18 * MS,
     deliverAt: SAMPLE_TIME + 5 * MS,

@@ -89,9 +89,8 @@ describe('over a real channel', () => {
     const stopTimes = [];
     let frame = await advanceTo(SECOND, { stopOnNonRoutineMessage: true });
     for (; frame.now < SECOND; frame = await advanceTo(SECOND, { stopOnNonRoutineMessage: true })) {
-      // 'stored' is a successful AppendEntries reply.
       const sentMessages = frame.messages.filter(({ sentAt }) => sentAt === frame.now);
-      expect(sentMessages.some(({ kind }) => kind !== 'heartbeat' && kind !== 'stored')).toBe(true);
+      expect(sentMessages.some(({ kind }) => kind !== 'heartbeat' && kind !== 'appendEntriesSuccess')).toBe(true);
       stopTimes.push(frame.now);
     }
     expect(stopTimes.length).toBeGreaterThan(5);

@@ -7,6 +7,8 @@ import { writePageLink } from '../page-paths.ts';
 import type { LinkParameters } from '../parameters.ts';
 import type { LinkedModelCheck } from '../types.ts';
 import { packValue, unpackValue } from './packed-value.ts';
+import { isRecord } from '../../../sim/util/validation.ts';
+import { releasedConditionWord, standardName } from '../../former-names.ts';
 
 export const MODEL_CHECK_PARAMETERS: readonly string[] = ['query'];
 
@@ -14,7 +16,8 @@ export const MODEL_CHECK_PARAMETERS: readonly string[] = ['query'];
 export async function writeModelCheckLink({ query, startInRun }: LinkedModelCheck): Promise<string> {
   const runPayload =
     startInRun && encodePayload({ ...startInRun, end: startInRun.moment, branches: null, viewState: {}, title: '' });
-  return `${writePageLink('modelChecker')}?query=${await packValue(runPayload ? [query, runPayload] : [query])}`;
+  const releasedQuery = renameConditions(query, releasedConditionWord);
+  return `${writePageLink('modelChecker')}?query=${await packValue(runPayload ? [releasedQuery, runPayload] : [releasedQuery])}`;
 }
 
 /** Throws `InvalidLinkError` or `NewerLinkError` if the run can't be read. */
@@ -24,8 +27,24 @@ export async function readModelCheck(
   const unpacked = await unpackValue(params.get('query') ?? '');
   if ('problem' in unpacked) return unpacked;
   if (!isList(unpacked.value)) return { problem: linkMessages.damagedContents };
-  const [query, runPayload] = unpacked.value;
+  const [releasedQuery, runPayload] = unpacked.value;
+  const query = renameConditions(releasedQuery, standardName);
   if (typeof runPayload !== 'string') return { modelCheck: { query, startInRun: null } };
   const { run, moment } = decodePayload(runPayload);
   return { modelCheck: { query, startInRun: { run, moment } } };
+}
+
+/** Links have the former names of conditions and message kinds. A malformed query is returned as it is. */
+function renameConditions(query: unknown, rename: (word: string) => string): unknown {
+  if (!isRecord(query) || !isRecord(query['question'])) return query;
+  const question = { ...query['question'] };
+  for (const field of ['condition', 'excludedCondition']) {
+    const condition = question[field];
+    if (!isRecord(condition) || typeof condition['name'] !== 'string') continue;
+    const { name, args } = condition;
+    const messageArgs = isRecord(args) &&
+      typeof args['kind'] === 'string' && { args: { ...args, kind: rename(args['kind']) } };
+    question[field] = { ...condition, name: rename(name), ...messageArgs };
+  }
+  return { ...query, question };
 }

@@ -8,7 +8,7 @@ import {
   printParseErrorCode,
 } from 'jsonc-parser';
 import { showValue } from '../../../sim/util/validation.ts';
-import { alternateName, standardName } from '../../former-names.ts';
+import { formerName, standardName } from '../../former-names.ts';
 import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 
@@ -55,11 +55,11 @@ export function parseJson(rawText: string): ParsedJson {
   return { ok: true, value: valueOf(tree), locate };
 }
 
-/** A file can use the standard or the former name of a field. A field that the file lacks gets its standard name. */
+/** A file can use the standard or the former name of a field. If it has both or neither, the path has the standard name. */
 function pathAsWritten(tree: Node, path: JsonPath): JsonPath {
   const writtenPath: (string | number)[] = [];
   for (const key of path) {
-    const names = typeof key === 'string' ? [key, alternateName(key)] : [key];
+    const names = typeof key === 'string' ? [standardName(key), formerName(key) ?? key] : [key];
     const existingName = names.find((name) => findNodeAtLocation(tree, [...writtenPath, name]) !== undefined);
     writtenPath.push(existingName ?? (typeof key === 'string' ? standardName(key) : key));
   }

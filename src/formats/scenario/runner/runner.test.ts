@@ -217,8 +217,7 @@ describe('limits', () => {
       /^Step 1: The scenario was stopped after \d+ events because it was taking too long to run\.$/;
     const waits = [
       { after: 3_000_000 },
-      // `clientHears` is the former name of the condition `requestEnds`.
-      { when: { condition: 'clientHears', within: 3_000_000 } },
+      { when: { condition: 'requestEnds', within: 3_000_000 } },
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
     ];
     for (const step of waits) {

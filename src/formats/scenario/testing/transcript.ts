@@ -12,6 +12,7 @@ import { configurationText } from '../../../sim/analysis/configuration.ts';
 import { logTermsText } from '../expectations/helpers.ts';
 import type { ScenarioResult } from '../types.ts';
 import { toReleasedRun } from '../../released-run.ts';
+import { releasedReason } from '../../trace/released-rejections.ts';
 
 export function formatTranscript({ result, history }: { result: ScenarioResult; history: History }): string {
   const lines: string[] = [];
@@ -53,7 +54,7 @@ function describeEvent(event: SimEvent): string {
     const released = toReleasedRun(command) as { name: string; args: CommandArgs };
     const args = Object.entries(released.args).map(([name, value]) => `${name}=${argText(value)}`);
     const commandText = message === '' ? [released.name, ...args].join(' ') : `${command.name} ${message}`;
-    return `do ${commandText}${loss}${rejection === null ? '' : ` refused (${rejection.reason})`}`;
+    return `do ${commandText}${loss}${rejection === null ? '' : ` refused (${releasedReason(rejection.reason)})`}`;
   }
   if (message !== '') return `${message}${loss}`;
   return kind === 'timeout'

@@ -8,7 +8,7 @@ import type { ClientResponse } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 
-type ResponseKind = Extract<ClientOutcome, { what: 'clientHears' }>['responseKind'];
+type ResponseKind = Extract<ClientOutcome, { what: 'clientReceivesResponse' }>['responseKind'];
 
 export function clientOutcomes(event: SimEvent): ClientOutcome[] {
   const { id, operation } = event;
@@ -34,7 +34,7 @@ function responseOutcomes(
   if (!arrives || envelope?.body.type !== 'ClientResponse') return [];
   const { from, body } = envelope;
   const text = operation === null ? '' : clientCommandText(operation.command);
-  return [{ what: 'clientHears', client: body.client, from, command: text, responseKind: classify(body) }];
+  return [{ what: 'clientReceivesResponse', client: body.client, from, command: text, responseKind: classify(body) }];
 }
 
 /** Classifies a response that does not carry the operation's result. */

@@ -345,7 +345,7 @@ describe('the effects of an event', () => {
     const query = { about: 'event', event: appendEvent.id } as const;
     const { inFlight, effects } = explain(history, query);
     expect(inFlight.map(({ kind, to }) => [kind, to])).toEqual(
-      [1, 2, 3, 4, 5].filter((id) => id !== leader).map((id) => ['append', id]),
+      [1, 2, 3, 4, 5].filter((id) => id !== leader).map((id) => ['appendEntries', id]),
     );
     expect(effects).toEqual([]);
     expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appendEvent.id);

@@ -18,7 +18,7 @@ export const CLIENT_PREDICATES = {
     operation.readMode !== null &&
     (server === 0 || operation.contactedServer === server),
   /** Holds when any client learns the outcome of an operation. A response after the operation ended doesn't count. */
-  clientHears: (_, { operation, marks }, { outcome }) => {
+  requestEnds: (_, { operation, marks }, { outcome }) => {
     if (operation === null || operation.outcome === 'pending' || (marks & EventMark.client) === 0) return false;
     return outcome === 'any' || operation.outcome === outcome;
   },

@@ -17,7 +17,7 @@ export const ELECTION_PREDICATES = {
     return currentTerm > before.persistent.currentTerm && votedFor === after.id;
   },
   /** The server starts a new or repeated PreVote round (PV-1). */
-  asksFirst: (_, event, { server }) => {
+  startsPreVote: (_, event, { server }) => {
     const { timer, before, after } = event;
     return (
       timer === 'election' &&
@@ -29,7 +29,7 @@ export const ELECTION_PREDICATES = {
   /**
    * The server denies a vote because of a stale term (RV-1), an earlier vote (RV-2) or the election restriction (RV-3).
    */
-  voteRefused: (_, event, { server }) => isEventAtServer(event, server) && event.firedRules.some(isVoteRejection),
+  voteDenied: (_, event, { server }) => isEventAtServer(event, server) && event.firedRules.some(isVoteRejection),
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   voteSplits: (world, { marks, before, after }) => {
     if ((marks & EventMark.vote) === 0 || before === null || after === null) return false;
@@ -53,12 +53,12 @@ export const ELECTION_PREDICATES = {
     return nodes.some(({ id, status, server }) => id !== event.server && status === 'up' && isLeader(server));
   },
   /** The leader steps down because of CheckQuorum. Stepping down because of a higher term doesn't count. */
-  leaderResigns: (_, event, { server }) => {
+  quorumCheckFails: (_, event, { server }) => {
     const { timer, before, after } = event;
     return timer === 'election' && isEventAtServer(event, server) && isLeader(before) && !isLeader(after);
   },
   /** The target of a leadership transfer starts its election (LT-3). */
-  successorStarts: (_, event, { server }) => {
+  transferTargetStartsElection: (_, event, { server }) => {
     const { envelope, before, after } = event;
     return envelope?.body.type === 'TimeoutNowRequest' && isEventAtServer(event, server) && before !== after;
   },

@@ -11,14 +11,14 @@ export const NETWORK_PREDICATES = {
     const { envelope, lossReason } = event;
     if (envelope === null || lossReason !== null || event.server === 0 || !isEventAtServer(event, server)) return false;
     const arrivedKind = messageKind(envelope);
-    // In a condition, `mismatch` means any rejection, including one for a stale term (`oldTerm`). `endsMessage` is true
-    // if the event takes the message out of the network.
-    return endsMessage(event) && (arrivedKind === 'oldTerm' ? 'mismatch' : arrivedKind) === kind;
+    // In a condition, `appendEntriesRejected` also covers a rejection for a stale term.
+    return endsMessage(event) && (arrivedKind === 'oldTerm' ? 'appendEntriesRejected' : arrivedKind) === kind;
   },
   serverCrashes: (_, event, { server }) => executes(event, 'crash') && isEventAtServer(event, server),
   serverRestarts: (_, event, { server }) => executes(event, 'restart') && isEventAtServer(event, server),
   /** Some servers can no longer reach each other, not even through other servers. */
-  networkParts: (world, event) => executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
+  networkPartitions: (world, event) =>
+    executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
   networkHeals: ({ cutLinks }, event) =>
     // `cutLinks` has a 1 for each direction of a link that is cut.
     executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cutLinks.includes(1),

@@ -32,7 +32,7 @@ export const REPLICATION_PREDICATES = {
    */
   waitsForOwnTerm: (_, { firedRules }) => firedRules.some(lacksOwnTermEntry),
   /** Holds at the leader, even if it has removed itself (MC-9). Committing C_old,new doesn't count. */
-  membersChange: (_, event) => {
+  membershipChangeCommitted: (_, event) => {
     const change = committedConfigurationChange(event);
     return change !== null && change.after.outgoing.length === 0 && !sameConfiguration(change.before, change.after);
   },

@@ -6,13 +6,13 @@ import { catalog, MAX_CLIENTS } from '../../store/index.ts';
 import { MS } from '../../geometry/time-axis/units.ts';
 
 const CHOICE_LABELS: Readonly<Record<string, string>> = {
-  voteRequest: 'RequestVote',
+  requestVote: 'RequestVote',
   voteGranted: 'Vote granted',
-  voteRefused: 'Vote denied',
+  voteDenied: 'Vote denied',
   heartbeat: 'Heartbeat',
-  append: 'AppendEntries',
-  stored: 'AppendEntries reply: success',
-  mismatch: 'AppendEntries reply: rejected',
+  appendEntries: 'AppendEntries',
+  appendEntriesSuccess: 'AppendEntries reply: success',
+  appendEntriesRejected: 'AppendEntries reply: rejected',
   clientRequest: 'Client request',
   any: 'any',
   done: 'done',
@@ -20,7 +20,7 @@ const CHOICE_LABELS: Readonly<Record<string, string>> = {
   gaveUp: 'gave up',
   readIndexRequest: 'ReadIndex',
   readIndexGranted: 'ReadIndex reply: success',
-  readIndexRefused: 'ReadIndex reply: rejected',
+  readIndexRejected: 'ReadIndex reply: rejected',
   commit: 'the first commit in the leader’s term',
   round: 'heartbeat replies from a majority',
   leader: 'the leader’s readIndex',

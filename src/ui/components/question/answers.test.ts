@@ -39,8 +39,8 @@ describe('parsing a typed log', () => {
 
 describe('choosing a message as an answer', () => {
   const laterMessage = makeMessage(8, { from: 4, to: 2, kind: 'voteGranted', sentAt: 20 });
-  const earlierMessage = makeMessage(9, { from: 4, to: 2, kind: 'voteRefused', sentAt: 10 });
-  const unrelatedMessage = makeMessage(7, { from: 1, to: 2, kind: 'append' });
+  const earlierMessage = makeMessage(9, { from: 4, to: 2, kind: 'voteDenied', sentAt: 10 });
+  const unrelatedMessage = makeMessage(7, { from: 1, to: 2, kind: 'appendEntries' });
   test('picks the earliest of several matching messages', () =>
     expect(findMessage([laterMessage, unrelatedMessage, earlierMessage], messageRefOf(laterMessage))).toBe(
       earlierMessage,

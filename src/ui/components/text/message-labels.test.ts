@@ -4,7 +4,7 @@ import { makeMessage } from '../../testing/scene.ts';
 import { messageLabel } from './message-labels.ts';
 
 test.each([
-  ['mismatch', 'Rejected (log mismatch)', 'Rejected (log mismatch) from S2 to S1'],
+  ['appendEntriesRejected', 'Rejected (log mismatch)', 'Rejected (log mismatch) from S2 to S1'],
   ['oldTerm', 'Rejected (stale term)', 'Rejected (stale term) from S2 to S1'],
 ] as const)('labels and announces a rejected AppendEntries (%s) with its reason', (kind, label, accessibleName) => {
   // The second argument is the number of log entries in the message.

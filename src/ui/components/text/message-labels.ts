@@ -6,7 +6,7 @@ import type { MessageInFlight } from '../../store/index.ts';
 const LABELS = STATE_TEXT.nameParts.message;
 
 export const messageLabel = (kind: MessageKind, entryCount: number): string =>
-  kind === 'append' ? `${LABELS.append} +${entryCount}` : LABELS[kind];
+  kind === 'appendEntries' ? `${LABELS.appendEntries} +${entryCount}` : LABELS[kind];
 
 const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 

@@ -16,7 +16,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   to: 2,
   sentAt: 1000,
   endAt: 11_000,
-  kind: 'voteRequest',
+  kind: 'requestVote',
   term: 3,
   entryCount: 0,
   end: 'arrived',
@@ -65,7 +65,7 @@ test('omits messages to or from a hidden row', () =>
 
 describe('collapsed heartbeats', () => {
   const round = [2, 3].map((to) => stroke({ id: to, kind: 'heartbeat', to }));
-  const heartbeatTraffic = [...round, stroke({ id: 7, kind: 'stored', from: 2, to: 1 })];
+  const heartbeatTraffic = [...round, stroke({ id: 7, kind: 'appendEntriesSuccess', from: 2, to: 1 })];
 
   test('become one tick per round on the sender’s row, without their replies', () => {
     const { strokes, heartbeatRounds } = place(heartbeatTraffic, { collapsesHeartbeats: true });

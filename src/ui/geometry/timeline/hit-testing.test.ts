@@ -8,7 +8,7 @@ const message = (id: number, changes: Partial<TimelineMessage> = {}): TimelineMe
   to: 2,
   sentAt: 0,
   endAt: 100,
-  kind: 'append',
+  kind: 'appendEntries',
   term: 1,
   entryCount: 0,
   end: 'arrived',

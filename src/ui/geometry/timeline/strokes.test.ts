@@ -1,5 +1,5 @@
 /**
- * Rows are 40 px high. The message kind 'stored' is a successful AppendEntries reply, and 'mismatch' is a rejection.
+ * Rows are 40 px high.
  */
 import { describe, expect, test } from 'vitest';
 import { partitionBandsOf, bandSpan, createBlockedMessageEndY } from './partition-bands.ts';
@@ -15,7 +15,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   to: 2,
   sentAt: 100,
   endAt: 130,
-  kind: 'append',
+  kind: 'appendEntries',
   term: 3,
   entryCount: 0,
   end: 'arrived',
@@ -39,18 +39,17 @@ describe('message lines', () => {
 
   test('are thick for snapshots, and use the sender’s current term for PreVote', () => {
     // A path's key is its line style and its term.
-    // A 'snapshotPart' message is the reply to a snapshot chunk.
     const { paths } = draw(
       stroke({ kind: 'snapshot' }),
-      stroke({ kind: 'snapshotPart' }),
+      stroke({ kind: 'snapshotChunkReply' }),
       stroke({ kind: 'preVoteRequest', term: 4 }),
-      stroke({ kind: 'preVoteRefused', term: 3 }),
+      stroke({ kind: 'preVoteDenied', term: 3 }),
     );
     expect(paths.map(({ key }) => key)).toEqual(['snapshot 3', 'reply 3', 'preVote 3']);
   });
 
   test('end in a hollow dot if the request was ignored', () => {
-    const { paths, ignoredRequestPoints } = draw(stroke({ kind: 'voteRequest', ignored: true }));
+    const { paths, ignoredRequestPoints } = draw(stroke({ kind: 'requestVote', ignored: true }));
     expect(paths[0]!.arrivalDotsPath).toBe('');
     expect(ignoredRequestPoints).toEqual([{ x: 130, y: 60 }]);
   });
@@ -69,8 +68,8 @@ describe('message lines', () => {
       stroke({}),
       stroke({ to: 3 }),
       stroke({ kind: 'heartbeat' }),
-      stroke({ kind: 'stored' }),
-      stroke({ kind: 'voteRequest', term: 4 }),
+      stroke({ kind: 'appendEntriesSuccess' }),
+      stroke({ kind: 'requestVote', term: 4 }),
     );
     expect(paths.map(({ key }) => key)).toEqual(['default 3', 'heartbeat 3', 'reply 3', 'default 4']);
   });
@@ -107,15 +106,19 @@ describe('message lines', () => {
   });
 
   test('are omitted for a successful reply that would overlap its request', () => {
-    expect(draw(stroke({ kind: 'stored', endAt: 101 })).paths).toEqual([]);
-    expect(draw(stroke({ kind: 'mismatch', endAt: 101 })).paths).toHaveLength(1);
+    expect(draw(stroke({ kind: 'appendEntriesSuccess', endAt: 101 })).paths).toEqual([]);
+    expect(draw(stroke({ kind: 'appendEntriesRejected', endAt: 101 })).paths).toHaveLength(1);
   });
 
   test('are collapsed for heartbeat rounds that are less than four pixels apart', () => {
     const heartbeats = Array.from({ length: 20 }, (_, i) =>
       [2, 3].map((to) => stroke({ to, kind: 'heartbeat', sentAt: i * 2, endAt: i * 2 + 1 })),
     ).flat();
-    const { paths, heartbeatRounds } = draw(...heartbeats, stroke({ kind: 'stored' }), stroke({ kind: 'voteRequest' }));
+    const { paths, heartbeatRounds } = draw(
+      ...heartbeats,
+      stroke({ kind: 'appendEntriesSuccess' }),
+      stroke({ kind: 'requestVote' }),
+    );
     expect(paths.map(({ lineStyle }) => lineStyle)).toEqual(['default']);
     expect(heartbeatRounds.ticks.length + heartbeatRounds.brackets.length).toBeGreaterThan(0);
   });

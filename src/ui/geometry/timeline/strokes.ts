@@ -77,8 +77,7 @@ export function layOutTileStrokes(
       : y1;
     // A held message has no arrival time, so its line has a short, fixed width.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + HELD_MESSAGE_WIDTH;
-    // 'stored' is a successful AppendEntries reply.
-    if (stroke.kind === 'stored' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
+    if (stroke.kind === 'appendEntriesSuccess' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
     const lineStyle = isLost ? 'lost' : strokeStyleOf(stroke.kind);
     paths.add(stroke, lineStyle, { x: x0, y: y0 }, { x: x1, y: stop }, !isLost && Number.isFinite(stroke.endAt));
     if (stroke.ignored) ignoredRequestPoints.push({ x: x1, y: y1 });
@@ -169,12 +168,12 @@ export function strokeStyleOf(kind: MessageKind): StrokeStyle {
 }
 const STYLE_BY_KIND: Partial<Record<MessageKind, StrokeStyle>> = {
   heartbeat: 'heartbeat',
-  stored: 'reply',
-  mismatch: 'reply',
+  appendEntriesSuccess: 'reply',
+  appendEntriesRejected: 'reply',
   oldTerm: 'reply',
   snapshot: 'snapshot',
-  snapshotPart: 'reply',
+  snapshotChunkReply: 'reply',
   preVoteRequest: 'preVote',
   preVoteGranted: 'preVote',
-  preVoteRefused: 'preVote',
+  preVoteDenied: 'preVote',
 };

@@ -4,29 +4,25 @@ import { InlineGlyph } from './InlineGlyph.tsx';
 import { diamondDashes } from './outlines.ts';
 import styles from './glyphs.module.css';
 
-/**
- * The same names as the simulator's `MessageKind`, repeated here because `kit` imports no other layer. `stored` is a
- * successful reply, `mismatch` is a failed consistency check, `oldTerm` is a rejection for a stale term, and
- * `snapshotPart` acknowledges a snapshot chunk.
- */
+/** The same names as the simulator's `MessageKind`, repeated here because `kit` imports no other layer. */
 export type MessageGlyphKind =
-  | 'voteRequest'
+  | 'requestVote'
   | 'voteGranted'
-  | 'voteRefused'
+  | 'voteDenied'
   | 'heartbeat'
-  | 'append'
-  | 'stored'
-  | 'mismatch'
+  | 'appendEntries'
+  | 'appendEntriesSuccess'
+  | 'appendEntriesRejected'
   | 'oldTerm'
   | 'snapshot'
-  | 'snapshotPart'
+  | 'snapshotChunkReply'
   | 'preVoteRequest'
   | 'preVoteGranted'
-  | 'preVoteRefused'
+  | 'preVoteDenied'
   | 'timeoutNow'
   | 'readIndexRequest'
   | 'readIndexGranted'
-  | 'readIndexRefused'
+  | 'readIndexRejected'
   | 'clientRequest'
   | 'clientAnswer';
 
@@ -50,7 +46,7 @@ interface ShapeProps {
 
 /** In every view, the line of a request is solid and the line of a reply is dashed. */
 export const isReplyKind = (kind: MessageGlyphKind): boolean =>
-  /Granted|Refused|stored|mismatch|oldTerm|snapshotPart|clientAnswer/.test(kind);
+  /Granted|Denied|Success|Rejected|Reply|oldTerm|clientAnswer/.test(kind);
 
 /** Returns the distance from the glyph's center to the tip of its arrowhead, in multiples of `unit`. */
 export function messageTipOffset(kind: MessageGlyphKind): number {
@@ -81,7 +77,7 @@ export const MessageShape = memo(function MessageShape(props: ShapeProps) {
 function Body(props: { kind: MessageGlyphKind; count: number; unit: number; fontSize: number }) {
   const { kind, count, unit, fontSize } = props;
   switch (kind) {
-    case 'voteRequest':
+    case 'requestVote':
       return (
         <>
           <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.3" />
@@ -95,7 +91,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
           <Checkmark unit={unit} />
         </>
       );
-    case 'voteRefused':
+    case 'voteDenied':
       return (
         <>
           <path className={`${styles.surface} ${styles.termLine}`} d={diamond(unit)} strokeWidth="1.5" />
@@ -118,7 +114,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
           />
         </>
       );
-    case 'append':
+    case 'appendEntries':
       return (
         <>
           <rect
@@ -130,7 +126,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
           <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={fontSize} />
         </>
       );
-    case 'stored':
+    case 'appendEntriesSuccess':
       return (
         <>
           <circle className={`${styles.termFill} ${styles.inkOutline}`} r={0.95 * unit} strokeWidth="1.3" />
@@ -138,7 +134,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
         </>
       );
     // Both kinds of rejection share a glyph. The label gives the reason.
-    case 'mismatch':
+    case 'appendEntriesRejected':
     case 'oldTerm':
       return (
         <>
@@ -149,7 +145,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
     // PreVote messages are dashed, because they aren't real votes.
     case 'preVoteRequest':
     case 'preVoteGranted':
-    case 'preVoteRefused':
+    case 'preVoteDenied':
       return (
         <>
           <path
@@ -160,7 +156,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
           />
           {kind === 'preVoteRequest' && <InkText text="?" size={fontSize} />}
           {kind === 'preVoteGranted' && <InkCheckmark unit={unit} />}
-          {kind === 'preVoteRefused' && <Cross unit={unit} />}
+          {kind === 'preVoteDenied' && <Cross unit={unit} />}
         </>
       );
     // A fast-forward sign, because the receiver starts an election without waiting for its timer.
@@ -201,7 +197,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
           />
         </>
       );
-    case 'snapshotPart':
+    case 'snapshotChunkReply':
       return (
         <>
           <circle className={`${styles.surface} ${styles.termLine}`} r={0.95 * unit} strokeWidth="1.5" />
@@ -217,7 +213,7 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
           {kind === 'readIndexRequest' ? <TextOnTermFill text="?" size={fontSize} /> : <Checkmark unit={unit} />}
         </>
       );
-    case 'readIndexRefused':
+    case 'readIndexRejected':
       return (
         <>
           <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(unit)} strokeWidth="1.5" />
@@ -286,7 +282,7 @@ function box(halfWidth: number, halfHeight: number) {
   return { x: -halfWidth, y: -halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
 }
 function isElectionMessage(kind: MessageGlyphKind): boolean {
-  return /^(v|preV)ote/.test(kind);
+  return /vote/i.test(kind);
 }
 function isClientMessage(kind: MessageGlyphKind): boolean {
   return kind === 'clientRequest' || kind === 'clientAnswer';

@@ -23,12 +23,20 @@ test('starts each outline at the top', () => {
 
 test('draws a distinct glyph for each kind of message', () => {
   const kinds = [
-    ...['voteRequest', 'voteGranted', 'voteRefused', 'heartbeat', 'append', 'stored', 'mismatch'],
-    ...['preVoteRequest', 'preVoteGranted', 'preVoteRefused', 'snapshot', 'snapshotPart', 'timeoutNow'],
+    ...[
+      'requestVote',
+      'voteGranted',
+      'voteDenied',
+      'heartbeat',
+      'appendEntries',
+      'appendEntriesSuccess',
+      'appendEntriesRejected',
+    ],
+    ...['preVoteRequest', 'preVoteGranted', 'preVoteDenied', 'snapshot', 'snapshotChunkReply', 'timeoutNow'],
     ...['clientRequest', 'clientAnswer'],
   ] as const;
   const drawings = kinds.map((kind) =>
-    renderToStaticMarkup(<MessageGlyph kind={kind as 'append'} term={4} entryCount={2} />).replace(
+    renderToStaticMarkup(<MessageGlyph kind={kind as 'appendEntries'} term={4} entryCount={2} />).replace(
       /data-(kind|term)="\w+"/g,
       '',
     ),
@@ -38,10 +46,10 @@ test('draws a distinct glyph for each kind of message', () => {
 
 test('draws pre-candidates and PreVote messages with dashed lines', () => {
   const dashAttribute = 'stroke-dasharray';
-  const preVoteKinds = ['preVoteRequest', 'preVoteGranted', 'preVoteRefused'] as const;
+  const preVoteKinds = ['preVoteRequest', 'preVoteGranted', 'preVoteDenied'] as const;
   for (const kind of preVoteKinds)
     expect(renderToStaticMarkup(<MessageGlyph kind={kind} term={4} />)).toContain(dashAttribute);
-  expect(renderToStaticMarkup(<MessageGlyph kind="voteRefused" term={4} />)).not.toContain(dashAttribute);
+  expect(renderToStaticMarkup(<MessageGlyph kind="voteDenied" term={4} />)).not.toContain(dashAttribute);
   expect(renderToStaticMarkup(<RoleGlyph role="preCandidate" status="up" term={3} />)).toContain(dashAttribute);
   expect(renderToStaticMarkup(<RoleGlyph role="candidate" status="up" term={3} />)).not.toContain(dashAttribute);
 });
@@ -55,7 +63,7 @@ test('distinguishes learners and non-members from voters, but draws every leader
 });
 
 test('shows the number of entries in an AppendEntries glyph', () => {
-  expect(renderToStaticMarkup(<MessageGlyph kind="append" term={4} entryCount={3} />)).toContain('+3');
+  expect(renderToStaticMarkup(<MessageGlyph kind="appendEntries" term={4} entryCount={3} />)).toContain('+3');
 });
 
 test('shows a term’s number, and adds rims for higher terms if the bullet is large enough', () => {

@@ -51,7 +51,7 @@ test('a found run plays as a branch that ends in the state that the model checke
     servers.slice(1).map(({ role, currentTerm }) => ({ role, term: currentTerm })),
   );
   expect(found.run.steps.at(-1)!.messages).toMatchObject([
-    { kind: 'voteRequest', from: id },
+    { kind: 'requestVote', from: id },
     { kind: 'voteGranted', to: id },
   ]);
   expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo load model checker run']);

@@ -60,29 +60,33 @@ describe('Auto speed', () => {
     }
   });
 
-  // These are the key messages, for which Auto speed slows down. 'mismatch' is an AppendEntries rejection.
-  test.each(['voteRequest', 'voteGranted', 'voteRefused', 'append', 'mismatch', 'clientRequest'] as const)(
-    'shows a %s message for at least 0.8 s, regardless of the previous speed and other messages',
-    (kind) => {
-      fc.assert(
-        fc.property(
-          fc.integer({ min: 1000, max: 500_000 }),
-          fc.double({ min: 0.001, max: 100, noNaN: true }),
-          fc.array(fc.integer({ min: 1, max: 100_000 }), { maxLength: 4 }),
-          (flightTime, speed, otherArrivalTimes) => {
-            const heartbeats = otherArrivalTimes.map((deliverAt) => makeMessageInFlight({ deliverAt }));
-            const messages = [makeMessageInFlight({ kind, deliverAt: flightTime }), ...heartbeats];
-            const { realTime } = playUntil(
-              (simulatedTime) => simulatedTime >= flightTime,
-              () => ({ messages }),
-              speed,
-            );
-            expect(realTime).toBeGreaterThanOrEqual(MIN_KEY_MESSAGE_FLIGHT_MS - 1);
-          },
-        ),
-      );
-    },
-  );
+  // These are the key messages, for which Auto speed slows down.
+  test.each([
+    'requestVote',
+    'voteGranted',
+    'voteDenied',
+    'appendEntries',
+    'appendEntriesRejected',
+    'clientRequest',
+  ] as const)('shows a %s message for at least 0.8 s, regardless of the previous speed and other messages', (kind) => {
+    fc.assert(
+      fc.property(
+        fc.integer({ min: 1000, max: 500_000 }),
+        fc.double({ min: 0.001, max: 100, noNaN: true }),
+        fc.array(fc.integer({ min: 1, max: 100_000 }), { maxLength: 4 }),
+        (flightTime, speed, otherArrivalTimes) => {
+          const heartbeats = otherArrivalTimes.map((deliverAt) => makeMessageInFlight({ deliverAt }));
+          const messages = [makeMessageInFlight({ kind, deliverAt: flightTime }), ...heartbeats];
+          const { realTime } = playUntil(
+            (simulatedTime) => simulatedTime >= flightTime,
+            () => ({ messages }),
+            speed,
+          );
+          expect(realTime).toBeGreaterThanOrEqual(MIN_KEY_MESSAGE_FLIGHT_MS - 1);
+        },
+      ),
+    );
+  });
 
   test('speeds up heartbeats the longer nothing else happens', () => {
     const flightDurationsMs = [0, 4000, 12_000].map(
@@ -117,7 +121,7 @@ describe('Auto speed', () => {
 
   test('stays positive and bounded with zero latency, held messages or an endless wait', () => {
     const inputs: Partial<AutoSpeedInput>[] = [
-      { messages: [makeMessageInFlight({ kind: 'append', deliverAt: 0 })] },
+      { messages: [makeMessageInFlight({ kind: 'appendEntries', deliverAt: 0 })] },
       { messages: [makeMessageInFlight({ deliverAt: 0 })] },
       { messages: [makeMessageInFlight({ deliverAt: Infinity, fate: 'held' })] },
       { timeBetweenEvents: Infinity, timeToNextEvent: Infinity },
@@ -186,7 +190,9 @@ test('Auto speed treats a heartbeat that a read is waiting for as a key message'
     ...quietInput,
     messages: [{ ...flightTime, kind: 'heartbeat', isAwaitedByRead: true }],
   });
-  expect(readHeartbeatSpeed).toBe(getAutoSpeed({ ...quietInput, messages: [{ ...flightTime, kind: 'append' }] }));
+  expect(readHeartbeatSpeed).toBe(
+    getAutoSpeed({ ...quietInput, messages: [{ ...flightTime, kind: 'appendEntries' }] }),
+  );
   expect(readHeartbeatSpeed).toBeLessThan(
     getAutoSpeed({ ...quietInput, messages: [{ ...flightTime, kind: 'heartbeat' }] }),
   );

@@ -41,7 +41,7 @@ const MIN_SPEED = 0.0001;
 const MAX_SPEED = 100;
 
 /** `stored` is a successful AppendEntries reply. */
-const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'stored']);
+const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'appendEntriesSuccess']);
 
 /**
  * Every message is a key message except heartbeats and successful replies, which count only if a read waits for them.

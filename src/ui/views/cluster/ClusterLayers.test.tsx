@@ -184,10 +184,15 @@ describe('protocol extensions', () => {
 describe('messages', () => {
   test('each have a glyph, and at most six have a label', () => {
     const nineMessages = Array.from({ length: 9 }, (_, i) =>
-      makeMessage(i + 1, { from: (i % 5) + 1, to: ((i + 1) % 5) + 1, kind: i < 5 ? 'heartbeat' : 'append', count: 2 }),
+      makeMessage(i + 1, {
+        from: (i % 5) + 1,
+        to: ((i + 1) % 5) + 1,
+        kind: i < 5 ? 'heartbeat' : 'appendEntries',
+        count: 2,
+      }),
     );
     const html = draw({ messages: nineMessages });
-    expect(html.match(/data-kind="(heartbeat|append)" data-term/g)).toHaveLength(9);
+    expect(html.match(/data-kind="(heartbeat|appendEntries)" data-term/g)).toHaveLength(9);
     const labelCount = count(html, '>Heartbeat<') + count(html, '>AppendEntries<');
     expect(labelCount).toBeGreaterThan(3);
     expect(labelCount).toBeLessThanOrEqual(6);
@@ -199,7 +204,7 @@ describe('messages', () => {
         id: 9,
         from: 4,
         to: 3,
-        kind: 'voteRequest',
+        kind: 'requestVote',
         term: 4,
         entryCount: 0,
         isDuplicate: false,
@@ -279,7 +284,7 @@ describe('the network', () => {
       id: 9,
       from: 4,
       to: 1,
-      kind: 'voteRequest',
+      kind: 'requestVote',
       term: 4,
       entryCount: 0,
       end: 'cut',
@@ -313,10 +318,10 @@ describe('viewing as S3', () => {
 
   test('dims every message that S3 did not send', () => {
     const messageTags = draw({ perspective }).match(
-      /<g[^>]*data-kind="voteRequest"[^>]*>|<g[^>]*flight[^>]*data-kind="voteGranted"[^>]*>/g,
+      /<g[^>]*data-kind="requestVote"[^>]*>|<g[^>]*flight[^>]*data-kind="voteGranted"[^>]*>/g,
     )!;
     for (const tag of messageTags.filter((item) => item.includes('flight')))
-      expect(tag.includes('data-outside-viewpoint')).toBe(tag.includes('voteRequest'));
+      expect(tag.includes('data-outside-viewpoint')).toBe(tag.includes('requestVote'));
   });
 
   test('dims the network, because a server cannot know which links are cut', () =>

@@ -74,7 +74,9 @@ function noteOf({ row, message }: SequenceEvent): string {
 /** Hides each heartbeat that has no notable effect and is not rejected, along with its reply. */
 function createHeartbeatFilter({ start, events, unfinishedMessages }: EventSequence) {
   const messages = [...events.flatMap(({ message }) => message ?? []), ...unfinishedMessages];
-  const eventsThatSendMore = new Set(messages.filter(({ kind }) => kind !== 'stored').map((sent) => sent.sendEventId));
+  const eventsThatSendMore = new Set(
+    messages.filter(({ kind }) => kind !== 'appendEntriesSuccess').map((sent) => sent.sendEventId),
+  );
   const heartbeatEvents = events.filter(({ message }) => message?.kind === 'heartbeat');
   const quietEvents = heartbeatEvents.filter((event) => noteOf(event) === '' && !eventsThatSendMore.has(event.id));
   const quietEventIds = new Set(quietEvents.map(({ id }) => id));
@@ -82,7 +84,7 @@ function createHeartbeatFilter({ start, events, unfinishedMessages }: EventSeque
   return (message: SequenceMessage): boolean => {
     const { kind, fate, sendEventId } = message;
     if (kind === 'heartbeat') return fate !== 'inFlight' && !quietHeartbeats.has(message);
-    return kind !== 'stored' || (sendEventId >= start.events && !quietEventIds.has(sendEventId));
+    return kind !== 'appendEntriesSuccess' || (sendEventId >= start.events && !quietEventIds.has(sendEventId));
   };
 }
 

@@ -24,7 +24,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   to: 3,
   sentAt: 1270 * MS,
   endAt: 1283 * MS,
-  kind: 'voteRequest',
+  kind: 'requestVote',
   term: 4,
   entryCount: 0,
   end: 'arrived',

@@ -65,7 +65,7 @@ const timeline: TimelineData = {
       to: 5,
       sentAt: 1270 * MS,
       endAt: 1310 * MS,
-      kind: 'voteRequest',
+      kind: 'requestVote',
       term: 4,
       entryCount: 0,
       end: 'inFlight',

@@ -23,11 +23,11 @@ const NO_ENTRIES = /^(\[\]|0|null)$/;
 /** Returns the Playground's kind of message whose line fits. It draws all replies to the same request alike. */
 function kindOf(message: ObservedMessage): MessageArrow['kind'] {
   const { type, fields } = message;
-  if (/vote/i.test(type)) return 'voteRequest';
-  if (isReply(message)) return 'stored';
+  if (/vote/i.test(type)) return 'requestVote';
+  if (isReply(message)) return 'appendEntriesSuccess';
   if (/snapshot/i.test(type)) return 'snapshot';
   const isEmpty = fields.some(([name, value]) => /entries/i.test(name) && NO_ENTRIES.test(value));
-  return isEmpty || /heartbeat/i.test(type) ? 'heartbeat' : 'append';
+  return isEmpty || /heartbeat/i.test(type) ? 'heartbeat' : 'appendEntries';
 }
 
 /**

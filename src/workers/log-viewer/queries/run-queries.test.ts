@@ -193,8 +193,8 @@ describe('a recorded lab', () => {
     const { id } = moment(0).rpcs[0]!;
     expect(timeline().messages!.map(({ kind, rpc: rpcId }) => [kind, rpcId === id])).toEqual([
       ['heartbeat', true],
-      ['append', false],
-      ['stored', true],
+      ['appendEntries', false],
+      ['appendEntriesSuccess', true],
     ]);
   });
 

@@ -74,7 +74,7 @@ function countOf(body: Envelope['body']): number {
 /** Whether a message is a heartbeat or a successful AppendEntries reply. Those are sent all the time. */
 export function isRoutineMessage(envelope: Envelope): boolean {
   const kind = messageKind(envelope);
-  return kind === 'heartbeat' || kind === 'stored';
+  return kind === 'heartbeat' || kind === 'appendEntriesSuccess';
 }
 
 /** Keeps `limit` messages. It drops routine messages first, and then those that arrive last. */

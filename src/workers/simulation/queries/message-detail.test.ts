@@ -16,7 +16,7 @@ const fieldsOf = (record: MessageRecord | null) => Object.fromEntries(record!.fi
 /** Returns a run in which S2 has just sent RequestVote, and the id of its request to S3. */
 function startElection(...earlierSteps: Parameters<typeof scriptedHistory>[0]) {
   const history = scriptedHistory([40, ...earlierSteps, ['timeout', { server: 2 }]]);
-  return { history, message: inFlightId(history, 'voteRequest', 3) };
+  return { history, message: inFlightId(history, 'requestVote', 3) };
 }
 
 describe('what has become of a message', () => {
@@ -94,7 +94,7 @@ test('pairs every reply with its own request, even with a slow disk, duplicates 
   );
   for (const { request, message: reply } of replies) {
     expect(request).toMatchObject({ from: reply.to, to: reply.from });
-    if (reply.kind === 'stored')
+    if (reply.kind === 'appendEntriesSuccess')
       expect(fieldsOf(reply)['matchIndex']).toBe(Number(fieldsOf(request)['prevLogIndex']) + request!.entryCount);
   }
 });

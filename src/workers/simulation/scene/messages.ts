@@ -82,9 +82,9 @@ const FOCUS_TYPES: Readonly<Record<Envelope['body']['type'], FocusMessageType>> 
 
 const KINDS: Readonly<Partial<Record<MessageCondition, readonly MessageKind[]>>> = {
   heartbeat: ['heartbeat'],
-  entries: ['append'],
-  accepted: ['voteGranted', 'preVoteGranted', 'stored', 'snapshotPart', 'readIndexGranted'],
-  rejected: ['voteRefused', 'preVoteRefused', 'mismatch', 'oldTerm', 'readIndexRefused'],
+  entries: ['appendEntries'],
+  accepted: ['voteGranted', 'preVoteGranted', 'appendEntriesSuccess', 'snapshotChunkReply', 'readIndexGranted'],
+  rejected: ['voteDenied', 'preVoteDenied', 'appendEntriesRejected', 'oldTerm', 'readIndexRejected'],
 };
 
 /** Returns the selected messages in the order in which they were sent. */

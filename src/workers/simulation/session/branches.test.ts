@@ -73,7 +73,7 @@ describe('branches', () => {
     await openRun({ ...defaultRun(1, 3), clock: 'manual' });
     await command('timeout', { server: 1 });
     expect(await command('deliver', { message: 1 })).toMatchObject({
-      canUndo: { message: { kind: 'voteRequest', from: 1 } },
+      canUndo: { message: { kind: 'requestVote', from: 1 } },
     });
     const afterWrite = await command('write', { op: 'set', key: 'x', value: '1', target: 1 });
     expect(afterWrite.canUndo).not.toHaveProperty('message');
@@ -82,15 +82,15 @@ describe('branches', () => {
     const afterDrop = await command('drop', { message: 2 });
     expect(afterDrop.canUndo).toMatchObject({
       command: { name: 'drop' },
-      message: { kind: 'voteRequest', from: 1, to: 3 },
+      message: { kind: 'requestVote', from: 1, to: 3 },
     });
     expect(afterDrop.recentEvents[0]!.outcomes[0]).toMatchObject({
-      message: { kind: 'voteRequest', from: 1, to: 3 },
+      message: { kind: 'requestVote', from: 1, to: 3 },
     });
-    expect(afterDrop.branches![1]!.message).toEqual({ kind: 'voteRequest', from: 1, to: 3 });
+    expect(afterDrop.branches![1]!.message).toEqual({ kind: 'requestVote', from: 1, to: 3 });
     const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(afterUndo).toMatchObject({
-      canRedo: { command: { name: 'drop' }, message: { kind: 'voteRequest', from: 1, to: 3 } },
+      canRedo: { command: { name: 'drop' }, message: { kind: 'requestVote', from: 1, to: 3 } },
       canUndo: { command: { name: 'timeout' } },
     });
   });

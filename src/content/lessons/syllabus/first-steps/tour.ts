@@ -72,8 +72,7 @@ export const tour: Lesson = {
       pointsAt: 'write',
       task: {
         instruction: 'Choose Write, send x=1, and watch the leader replicate it.',
-        // `clientHears` is the condition that a client receives a response.
-        completedWhen: { condition: 'clientHears', args: { outcome: 'done' } },
+        completedWhen: { condition: 'requestEnds', args: { outcome: 'done' } },
         hint: 'You can also press W to start a write. If the simulation is paused, press Play.',
         because:
           'A majority of the servers stored the new log entry, so the entry was committed and the leader responded to the client. In the logs, each row belongs to one server, and a committed entry is filled in.',

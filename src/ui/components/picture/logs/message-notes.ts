@@ -64,7 +64,8 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
 /** Says that a server rejected AppendEntries and then accepted one, if the scene has both messages. */
 function repairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null {
   const [reply, request, ...others] = scene.messages.filter(({ from, to }) => from === id || to === id);
-  if (reply?.type !== 'AppendEntriesResponse' || reply.from !== id || reply.kind === 'stored') return null;
+  if (reply?.type !== 'AppendEntriesResponse' || reply.from !== id || reply.kind === 'appendEntriesSuccess')
+    return null;
   if (request?.to !== id || !showsConsistencyChecks(request) || others.length > 0) return null;
   const appended = request.outcomes.find(({ what }) => what === 'storesEntries');
   const count = failedCheckCount(scene, id);

@@ -52,7 +52,7 @@ function messageName(message: SceneMessage): string {
     }
     case 'clientAnswer':
       return `Response: ${responseText(message)}`;
-    case 'stored':
+    case 'appendEntriesSuccess':
       return 'Reply: success';
     case 'oldTerm':
       // Next to the reply's own term, "stale term" would seem to describe that term instead of the request's.

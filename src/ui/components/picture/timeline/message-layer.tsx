@@ -155,7 +155,8 @@ function groupArrows(arrows: readonly MessageArrow[]): readonly (readonly Messag
   for (const arrow of arrows) {
     const { kind, term, client } = arrow.message;
     const group = groups.findLast(([first]) => {
-      const isNear = arrow.from.x - first!.from.x < REPEAT_DISTANCE || kind === 'heartbeat' || kind === 'stored';
+      const isNear =
+        arrow.from.x - first!.from.x < REPEAT_DISTANCE || kind === 'heartbeat' || kind === 'appendEntriesSuccess';
       const isSame = first!.message.term === term && first!.message.client === client;
       return isNear && isSame && linesOf(first!.message).join() === linesOf(arrow.message).join();
     });

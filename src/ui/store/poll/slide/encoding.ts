@@ -8,6 +8,7 @@ import type { AnswerOption } from '../../../../formats/multiple-choice.ts';
 import { MAX_SLIDE_LENGTH } from '../../../../formats/poll/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { withoutVerdicts } from './verdicts.ts';
+import { STANDARD_MESSAGE_KINDS } from '../../../../formats/former-names.ts';
 
 const PhoneSlide = v.object({
   kind: v.picklist(['statement', 'question', 'answer']),
@@ -58,18 +59,27 @@ export async function encodeSlide(
 export async function decodeSlide(text: string): Promise<PhoneSlide | null> {
   const inflated = await inflate(fromBase64url(text));
   try {
-    return typeof inflated === 'string' ? null : v.parse(PhoneSlide, JSON.parse(inflated.text, unwrapNumber));
+    return typeof inflated === 'string' ? null : v.parse(PhoneSlide, JSON.parse(inflated.text, fromWireValue));
   } catch {
     return null;
   }
 }
 
 const pack = async (slide: PhoneSlide): Promise<string> =>
-  toBase64url(await deflate(JSON.stringify(slide, wrapNumber)));
+  toBase64url(await deflate(JSON.stringify(slide, toWireValue)));
 
-/** JSON has no Infinity, which a scene uses for a period that has not ended. */
-const wrapNumber = (_key: string, value: unknown): unknown =>
-  typeof value === 'number' && !Number.isFinite(value) ? { nonFinite: String(value) } : value;
+/** Message kinds keep their former names on the wire, because a phone may have an older copy of the app. */
+const KIND_FIELDS = new Set(['kind', 'message']);
+const STANDARD_KINDS = new Map<unknown, string>(Object.entries(STANDARD_MESSAGE_KINDS));
+const FORMER_KINDS = new Map<unknown, string>(Array.from(STANDARD_KINDS, ([former, kind]) => [kind, String(former)]));
 
-const unwrapNumber = (_key: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && 'nonFinite' in value ? Number(value.nonFinite) : value;
+function toWireValue(key: string, value: unknown): unknown {
+  if (KIND_FIELDS.has(key)) return FORMER_KINDS.get(value) ?? value;
+  // JSON has no Infinity, which a scene uses for a period that has not ended.
+  return typeof value === 'number' && !Number.isFinite(value) ? { nonFinite: String(value) } : value;
+}
+
+function fromWireValue(key: string, value: unknown): unknown {
+  if (KIND_FIELDS.has(key)) return STANDARD_KINDS.get(value) ?? value;
+  return typeof value === 'object' && value !== null && 'nonFinite' in value ? Number(value.nonFinite) : value;
+}

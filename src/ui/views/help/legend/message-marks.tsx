@@ -14,7 +14,7 @@ export const messageMarks: LegendGroup = {
     },
     {
       name: 'RequestVote',
-      drawing: <MessageDrawing kind="voteRequest" />,
+      drawing: <MessageDrawing kind="requestVote" />,
       definition:
         'A candidate asks for a vote. The request includes lastLogIndex and lastLogTerm, so that the voter can compare the candidate’s log with its own (§5.2, §5.4.1).',
       example: 'normal-election',
@@ -28,14 +28,14 @@ export const messageMarks: LegendGroup = {
     },
     {
       name: 'Vote denied',
-      drawing: <MessageDrawing kind="voteRefused" />,
+      drawing: <MessageDrawing kind="voteDenied" />,
       definition:
         'The sender denies its vote, because it is in a later term, has voted for another server in this term, or has a more up-to-date log than the candidate (§5.2, §5.4.1).',
       example: 'figure-7',
     },
     {
       name: 'AppendEntries',
-      drawing: <MessageDrawing kind="append" />,
+      drawing: <MessageDrawing kind="appendEntries" />,
       definition:
         'The leader sends log entries to a follower. The number says how many entries the message contains (§5.3).',
       example: 'log-replication',
@@ -49,14 +49,14 @@ export const messageMarks: LegendGroup = {
     },
     {
       name: 'Success',
-      drawing: <MessageDrawing kind="stored" />,
+      drawing: <MessageDrawing kind="appendEntriesSuccess" />,
       definition:
         'The follower accepted an AppendEntries. Its log matches the leader’s through the last entry in the request (§5.3).',
       example: 'log-replication',
     },
     {
       name: 'Rejected',
-      drawing: <MessageDrawing kind="mismatch" />,
+      drawing: <MessageDrawing kind="appendEntriesRejected" />,
       definition:
         'The receiver rejected an AppendEntries, because the request has a stale term or because its log has no entry that matches prevLogIndex and prevLogTerm (§5.1, §5.3).',
       example: 'figure-7',

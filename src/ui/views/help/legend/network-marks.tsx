@@ -83,7 +83,7 @@ export const networkMarks: LegendGroup = {
           <path className={styles.termLine} d="M-30,0H-10" />
           {[-4, 4].map((offset) => (
             <g key={offset} transform={`translate(${offset} ${offset})`}>
-              <MessageShape kind="stored" term={1} unit={9.5} />
+              <MessageShape kind="appendEntriesSuccess" term={1} unit={9.5} />
             </g>
           ))}
         </LinkDrawing>

@@ -82,7 +82,7 @@ export const otherMarks: LegendGroup = {
     },
     {
       name: 'Chunk received',
-      drawing: <MessageDrawing kind="snapshotPart" />,
+      drawing: <MessageDrawing kind="snapshotChunkReply" />,
       definition: 'A follower acknowledges a chunk of an InstallSnapshot, and waits for the next chunk (§7).',
       example: 'install-snapshot',
     },

@@ -109,7 +109,7 @@ describe('a server', () => {
 
 /** Selects a RequestVote from S4 to S3 that has the given status, and resolves to the line with its times. */
 async function inspectMessage(status: string, changes: Partial<State> = {}): Promise<HTMLElement> {
-  const route = { id: 9, type: 'RequestVoteRequest', kind: 'voteRequest', from: 4, to: 3, term: 4, fields: [] };
+  const route = { id: 9, type: 'RequestVoteRequest', kind: 'requestVote', from: 4, to: 3, term: 4, fields: [] };
   const message = { ...route, status, sentAt: 1_000_000, endAt: 1_020_000, endEventId: -1 };
   vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ message, request: message, reply: null } as never);
   inspect({ kind: 'message', message: 9 }, changes);

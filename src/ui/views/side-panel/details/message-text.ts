@@ -23,14 +23,14 @@ export const MESSAGE_NAMES: Readonly<Record<MessageRecord['type'], string>> = {
 /** What each kind of reply says about its request: as a label, and as the action in "Why did S3 …?". */
 const VERDICTS: Readonly<Partial<Record<MessageKind, { readonly label: string; readonly action: string }>>> = {
   voteGranted: { label: 'Vote granted', action: 'grant its vote' },
-  voteRefused: { label: 'Vote denied', action: 'reject the request' },
+  voteDenied: { label: 'Vote denied', action: 'reject the request' },
   preVoteGranted: { label: 'Pre-vote granted', action: 'grant its pre-vote' },
-  preVoteRefused: { label: 'Pre-vote denied', action: 'reject the request' },
-  stored: { label: 'Success', action: 'accept the request' },
-  mismatch: { label: 'Rejected', action: 'reject the request' },
+  preVoteDenied: { label: 'Pre-vote denied', action: 'reject the request' },
+  appendEntriesSuccess: { label: 'Success', action: 'accept the request' },
+  appendEntriesRejected: { label: 'Rejected', action: 'reject the request' },
   oldTerm: { label: 'Rejected', action: 'reject the request' },
   readIndexGranted: { label: 'Success', action: 'accept the request' },
-  readIndexRefused: { label: 'Rejected', action: 'reject the request' },
+  readIndexRejected: { label: 'Rejected', action: 'reject the request' },
 };
 
 const STATUS_LABELS: Readonly<Record<MessageRecord['status'], string>> = {

@@ -45,8 +45,8 @@ const SYMBOLS = {
       <PartitionBands bands={[{ at: 0, until: 20, y: 0 }]} from={0} to={20} scale={1} rowHeight={40} />
     </g>
   ),
-  request: messageLine('append'),
-  reply: messageLine('stored'),
+  request: messageLine('appendEntries'),
+  reply: messageLine('appendEntriesSuccess'),
   loss: <LostMessageMarks path={crossesPath([{ x: 0, y: 0 }], 5)} />,
 } as const;
 
