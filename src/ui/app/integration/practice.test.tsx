@@ -14,7 +14,8 @@ test('Practice shows a solved puzzle and the number of questions, and each card 
   await renderApp('#practice');
   const questionCount = QUIZ.flatMap(({ variants }) => variants).length;
   await waitUntil(() => expect(region('Quiz')).toHaveTextContent(`${questionCount} questions`));
-  expect(region('Log puzzles')).toHaveTextContent('S2 1111No 2 of 5 votes S3 1122Yes 5 of 5 votes');
+  expect(screen.getByRole('row', { name: /^S2/ })).toHaveTextContent('1111No 2 of 5 votes');
+  expect(screen.getByRole('row', { name: /^S3/ })).toHaveTextContent('1122Yes 5 of 5 votes');
   expect(region('Log puzzles')).toHaveTextContent('Entry 3 of term 2 is safe.');
   for (const tool of ['Log puzzles', 'Quiz', 'Break it', 'Model checker', 'Election timeout experiment']) {
     await user.click(within(region(new RegExp(`^${tool}`))).getAllByRole('link')[0]!);
