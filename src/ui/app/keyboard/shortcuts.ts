@@ -260,7 +260,7 @@ function zoomOrOpenTimeline(steps: 1 | -1): void {
 
 /** The cluster view owns the context menu, so this sends the menu key to the selected element there. */
 function openSelectionMenu(): void {
-  // `data-target` marks the button of a server, client, message or link in the cluster view.
+  // Focus the selection's button in the cluster view.
   const selected = document.querySelector<HTMLElement>('[data-target][data-selected]');
   selected?.focus();
   selected?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ContextMenu', bubbles: true, cancelable: true }));

@@ -38,8 +38,7 @@ interface Props {
   readonly getLeftEdgeTime: () => Micros;
 }
 
-/** The layers that move with time: `past` clips the plot at the playhead, and `strip` holds the bars. */
-const SLIDING_LAYERS = ['past', 'strip'] as const;
+const SLIDING_LAYERS = ['playheadClip', 'barStrip'] as const;
 /** Removes the checker's findings from a bar: its linearization point and its stale-read flag. */
 const withoutVerdict = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar => bar;
 /** The width, without its text, of the chip that stands for a conflicting operation left of the view. In pixels. */
@@ -93,10 +92,10 @@ export const ClientRows = memo(function ClientRows({
     const clipX = !playing
       ? width
       : Math.max(0, Math.min(width, Math.round((live.playhead - leftEdgeTime) * scale) + 1));
-    const [past, strip] = showLeftOf(clipX, Math.round((windowStart - leftEdgeTime) * scale), width);
-    return { past, strip };
+    const [playheadClip, barStrip] = showLeftOf(clipX, Math.round((windowStart - leftEdgeTime) * scale), width);
+    return { playheadClip, barStrip };
   }, [getLeftEdgeTime, playing, windowStart, scale, width]);
-  const { past, strip } = useTranslateX(SLIDING_LAYERS, getLayerOffsets);
+  const { playheadClip, barStrip } = useTranslateX(SLIDING_LAYERS, getLayerOffsets);
 
   const {
     activeCell: focusedCell,
@@ -125,8 +124,8 @@ export const ClientRows = memo(function ClientRows({
         data-dimmed={isDimmed || undefined}
         aria-hidden="true"
       >
-        <div className={styles.past} ref={past}>
-          <SlidingStrip stripRef={strip}>
+        <div className={styles.past} ref={playheadClip}>
+          <SlidingStrip stripRef={barStrip}>
             {barsByRow.map((clientBars, i) => (
               <g key={clients[i]} transform={`translate(0 ${i * rowHeight})`}>
                 {clientBars.map((placedBar, j) => (

@@ -17,7 +17,7 @@ type LeaderState = Readonly<Record<keyof typeof VARIABLE_HELP, ArrayLike<Index>>
 
 interface Props {
   readonly title: string;
-  /** `position` is the server's position in the leader's arrays. */
+  /** The other servers, each with its position in the leader's arrays. */
   readonly peers: readonly { readonly position: number; readonly name: string }[];
   readonly state: LeaderState;
   /** The state before the last event, or null if the server was not leader. */

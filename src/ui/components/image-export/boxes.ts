@@ -4,7 +4,7 @@ import { toHexColor, isTransparent, createSvgElement, type SvgRect, type ExportC
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 const parsePixels = (text: string) => Number.parseFloat(text) || 0;
 
-/** Draws the box of an element or a pseudo-element. `rect` is its border box in screen coordinates. */
+/** Draws an element or a pseudo-element, given its border box in screen coordinates. */
 export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, parent: SVGElement, context: ExportContext): void {
   const x = rect.x - context.left;
   const y = rect.y - context.top;

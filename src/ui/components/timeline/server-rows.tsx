@@ -25,7 +25,7 @@ const DEFAULT_SERVER_COUNT = 5;
 export interface ServerRows {
   readonly layout: RowLayout;
   readonly ids: readonly number[];
-  /** The number of rows that don't fit. `hiddenAboveCount` is how many of those are scrolled off the top. */
+  /** The number of rows that don't fit, and how many of those are scrolled off the top. */
   readonly hiddenCount: number;
   readonly hiddenAboveCount: number;
   /** The number of rows that stay at the top while the others scroll. */

@@ -39,7 +39,7 @@ export interface RingLayout {
   readonly positions: readonly Point[];
 }
 
-/** `frame` is the part of the cluster view that the tools leave free. */
+/** Positions the servers in the part of the cluster view that the tools leave free. */
 export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;

@@ -11,20 +11,20 @@ export interface LogRowLayout {
 
 /** All lengths are in pixels. Below the minimum row height, the rows scroll. */
 const ROW_HEIGHT = { min: 22, scrolling: 28, max: 76 };
-/** Each form applies from `minRowHeight` up. `spacing` is the part of a row that its cells leave free. */
+/** Each form applies from `minRowHeight` up. */
 const ROW_FORMS = [
-  { minRowHeight: 54, cellTop: 6, spacing: 20, maxCellHeight: 48, isStacked: true },
-  { minRowHeight: 40, cellTop: 3, spacing: 17, maxCellHeight: 32, isStacked: false },
-  { minRowHeight: 32, cellTop: 2, spacing: 8, maxCellHeight: 28, isStacked: false },
-  { minRowHeight: 0, cellTop: 2, spacing: 4, maxCellHeight: 26, isStacked: false },
+  { minRowHeight: 54, cellTop: 6, freeHeight: 20, maxCellHeight: 48, isStacked: true },
+  { minRowHeight: 40, cellTop: 3, freeHeight: 17, maxCellHeight: 32, isStacked: false },
+  { minRowHeight: 32, cellTop: 2, freeHeight: 8, maxCellHeight: 28, isStacked: false },
+  { minRowHeight: 0, cellTop: 2, freeHeight: 4, maxCellHeight: 26, isStacked: false },
 ];
 
 export function logRows(availableHeight: number, serverCount: number): LogRowLayout {
   const sharedHeight = Math.floor(availableHeight / Math.max(1, serverCount));
   // Rows that scroll anyway don't need to be cramped.
   const rowHeight = sharedHeight < ROW_HEIGHT.min ? ROW_HEIGHT.scrolling : Math.min(ROW_HEIGHT.max, sharedHeight);
-  const { cellTop, spacing, maxCellHeight, isStacked } = ROW_FORMS.find((form) => rowHeight >= form.minRowHeight)!;
-  return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - spacing), isStacked };
+  const { cellTop, freeHeight, maxCellHeight, isStacked } = ROW_FORMS.find((form) => rowHeight >= form.minRowHeight)!;
+  return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - freeHeight), isStacked };
 }
 
 /** Returns the free height below a row's cells, where its marks go. */

@@ -24,7 +24,7 @@ const SNAPSHOT_LABEL_WIDTH = 6.8;
 const selectSnapshots = ({ servers }: State): readonly number[] =>
   Array.from(servers, (server) => server?.snapshotIndex ?? 0);
 
-/** `minSnapshotWidth` is the width in pixels that a snapshot's index range needs. */
+/** Chooses the columns to show, and reserves enough pixels for the label of a snapshot. */
 export function useVisibleLogs(
   window: LogWindow,
   layout: LogColumnLayout,

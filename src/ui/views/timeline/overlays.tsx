@@ -111,7 +111,7 @@ const selectForkTime = ({ branch, branches, comparedBranch }: State): Micros | n
   return otherBranch?.parent === branch ? otherBranch.fork.now : null;
 };
 
-/** Draws a vertical line where the compared branches diverge. `originTime` is the time at x = 0. */
+/** Draws a vertical line where the compared branches diverge. */
 export const ForkLine = memo(function ForkLine(props: { originTime: Micros; scale: number; height: number }) {
   const { originTime, scale, height } = props;
   const fork = useStore(selectForkTime);

@@ -29,7 +29,7 @@ export interface ClusterDrawing {
   readonly links: readonly PlainLink[];
   readonly bands: readonly PartitionBand[];
   readonly linkFaults: readonly DrawnLinkFault[];
-  /** `term` is the term whose color the label's lines may use. */
+  /** Each label has a term, whose color its lines may use. */
   readonly labels: readonly (PlacedClusterLabel<ClusterLabelLine> & { readonly term: number })[];
 }
 

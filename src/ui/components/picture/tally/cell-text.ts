@@ -6,7 +6,7 @@ export interface CellText {
   readonly lines: readonly string[];
   /** A shorter form, for a cell that has room for a single line. */
   readonly short: string;
-  /** `pending` means that the server may still agree without any fault being repaired. */
+  /** Whether the server may still agree as things are, could agree once a fault is repaired, or has refused. */
   readonly outlook: 'pending' | 'blocked' | 'denied';
 }
 

@@ -113,11 +113,11 @@ export function linkFaultLabels({ sides, cuts, degradedLinks }: LinkFaults): rea
 const MAX_DESCRIBED_PER_SERVER = 8;
 const MAX_DESCRIBED_MESSAGES = 12;
 
-/** Describes everything that the picture draws. `verdicts` are the conclusions that it shows. */
+/** Describes everything that the picture draws, followed by its conclusions. */
 export function describeTimeline(
   { servers, linkFaults, messages, operations }: SceneTimeline,
   leases: readonly SceneLease[],
-  verdicts: readonly string[],
+  conclusions: readonly string[],
 ): string {
   const serverSentences = servers.flatMap(({ server, segments, outcomes, timer }) => [
     ...segments
@@ -135,6 +135,6 @@ export function describeTimeline(
     ...leases.map(({ server, at, until }) => timelineText.lease(server, at, until)),
     ...messages.slice(-MAX_DESCRIBED_MESSAGES).map((message) => `${describeMessage(message)}.`),
     ...operations.map((bar) => `${operationSentence(bar)}, ${operationTimesText(bar)}.`),
-    ...verdicts.map((verdict) => `${verdict}.`),
+    ...conclusions.map((verdict) => `${verdict}.`),
   ].join(' ');
 }

@@ -183,8 +183,8 @@ function* textLayoutsOf<Line extends LabelLine>(unwrappedLines: readonly Line[],
   }
 }
 
-/** Wraps a line into pieces of similar width. `maxWidth` is in multiples of the text size. */
-function wrapEvenly({ text, isBold }: LabelLine, maxWidth: number): readonly string[] {
+/** Wraps a line into pieces of similar width. */
+function wrapEvenly({ text, isBold }: LabelLine, maxWidthInEm: number): readonly string[] {
   // A name such as lastIncludedIndex stays in one piece, and a short value stays with the word before it.
   const gluedText = text.replace(/ (?=\S{1,2}$)/, NO_BREAK_SPACE);
   const wordWidth = Math.min(
@@ -193,10 +193,10 @@ function wrapEvenly({ text, isBold }: LabelLine, maxWidth: number): readonly str
   );
   const wrap = (width: number): readonly string[] =>
     wrapText(gluedText, Math.max(width, wordWidth), 1, isBold).map((piece) => piece.replace(NO_BREAK_SPACE, ' '));
-  const pieces = wrap(maxWidth);
+  const pieces = wrap(maxWidthInEm);
   if (pieces.length === 1) return pieces;
   return (
-    range(maxWidth / 2, maxWidth)
+    range(maxWidthInEm / 2, maxWidthInEm)
       .map(wrap)
       .find(({ length }) => length === pieces.length) ?? pieces
   );

@@ -95,14 +95,18 @@ function labelBox(lines: readonly string[], spot: LabelSpot, { size, isBold }: T
 type LabelSide = 'start' | 'middle' | 'end';
 
 /**
- * Returns the places above, next to and below a point on a row. `gaps` are the distances from the middle of the row at
- * which a label would clear the row's line, its bars or a symbol.
+ * Returns the places above, next to and below a point on a row. It tries each of the given distances from the middle of
+ * the row, at which a label would clear the row's line, its bars or a symbol.
  */
-export function spotsAround({ x, y }: Point, gaps: readonly number[], firstChoice: LabelSide): readonly LabelSpot[] {
+export function spotsAround(
+  { x, y }: Point,
+  distancesFromRow: readonly number[],
+  firstChoice: LabelSide,
+): readonly LabelSpot[] {
   const sides = [...new Set<LabelSide>([firstChoice, 'middle', 'start', 'end'])];
   const spotsOn = (direction: -1 | 1): readonly LabelSpot[] =>
     sides.flatMap((anchor) =>
-      gaps.flatMap((gap) =>
+      distancesFromRow.flatMap((gap) =>
         SIDEWAYS_OFFSETS.map((distance) => ({
           x: x + distance * (1 - 2 * SHARE_BEFORE[anchor]),
           y: y + direction * gap,
@@ -113,7 +117,7 @@ export function spotsAround({ x, y }: Point, gaps: readonly number[], firstChoic
     );
   const lastResorts: readonly LabelSpot[] = [
     { x: x + 44, y, anchor: 'start', verticalAnchor: 'middle' },
-    { x: x + 100, y: y + gaps[0]!, anchor: 'start', verticalAnchor: 'top' },
+    { x: x + 100, y: y + distancesFromRow[0]!, anchor: 'start', verticalAnchor: 'top' },
   ];
   return [...spotsOn(-1), ...spotsOn(1), ...lastResorts];
 }

@@ -11,7 +11,7 @@ export interface TimelineRows {
   /** The distance between two server rows, and between two client rows. */
   readonly serverPitch: number;
   readonly clientPitch: number;
-  /** The vertical range of all rows. `clientsTop` is the boundary between servers and clients. */
+  /** The top of all rows, the boundary between servers and clients, and the bottom of all rows. */
   readonly top: number;
   readonly clientsTop: number;
   readonly bottom: number;
