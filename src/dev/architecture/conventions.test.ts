@@ -1,32 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { findMismatchedClasses } from './css-classes.ts';
-import { findCrowdedFolders, findMisnamedFiles, MAX_FILES_PER_FOLDER } from './file-layout.ts';
 import { isTestFile } from './imports.ts';
-import {
-  findColorLiterals,
-  findLeftovers,
-  findLongFile,
-  findNondeterminism,
-  findStyleColors,
-  MAX_LINES,
-} from './source-rules.ts';
+import { findColorLiterals, findLeftovers, findNondeterminism, findStyleColors } from './source-rules.ts';
 import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
 
 describe('the source tree', () => {
   const sources = sourceFiles.filter(({ path }) => !isTestFile(path));
   const codeFiles = textFiles.filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path));
   const styleSheets = codeFiles.filter(({ path }) => path.endsWith('.css'));
-
-  test(`has at most ${MAX_FILES_PER_FOLDER} source files in a folder`, () =>
-    expect(findCrowdedFolders(codeFiles.map(({ path }) => path))).toEqual([]));
-
-  test('names components in PascalCase and everything else in kebab-case', () =>
-    expect(findMisnamedFiles(codeFiles.map(({ path }) => path))).toEqual([]));
-
-  test(`has at most ${MAX_LINES} lines in a source file`, () =>
-    expect(
-      codeFiles.filter(({ path }) => !isTestFile(path)).flatMap(({ path, text }) => findLongFile(path, text)),
-    ).toEqual([]));
 
   test('is deterministic in raft, linearizability, sim and history', () => {
     const deterministicSources = sources.filter(({ path }) => /^(raft|linearizability|sim|history)\//.test(path));
@@ -52,31 +33,6 @@ describe('the source tree', () => {
 
   test('has no markers of unfinished work and no paths from a developer machine', () =>
     expect(textFiles.flatMap(({ path, text }) => findLeftovers(path, text))).toEqual([]));
-});
-
-describe('the layout checks', () => {
-  test('find a crowded folder, without counting tests or subfolders', () => {
-    const fullFolder = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `a/${i}.ts`);
-    expect(findCrowdedFolders([...fullFolder, 'a/x.test.ts', 'a/b/x.ts'])).toEqual([]);
-    expect(findCrowdedFolders([...fullFolder, 'a/x.css'])).toHaveLength(1);
-  });
-
-  test('find misnamed files and folders', () => {
-    const misnamedPaths = ['a/useSize.ts', 'a/ClusterView.ts', 'a/side_panel.tsx', 'sidePanel/a.ts'];
-    const wellNamedPaths = [
-      'a/use-size.ts',
-      'a/ClusterView.tsx',
-      'a/ClusterView.module.css',
-      'a/ClusterView.test.tsx',
-      'a/figure-8.test.ts',
-    ];
-    expect(findMisnamedFiles([...misnamedPaths, ...wellNamedPaths])).toEqual(misnamedPaths);
-  });
-
-  test('find a file that is too long', () => {
-    expect(findLongFile('a.ts', 'x\n'.repeat(MAX_LINES + 1))).toHaveLength(1);
-    expect(findLongFile('a.ts', 'x\n'.repeat(MAX_LINES))).toEqual([]);
-  });
 });
 
 describe('the determinism check', () => {

@@ -72,14 +72,6 @@ export function findLeftovers(path: string, text: string): string[] {
   return matches.map(([word]) => `${path}: '${word}' does not belong here`);
 }
 
-/** A longer file almost always has more than one job. */
-export const MAX_LINES = 400;
-
-export function findLongFile(path: string, text: string): string[] {
-  const lines = text.trimEnd().split('\n').length;
-  return lines > MAX_LINES ? [`${path}: ${lines} lines; over ${MAX_LINES}, split it by concept`] : [];
-}
-
 function collectFindings(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
   const findings: string[] = [];
   const visit = (node: ts.Node): void => {

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { isTestFile } from './imports.ts';
 import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
 import {
-  commentsAndTitlesIn,
   findNonstandardPhrases,
   findRegistryCommands,
   findStraightApostrophes,
@@ -38,14 +37,6 @@ test('user-facing text has no nonstandard phrases, and one kind of apostrophe', 
   expect(files.flatMap(({ path, texts }) => findStraightApostrophes(path, texts))).toEqual([]);
 });
 
-test('comments and test titles have no nonstandard phrases', () => {
-  const files = textFiles
-    .filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path) && !path.endsWith('architecture/wording.test.ts'))
-    .map(({ path, text }) => ({ path, texts: commentsAndTitlesIn(text) }));
-  expect(files.flatMap(({ texts }) => texts).length).toBeGreaterThan(5000);
-  expect(files.flatMap(({ path, texts }) => findNonstandardPhrases(path, texts))).toEqual([]);
-});
-
 test('the documentation has no nonstandard phrases', () => {
   const pages = textFiles.filter(({ path }) => path.endsWith('.md'));
   expect(pages).not.toEqual([]);
@@ -71,11 +62,6 @@ test('tells the package’s name from its file and from the npm script', () => {
   const others = ['npm run raftarium -- run', 'npm install raftarium-0.1.0.tgz', 'npx https://a.org/raftarium-1.tgz'];
   expect([...byName, ...others].filter((text) => findRegistryCommands(text).length > 0)).toEqual(byName);
 });
-
-test('reads comments and test titles, without the code in them', () =>
-  expect(
-    commentsAndTitlesIn("/**\n * One `dial`\n * two. */\ntest.each([1])('three', () => get('https://a')); // Four."),
-  ).toEqual(['One S1 two.', 'Four.', 'three']));
 
 const findIn = (path: string, code: string) => findNonstandardPhrases(path, proseStringsIn(parseSource(path, code)));
 

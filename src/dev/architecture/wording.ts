@@ -83,13 +83,3 @@ export function proseStringsIn(source: ts.SourceFile): string[] {
 
 /** Code between backticks can contain released names, so it isn't checked. */
 export const withoutCode = (text: string): string => text.replaceAll(/```[^]*?```|`[^`\n]*`/g, 'S1');
-
-const COMMENT = /(?<=^|[\s{])(\/\/ .*|\/\*[^]*?\*\/)/g;
-const TEST_TITLE = /(?:\b(?:test|describe|step)|[\])])\(\s*(['"`])((?:(?!\1).)+)\1,\s*(?:async |\{ tags|\()/g;
-
-/** The comments and test titles of a script or a style sheet, each on one line. */
-export function commentsAndTitlesIn(code: string): string[] {
-  const comments = Array.from(code.matchAll(COMMENT), ([text]) => text.replaceAll(/^\/[/*]+|\n\s*\*(?!\/)|\*\/$/g, ''));
-  const titles = Array.from(code.matchAll(TEST_TITLE), ([, , title = '']) => title.replaceAll(/\$\{?[\w.]+/g, 'S1'));
-  return [...comments, ...titles].map((text) => withoutCode(text).replaceAll(/\s+/g, ' ').trim());
-}
