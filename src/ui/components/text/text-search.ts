@@ -6,7 +6,7 @@ export const searchTermsOf = (text: string): readonly string[] => text.toLowerCa
 /** Whether every term occurs in at least one of the texts. */
 export function containsAllTerms(texts: readonly string[], terms: readonly string[]): boolean {
   const joinedText = texts.join('\n');
-  return terms.every((term) => cachedRegExp(patternOf(term)).test(joinedText));
+  return terms.every((term) => phraseRegExp([term], '', '').test(joinedText));
 }
 
 /** Splits a text into pieces that alternate between matches and other text. */
@@ -36,13 +36,14 @@ export const startsWithWholeTerms = (text: string, terms: readonly string[]): bo
   matchesPhrase(text, terms, '^', '(?![\\p{L}\\p{N}])');
 
 const matchesPhrase = (text: string, terms: readonly string[], prefix: string, suffix: string): boolean =>
-  terms.length > 0 && cachedRegExp(prefix + terms.map(patternOf).join('[\\s‐‑-]+') + suffix).test(text);
+  terms.length > 0 && phraseRegExp(terms, prefix, suffix).test(text);
 
 /** Compiled patterns are cached, because one search tests hundreds of texts for the same terms. */
 const patterns = new Map<string, RegExp>();
-function cachedRegExp(pattern: string): RegExp {
-  const regExp = patterns.get(pattern) ?? new RegExp(pattern, 'u');
-  patterns.set(pattern, regExp);
+function phraseRegExp(terms: readonly string[], prefix: string, suffix: string): RegExp {
+  const key = [prefix, ...terms, suffix].join('\n');
+  const regExp = patterns.get(key) ?? new RegExp(prefix + terms.map(patternOf).join('[\\s‐‑-]+') + suffix, 'u');
+  patterns.set(key, regExp);
   return regExp;
 }
 
