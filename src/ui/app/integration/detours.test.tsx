@@ -21,7 +21,8 @@ test('one key leaves a slide for the Playground or the model checker, and one ke
   await waitUntil(isOnQuestionSlide);
 
   await press('Shift+Q');
-  await waitUntil(() => isOnDetour() && screen.queryByRole('heading', { name: 'Model checker' }) !== null);
+  await waitUntil(() => expect(screen.getByRole('heading', { name: 'Model checker' })).toBeVisible());
+  expect(isOnDetour()).toBe(true);
   await user.click(button('Back to the slide'));
   await waitUntil(isOnQuestionSlide);
   expect(isOnDetour()).toBe(false);

@@ -74,7 +74,7 @@ test('leadership is transferred with a shortcut and from the context menu', asyn
 });
 
 test('Figure 10 opens as a quorum tally, and side by side with its replay', async () => {
-  const picture = (name: RegExp) => waitUntil(() => screen.queryByRole('img', { name }) !== null);
+  const picture = (name: RegExp) => waitUntil(() => expect(screen.queryByRole('img', { name })).toBeVisible());
   await renderApp('#figure-10');
   await press('End');
   await user.click(button('More playback actions'));
@@ -84,7 +84,7 @@ test('Figure 10 opens as a quorum tally, and side by side with its replay', asyn
 
   await user.click(screen.getByRole('tab', { name: /^Safety/ }));
   await user.click(button('Compare both runs'));
-  await waitUntil(() => queryButton('Show side by side') !== null);
+  await waitUntil(() => expect(queryButton('Show side by side')).toBeVisible());
   await user.click(button('Show side by side'));
   await picture(/^With joint consensus: No violation/);
 });

@@ -112,10 +112,10 @@ test('closing an edited question asks before discarding the changes', async () =
 test('the quiz offers the export for Moodle only after a visit to Teach', async () => {
   const exportButton = () => screen.queryByRole('button', { name: /Moodle/ });
   await renderApp('#quiz');
-  await waitUntil(() => screen.queryAllByRole('radio').length > 0);
+  await waitUntil(() => expect(screen.queryAllByRole('radio')).not.toEqual([]));
   expect(exportButton()).toBeNull();
   await user.click(screen.getByRole('link', { name: 'Teach' }));
   await user.click(screen.getByRole('link', { name: 'Practice' }));
   await user.click(await screen.findByRole('link', { name: /quiz/i }));
-  await waitUntil(() => exportButton() !== null);
+  await waitUntil(() => expect(exportButton()).toBeVisible());
 });
