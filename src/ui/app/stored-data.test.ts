@@ -11,6 +11,7 @@ import { createFakeModelCheckerWorkers } from '../store/testing/model-checker-wo
 import second from './testing/releases/9dcba91c.json?raw';
 import first from './testing/releases/c5dc288.json?raw';
 import { loadScenarioText } from '../store/scenarios/library.ts';
+import { eventually } from '../store/testing/eventually.ts';
 
 /** Everything that one release stored after a session that used each feature. No release uses IndexedDB or cookies. */
 interface Release {
@@ -26,7 +27,7 @@ type Check = (testStore: TestStore, text: string, release: Release) => void | Pr
 const CHECKS: Readonly<Record<string, Check>> = {
   async run({ actions, state }, _, { shown: { digest, clock, events } }) {
     actions.continuePreviousRun();
-    await vi.waitFor(() => expect(state()).toMatchObject({ clock, eventCount: events }), 20_000);
+    await eventually(() => expect(state()).toMatchObject({ clock, eventCount: events }));
     expect(await actions.fetchStateHash()).toBe(digest);
     expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
     expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);

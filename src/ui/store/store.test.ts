@@ -1,6 +1,7 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { findLeader, startTestStore } from './testing/test-store.ts';
 import { FakeStorage, flushPromises } from './testing/environment.ts';
+import { eventually } from './testing/eventually.ts';
 
 // Tests the whole store with the real simulation service and a fake clock.
 
@@ -170,7 +171,7 @@ describe('commands', () => {
     actions.step();
     await flushPromises();
     expect(state().eventCount).toBe(eventCount + 1);
-    await vi.waitFor(() => expect(state().announcements.polite).not.toBe(''));
+    await eventually(() => expect(state().announcements.polite).not.toBe(''));
   });
 });
 
@@ -242,12 +243,12 @@ describe('runs', () => {
     const { state, actions, environment } = await startTestStore();
     const { seed } = state().run!;
     environment.navigateToHash('servers=none');
-    await vi.waitFor(() => expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' }));
+    await eventually(() => expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' }));
     expect(state().notices.at(-1)!.text).toContain('Your current run is unchanged.');
     expect(state()).toMatchObject({ serverCount: 5, playing: true });
 
     environment.navigateToHash('cluster?seed=7&servers=3');
-    await vi.waitFor(() => expect(state()).toMatchObject({ serverCount: 3, run: { seed: 7 } }));
+    await eventually(() => expect(state()).toMatchObject({ serverCount: 3, run: { seed: 7 } }));
     await environment.advance(500);
     actions.undo();
     await flushPromises();

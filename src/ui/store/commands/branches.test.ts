@@ -1,14 +1,15 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { defaultRun } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests that no branch is ever lost, and that one branch's state doesn't show up in another.
 
 /** Restoring branches is asynchronous, because its code is loaded on demand. */
 const waitForBranches = ({ state }: TestStore, branches: number) =>
-  vi.waitFor(() => expect(state().branches).toHaveLength(branches));
+  eventually(() => expect(state().branches).toHaveLength(branches));
 
 /** Plays three seconds, then goes back and crashes S2 at one second, which creates branch 2. */
 async function startWithTwoBranches(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {
@@ -27,10 +28,7 @@ describe('branches', () => {
   test('a command in the past creates and announces a branch, and the old branch can be shown again', async () => {
     const { state, actions } = await startWithTwoBranches();
     expect(state()).toMatchObject({ branch: 2, clock: SECOND, undoLabel: 'Undo crash S2' });
-    await vi.waitFor(
-      () => expect(state().announcements.polite).toMatch(/Started a new branch at 1\.000 s\..*crash/),
-      20_000,
-    );
+    await eventually(() => expect(state().announcements.polite).toMatch(/Started a new branch at 1\.000 s\..*crash/));
     expect(state().branches.map(({ id }) => id)).toEqual([1, 2]);
     expect(state().run!.commands).toHaveLength(1);
     actions.showBranch(1);
@@ -205,7 +203,7 @@ describe('bookmarks', () => {
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
     actions.continuePreviousRun();
-    await vi.waitFor(() => expect(state().clock).toBe(SECOND));
+    await eventually(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
     expect(state().notices).toMatchObject([{ severity: 'problem' }]);
@@ -223,7 +221,7 @@ describe('bookmarks', () => {
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
     actions.continuePreviousRun();
-    await vi.waitFor(() => expect(state().clock).toBe(SECOND));
+    await eventually(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ phase: 'ready', bookmarks: [] });
   });
 });
@@ -240,7 +238,7 @@ test('a worker crash preserves all branches, the bookmarks and the current posit
   // `historyVersion` changes whenever a run or branch is loaded.
   const { historyVersion } = state();
   environment.worker.crash();
-  await vi.waitFor(() => expect(state().historyVersion).not.toBe(historyVersion));
+  await eventually(() => expect(state().historyVersion).not.toBe(historyVersion));
   expect(state()).toMatchObject({ phase: 'ready', clock, eventCount, recordedEnd, branch: 2 });
   expect(state().servers[2]!.status).toBe('down');
   expect(state().bookmarks).toMatchObject([{ branch: 2, note: 'kept' }]);

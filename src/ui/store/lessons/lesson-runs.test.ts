@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../../content/lessons/index.ts';
-import { advanceToPhase, currentLessonPosition, eventually } from '../testing/lessons.ts';
+import { advanceToPhase, currentLessonPosition } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
 import { slideAt } from '../../../content/lessons/slides.ts';
 import { liveSceneQuery } from './slide-queries.ts';
 import type { LessonProgress } from './state.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests how lessons control their runs, and the runs that prove quiz answers. `playbackLimit` is the moment at
 // which a lesson holds the run.

@@ -13,10 +13,10 @@ import {
   questionAt,
   currentLessonPosition,
   currentStepId,
-  eventually,
 } from '../testing/lessons.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests lessons through the whole store, with the real simulation service. `playbackLimit` is the moment at which a
 // lesson holds the run. An observation is the answer to the follow-up question about what happened. A story is the

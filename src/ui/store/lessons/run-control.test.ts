@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Moment } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
@@ -7,6 +7,7 @@ import { flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { storeText } from '../text.ts';
 import { createRunControl } from './run-control.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests that a lesson can play the run up to a moment and hold it there, whatever the user presses.
 
@@ -133,7 +134,7 @@ test('playback stops at the target even after a pause, and seeking to the target
   expect([position(), await resultOf(arrival)]).toEqual([midpoint, true]);
   const secondArrival = control.playTo(nearEnd, 'play');
   actions.seekMoment(nearEnd);
-  await vi.waitFor(() => expect(position()).toEqual(nearEnd));
+  await eventually(() => expect(position()).toEqual(nearEnd));
   expect(await resultOf(secondArrival)).toBe(true);
   // Without a target, playback continues past that moment.
   actions.play();
@@ -161,11 +162,11 @@ test('watching a condition resolves with true when it is met, and with false whe
   // Replies arrive in order, so the worker is watching the condition once this request resolves.
   await request({ type: 'getStateHash' });
   expect(await resultOf(crashWatch)).toBe('pending');
-  await vi.waitFor(async () => {
+  await eventually(async () => {
     await request(crash);
     expect(state().isConditionMet).toBe(true);
   });
-  await vi.waitFor(async () => expect(await resultOf(crashWatch)).toBe(true));
+  await eventually(async () => expect(await resultOf(crashWatch)).toBe(true));
   const canceledWatch = control.waitForCondition({ name: 'serverRestarts', args: { server: 0 } });
   expect(await control.waitForCondition(null)).toBe(false);
   expect(await resultOf(canceledWatch)).toBe(false);

@@ -1,9 +1,10 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { defaultRun, type Violation } from '../../../sim/index.ts';
 import { toStoredRun } from '../run/stored-run.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests saving and restoring, recovery from worker crashes, the event list and screen reader announcements.
 
@@ -254,7 +255,7 @@ describe('screen reader announcements', () => {
     );
     await environment.advance(10_000);
     // The text of the announcements loads on demand.
-    await vi.waitFor(() => expect(announcementCount).toBeGreaterThan(0));
+    await eventually(() => expect(announcementCount).toBeGreaterThan(0));
     expect(announcementCount).toBeLessThanOrEqual(5);
   });
 
@@ -265,10 +266,10 @@ describe('screen reader announcements', () => {
     expect(state().announcements.polite).toBe('');
     actions.pause();
     actions.announceState();
-    await vi.waitFor(() => expect(state().announcements.polite).toMatch(/^The simulation is paused at /));
+    await eventually(() => expect(state().announcements.polite).toMatch(/^The simulation is paused at /));
     const { polite: firstAnnouncement } = state().announcements;
     actions.announceState();
-    await vi.waitFor(() => expect(state().announcements.polite).not.toBe(firstAnnouncement));
+    await eventually(() => expect(state().announcements.polite).not.toBe(firstAnnouncement));
     expect(state().announcements.polite.trim()).toBe(firstAnnouncement);
   });
 
@@ -293,7 +294,7 @@ describe('screen reader announcements', () => {
     };
     await advanceUntil(() => environment.worker.serve === serve);
     expect(state()).toMatchObject({ playing: false, headline: { isViolation: true }, selection: { kind: 'none' } });
-    await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
+    await eventually(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();
     await environment.advance(1000);
     expect(state()).toMatchObject({ playing: true, headline: { isViolation: true } });

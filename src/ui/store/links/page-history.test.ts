@@ -1,9 +1,9 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests how pages, lessons and runs share the browser's history.
 
-const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 const openLink = (hash: string) => startTestStore((environment) => (environment.hash = hash));
 const entriesOf = ({ environment }: TestStore) => [...environment.historyEntries, environment.hash];
 const CLUSTER = 'cluster?seed=3&servers=3';

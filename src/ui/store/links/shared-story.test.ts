@@ -1,13 +1,13 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readLink, type SharedRun } from '../../../formats/link/index.ts';
 import { readStoredRun } from '../run/stored-run-reader.ts';
 import type { State } from '../state.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests how the notes and questions of a run are shared through a link.
 
-const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 const openLink = (hash: string) => startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
 /** A scenario's story is the list of its notes and questions. */
 const storyIn = (state: State) => state.scenario!.story;

@@ -3,11 +3,10 @@ import { writeRunLink } from '../../../formats/link/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests links with two separate stores, a sender and a receiver, that share nothing but the URL.
 
-const WAIT_OPTIONS = { timeout: 20_000 };
-const eventually = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
 const openLink = (hash: string) => startTestStore((fakeEnvironment) => (fakeEnvironment.hash = hash.replace(/^#/, '')));
 
 async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = () => {}): Promise<TestStore> {

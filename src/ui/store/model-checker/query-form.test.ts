@@ -5,6 +5,7 @@ import { createModelCheckResults } from './results.ts';
 import { createQueryForm, toModelCheckQuery } from './query-form.ts';
 import { createModelCheckerClient } from './client.ts';
 import { createFoundRuns } from './found-runs.ts';
+import { eventually } from '../testing/eventually.ts';
 
 const waitUntil = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 1 });
 const SMALL_CLUSTER_QUERY = { start: { kind: 'smallCluster' } } as const;
@@ -80,7 +81,7 @@ test('a found run with a different start replaces the current run until it is un
   await page.play(await page.waitForFoundRun());
   expect((await page.seekToEnd()).violations).toHaveLength(1);
   page.actions.undo();
-  await vi.waitFor(() => expect(page.state().run).toEqual(run));
+  await eventually(() => expect(page.state().run).toEqual(run));
 });
 
 test('bounds that the user has set are kept when the question changes', async () => {

@@ -2,6 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { SECOND } from '../../../sim/util/time.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests seeking, stepping and searching through time, with the real simulation service.
 
@@ -226,7 +227,7 @@ describe('searching', () => {
     actions.goToStart();
     await flushPromises();
     actions.runUntil('leaderElected', {});
-    await vi.waitFor(() => expect(state().selection.kind).toBe('event'), { timeout: 10_000 });
+    await eventually(() => expect(state().selection.kind).toBe('event'));
     expect(labels[0]).toMatch(/^Run until .* is elected leader/);
     const { eventCount } = state();
     expect(state()).toMatchObject({ playing: false, selection: { kind: 'event', event: eventCount - 1 } });
@@ -241,7 +242,7 @@ describe('searching', () => {
     };
     const { recordedEnd } = state();
     actions.runUntil('twoLeaders', {});
-    await vi.waitFor(() =>
+    await eventually(() =>
       expect(state().notices.at(-1)?.text).toMatch(/^The condition .* was not met within 60 min of simulated time/),
     );
     expect(limits[0]).toBe(recordedEnd.now + 3600 * SECOND);
@@ -251,7 +252,7 @@ describe('searching', () => {
     ] as const) {
       const noticesBefore = state().notices;
       actions.runUntil(name, args);
-      await vi.waitFor(() => expect(state().notices).not.toBe(noticesBefore));
+      await eventually(() => expect(state().notices).not.toBe(noticesBefore));
       expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' });
     }
   });
@@ -299,7 +300,7 @@ describe('searching', () => {
     actions.goToStart();
     await flushPromises();
     actions.runToTime(to);
-    await vi.waitFor(() => expect(state()).toMatchObject({ clock: to, timeSearch: null, playing: false }));
+    await eventually(() => expect(state()).toMatchObject({ clock: to, timeSearch: null, playing: false }));
     expect(state().recordedEnd).toMatchObject({ now: to, events: state().eventCount });
   });
 
@@ -307,7 +308,7 @@ describe('searching', () => {
     const { state, actions, environment } = await startPaused();
     environment.worker.serve = null;
     actions.runUntil('leaderElected', {});
-    await vi.waitFor(() => expect(state().timeSearch).not.toBeNull());
+    await eventually(() => expect(state().timeSearch).not.toBeNull());
     actions[action]();
     expect(state().timeSearch).toBeNull();
   });
@@ -323,7 +324,7 @@ describe('the manual clock', () => {
     expect(state().playing).toBe(false);
     expect(state().notices.at(-1)!.text).toMatch(/manual/);
     actions.takeRandomEvent();
-    await vi.waitFor(() => expect(state().run!.commands).toHaveLength(2));
+    await eventually(() => expect(state().run!.commands).toHaveLength(2));
     actions.seek(SECOND);
     await flushPromises();
     expect(state().isManualClock).toBe(false);
@@ -348,7 +349,7 @@ describe('the manual clock', () => {
     for (const search of [...searches, () => (actions.seek(SECOND), actions.nextKeyEvent())]) {
       const { notices } = state();
       search();
-      await vi.waitFor(() => expect(state().notices).not.toBe(notices));
+      await eventually(() => expect(state().notices).not.toBe(notices));
       expect(state().notices.at(-1)!.text).toMatch(/^With the manual clock, nothing happens/);
     }
   });
@@ -394,7 +395,7 @@ describe('the manual clock', () => {
         if (i === 20) await actions.command('pause', { server: 5 });
         const { length } = state().run!.commands;
         actions.takeRandomEvent();
-        await vi.waitFor(() => expect(state().run!.commands.length).toBeGreaterThan(length));
+        await eventually(() => expect(state().run!.commands.length).toBeGreaterThan(length));
         const { length: count } = (await actions.fetchNextEventChoices())!;
         expect(state().headline.text).toBe(`Your move: ${count} events can happen next`);
         counts.add(state().headline.text);

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { slidesOf } from '../../../content/lessons/slides.ts';
 import { createMixedPlan } from '../../../content/plans/testing/mixed-plan.ts';
-import { eventually } from '../testing/lessons.ts';
 import { pressClicker, reload, settle, shownSlide } from '../testing/presentation.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
 import { parseProjectorMessage } from './messages.ts';
+import { eventually } from '../testing/eventually.ts';
 
 const placeIn = (testStore: TestStore) => ({ part: testStore.state().lesson!.plan?.part, ...shownSlide(testStore) });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { eventually } from '../testing/lessons.ts';
 import { presentTestLesson, pressClicker, reload, settle, shownSlide } from '../testing/presentation.ts';
 import { startTestStore } from '../testing/test-store.ts';
+import { eventually } from '../testing/eventually.ts';
 
 test.each([false, true])('a reload returns to the same answer slide; during a detour: %s', async (takesDetour) => {
   const testStore = await presentTestLesson('s3-is-asked-twice');

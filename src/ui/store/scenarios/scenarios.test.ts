@@ -1,12 +1,10 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { eventually } from '../testing/eventually.ts';
 
 // Tests opening scenarios from the library, from text and from a random seed. A story is the list of a scenario's
 // notes and questions.
-
-const WAIT_OPTIONS = { timeout: 20_000 };
-const eventually = (assertion: () => void) => vi.waitFor(assertion, WAIT_OPTIONS);
 
 /** Plays to the recorded end, and returns the real milliseconds that took. */
 async function playToEnd({ actions, state, advanceUntil }: TestStore): Promise<number> {

@@ -1,9 +1,6 @@
 /** Helpers for testing lessons in a full store with a fake clock. */
-import { vi } from 'vitest';
 import { type Lesson, LESSONS, type LessonQuestion, type LessonPosition } from '../../../content/lessons/index.ts';
 import { type TestStore, startTestStore } from './test-store.ts';
-
-export const eventually = (assertion: () => void) => vi.waitFor(assertion, { timeout: 20_000 });
 
 /** A lesson that has several questions and a single run. */
 export const TEST_LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-term')!;

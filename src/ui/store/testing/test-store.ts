@@ -1,12 +1,9 @@
 /** A full store with a fake clock, whose worker runs the real simulation service in the same thread. */
-import { vi } from 'vitest';
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { type AppStore, createAppStore } from '../app-store.ts';
 import type { State } from '../state.ts';
 import { FakeEnvironment, flushPromises } from './environment.ts';
-
-/** Measured on the real clock, not the fake one. */
-const STARTUP_TIMEOUT_MS = 20_000;
+import { eventually } from './eventually.ts';
 
 export interface TestStore extends AppStore {
   readonly environment: FakeEnvironment;
@@ -29,9 +26,9 @@ export async function startTestStore(prepare: (environment: FakeEnvironment) => 
   await flushPromises();
   const state = appStore.store.getState;
   // The link parser is loaded on demand, so wait until the run has opened.
-  await vi.waitFor(() => {
+  await eventually(() => {
     if (state().phase === 'loading') throw new Error('The run has not opened yet.');
-  }, STARTUP_TIMEOUT_MS);
+  });
   await flushPromises();
   return {
     ...appStore,

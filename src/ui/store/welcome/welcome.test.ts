@@ -1,7 +1,8 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { DEMO_WRITES } from '../run/demo-run.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import { findLeader, startTestStore } from '../testing/test-store.ts';
+import { eventually } from '../testing/eventually.ts';
 
 const startFirstVisit = (storage = new FakeStorage()) =>
   startTestStore((environment) => {
@@ -28,7 +29,7 @@ test('announces the headline while the demo plays, and events once the welcome i
   expect(state().announcements.polite).toMatch(/^S\d is the leader of term 1\. .*[Ee]ntry 4/);
   actions.pause();
   await actions.command('crash', { server: 2 });
-  await vi.waitFor(() => expect(state().announcements.polite).toMatch(/You crash S2/));
+  await eventually(() => expect(state().announcements.polite).toMatch(/You crash S2/));
 });
 
 test('the user’s first command closes the welcome and ends the demo, and only that command counts as their work', async () => {

@@ -4,6 +4,7 @@ import type { LogViewerApi } from '../../../workers/log-viewer/protocol.ts';
 import { createLogViewerService } from '../../../workers/log-viewer/service.ts';
 import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
 import { createYourRaftStore } from './your-raft.ts';
+import { eventually } from '../testing/eventually.ts';
 
 const stateLine = (server: number | string, term: number, role: string): string =>
   `RAFT ${JSON.stringify({ server, term, role })}\n`;
@@ -21,7 +22,7 @@ function setUp() {
     return worker;
   });
   const state = store.useYourRaft.getState;
-  const finishReading = () => vi.waitFor(() => expect(state().progress).toBeNull(), { interval: 1, timeout: 60_000 });
+  const finishReading = () => eventually(() => expect(state().progress).toBeNull());
   const open = (text: string | File) => {
     store.yourRaftActions.open([typeof text === 'string' ? new File([text], 'lab.log') : text]);
     return finishReading();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { startTestStore, type TestStore } from '../../store/testing/test-store.ts';
-import { eventually } from '../../store/testing/lessons.ts';
 import { planAnimation } from './animation-frames.ts';
 import { rangesAtClock, suggestRange } from './suggested-ranges.ts';
+import { eventually } from '../../store/testing/eventually.ts';
 
 test('suggests ever shorter ranges that end at the current time', () => {
   const ranges = rangesAtClock(3_000_000, 5_000_000);
