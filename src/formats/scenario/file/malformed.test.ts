@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
-import { readScenario } from './reader.ts';
+import { readScenario, type ReadScenarioResult } from './reader.ts';
 import { validScenarioTexts } from './testing/examples.ts';
 
 // Scenario files are untrusted input, so the reader must handle any text.
@@ -15,7 +15,7 @@ describe.each(Array.from({ length: BATCHES }, (_, batch) => batch))('randomly co
       // `random(n)` returns an integer from 0 to n, inclusive.
       const random = createRandomSource(i);
       const text = corrupt(validScenarioTexts[random(validScenarioTexts.length - 1)]!, random);
-      expectValidResult(text);
+      expectValidResult(text, readScenario(text));
     }
   });
 });
@@ -38,12 +38,12 @@ test.each([
   ['control characters', '\u0000\u0001\uFFFF'],
   ['lone surrogates', `{"raftarium":1,"title":"\uD800","steps":[{"note":"\uDC00"}]}`],
 ])('rejects %s with readable messages', (_, text) => {
-  expect(readScenario(text).ok).toBe(false);
-  expectValidResult(text);
+  const result = readScenario(text);
+  expect(result.ok).toBe(false);
+  expectValidResult(text, result);
 });
 
-function expectValidResult(text: string): void {
-  const result = readScenario(text);
+function expectValidResult(text: string, result: ReadScenarioResult): void {
   if (result.ok) return;
   expect(result.problems.length).toBeGreaterThan(0);
   expect(result.problems.length).toBeLessThanOrEqual(20);
