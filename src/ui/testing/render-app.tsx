@@ -10,6 +10,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import type { HistoryOptions } from '../../history/index.ts';
 import { SyncCompressionStream, SyncDecompressionStream } from './compression-streams.ts';
 import { inProcessWorkerClass } from './in-process-worker.ts';
+import { resetPageModules } from './page-modules.ts';
 
 export interface AppOptions {
   /** Whether the user's system asks for reduced motion. */
@@ -60,7 +61,7 @@ export async function renderApp(link: string, options: AppOptions = {}): Promise
   window.history.replaceState(null, '', new URL(link, window.location.origin));
 
   // The store and other modules keep state for the lifetime of a page, so each page needs its own copies.
-  vi.resetModules();
+  resetPageModules();
   const { App } = await import('../app/App.tsx');
   const { appStore } = await import('../store/instance.ts');
   render(<App />);
@@ -131,7 +132,7 @@ function startBrowser(): void {
     vi.useRealTimers();
     vi.unstubAllGlobals();
     // Test files share modules, and the next file must not get this page's running store.
-    vi.resetModules();
+    resetPageModules();
     expect(consoleErrorSpy.mock.calls, 'console errors').toEqual([]);
   });
 }

@@ -3,9 +3,11 @@ import '@testing-library/jest-dom/vitest';
 import { cleanup } from '@testing-library/react';
 import { afterEach, beforeAll, expect } from 'vitest';
 import { installBrowserBehavior } from './browser-behavior.ts';
+import { installFastQueries } from './fast-queries.ts';
 import { findUntranslatableText } from './untranslatable-text.ts';
 
 beforeAll(installBrowserBehavior);
+beforeAll(installFastQueries);
 afterEach(() => {
   const problems = findUntranslatableText();
   cleanup();
