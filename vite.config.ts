@@ -10,6 +10,7 @@ import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
 import { manual } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
+import { fastImports } from './src/dev/testing/fast-imports.ts';
 import { filesWithFastTests, filesWithSlowTests } from './src/dev/testing/slow-files.ts';
 
 /** jsPDF imports these on demand, for features that the PDF export doesn't use. */
@@ -66,7 +67,7 @@ export default defineConfig(({ mode }) => {
   };
   return {
     ...rest,
-    plugins: [react(), fastExports, plugins],
+    plugins: [react(), fastImports, fastExports, plugins],
     base: './',
     build: { target: 'es2022', ...build },
     test: {
@@ -88,6 +89,10 @@ export default defineConfig(({ mode }) => {
       setupFiles: ['src/dev/testing/setup.ts'],
       // Test files share their modules, because reloading them for each file would take longer than the tests.
       isolate: false,
+      // Otherwise each use of React or TypeScript goes through a proxy.
+      deps: { interopDefault: false },
+      // Simulations create many short-lived objects, and a larger young generation collects them less often.
+      execArgv: ['--max-semi-space-size=64'],
       restoreMocks: true,
       maxWorkers: availableParallelism(),
       // No test asserts on speed, so the timeout is long enough for a slow machine.
