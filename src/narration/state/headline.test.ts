@@ -573,22 +573,13 @@ const anyCluster = fc.integer({ min: 1, max: 9 }).chain((size) =>
 );
 
 describe('in any state', () => {
-  test('the text is well formed', () => {
+  test('the headline is well formed and true', () => {
     fc.assert(
       fc.property(anyCluster, (view) => {
         const { text, detail } = headlineOf(view);
         expect(`${text} ${detail}`).not.toMatch(/!|undefined|NaN|S0\b|-\d/);
         expect(text).not.toMatch(/\.$/);
         expect(detail).toMatch(/\.$/);
-      }),
-      { numRuns: scaledCaseCount(2000) },
-    );
-  });
-
-  test('the headline is true', () => {
-    fc.assert(
-      fc.property(anyCluster, (view) => {
-        const { text } = headlineOf(view);
         const servers = view.servers.slice(1);
         const quorum = Math.floor(view.serverCount / 2) + 1;
         const namedServer = servers.find(({ id }) => text.match(/S\d/)?.[0] === `S${id}`);

@@ -18,7 +18,7 @@ import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { randomArgs, randomCommand } from '../random-runs/random-commands.ts';
 import { createRandomSource, type RandomSource } from '../random-runs/random-source.ts';
 import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
-import { createSafetyOracle, logsMatch } from '../testing/safety-oracle.ts';
+import { createSafetyOracle, logsMatch, toJson } from '../testing/safety-oracle.ts';
 
 /**
  * Generates plausible starting logs: each is a prefix of an earlier one, followed by entries from a term of its own.
@@ -51,17 +51,13 @@ function expectEqual(actual: unknown, expected: unknown): void {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 }
 
-const entryTexts = new WeakMap<object, string>();
-const textOf = (entry: object): string =>
-  entryTexts.get(entry) ?? entryTexts.set(entry, JSON.stringify(entry)).get(entry)!;
-
 /** Also asserts that the committed entries of each log form a prefix of it. */
 function expectSameCommittedEntries(world: World, naiveEntries: ReadonlySet<string>): void {
   const logs = world.nodes.map(({ server: { persistent } }) => persistent.log.entries.slice(0, persistent.log.length));
   const flags = logs.map((log) => log.map((entry) => Number(isCommitted(world, entry))).join(''));
   expectEqual(
     flags,
-    logs.map((log) => log.map((entry) => Number(naiveEntries.has(textOf(entry)))).join('')),
+    logs.map((log) => log.map((entry) => Number(naiveEntries.has(toJson(entry)))).join('')),
   );
   expectEqual(
     flags.filter((flag) => flag.includes('01')),

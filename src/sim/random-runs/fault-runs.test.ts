@@ -4,8 +4,7 @@ import { isJoint } from '../../raft/core/configuration.ts';
 import { DISABLED_RULE_IDS, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { DISABLED_CLIENT_RULES } from '../../raft/disabled-rules/clients.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
-import type { CommittedRecord } from '../state/commits.ts';
-import { toArray } from '../index.ts';
+import { toArray, type World } from '../index.ts';
 import { simulateFaultRun } from './fault-runs.ts';
 
 /** The number of seeds in each test. */
@@ -23,28 +22,21 @@ describe('random faults cause no violation, and after healing a stable leader co
   });
 });
 
-test(
-  'the runs include membership changes, joint consensus, and changes that a later leader commits',
-  { tags: ['slow'] },
-  () => {
-    const changeCounts = { changes: 0, joint: 0, inherited: 0 };
-    for (let seed = 1; seed <= 100; seed++) {
-      let committedRecords: readonly CommittedRecord[] = [];
-      simulateFaultRun(seed, {
-        onStep: ({ ghostState }) => void (committedRecords = toArray(ghostState!.committedRecords)),
-      });
-      for (const { entry, commitTerm } of committedRecords) {
-        if (entry.payload.kind !== 'configuration') continue;
-        changeCounts.changes++;
-        if (isJoint(entry.payload.configuration)) changeCounts.joint++;
-        if (commitTerm > entry.term) changeCounts.inherited++;
-      }
+test('the runs include membership changes, joint consensus, and changes that a later leader commits', () => {
+  const counts = { changes: 0, joint: 0, inherited: 0 };
+  const isEnough = () => counts.changes > 50 && counts.joint > 3 && counts.inherited > 1;
+  for (let seed = 1; seed <= SEEDS_PER_TEST && !isEnough(); seed++) {
+    let lastWorld: World | undefined;
+    simulateFaultRun(seed, { onStep: (world) => void (lastWorld = world) });
+    for (const { entry, commitTerm } of toArray(lastWorld!.ghostState!.committedRecords)) {
+      if (entry.payload.kind !== 'configuration') continue;
+      counts.changes++;
+      if (isJoint(entry.payload.configuration)) counts.joint++;
+      if (commitTerm > entry.term) counts.inherited++;
     }
-    expect(changeCounts.changes).toBeGreaterThan(50);
-    expect(changeCounts.joint).toBeGreaterThan(3);
-    expect(changeCounts.inherited).toBeGreaterThan(1);
-  },
-);
+  }
+  expect(isEnough(), JSON.stringify(counts)).toBe(true);
+});
 
 /**
  * Disabled rules that this small number of random runs doesn't catch. The first two need a specific order of messages.

@@ -138,7 +138,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
       // The entry is committed with all its predecessors, including the ones that the leader has compacted.
       let entry = createdEntries.get(`${index} ${leader.term}`)?.entry;
       for (; entry !== undefined; entry = createdEntries.get(`${entry.index - 1} ${entry.prevTerm}`)?.entry)
-        committedEntries.add(JSON.stringify(entry));
+        committedEntries.add(toJson(entry));
     }
   };
 
@@ -148,7 +148,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     for (const [i, entry] of slotsOf(log).entries()) {
       if (entry === 'covered') continue;
       const key = `${entry.index} ${entry.term}`;
-      const content = `${prevTerm} ${JSON.stringify(entry.payload)}`;
+      const content = `${prevTerm} ${toJson(entry.payload)}`;
       const firstOccurrence = createdEntries.get(key) ?? { entry, content, server };
       createdEntries.set(key, firstOccurrence);
       // A log that skips an index has an entry at the wrong position.
@@ -307,8 +307,12 @@ const appliedAt = ({ persistent, volatile }: ServerState): number =>
 
 const termOf = (slot: LogSlot | undefined): number => (slot === undefined || slot === 'covered' ? 0 : slot.term);
 
-const isSameEntry = (a: LogSlot | undefined, b: Entry): boolean =>
-  a !== undefined && JSON.stringify(a) === JSON.stringify(b);
+const isSameEntry = (a: LogSlot | undefined, b: Entry): boolean => typeof a === 'object' && toJson(a) === toJson(b);
+
+/** Entries are immutable, and the oracle reads each one after every event. */
+const jsonByValue = new WeakMap<object, string>();
+export const toJson = (value: object): string =>
+  jsonByValue.get(value) ?? jsonByValue.set(value, JSON.stringify(value)).get(value)!;
 
 /** Whether the slot has this entry. Entries that the snapshot covers count as present. */
 const slotHasEntry = (slot: LogSlot | undefined, entry: Entry): boolean =>
