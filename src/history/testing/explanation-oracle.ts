@@ -88,8 +88,10 @@ export const serversStoring = (world: World, entry: OracleEntry): number[] =>
     })
     .map(({ id }) => id);
 
-const isIn = (world: World, log: Log, entry: OracleEntry): boolean =>
-  JSON.stringify(allEntries(world, log)[entry.index - 1]) === JSON.stringify(entry);
+function isIn(world: World, log: Log, entry: OracleEntry): boolean {
+  const storedEntry = allEntries(world, log)[entry.index - 1];
+  return storedEntry === entry || JSON.stringify(storedEntry) === JSON.stringify(entry);
+}
 
 export function isLinkOpen({ cutLinks, nodes }: World, from: number, to: number): boolean {
   return from === to || cutLinks[from * (nodes.length + 1) + to] === 0;

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
+import { expectEqual } from '../../dev/testing/expect-equal.ts';
 import { describeEvent } from '../../history/index.ts';
 import { commandDefinition, createWorld, executeCommand, type SimEvent, processNextEvent } from '../../sim/index.ts';
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
@@ -59,7 +60,7 @@ test.each(MEMBERSHIP_RULES)(
         // Skipping catch-up (`addsBehind`) is an exception: while a change is blocked for another reason, it has no
         // effect to report yet.
         if (deviates !== null && (disabledRule !== 'addsBehind' || !deviates))
-          expect(violations.length > 0).toBe(deviates);
+          expectEqual(violations.length > 0, deviates);
         for (const firing of violations) {
           reportCount++;
           expect(firing.rule).toBe(DISABLED_RULES[disabledRule].rule);

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { DISABLED_RULE_IDS, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import {
@@ -15,6 +14,7 @@ import {
   type World,
 } from '../index.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
+import { expectEqual } from '../../dev/testing/expect-equal.ts';
 import { randomArgs, randomCommand } from '../random-runs/random-commands.ts';
 import { createRandomSource, type RandomSource } from '../random-runs/random-source.ts';
 import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
@@ -45,11 +45,6 @@ const MEMBERSHIP_COMMANDS = [
   'write',
   'timeout',
 ];
-
-/** Vitest's matchers are too slow to run after every event, so they only report a difference. */
-function expectEqual(actual: unknown, expected: unknown): void {
-  if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
-}
 
 /** Also asserts that the committed entries of each log form a prefix of it. */
 function expectSameCommittedEntries(world: World, naiveEntries: ReadonlySet<string>): void {

@@ -20,22 +20,23 @@ import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
 import * as oracle from '../../history/testing/explanation-oracle.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
+import { expectEqual } from '../../dev/testing/expect-equal.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
 import { serverStatusLines, partitionSideLine } from './cluster/servers/status-lines.ts';
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
 /** Checks which servers are shown as storing each entry. */
-function expectReplicas({ logs, ...view }: PageView, world: World): void {
+function expectReplicas(view: PageView, world: World): void {
+  const { logs } = view;
+  const configuration = oracle.clusterConfiguration(world);
   for (const { id, status, durable, server } of world.nodes) {
     const { entries, length } = (status === 'down' ? durable : server.persistent).log;
     for (const entry of entries.slice(0, length)) {
       const entryPosition = logs.rows[id]![entry.index - logs.first]!;
       const holders = oracle.serversStoring(world, entry);
-      expect(serversStoringEntry({ ...view, logs }, entryPosition)).toEqual(holders);
-      expect(logs.entries[entryPosition]!.isOnMajority).toBe(
-        oracle.isMajority(oracle.clusterConfiguration(world), holders),
-      );
+      expectEqual(serversStoringEntry(view, entryPosition), holders);
+      expectEqual(logs.entries[entryPosition]!.isOnMajority, oracle.isMajority(configuration, holders));
     }
   }
 }
@@ -53,7 +54,7 @@ function expectLogs(view: PageView, world: World): void {
     );
     const conflict = ownEntries.find(({ index, term }) => ![0, term].includes(oracle.committedAt(world, index)));
     for (const entry of ownEntries)
-      expect(entry.willBeOverwritten).toBe(conflict !== undefined && entry.index >= conflict.index);
+      expectEqual(entry.willBeOverwritten, conflict !== undefined && entry.index >= conflict.index);
   }
 }
 
