@@ -153,7 +153,7 @@ export class ClusterPage {
     return this.selectionActions.getByRole('button', { name: new RegExp(`^${label}, `) });
   }
 
-  async chooseFromTransportMenu(item: string | RegExp): Promise<void> {
+  async chooseFromPlaybackMenu(item: string | RegExp): Promise<void> {
     await this.button('More playback actions').click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }

@@ -34,7 +34,7 @@ const findTargetProblems = (page: Page, rootSelector = 'body') =>
             // The same exception covers a step's picture, because the panel has a button for every possible answer.
             element.closest('[aria-label="Picture"] svg') === null &&
             // The skip link is visible only while it has the keyboard focus.
-            !(element.matches('[href="#transport"]') && document.activeElement !== element),
+            !(element.matches('[href="#playback"]') && document.activeElement !== element),
         )
         .map((element) => {
           const ownBox = element.getBoundingClientRect();

@@ -120,7 +120,7 @@ test('nothing covers text in the space-time diagram', async ({ page }) => {
   await page.getByRole('button', { name: /^Dismiss/ }).dispatchEvent('click');
   await page.keyboard.press('End');
   await expect(page.getByText(/^Step (\d+) of \1$/)).toBeVisible();
-  await new ClusterPage(page).chooseFromTransportMenu(/Space-time/);
+  await new ClusterPage(page).chooseFromPlaybackMenu(/Space-time/);
   await expect(page.getByRole('region', { name: 'Space-time diagram' }).getByText('AppendEntries +2')).toBeVisible();
   expect(await findTextProblems(page)).toEqual([]);
 });

@@ -102,9 +102,9 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     'New run': () => cluster.button('New run').click(),
     'Client write': () => cluster.button('Client write').click(),
     'Go to time': () => page.keyboard.press('g'),
-    'Key events': () => cluster.chooseFromTransportMenu('Choose key events…'),
+    'Key events': () => cluster.chooseFromPlaybackMenu('Choose key events…'),
     'Run until': async () => {
-      await cluster.chooseFromTransportMenu('Run until…');
+      await cluster.chooseFromPlaybackMenu('Run until…');
       // Open the form for a condition too.
       await dialog
         .getByRole('button', { name: /applies/ })
@@ -113,7 +113,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     },
     Bookmarks: async () => {
       await page.keyboard.press('b');
-      await cluster.chooseFromTransportMenu('Bookmarks…');
+      await cluster.chooseFromPlaybackMenu('Bookmarks…');
       await dialog.getByRole('button', { name: 'Note' }).click();
     },
   }))
@@ -138,7 +138,7 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
   });
   await test.step('the Branches dialog', async () => {
-    await cluster.chooseFromTransportMenu('Branches…');
+    await cluster.chooseFromPlaybackMenu('Branches…');
     const dialog = page.getByRole('dialog', { name: 'Branches' });
     await dialog
       .getByRole('button', { name: /^Rename/ })
@@ -155,7 +155,7 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
   });
   await test.step('the list of possible next events', async () => {
-    await cluster.chooseFromTransportMenu(/^Manual clock/);
+    await cluster.chooseFromPlaybackMenu(/^Manual clock/);
     await expect(cluster.headline).toHaveText(/^Your move/);
     const nextEvents = page.getByRole('region', { name: 'What can happen next' });
     await nextEvents.getByRole('listitem').first().getByRole('button').first().click();

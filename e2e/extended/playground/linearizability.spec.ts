@@ -46,7 +46,7 @@ test('a stale read shows its two conflicting operations, and a replay with ReadI
 
   await page.keyboard.press('Control+z');
   await expect(cluster.headline).toHaveText(STALE_READ_HEADLINE);
-  await cluster.chooseFromTransportMenu(/^Space-time/);
+  await cluster.chooseFromPlaybackMenu(/^Space-time/);
   await expect(cluster.button('Zoom to causes')).toBeVisible();
   await expect(staleRead).toBeAttached();
 });

@@ -86,7 +86,7 @@ test('a teacher can write a question, share it without its answer, and present i
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.chooseFromTransportMenu(/^Add a note or question/);
+  await cluster.chooseFromPlaybackMenu(/^Add a note or question/);
   const notes = page.getByRole('region', { name: 'Notes and questions' });
 
   await test.step('the form reports what is missing until the question is complete', async () => {

@@ -31,7 +31,7 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
 
   // The views that a large window shows at startup.
   { name: 'narration', files: ['src/ui/store/commentary/announcement-text.ts'] },
-  { name: 'overview', files: ['src/ui/views/transport/RunOverview.tsx'] },
+  { name: 'overview', files: ['src/ui/views/playback-controls/RunOverview.tsx'] },
   { name: 'logs', files: ['src/ui/views/logs/Logs.tsx'] },
   { name: 'timeline', files: ['src/ui/views/timeline/Timeline.tsx'] },
 

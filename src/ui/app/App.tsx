@@ -79,7 +79,7 @@ function Workspace() {
   return (
     <div className={styles.workspace} data-page={page}>
       {page === 'run' && (
-        <a href="#transport" className={styles.skip} onClick={skipToPlaybackControls}>
+        <a href="#playback" className={styles.skip} onClick={skipToPlaybackControls}>
           {appText.skip}
         </a>
       )}

@@ -27,9 +27,7 @@ export const region = (name: Name): HTMLElement => screen.getByRole('region', { 
 export const tab = (name: Name): HTMLElement => screen.getByRole('tab', { name });
 export const panel = (name: Name): HTMLElement => screen.getByRole('tabpanel', { name });
 
-/** The playback controls. */
 export const playbackControls = (): HTMLElement => screen.getByLabelText('Playback controls');
-/** The cluster view. */
 export const clusterView = (): HTMLElement => screen.getByLabelText('Cluster');
 export const headline = (): string => screen.getByRole('heading', { level: 1 }).textContent;
 export const clock = (): string => within(playbackControls()).getByText(/^\d+\.\d{3} s$/).textContent;

@@ -146,7 +146,7 @@ async function seekRows(page, url, servers) {
 
 /** An init script that defines `countFromNextPress`, which counts the frames from a click until the clock changes. */
 function installSeekCounter() {
-  const clock = () => /\d+\.\d{3} s/.exec(document.querySelector('#transport')?.textContent ?? '')?.[0];
+  const clock = () => /\d+\.\d{3} s/.exec(document.querySelector('#playback')?.textContent ?? '')?.[0];
   Object.assign(window, {
     countFromNextPress() {
       const framesUntilClockChanges = new Promise((resolve) => {

@@ -12,7 +12,7 @@ import { readEmbedAttributes, type EmbedAttributes } from './attributes.ts';
 import styles from './EmbedLayout.module.css';
 import { EmbedCaption } from './EmbedCaption.tsx';
 import { EmbedLogs } from './EmbedLogs.tsx';
-import { EmbedTransport } from './EmbedTransport.tsx';
+import { EmbedPlaybackControls } from './EmbedPlaybackControls.tsx';
 import { startEmbedPlayback, isPlaybackOver, toggleEmbedPlayback } from './playback.ts';
 import { needsPlayer, selectHasSlides, showSlides, startsAsSlides } from './slides.ts';
 import { embedText } from './text.ts';
@@ -29,7 +29,7 @@ function showView(view: View): void {
   actions.setSingleView(view === 'logs' ? 'logs' : 'cluster');
 }
 
-// `whole` is a region that fills the main area. In the layout, `transport` is the playback controls.
+// `whole` is a region that fills the main area.
 const regionsByView: Readonly<Record<View, FrameRegions>> = {
   cluster: { primary: <ClusterView />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
@@ -88,7 +88,7 @@ function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
         className={styles.embed}
         headline={<EmbedHeadline />}
         main={{ ...regionsByView[view], caption: hasSlides && <EmbedCaption /> }}
-        outsideMain={{ transport: <EmbedTransport onPlay={play} /> }}
+        outsideMain={{ playback: <EmbedPlaybackControls onPlay={play} /> }}
         shortcuts={shortcuts}
         autoDismiss
         data-view={view}

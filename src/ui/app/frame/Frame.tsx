@@ -11,9 +11,8 @@ import { appText } from '../text.ts';
 
 /**
  * The stylesheet positions each region. `primary` usually holds the cluster view, and `whole` spans all views.
- * `transport` holds the playback controls.
  */
-type Region = 'headline' | 'caption' | 'primary' | 'whole' | 'panel' | 'transport' | 'timeline' | 'logs';
+type Region = 'headline' | 'caption' | 'primary' | 'whole' | 'panel' | 'playback' | 'timeline' | 'logs';
 
 /** The content of each region. The order of the keys is the tab order. */
 export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;

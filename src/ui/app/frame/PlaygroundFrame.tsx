@@ -29,8 +29,7 @@ interface Props extends HTMLAttributes<HTMLDivElement> {
   readonly panel: ReactNode;
   /** The picture of a step, which replaces the cluster and the logs. */
   readonly picture: ReactNode;
-  /** The playback controls. */
-  readonly transport: ReactNode;
+  readonly playback: ReactNode;
   /**
    * What the panel holds. The user can close only 'tabs'. As a bottom sheet, 'lesson' is taller, and 'welcome' is as
    * tall as its content.
@@ -46,7 +45,7 @@ export function PlaygroundFrame({
   headline,
   panel,
   picture,
-  transport,
+  playback,
   panelKind,
   className,
   style,
@@ -85,7 +84,7 @@ export function PlaygroundFrame({
       logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs />,
     };
   }
-  const playback = { transport, timeline: showsTimeline && <Timeline /> };
+  const playbackRegions = { playback, timeline: showsTimeline && <Timeline /> };
   const sizes = { '--sheet-height': `${sheetHeight}px`, '--stacked-logs-height': `${STACKED_LOGS_HEIGHT}px` };
   return (
     <Frame
@@ -101,7 +100,7 @@ export function PlaygroundFrame({
         ...chooseViews(),
       }}
       // The tab order follows the order on the screen.
-      outsideMain={isLoading ? {} : isSheet ? { ...playback, panel } : { panel, ...playback }}
+      outsideMain={isLoading ? {} : isSheet ? { ...playbackRegions, panel } : { panel, ...playbackRegions }}
       data-layout={layout}
       data-logs={logsPlacement}
       data-panel={isSheet ? 'sheet' : 'side'}

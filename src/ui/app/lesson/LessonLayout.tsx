@@ -11,7 +11,7 @@ import { LessonPicture } from '../../views/lesson-player/LessonPicture.tsx';
 import { selectShownSlide } from '../../views/lesson-player/shown-slide.ts';
 import { useLessonKeys } from '../../views/lesson-player/use-lesson-keys.ts';
 import { lessonPlayerText } from '../../views/lesson-player/text.ts';
-import { Transport } from '../../views/transport/Transport.tsx';
+import { PlaybackControls } from '../../views/playback-controls/PlaybackControls.tsx';
 import { focusPlay } from '../frame/first-control.ts';
 import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
 import styles from './LessonLayout.module.css';
@@ -43,7 +43,7 @@ export function LessonLayout() {
       picture={slide && phase && <LessonPicture slide={slide} phase={phase} onLastingTerms={setLastingTerms} />}
       panelKind="lesson"
       panel={withPictureColors(<LessonPanel />)}
-      transport={<Transport />}
+      playback={<PlaybackControls />}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       // Set while a question is open, so that the style sheet hides whatever would reveal the answer.

@@ -4,7 +4,7 @@ import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { getCurrentStoryStepIndex, hasLeftScenario, type State, useStore } from '../../store/index.ts';
 import { RunHeadline } from '../../views/headline/RunHeadline.tsx';
 import { applyStoredPanelWidth } from '../../views/side-panel/panel-width.ts';
-import { Transport } from '../../views/transport/Transport.tsx';
+import { PlaybackControls } from '../../views/playback-controls/PlaybackControls.tsx';
 import { Welcome } from '../../views/welcome/Welcome.tsx';
 import { SidePanel } from '../frame/deferred-views.ts';
 import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
@@ -29,7 +29,7 @@ export function RunLayout() {
       picture={showsPicture && <ScenarioPicture />}
       panelKind={isWelcomeOpen ? 'welcome' : 'tabs'}
       panel={isWelcomeOpen ? <Welcome /> : <SidePanel />}
-      transport={<Transport />}
+      playback={<PlaybackControls />}
       data-undecided={isQuestionOpen || undefined}
     />
   );

@@ -1,6 +1,5 @@
 /**
- * Creates, switches and compares the branches of the run. Undo and redo also switch branches. A notice with the topic
- * 'transport' appears next to the playback controls.
+ * Creates, switches and compares the branches of the run. Undo and redo also switch branches.
  */
 import type { BranchId, EventRow, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
@@ -39,7 +38,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     search.cancelTimeSearch();
     const reply = await player.pauseAndRequest(request);
     if (!reply?.error) return true;
-    if (reply.error.message !== '') notices.show('problem', reply.error.message, 'transport');
+    if (reply.error.message !== '') notices.show('problem', reply.error.message, 'playbackControls');
     return false;
   }
   const changeBranch = (change: BranchChange) => move({ type: 'changeBranch', change });
@@ -62,7 +61,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   /** Shows the rejection, if there is one, and returns whether there was. */
   function showIfRejected(rejection: string): boolean {
-    if (rejection !== '') notices.show('info', rejection, 'transport');
+    if (rejection !== '') notices.show('info', rejection, 'playbackControls');
     return rejection !== '';
   }
 

@@ -338,8 +338,7 @@ export function createLessonPlayer({
       const { lesson } = getState();
       if (lesson === null) return;
       releaseRun();
-      // The topic 'transport' marks notices about the playback controls.
-      notices.dismissAll(({ topic }) => topic === 'transport');
+      notices.dismissAll(({ topic }) => topic === 'playbackControls');
       // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
       if (lesson.sourceRun) restoreRun(lesson.sourceRun);

@@ -63,7 +63,7 @@ describe('saving and restoring', () => {
     await flushPromises();
     expect(state().playing).toBe(false);
     // The notice appears next to the playback controls.
-    expect(state().notices).toMatchObject([{ severity: 'info', topic: 'transport' }]);
+    expect(state().notices).toMatchObject([{ severity: 'info', topic: 'playbackControls' }]);
     expect(state().notices[0]!.text).toContain('manual');
 
     expect(await actions.command('timeout', { server: 1 })).toBe('');

@@ -82,7 +82,7 @@ export function createRuns({
       return problem;
     }
     setState(VIEW_OF_NEW_RUN);
-    notices.dismissAll(({ topic }) => topic === STARTING_LOGS_TOPIC);
+    notices.dismissAll(({ topic }) => topic === 'startingLogs');
     if (notice !== '') notices.show('info', notice);
     // The check of `openId` below keeps this call from playing a newer run that was opened in the meantime.
     const { reducedMotion, embedded } = getState();
@@ -102,7 +102,7 @@ export function createRuns({
       ({ impossibleStartWarning }) => impossibleStartWarning(run),
       () => storeText.loadFailed,
     );
-    if (problem !== '' && openId === lastOpenId) notices.show('problem', problem, STARTING_LOGS_TOPIC);
+    if (problem !== '' && openId === lastOpenId) notices.show('problem', problem, 'startingLogs');
   }
 
   /** Opens a run, and remembers the current one for undo. Resolves with '', or with an error message. */
@@ -196,8 +196,6 @@ export function createRuns({
     },
   };
 }
-
-const STARTING_LOGS_TOPIC = 'initial';
 
 /** The view state that is reset when another run opens. */
 const VIEW_OF_NEW_RUN = {

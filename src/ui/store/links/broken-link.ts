@@ -19,9 +19,6 @@ interface BrokenLinkCallbacks {
   readonly onDismissed: () => void;
 }
 
-/** The topic of all notices about links. A new notice replaces the previous one with the same topic. */
-export const LINK_NOTICE_TOPIC = 'address';
-
 interface Dependencies {
   readonly store: SliceStore<NoticeState>;
   readonly environment: Pick<StoreEnvironment, 'copyToClipboard'>;
@@ -37,7 +34,7 @@ export function createBrokenLinkNotice(
 
   store.subscribe((state, previousState) => {
     if (hashAtError === null || state.notices === previousState.notices) return;
-    if (state.notices.some(({ topic, severity }) => topic === LINK_NOTICE_TOPIC && severity === 'problem')) return;
+    if (state.notices.some(({ topic, severity }) => topic === 'link' && severity === 'problem')) return;
     hashAtError = null;
     onDismissed();
   });
@@ -45,12 +42,12 @@ export function createBrokenLinkNotice(
   /** `getCurrentHash` returns the hash of the run that is shown instead. */
   function show(message: string, link: BrokenLink, getCurrentHash: () => Promise<string>): void {
     const copy = async () => {
-      if (await environment.copyToClipboard(link.url)) return notices.show('info', linkText.copied, LINK_NOTICE_TOPIC);
+      if (await environment.copyToClipboard(link.url)) return notices.show('info', linkText.copied, 'link');
       // The URL may have changed since the error, so restore the link for copying by hand.
       restoreHash(link.hash);
       show(linkText.copyBlocked, link, getCurrentHash);
     };
-    notices.show('problem', message, LINK_NOTICE_TOPIC, { label: linkText.copy, run: () => void copy() });
+    notices.show('problem', message, 'link', { label: linkText.copy, run: () => void copy() });
     // If the current run's hash can't be built, there is nothing to replace the broken link with.
     hashAtError = getCurrentHash().catch(() => '');
   }

@@ -23,7 +23,7 @@ import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { WelcomeState } from '../welcome/state.ts';
-import { createBrokenLinkNotice, LINK_NOTICE_TOPIC, type BrokenLink } from './broken-link.ts';
+import { createBrokenLinkNotice, type BrokenLink } from './broken-link.ts';
 import type { LinkResolver, LinkTarget } from './link-target.ts';
 import type { RunHashWriter } from './link-writer.ts';
 import { LINKED_FIELDS, loadRunEncoder, writeLessonHash } from './linked-state.ts';
@@ -303,8 +303,8 @@ export function createUrlSync({
       if (contents) setState({ ...contents, pageLinkCount: getState().pageLinkCount + 1 });
       pages.setPage(page, section);
     });
-    notices.dismissAll(({ topic }) => topic === LINK_NOTICE_TOPIC);
-    if (warning !== '') notices.show('info', warning, LINK_NOTICE_TOPIC);
+    notices.dismissAll(({ topic }) => topic === 'link');
+    if (warning !== '') notices.show('info', warning, 'link');
     if (!isFirstLink) return;
     shownHash = '';
     previousRun.offer();
@@ -354,8 +354,8 @@ export function createUrlSync({
     if (viewState !== null) setState(fromViewParams(viewState, getState()));
     const notice = getState().embedded ? target.warning : target.getNotice(getState());
     // Dismiss the notices about the previous link.
-    notices.dismissAll(({ topic }) => topic === LINK_NOTICE_TOPIC);
-    if (notice !== '') notices.show('info', notice, LINK_NOTICE_TOPIC);
+    notices.dismissAll(({ topic }) => topic === 'link');
+    if (notice !== '') notices.show('info', notice, 'link');
   }
 
   function reportBrokenLink(problem: string, link: BrokenLink, isFirstLink: boolean): void {

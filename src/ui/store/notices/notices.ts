@@ -13,7 +13,12 @@ export function createNotices({ getState, setState }: SliceStore<NoticeState>) {
   let lastId = 0;
 
   /** Replaces the previous notice with the same topic. A notice without a topic replaces one with the same text. */
-  function show(severity: Notice['severity'], text: string, topic = '', button?: Notice['button']): void {
+  function show(
+    severity: Notice['severity'],
+    text: string,
+    topic: Notice['topic'] = '',
+    button?: Notice['button'],
+  ): void {
     const notice = { id: ++lastId, severity, text, topic, ...(button && { button }) };
     const isReplaced = (earlier: Notice) =>
       (earlier.topic === topic && (topic !== '' || earlier.text === text)) ||

@@ -8,8 +8,16 @@ export interface Notice {
   readonly id: number;
   readonly severity: 'info' | 'problem';
   readonly text: string;
-  /** The part of the UI that the notice is about, such as 'transport' (the playback controls), or ''. */
-  readonly topic: string;
+  /** What the notice is about; '' for a general notice. */
+  readonly topic:
+    | 'playbackControls'
+    | 'branches'
+    | 'newRun'
+    | 'startingLogs'
+    | 'link'
+    | 'randomScenario'
+    | 'story'
+    | '';
   readonly button?: { readonly label: string; run(): void };
 }
 

@@ -23,8 +23,7 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   function play(): void {
     search.cancelTimeSearch();
     const reason = player.whyCannotAdvance();
-    // `transport` is the topic of notices about the playback controls.
-    if (reason !== '') notices.show('info', reason, 'transport');
+    if (reason !== '') notices.show('info', reason, 'playbackControls');
     else player.play();
   }
   function pause(): void {

@@ -61,10 +61,9 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
     const reply = await player.pauseAndRequest({ type });
     pendingStepCount--;
     if (!reply?.error) return selectLatestEventIfEventSelected(store);
-    // The topic 'transport' marks notices about the playback controls.
-    if (reply.error.kind === 'noEarlierEvent') notices.show('info', storeText.alreadyAtStart, 'transport');
+    if (reply.error.kind === 'noEarlierEvent') notices.show('info', storeText.alreadyAtStart, 'playbackControls');
     if (reply.error.kind !== 'noNextEvent') return;
-    notices.show('info', player.whyCannotAdvance() || storeText.noServerRunning, 'transport');
+    notices.show('info', player.whyCannotAdvance() || storeText.noServerRunning, 'playbackControls');
   }
 
   /** Returns the time that will be shown once the pending seeks have finished. */
@@ -84,13 +83,13 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
       if (to <= recordedEnd.now) return void seek({ kind: 'time', at: to });
       search.cancelTimeSearch();
       const reason = player.whyCannotAdvance();
-      if (reason !== '') notices.show('info', reason, 'transport');
+      if (reason !== '') notices.show('info', reason, 'playbackControls');
       else if (playbackLimit === null) player.advanceTo(to);
       else void seek({ kind: 'end' });
     },
     goToStart: (): void => void seek({ kind: 'start' }),
     goToEnd(): void {
-      if (isAtPlaybackLimit(getState())) notices.show('info', player.whyCannotAdvance(), 'transport');
+      if (isAtPlaybackLimit(getState())) notices.show('info', player.whyCannotAdvance(), 'playbackControls');
       else void seek({ kind: 'end' });
     },
     /** Goes to this time, clamped to the recorded run. */

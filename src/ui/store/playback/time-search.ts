@@ -1,7 +1,6 @@
 /**
  * Searches through time for a key event, a message or a condition. The worker searches in slices, so the page can show
- * the progress and cancel the search at any point. A notice with the topic 'transport' appears next to the playback
- * controls.
+ * the progress and cancel the search at any point.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
@@ -60,7 +59,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
       isFirstSlice = false;
       if (timeSearch !== thisSearch) return null;
       if (reply?.error && reply.error.message !== '') {
-        notices.show('problem', reply.error.message, 'transport');
+        notices.show('problem', reply.error.message, 'playbackControls');
       }
       const result = reply?.value?.search ?? null;
       if (result === null) break;
@@ -92,7 +91,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
     const isGoalMet = await find(label, { type: 'findEvent', goal, direction }, EVENT_SEARCH_RANGE);
     if (isGoalMet === true) selectFound(false);
     if (isGoalMet === false)
-      notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'transport');
+      notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'playbackControls');
   }
   /** Explains a failed forward search. A lesson's playback limit or the manual clock takes precedence as the reason. */
   function whyNotFound(notFoundText: string): string {
@@ -117,23 +116,27 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
       const { conditionNotReachedText, parseCondition, runUntilText } =
         await import('../../../narration/navigation/run-until.ts');
       const parsed = parseCondition({ name: condition, args: rawArgs });
-      if (!parsed.ok) return notices.show('problem', parsed.problem, 'transport');
+      if (!parsed.ok) return notices.show('problem', parsed.problem, 'playbackControls');
       const { name, args } = parsed.condition;
       const isGoalMet = await find(runUntilText(name, args), { type: 'runUntil', name, args }, CONDITION_SEARCH_RANGE);
       if (isGoalMet === true) selectFound(true);
       if (isGoalMet === false)
-        notices.show('info', whyNotFound(conditionNotReachedText(name, args, CONDITION_SEARCH_RANGE)), 'transport');
+        notices.show(
+          'info',
+          whyNotFound(conditionNotReachedText(name, args, CONDITION_SEARCH_RANGE)),
+          'playbackControls',
+        );
     },
     /** Advances to a time past the recorded end. The `timeSearch` state is set in the meantime. */
     runToTime(at: Micros): void {
       const { clock, recordedEnd, isManualClock } = getState();
-      if (isManualClock) notices.show('info', storeText.manualClockIdle, 'transport');
+      if (isManualClock) notices.show('info', storeText.manualClockIdle, 'playbackControls');
       else
         void find(
           storeText.runningUntil(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, recordedEnd.now),
-        ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'transport'));
+        ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'playbackControls'));
     },
     cancelTimeSearch,
     setKeyEventKinds: (keyEventKinds: readonly KeyEventKind[]): void => setState({ keyEventKinds }),

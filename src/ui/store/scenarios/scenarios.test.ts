@@ -165,8 +165,7 @@ test('a random scenario depends only on its seed, starts playing, and offers ano
   expect(secondStore.state()).toMatchObject({ run: run!, recordedEnd });
   expect(run!.commands.length).toBeGreaterThan(5);
   expect(firstStore.state().playing).toBe(true);
-  // `surprise` is the topic of the notice about a random scenario.
-  const scenarioNotices = () => firstStore.state().notices.filter(({ topic }) => topic === 'surprise');
+  const scenarioNotices = () => firstStore.state().notices.filter(({ topic }) => topic === 'randomScenario');
   expect(scenarioNotices()).toMatchObject([
     { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);

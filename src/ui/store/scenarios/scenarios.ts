@@ -83,8 +83,7 @@ export function createScenarios({ store, environment, notices, storage, session,
     const { options, commands } = result.run;
     const faultCount = commands.filter(({ name, args }) => isFault(name, args)).length;
     const retryButton = { label: scenarioText.another, run: () => void openRandomScenario() };
-    // 'surprise' is the topic of notices about random scenarios.
-    notices.show('info', scenarioText.randomSummary(options.servers, faultCount), 'surprise', retryButton);
+    notices.show('info', scenarioText.randomSummary(options.servers, faultCount), 'randomScenario', retryButton);
   }
 
   const actions = {

@@ -6,10 +6,10 @@ import { Button, cx, icons } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { ClockSwitch, NextEventButton, RandomEventButton } from './manual-clock.tsx';
-import { transportText } from './text.ts';
+import { playbackText } from './text.ts';
 import { ClockDisplay, NextKeyEventButton, PlayButton, SpeedControl, StepButtons } from './time-controls.tsx';
-import styles from './Transport.module.css';
-import { TransportMenu } from './TransportMenu.tsx';
+import styles from './PlaybackControls.module.css';
+import { PlaybackMenu } from './PlaybackMenu.tsx';
 import { selectIsGuided, selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
 
 /** The overview shares its code with the timeline, which the first paint doesn't need. */
@@ -19,7 +19,7 @@ const RunOverview = lazyComponent(async () => (await import('./RunOverview.tsx')
 const DEFAULT_SIZE = { width: 996, height: 60 };
 
 /** The playback controls: play, step, the clock, the speed, an overview of the run, and the timeline's controls. */
-export function Transport() {
+export function PlaybackControls() {
   const element = useRef<HTMLElement>(null);
   const { width } = useSize(element, DEFAULT_SIZE);
   const isTimelineOpen = useIsTimelineOpen();
@@ -37,10 +37,10 @@ export function Transport() {
   return (
     <section
       ref={element}
-      id="transport"
-      aria-label={transportText.transport}
+      id="playback"
+      aria-label={playbackText.playback}
       tabIndex={-1}
-      className={styles.transport}
+      className={styles.playback}
       data-density={visible.density}
     >
       {!isWaitingForChoice && <PlayButton />}
@@ -53,7 +53,7 @@ export function Transport() {
       {visible.clockSwitch && <ClockSwitch />}
       <div className={styles.overview}>{searchLabel === '' ? <RunOverview /> : <Searching label={searchLabel} />}</div>
       {visible.timeline && <TimelineButton isOpen={isTimelineOpen} />}
-      {visible.menu && <TransportMenu visible={visible} isTimelineOpen={isTimelineOpen} />}
+      {visible.menu && <PlaybackMenu visible={visible} isTimelineOpen={isTimelineOpen} />}
     </section>
   );
 }
@@ -66,7 +66,7 @@ function TimelineButton({ isOpen }: { readonly isOpen: boolean }) {
       aria-expanded={isOpen}
       onClick={() => actions.setTimelineExpanded(!isOpen)}
     >
-      {transportText.timeline}
+      {playbackText.timeline}
       <icons.ChevronDown />
     </Button>
   );
@@ -80,9 +80,9 @@ function Searching({ label }: { readonly label: string }) {
   return (
     <>
       <span className={styles.searching} role="status">
-        <b>{label}</b> <span aria-hidden="true">{transportText.searched(useStore(selectSearchedDuration))}</span>
+        <b>{label}</b> <span aria-hidden="true">{playbackText.searched(useStore(selectSearchedDuration))}</span>
       </span>
-      <Button onClick={actions.cancelTimeSearch}>{transportText.cancel}</Button>
+      <Button onClick={actions.cancelTimeSearch}>{playbackText.cancel}</Button>
     </>
   );
 }

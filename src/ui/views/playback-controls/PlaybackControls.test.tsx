@@ -3,33 +3,33 @@ import { describe, expect, test } from 'vitest';
 import { type State, useStore } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
-import { speedMenuItems, transportMenuItems } from './menu-items.ts';
-import { transportText } from './text.ts';
-import { Transport } from './Transport.tsx';
+import { speedMenuItems, playbackMenuItems } from './menu-items.ts';
+import { playbackText } from './text.ts';
+import { PlaybackControls } from './PlaybackControls.tsx';
 import { selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
 
 const buttonNames = () =>
   screen.getAllByRole('button').map((button) => button.getAttribute('aria-label') ?? button.textContent);
 
 describe('the playback controls', () => {
-  const { play, stepBack, step, timeline, menu } = transportText;
+  const { play, stepBack, step, timeline, menu } = playbackText;
 
   test('have buttons for playing, stepping, jumping to key events and opening the timeline', () => {
-    renderView(<Transport />, { isTimelineExpanded: false });
+    renderView(<PlaybackControls />, { isTimelineExpanded: false });
     expect(buttonNames()).toEqual([play, stepBack, step, 'Next key event', timeline, menu]);
   });
 
   test('offer the next key event while a run with the manual clock is replayed, but not at its end', () => {
-    const replay = renderView(<Transport />, { isManualClock: true, eventCount: 0 });
+    const replay = renderView(<PlaybackControls />, { isManualClock: true, eventCount: 0 });
     expect(within(replay).getByRole('button', { name: 'Next key event' })).toBeInTheDocument();
-    const end = renderView(<Transport />, { isManualClock: true, eventCount: Infinity });
+    const end = renderView(<PlaybackControls />, { isManualClock: true, eventCount: Infinity });
     expect(within(end).queryByRole('button', { name: 'Next key event' })).toBeNull();
   });
 
   test('leave out the advanced controls next to the welcome', () => {
     // A selection, a command or a change of view closes the welcome, so it opens after the sample state has loaded.
     loadSampleState();
-    renderView(<Transport />, {
+    renderView(<PlaybackControls />, {
       isWelcomeOpen: true,
       isTimelineExpanded: true,
       selection: { kind: 'none' },
@@ -40,7 +40,7 @@ describe('the playback controls', () => {
 
   test('show the actual speed only with Auto, or if the simulation cannot keep up', () => {
     const shownSpeed = (changes: Partial<State>) =>
-      within(renderView(<Transport />, { playing: true, ...changes })).queryByText(/×$/, { selector: 'output' });
+      within(renderView(<PlaybackControls />, { playing: true, ...changes })).queryByText(/×$/, { selector: 'output' });
     expect(shownSpeed({ speedMode: { kind: 'auto' }, speed: 0.0512 })).toHaveTextContent('0.051×');
     expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 1 }, speed: 1 })).toBeNull();
     expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 100 }, speed: 19.8, isTooSlow: true })).toHaveTextContent(
@@ -60,7 +60,7 @@ describe('the menu', () => {
       isWaitingForChoice: selectIsWaitingForChoice(state),
       showsSpaceTime: state.historyView === 'spaceTime',
     });
-    return transportMenuItems(state, { visible, isTimelineOpen: false, openSpeedMenu: () => undefined });
+    return playbackMenuItems(state, { visible, isTimelineOpen: false, openSpeedMenu: () => undefined });
   }
   const menuItemIds = (width: number, changes?: Partial<State>) => menuItems(width, changes).map(({ id }) => id);
 
@@ -97,8 +97,8 @@ describe('the menu', () => {
   test('explains why the bookmark and branch lists are unavailable', () => {
     const unavailableReason = (id: string, changes?: Partial<State>) =>
       menuItems(1000, changes).find((item) => item.id === id)?.disabledReason;
-    expect(unavailableReason('bookmarks')).toBe(transportText.noBookmarks);
-    expect(unavailableReason('branches')).toBe(transportText.noBranches);
+    expect(unavailableReason('bookmarks')).toBe(playbackText.noBookmarks);
+    expect(unavailableReason('branches')).toBe(playbackText.noBranches);
     const bookmarks = [{ id: 1, branch: 1, moment: { events: 1, now: 1 }, note: '' }];
     expect(unavailableReason('bookmarks', { bookmarks })).toBe('');
   });

@@ -6,8 +6,8 @@ import { Button, icons, IconButton } from '../../kit/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { InlineSelect } from './InlineSelect.tsx';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
-import { transportText } from './text.ts';
-import styles from './Transport.module.css';
+import { playbackText } from './text.ts';
+import styles from './PlaybackControls.module.css';
 import { selectIsGuided } from './visible-controls.ts';
 
 /** Whether the run has reached the point where a lesson holds it. */
@@ -27,21 +27,21 @@ export function PlayButton() {
       variant="primary"
       className={styles.play}
       unavailable={isAtLessonStop}
-      tooltip={isAtLessonStop && isQuestionOpen ? transportText.answerFirst : ''}
+      tooltip={isAtLessonStop && isQuestionOpen ? playbackText.answerFirst : ''}
       onClick={actions.togglePlay}
     >
       {playing ? <icons.Pause /> : <icons.Play />}
-      <span className={styles.label}>{playing ? transportText.pause : transportText.play}</span>
+      <span className={styles.label}>{playing ? playbackText.pause : playbackText.play}</span>
     </Button>
   );
 }
 
 export const StepButtons = () => (
   <>
-    <IconButton label={transportText.stepBack} variant="quiet" className={styles.step} onClick={actions.stepBack}>
+    <IconButton label={playbackText.stepBack} variant="quiet" className={styles.step} onClick={actions.stepBack}>
       <icons.StepBack />
     </IconButton>
-    <IconButton label={transportText.step} variant="quiet" className={styles.step} onClick={actions.step}>
+    <IconButton label={playbackText.step} variant="quiet" className={styles.step} onClick={actions.step}>
       <icons.StepForward />
     </IconButton>
   </>
@@ -51,12 +51,12 @@ export const NextKeyEventButton = () => (
   <Button
     variant="quiet"
     className={styles.nextKeyEvent}
-    aria-label={transportText.menuItems.nextKeyEvent}
-    tooltip={transportText.nextKeyEventTip}
+    aria-label={playbackText.menuItems.nextKeyEvent}
+    tooltip={playbackText.nextKeyEventTip}
     onClick={actions.nextKeyEvent}
   >
     <icons.NextKeyEvent />
-    <span className={styles.longLabel}>{transportText.menuItems.nextKeyEvent}</span>
+    <span className={styles.longLabel}>{playbackText.menuItems.nextKeyEvent}</span>
   </Button>
 );
 
@@ -73,9 +73,9 @@ export function ClockDisplay() {
 const selectActualSpeedText = (state: State) => {
   // A replay with the manual clock has no speed in simulated time.
   if (!state.playing || state.isManualClock) return '';
-  if (state.speedMode.kind === 'auto') return transportText.actualSpeed(state.speed, null);
+  if (state.speedMode.kind === 'auto') return playbackText.actualSpeed(state.speed, null);
   // If the simulation can't keep up, show the actual speed next to the requested speed.
-  return state.isTooSlow ? transportText.actualSpeed(state.speed, state.speedMode.speed) : '';
+  return state.isTooSlow ? playbackText.actualSpeed(state.speed, state.speedMode.speed) : '';
 };
 
 /** The speed picker, with the actual speed below it if that differs from the chosen one. */
@@ -84,7 +84,7 @@ export function SpeedControl() {
   const choices = speedChoices(fields.isManualClock);
   return (
     <InlineSelect
-      label={transportText.speed}
+      label={playbackText.speed}
       choices={choices}
       current={currentSpeedChoice(fields)}
       onChange={(value) => choices.find((choice) => choice.value === value)?.choose()}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { icons } from '../../kit/controls/index.ts';
-import styles from './Transport.module.css';
+import styles from './PlaybackControls.module.css';
 
 interface Choice {
   readonly value: string;

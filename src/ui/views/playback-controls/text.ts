@@ -1,8 +1,8 @@
 /** The text of the playback controls. */
 import { formatClock, formatDuration } from '../../../narration/core/numbers.ts';
 
-export const transportText = {
-  transport: 'Playback controls',
+export const playbackText = {
+  playback: 'Playback controls',
   play: 'Play',
   pause: 'Pause',
   answerFirst: 'Answer the question first',

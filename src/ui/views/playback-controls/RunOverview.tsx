@@ -17,7 +17,7 @@ import {
 } from '../../store/viewports/timeline.ts';
 import { OverviewBars, OverviewMarks } from './overview-layers.tsx';
 import styles from './RunOverview.module.css';
-import { transportText } from './text.ts';
+import { playbackText } from './text.ts';
 
 /** The size to use until the element has been measured. */
 const DEFAULT_SIZE = { width: 340, height: 44 };
@@ -86,8 +86,8 @@ function useSlider(timeline: TimelineData | null) {
   const leaders = useMemo(() => (timeline ? leaderSegments(timeline.tracks) : []), [timeline]);
   // A segment is a period with the same leader and term. Its `server` is 0 if there is no leader.
   const segment = segmentAt(leaders, clock);
-  const positionText = transportText.sliderPosition(clock, end, segment?.server ?? 0, segment?.term ?? 0);
-  return timeSliderProps({ label: transportText.time, clock, end, positionText });
+  const positionText = playbackText.sliderPosition(clock, end, segment?.server ?? 0, segment?.term ?? 0);
+  return timeSliderProps({ label: playbackText.time, clock, end, positionText });
 }
 
 /** A drag that starts inside the frame pans the timeline. Any other drag seeks. */

@@ -3,8 +3,8 @@ import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, catalog, useStore, type NextEventChoice } from '../../store/index.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { InlineSelect } from './InlineSelect.tsx';
-import styles from './Transport.module.css';
-import { transportText } from './text.ts';
+import styles from './PlaybackControls.module.css';
+import { playbackText } from './text.ts';
 
 /** The query takes no arguments, so any constant works as its key. */
 const QUERY_KEY = 'all';
@@ -27,10 +27,10 @@ export function NextEventButton({ isPrimary }: { readonly isPrimary: boolean }) 
       <icons.StepForward />
       <span className={styles.label}>
         {label === undefined
-          ? transportText.choose
+          ? playbackText.choose
           : choice === undefined || choice.subject.kind === 'message'
-            ? transportText.deliver
-            : transportText.commandAt(label, choice.subject.server)}
+            ? playbackText.deliver
+            : playbackText.commandAt(label, choice.subject.server)}
       </span>
     </Button>
   );
@@ -38,17 +38,17 @@ export function NextEventButton({ isPrimary }: { readonly isPrimary: boolean }) 
 
 export const RandomEventButton = () => (
   <Button variant="quiet" onClick={actions.takeRandomEvent}>
-    {transportText.menuItems.randomEvent}
+    {playbackText.menuItems.randomEvent}
   </Button>
 );
 
-const AUTOMATIC_CLOCK = { value: 'auto', label: transportText.clocks.auto };
-const MANUAL_CLOCK = { value: 'manual', label: transportText.clocks.manual };
+const AUTOMATIC_CLOCK = { value: 'auto', label: playbackText.clocks.auto };
+const MANUAL_CLOCK = { value: 'manual', label: playbackText.clocks.manual };
 
 /** Switches back to the automatic clock. The switch is a command, so it can be undone. */
 export const ClockSwitch = () => (
   <InlineSelect
-    label={transportText.clock}
+    label={playbackText.clock}
     choices={[AUTOMATIC_CLOCK, MANUAL_CLOCK]}
     current={MANUAL_CLOCK}
     onChange={() => void actions.command('setClock', { clock: 'auto' })}

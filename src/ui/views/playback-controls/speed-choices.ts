@@ -1,6 +1,6 @@
 /** The playback speeds that the user can choose. With the manual clock, they scale the pace of the replay instead. */
 import { actions, MANUAL_SPEEDS, SPEEDS, type State } from '../../store/index.ts';
-import { transportText } from './text.ts';
+import { playbackText } from './text.ts';
 
 export interface SpeedChoice {
   readonly value: string;
@@ -9,11 +9,11 @@ export interface SpeedChoice {
 }
 
 /** Auto adapts the speed to what is happening in the run. With the manual clock, it means 1×. */
-const AUTO: SpeedChoice = { value: 'auto', label: transportText.auto, choose: () => actions.setAutoSpeed() };
+const AUTO: SpeedChoice = { value: 'auto', label: playbackText.auto, choose: () => actions.setAutoSpeed() };
 
 const fixedChoice = (speed: number, isManualClock: boolean): SpeedChoice => ({
   value: String(speed),
-  label: transportText.speedMultiplier(speed),
+  label: playbackText.speedMultiplier(speed),
   choose: () => (isManualClock ? actions.setManualSpeed(speed) : actions.setSpeed(speed)),
 });
 

@@ -3,10 +3,10 @@ import type { MenuItem } from '../../kit/controls/Menu.tsx';
 import { actions, selectShowsTeacherTools, type State } from '../../store/index.ts';
 import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
-import { transportText } from './text.ts';
+import { playbackText } from './text.ts';
 import { selectIsGuided, selectIsWaitingForChoice, type VisibleControls } from './visible-controls.ts';
 
-export interface TransportMenuItem extends MenuItem {
+export interface PlaybackMenuItem extends MenuItem {
   readonly onSelect: () => void;
 }
 
@@ -17,13 +17,13 @@ export interface MenuContext {
   readonly openSpeedMenu: () => void;
 }
 
-export function transportMenuItems(state: State, context: MenuContext): readonly TransportMenuItem[] {
+export function playbackMenuItems(state: State, context: MenuContext): readonly PlaybackMenuItem[] {
   const { visible, isTimelineOpen, openSpeedMenu } = context;
   const isWaitingForChoice = selectIsWaitingForChoice(state);
   const showsSpaceTime = state.historyView === 'spaceTime';
   const speed = {
     id: 'speed',
-    label: transportText.chooseSpeed(currentSpeedChoice(state).label),
+    label: playbackText.chooseSpeed(currentSpeedChoice(state).label),
     onSelect: openSpeedMenu,
   };
   const timeline = menuItem(isTimelineOpen ? 'hideTimeline' : 'showTimeline', '', () =>
@@ -50,19 +50,19 @@ export function transportMenuItems(state: State, context: MenuContext): readonly
   ];
 }
 
-export const speedMenuItems = (state: State): readonly TransportMenuItem[] =>
+export const speedMenuItems = (state: State): readonly PlaybackMenuItem[] =>
   speedChoices(state.isManualClock).map(({ value, label, choose }) => ({
     id: value,
-    label: value === currentSpeedChoice(state).value ? transportText.currentSpeed(label) : label,
+    label: value === currentSpeedChoice(state).value ? playbackText.currentSpeed(label) : label,
     onSelect: choose,
   }));
 
-const zoomItems = (): readonly TransportMenuItem[] => [
+const zoomItems = (): readonly PlaybackMenuItem[] => [
   menuItem('zoomIn', 'Z', () => zoomTimelineAtPlayhead(-1)),
   menuItem('zoomOut', 'Shift + Z', () => zoomTimelineAtPlayhead(1)),
 ];
 
-const navigationItems = (): readonly TransportMenuItem[] => [
+const navigationItems = (): readonly PlaybackMenuItem[] => [
   menuItem('previousKeyEvent', 'Shift + ←', actions.previousKeyEvent),
   menuItem('nextMessage', 'Alt + Shift + →', actions.goToNextMessageArrival),
   menuItem('previousMessage', 'Alt + Shift + ←', actions.goToPreviousMessageArrival),
@@ -72,27 +72,27 @@ const navigationItems = (): readonly TransportMenuItem[] => [
 ];
 
 /** The space-time diagram replaces the cluster view, which has the Undo button. */
-const undoItem = ({ undoLabel }: State): TransportMenuItem => ({
+const undoItem = ({ undoLabel }: State): PlaybackMenuItem => ({
   ...menuItem('undo', 'Ctrl + Z', actions.undo),
-  label: undoLabel || transportText.menuItems.undo,
-  disabledReason: undoLabel === '' ? transportText.nothingToUndo : '',
+  label: undoLabel || playbackText.menuItems.undo,
+  disabledReason: undoLabel === '' ? playbackText.nothingToUndo : '',
 });
 
-const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State): readonly TransportMenuItem[] => [
+const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State): readonly PlaybackMenuItem[] => [
   {
     ...menuItem('redo', 'Ctrl + Shift + Z', actions.redo),
-    label: redoLabel || transportText.menuItems.redo,
-    disabledReason: redoLabel === '' ? transportText.nothingToRedo : '',
+    label: redoLabel || playbackText.menuItems.redo,
+    disabledReason: redoLabel === '' ? playbackText.nothingToRedo : '',
   },
   menuItem('notes', 'Q', () => actions.openPanel('notes')),
   menuItem('bookmark', 'B', () => actions.addBookmark()),
   {
     ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),
-    disabledReason: bookmarks.length === 0 ? transportText.noBookmarks : '',
+    disabledReason: bookmarks.length === 0 ? playbackText.noBookmarks : '',
   },
   {
     ...menuItem('branches', '', () => actions.openDialog('branches')),
-    disabledReason: branches.length < 2 ? transportText.noBranches : '',
+    disabledReason: branches.length < 2 ? playbackText.noBranches : '',
   },
   isManualClock
     ? menuItem('automaticClock', '', () => void actions.command('setClock', { clock: 'auto' }))
@@ -105,6 +105,6 @@ function switchToManualClock(): void {
   actions.openPanel('events');
 }
 
-function menuItem(id: keyof typeof transportText.menuItems, key: string, onSelect: () => void): TransportMenuItem {
-  return { id, label: transportText.menuItems[id], shortcut: key === '' ? undefined : key, onSelect };
+function menuItem(id: keyof typeof playbackText.menuItems, key: string, onSelect: () => void): PlaybackMenuItem {
+  return { id, label: playbackText.menuItems[id], shortcut: key === '' ? undefined : key, onSelect };
 }

@@ -3,32 +3,32 @@ import { IconButton, icons } from '../../kit/controls/index.ts';
 import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
 import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
 import { useStore } from '../../store/index.ts';
-import type { MenuContext, TransportMenuItem } from './menu-items.ts';
-import { transportText } from './text.ts';
-import styles from './Transport.module.css';
+import type { MenuContext, PlaybackMenuItem } from './menu-items.ts';
+import { playbackText } from './text.ts';
+import styles from './PlaybackControls.module.css';
 
 interface OpenMenu {
   readonly label: string;
-  readonly items: readonly TransportMenuItem[];
+  readonly items: readonly PlaybackMenuItem[];
   readonly position: ViewportPoint;
 }
 
 /** The button at the end of the playback controls, and its menu. */
-export function TransportMenu(props: Omit<MenuContext, 'openSpeedMenu'>) {
+export function PlaybackMenu(props: Omit<MenuContext, 'openSpeedMenu'>) {
   const [menu, setMenu] = useState<OpenMenu | null>(null);
   const open = async ({ currentTarget }: MouseEvent) => {
     const { left, top } = currentTarget.getBoundingClientRect();
     const position = { x: left, y: top - 4, opensUpward: true };
-    const { speedMenuItems, transportMenuItems } = await import('./menu-items.ts');
+    const { speedMenuItems, playbackMenuItems } = await import('./menu-items.ts');
     const openSpeedMenu = () =>
-      setMenu({ label: transportText.speed, items: speedMenuItems(useStore.getState()), position });
-    const items = transportMenuItems(useStore.getState(), { ...props, openSpeedMenu });
-    setMenu({ label: transportText.menu, items, position });
+      setMenu({ label: playbackText.speed, items: speedMenuItems(useStore.getState()), position });
+    const items = playbackMenuItems(useStore.getState(), { ...props, openSpeedMenu });
+    setMenu({ label: playbackText.menu, items, position });
   };
   return (
     <>
       <IconButton
-        label={transportText.menu}
+        label={playbackText.menu}
         variant="quiet"
         className={styles.trailing}
         aria-haspopup="menu"

@@ -14,14 +14,14 @@ import { isRunEmpty, isPlaybackOver } from './playback.ts';
 import { embedText } from './text.ts';
 
 /** The embed's playback controls, its timeline, and a link to the full app. */
-export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
+export function EmbedPlaybackControls({ onPlay }: { readonly onPlay: () => void }) {
   const playing = useStore((state) => state.playing);
   const clock = `${formatClock(useStore((state) => state.clock))} s`;
   const isOver = useStore(isPlaybackOver);
   const isEmpty = useStore(isRunEmpty);
   const playLabel = playing ? embedText.pause : embedText.play;
   return (
-    <section id="transport" className={styles.transport} aria-label={embedText.region}>
+    <section id="playback" className={styles.playback} aria-label={embedText.region}>
       <Button
         id="play"
         variant="primary"

@@ -10,7 +10,7 @@ export const selectIsGuided = (state: State): boolean =>
 export const selectIsWaitingForChoice = (state: State): boolean =>
   state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectIsGuided(state);
 
-export interface TransportSituation {
+export interface PlaybackSituation {
   /** The width of the bar, in pixels. */
   readonly width: number;
   readonly isWelcomeOpen: boolean;
@@ -35,7 +35,7 @@ const FULL_WIDTH = 900;
 const MEDIUM_WIDTH = 680;
 const MIN_WIDTH_FOR_TIMELINE_BUTTON = 520;
 
-export function visibleControls(situation: TransportSituation): VisibleControls {
+export function visibleControls(situation: PlaybackSituation): VisibleControls {
   const { width, isWelcomeOpen, isGuided, isWaitingForChoice, showsSpaceTime } = situation;
   const density = width >= FULL_WIDTH ? 'full' : width >= MEDIUM_WIDTH ? 'medium' : 'compact';
   const isCompact = density === 'compact';
