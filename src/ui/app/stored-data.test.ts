@@ -12,6 +12,7 @@ import second from './testing/releases/9dcba91c.json?raw';
 import first from './testing/releases/c5dc288.json?raw';
 import { loadScenarioText } from '../store/scenarios/library.ts';
 import { eventually } from '../store/testing/eventually.ts';
+import { toReleasedNames } from '../store/presentation/released-names.ts';
 
 /** Everything that one release stored after a session that used each feature. No release uses IndexedDB or cookies. */
 interface Release {
@@ -106,7 +107,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
     };
     expect(freshModule.browserPresentationEnvironment.presentationName()).toBe(text);
   },
-  talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.loadTalkTimer())).toEqual(JSON.parse(text)),
+  talk: (_, text) =>
+    expect(toReleasedNames(parseTalkTimer(browserPresentationEnvironment.loadTalkTimer()))).toEqual(JSON.parse(text)),
   place() {
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([]);
     expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePosition()))?.run.commands).toMatchObject([

@@ -58,8 +58,8 @@ test('the speaker notes of a scenario’s last slide say that the scenario ends'
   const testStore = await startTestStore((environment) => (environment.hash = 'dead-address'));
   await testStore.actions.openScenarioAsLesson();
   testStore.actions.goToLessonStep(Infinity);
-  const { next } = buildSpeakerNotes(testStore.state(), { since: null, before: 0 }, '');
-  expect(next).toBe('This is the end of the scenario.');
+  const { nextStepText } = buildSpeakerNotes(testStore.state(), { startedAt: null, earlierTotalMs: 0 }, '');
+  expect(nextStepText).toBe('This is the end of the scenario.');
 });
 
 test('rapid presses have the same effect as slow ones', async () => {

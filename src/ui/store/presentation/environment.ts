@@ -24,7 +24,7 @@ export interface PresentationEnvironment {
   onShow(callback: () => void): void;
 }
 
-/** These keys are stored, so they keep their old names: `wall` means the presentation. */
+/** These keys are released, so they can't change. */
 const NAME_KEY = 'raftarium.wall';
 const TIMER_KEY = 'raftarium.talk';
 let cachedName = '';

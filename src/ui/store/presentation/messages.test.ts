@@ -12,8 +12,7 @@ const baseState: State = {
   clock: 1_288_000,
   headline: { term: 4, text: 'S4 asks for votes', detail: 'S1 still leads term 3.', isViolation: false },
 };
-/** A stopped timer. `since` is when it was last started, and `before` is the time that it had counted until then. */
-const talkTimer = { since: null, before: 0 };
+const talkTimer = { startedAt: null, earlierTotalMs: 0 };
 const lesson: Lesson = {
   id: 'a',
   topic: 'elections',
@@ -107,7 +106,7 @@ function startProjector(endpoint: PresentationChannel, presentation: string, sta
     },
     runCommand: (command) => calls.push(command),
     setHandCount: (option, count) => calls.push(`hands ${option} ${count}`),
-    getPollNotes: () => ({ hands: [...(state().lesson?.handCounts ?? [])] }),
+    getPollNotes: () => ({ handCounts: [...(state().lesson?.handCounts ?? [])] }),
     getNextLessonTitle: () => '',
     setNotesWindowOpen: (isOpen) => calls.push(isOpen ? 'opened' : 'closed'),
   });
@@ -126,18 +125,15 @@ describe('the speaker notes', () => {
     expect(note).toMatchObject({
       title: 'A vote',
       step: 1,
-      // The number of steps.
-      of: 2,
+      stepCount: 2,
       text: 'Look at S4.',
       phase: 'asking',
-      // The speaker notes for this step, and for the whole lesson.
-      own: 'Wait for the room.',
-      teacher: 'Ask twice.',
-      next: 'It leads.',
-      // The text of the question, and the number of raised hands for each option.
-      question: { ask: 'Who votes?', hands: [3, 1], because: 'It is free to.' },
+      stepNotes: 'Wait for the room.',
+      lessonNotes: 'Ask twice.',
+      nextStepText: 'It leads.',
+      question: { prompt: 'Who votes?', handCounts: [3, 1], explanation: 'It is free to.' },
     });
-    expect(note.question?.options.map(({ right }) => right)).toEqual([true, false]);
+    expect(note.question?.options.map(({ isCorrect }) => isCorrect)).toEqual([true, false]);
   });
 
   test('name the next lesson on the last step and at the end', () => {
@@ -145,18 +141,20 @@ describe('the speaker notes', () => {
       const { lesson: openLesson, ...rest } = stateWithLesson();
       return { ...rest, lesson: { ...openLesson!, position: { ...openLesson!.position, step: 1, phase } } };
     };
-    expect(buildSpeakerNotes(stateOnLastStep('explaining'), talkTimer, 'Split votes').next).toBe(
+    expect(buildSpeakerNotes(stateOnLastStep('explaining'), talkTimer, 'Split votes').nextStepText).toBe(
       'This is the last step. The next lesson is “Split votes”.',
     );
-    expect(buildSpeakerNotes(stateOnLastStep('ended'), talkTimer, 'Split votes').next).toBe('Next lesson: Split votes');
-    expect(buildSpeakerNotes(stateOnLastStep('ended'), talkTimer, '').next).toBe('There are no more lessons.');
+    expect(buildSpeakerNotes(stateOnLastStep('ended'), talkTimer, 'Split votes').nextStepText).toBe(
+      'Next lesson: Split votes',
+    );
+    expect(buildSpeakerNotes(stateOnLastStep('ended'), talkTimer, '').nextStepText).toBe('There are no more lessons.');
   });
 
   test('show the current headline and time if no lesson is open', () => {
     const note = buildSpeakerNotes({ ...baseState, isScreenBlank: false, lesson: null }, talkTimer, '');
     expect(note).toMatchObject({
       title: '',
-      of: 0,
+      stepCount: 0,
       question: null,
       headline: baseState.headline.text,
       clock: '1.288 s',
@@ -165,7 +163,7 @@ describe('the speaker notes', () => {
 });
 
 describe('message parsing', () => {
-  // `presentation` is the presentation's id. `ask` requests the notes, `act` is a command, and `hands` is a vote count.
+  // These messages have the released names, as they do on the channel.
   const note = { kind: 'note', presentation: 'w', note: buildSpeakerNotes(stateWithLesson(), talkTimer, '') };
 
   test('accepts valid messages', () => {
@@ -211,7 +209,7 @@ describe('the connection between the projector and the notes window', () => {
     expect(notesWindow.getState()).toMatchObject({ presentationStatus: 'open', speakerNotes: { title: 'A vote' } });
     hands = [4, 0];
     presentation.notifyStateChange();
-    expect(notesWindow.getState().speakerNotes?.question?.hands).toEqual([4, 0]);
+    expect(notesWindow.getState().speakerNotes?.question?.handCounts).toEqual([4, 0]);
   });
 
   test('does not resend unchanged notes', () => {
@@ -291,8 +289,8 @@ describe('the connection between the projector and the notes window', () => {
     notesWindow.sendCommand('stop');
     notesWindow.leave();
     const reopenedWindow = createNotesConnection(joinChannel(), () => 0);
-    expect(reopenedWindow.getState().speakerNotes?.talk).toEqual({ since: null, before: 60_000 });
+    expect(reopenedWindow.getState().speakerNotes?.talkTimer).toEqual({ startedAt: null, earlierTotalMs: 60_000 });
     reopenedWindow.sendCommand('reset');
-    expect(reopenedWindow.getState().speakerNotes?.talk).toEqual({ since: null, before: 0 });
+    expect(reopenedWindow.getState().speakerNotes?.talkTimer).toEqual({ startedAt: null, earlierTotalMs: 0 });
   });
 });

@@ -1,8 +1,8 @@
 /**
- * The messages between the projector view and the notes window. A message may come from another version of the app, so
- * field names are fixed and anything that doesn't match these schemas is ignored.
+ * The messages between the projector view and the notes window. A message may come from another version of the app, so anything that doesn't match these schemas is ignored.
  */
 import * as v from 'valibot';
+import { fromReleasedNames } from './released-names.ts';
 
 const text = v.pipe(v.string(), v.maxLength(4000));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(9999));
@@ -21,55 +21,49 @@ const poll = v.object({
 });
 
 const question = v.object({
-  /** The text of the question. */
-  ask: text,
-  options: v.pipe(v.array(v.object({ text, right: v.boolean() })), v.maxLength(64)),
+  prompt: text,
+  options: v.pipe(v.array(v.object({ text, isCorrect: v.boolean() })), v.maxLength(64)),
   /** The number of raised hands for each option. */
-  hands: v.pipe(v.array(count), v.maxLength(64)),
-  /** The explanation of the correct answer. */
-  because: v.optional(text, ''),
+  handCounts: v.pipe(v.array(count), v.maxLength(64)),
+  explanation: v.optional(text, ''),
   poll: v.optional(poll),
 });
 
-/** The phases of a lesson, plus `free` for no lesson. `going` is moving to a step, and `doing` is doing a task. */
 const PHASES = [
-  ...(['free', 'going', 'reading', 'doing', 'asking', 'watching'] as const),
+  ...(['noLesson', 'movingToStep', 'reading', 'doingTask', 'asking', 'watching'] as const),
   ...(['observing', 'replaying', 'explaining', 'ended'] as const),
 ] as const;
 
-/**
- * The talk timer, in milliseconds. `since` is when it was last started, or null if stopped. `before` is its earlier
- * total.
- */
-const talkTimer = v.object({ since: v.nullable(v.number()), before: v.number() });
+const talkTimer = v.object({
+  /** In milliseconds since 1970; null while the timer is stopped. */
+  startedAt: v.nullable(v.number()),
+  earlierTotalMs: v.number(),
+});
 
 const note = v.object({
   /** The title of the lesson or scenario; '' for an untitled run. */
   title: text,
-  /** The current step, counted from 1, or 0 before the first. `of` is the number of steps. */
+  /** The current step, counted from 1, or 0 before the first. */
   step: count,
-  of: count,
+  stepCount: count,
   text,
   phase: v.picklist(PHASES),
-  /** The speaker notes for this step (`own`) and for the whole lesson (`teacher`); '' if there are none. */
-  own: text,
-  teacher: text,
-  /** The text of the next step. */
-  next: text,
+  stepNotes: text,
+  lessonNotes: text,
+  nextStepText: text,
   /** The question of the next step; '' if it has none. */
-  nextAsks: text,
+  nextQuestion: text,
   question: v.nullable(question),
-  /** Earlier versions of the notes window require this field, and earlier projectors put a follow-up question in it. */
-  seen: v.nullable(v.object({})),
+  /** Unused, but earlier versions of the notes window require it. */
+  formerFollowUpQuestion: v.nullable(v.object({})),
   /** Whether the presenter has left the slide for the Playground or another page. */
-  detour: v.optional(v.boolean(), false),
+  isOnDetour: v.optional(v.boolean(), false),
   headline: text,
-  /** The sentence below the headline. */
-  support: text,
+  caption: text,
   clock: text,
-  blank: v.boolean(),
+  isScreenBlank: v.boolean(),
   theme: v.picklist(['system', 'light', 'dark']),
-  talk: talkTimer,
+  talkTimer,
 });
 
 const projectorMessage = v.variant('kind', [
@@ -77,21 +71,29 @@ const projectorMessage = v.variant('kind', [
   v.object({ kind: v.literal('closed'), presentation: id }),
 ]);
 
-/** `code` toggles the QR code. `start`, `stop` and `reset` control the talk timer. */
-const NOTES_COMMANDS = ['next', 'previous', 'blank', 'code', 'reveal', 'askAgain', 'start', 'stop', 'reset'] as const;
+/** The last three control the talk timer. */
+const NOTES_COMMANDS = [
+  'next',
+  'previous',
+  'blank',
+  'toggleQrCode',
+  'reveal',
+  'askAgain',
+  'start',
+  'stop',
+  'reset',
+] as const;
 
 const notesWindowMessage = v.variant('kind', [
-  /** The notes window sends this poll every second, and the projector replies with the notes. */
-  v.object({ kind: v.literal('ask'), presentation: v.union([id, v.literal('')]) }),
-  /** `act` is a command for the projector or the talk timer. */
-  v.object({ kind: v.literal('act'), presentation: id, act: v.picklist(NOTES_COMMANDS) }),
-  v.object({ kind: v.literal('hands'), presentation: id, option: count, count }),
-  /** The notes window is closing. */
-  v.object({ kind: v.literal('gone'), presentation: id }),
+  /** The notes window sends this every second, with an empty id until a presentation has replied. */
+  v.object({ kind: v.literal('requestNotes'), presentation: v.union([id, v.literal('')]) }),
+  v.object({ kind: v.literal('runCommand'), presentation: id, command: v.picklist(NOTES_COMMANDS) }),
+  v.object({ kind: v.literal('setHandCount'), presentation: id, option: count, count }),
+  v.object({ kind: v.literal('windowClosed'), presentation: id }),
 ]);
 
 export type SpeakerNotes = v.InferOutput<typeof note>;
-export type PollNotes = Pick<v.InferOutput<typeof question>, 'hands' | 'poll'>;
+export type PollNotes = Pick<v.InferOutput<typeof question>, 'handCounts' | 'poll'>;
 export type TalkTimer = v.InferOutput<typeof talkTimer>;
 export type NotesCommand = (typeof NOTES_COMMANDS)[number];
 export type ProjectorMessage = v.InferOutput<typeof projectorMessage>;
@@ -100,20 +102,20 @@ export type NotesWindowMessage = v.InferOutput<typeof notesWindowMessage>;
 /** Returns a stopped timer at zero if the JSON is invalid. */
 export function parseTalkTimer(json: string): TalkTimer {
   try {
-    return v.parse(talkTimer, JSON.parse(json));
+    return v.parse(talkTimer, fromReleasedNames(JSON.parse(json)));
   } catch {
-    return { since: null, before: 0 };
+    return { startedAt: null, earlierTotalMs: 0 };
   }
 }
 
 /** Returns null for an invalid message. */
 export function parseProjectorMessage(data: unknown): ProjectorMessage | null {
-  const result = v.safeParse(projectorMessage, data);
+  const result = v.safeParse(projectorMessage, fromReleasedNames(data));
   return result.success ? result.output : null;
 }
 
 /** Returns null for an invalid message. */
 export function parseNotesWindowMessage(data: unknown): NotesWindowMessage | null {
-  const result = v.safeParse(notesWindowMessage, data);
+  const result = v.safeParse(notesWindowMessage, fromReleasedNames(data));
   return result.success ? result.output : null;
 }

@@ -3,6 +3,7 @@
  */
 import type { PresentationChannel } from './channel.ts';
 import { parseProjectorMessage, type NotesWindowMessage, type SpeakerNotes, type NotesCommand } from './messages.ts';
+import { toReleasedNames } from './released-names.ts';
 
 /** The time between two polls. The presentation counts as closed after `TIMEOUT_MS` without a reply. */
 export const POLL_INTERVAL_MS = 1000;
@@ -24,7 +25,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
   let state: NotesConnectionState = { presentationStatus: 'waiting', speakerNotes: null };
   const listeners = new Set<() => void>();
 
-  const send = (message: NotesWindowMessage) => channel.send(message);
+  const send = (message: NotesWindowMessage) => channel.send(toReleasedNames(message));
   function setState(nextState: NotesConnectionState): void {
     state = nextState;
     for (const listener of listeners) listener();
@@ -48,8 +49,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
   /** Polls the presentation. Call every `POLL_INTERVAL_MS`. */
   function poll(): void {
     if (time() - lastReplyAt > TIMEOUT_MS) disconnect();
-    // The projector replies to `ask` with the current notes.
-    send({ kind: 'ask', presentation: presentationId });
+    send({ kind: 'requestNotes', presentation: presentationId });
   }
   poll();
 
@@ -62,10 +62,10 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     },
     poll,
     sendCommand: (command: NotesCommand): void =>
-      sendIfConnected({ kind: 'act', presentation: presentationId, act: command }),
+      sendIfConnected({ kind: 'runCommand', presentation: presentationId, command }),
     setHandCount: (option: number, count: number): void =>
-      sendIfConnected({ kind: 'hands', presentation: presentationId, option, count }),
+      sendIfConnected({ kind: 'setHandCount', presentation: presentationId, option, count }),
     /** Notifies the presentation that this window is closing. A later `poll` reconnects. */
-    leave: (): void => sendIfConnected({ kind: 'gone', presentation: presentationId }),
+    leave: (): void => sendIfConnected({ kind: 'windowClosed', presentation: presentationId }),
   };
 }

@@ -65,7 +65,7 @@ test('the notes window crosses the items of a plan, and shows the question of th
   expect(quizNotes).toMatchObject({ title: 'Quiz question', phase: 'explaining' });
   expect(await notesAfter('previous')).toMatchObject({ phase: 'asking', question: { poll: { counts: [] } } });
   expect(await notesAfter('previous')).toMatchObject({
-    next: 'Next in the plan: Quiz question',
-    nextAsks: quizNotes!.question!.ask,
+    nextStepText: 'Next in the plan: Quiz question',
+    nextQuestion: quizNotes!.question!.prompt,
   });
 });

@@ -72,7 +72,7 @@ export function pollNotesOf(state: PollState): PollNotes {
   const question = selectQuestion(state);
   const isConnected = selectRoom(state) !== null && state.status === 'connected';
   return {
-    hands: question ? lastRoundOf(question).hands : [],
+    handCounts: question ? lastRoundOf(question).hands : [],
     poll: {
       round: roundStatusOf(question),
       counts: question ? countRounds(question) : [],

@@ -69,7 +69,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   }
 
   const isOnDetour = (): boolean => getState().detour !== null && !getState().presenting;
-  const isTalking = (): boolean => !getState().embedded && (getState().presenting || getState().detour !== null);
+  const isTalkInProgress = (): boolean => !getState().embedded && (getState().presenting || getState().detour !== null);
 
   function press(button: keyof Clicker): void {
     pollLink.takeOver();
@@ -78,9 +78,8 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
 
   function runCommand(command: ProjectorCommand): void {
     const { isScreenBlank, dialog } = getState();
-    // While the screen is blank, a command only shows the presentation again, as any key on the projector does. The
-    // exception is `code`, which toggles the QR code.
-    if (isScreenBlank && command !== 'code') return setState({ isScreenBlank: false });
+    // While the screen is blank, a command only shows the presentation again, as any key on the projector does. The QR code is the exception.
+    if (isScreenBlank && command !== 'toggleQrCode') return setState({ isScreenBlank: false });
     switch (command) {
       case 'next':
       case 'previous':
@@ -91,7 +90,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
           if (isOnDetour()) await detour.end();
           setState({ isScreenBlank: true });
         });
-      case 'code':
+      case 'toggleQrCode':
         return setState({ dialog: dialog === 'qrCode' ? 'none' : 'qrCode' });
       case 'reveal':
         return press(command);
@@ -102,7 +101,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
 
   /** The notes window stays connected during a detour. */
   function updateConnection(): void {
-    if (!isTalking()) return disconnect();
+    if (!isTalkInProgress()) return disconnect();
     const channel = connection === null ? browser.openChannel(browser.presentationName()) : null;
     if (channel === null) return;
     connection = createProjectorConnection({
@@ -134,7 +133,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   browser.onShow(updateConnection);
   browser.onHide(() => {
     const { lesson, detour: detourPlace } = getState();
-    if (isTalking())
+    if (isTalkInProgress())
       browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: capture.getCurrent() }));
     disconnect();
   });

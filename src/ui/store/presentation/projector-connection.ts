@@ -16,6 +16,7 @@ import {
 } from './messages.ts';
 import { buildSpeakerNotes } from './speaker-notes.ts';
 import type { PresentationState } from './state.ts';
+import { toReleasedNames } from './released-names.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
@@ -57,11 +58,11 @@ export function createProjectorConnection({
   let lastSentJson = '';
   let cancelTimeout = () => {};
 
-  const send = (message: ProjectorMessage) => channel.send(message);
+  const send = (message: ProjectorMessage) => channel.send(toReleasedNames(message));
 
   function sendNotes(evenIfUnchanged: boolean): void {
     const note = buildSpeakerNotes(store.getState(), timer, getNextLessonTitle());
-    if (note.question && !note.detour) note.question = { ...note.question, ...getPollNotes() };
+    if (note.question && !note.isOnDetour) note.question = { ...note.question, ...getPollNotes() };
     const json = JSON.stringify(note);
     if (!evenIfUnchanged && json === lastSentJson) return;
     lastSentJson = json;
@@ -70,13 +71,12 @@ export function createProjectorConnection({
 
   function updateTimer(command: 'start' | 'stop' | 'reset'): void {
     const now = environment.wallClockTime();
-    // `since` is when the timer was last started, or null while it is stopped. `before` is the time counted until then.
-    const { since: startedAt, before: earlierTotalMs } = timer;
-    if (command === 'start') timer = { since: startedAt ?? now, before: earlierTotalMs };
+    const { startedAt, earlierTotalMs } = timer;
+    if (command === 'start') timer = { startedAt: startedAt ?? now, earlierTotalMs };
     if (command === 'stop')
-      timer = { since: null, before: earlierTotalMs + (startedAt === null ? 0 : now - startedAt) };
-    if (command === 'reset') timer = { since: startedAt === null ? null : now, before: 0 };
-    environment.saveTalkTimer(JSON.stringify(timer));
+      timer = { startedAt: null, earlierTotalMs: earlierTotalMs + (startedAt === null ? 0 : now - startedAt) };
+    if (command === 'reset') timer = { startedAt: startedAt === null ? null : now, earlierTotalMs: 0 };
+    environment.saveTalkTimer(JSON.stringify(toReleasedNames(timer)));
     sendNotes(false);
   }
 
@@ -89,14 +89,13 @@ export function createProjectorConnection({
     const message = parseNotesWindowMessage(data);
     // Ignore a notes window that follows another tab.
     if (message === null || (message.presentation !== id && message.presentation !== '')) return;
-    // The notes window sends `gone` when it closes, `ask` to poll for the notes, and `hands` to set an option's hands.
-    if (message.kind === 'gone') return markNotesWindowClosed();
+    if (message.kind === 'windowClosed') return markNotesWindowClosed();
     cancelTimeout();
     cancelTimeout = environment.setTimer(TIMEOUT_MS, () => setNotesWindowOpen(false));
     setNotesWindowOpen(true);
-    if (message.kind === 'ask') return sendNotes(true);
-    if (message.kind === 'hands') return setHandCount(message.option, message.count);
-    const { act: command } = message;
+    if (message.kind === 'requestNotes') return sendNotes(true);
+    if (message.kind === 'setHandCount') return setHandCount(message.option, message.count);
+    const { command } = message;
     if (command === 'start' || command === 'stop' || command === 'reset') updateTimer(command);
     else runCommand(command);
   });

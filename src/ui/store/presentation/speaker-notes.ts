@@ -14,13 +14,18 @@ import { presentationText } from './text.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
-/**
- * `of` is the number of steps. `own` and `teacher` are the speaker notes for this step and for the whole lesson.
- * `nextAsks` is the next step's question.
- */
 type StepNotes = Pick<
   SpeakerNotes,
-  'title' | 'step' | 'of' | 'text' | 'phase' | 'own' | 'teacher' | 'next' | 'nextAsks' | 'question'
+  | 'title'
+  | 'step'
+  | 'stepCount'
+  | 'text'
+  | 'phase'
+  | 'stepNotes'
+  | 'lessonNotes'
+  | 'nextStepText'
+  | 'nextQuestion'
+  | 'question'
 >;
 
 /** `nextLessonTitle` is '' if there is no next lesson. */
@@ -30,19 +35,19 @@ export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLesson
   const { lesson } = isOnDetour ? detour : state;
   const slide = lesson === null || isOnDetour ? null : slideAt(lesson.lesson, lesson.position);
   return {
-    ...(lesson ? lessonNotes(lesson, state.serverCount, nextLessonTitle) : scenarioNotes(state)),
-    seen: null,
-    detour: isOnDetour,
+    ...(lesson ? notesOfLesson(lesson, state.serverCount, nextLessonTitle) : notesOfScenario(state)),
+    formerFollowUpQuestion: null,
+    isOnDetour,
     headline: slide?.headline ?? headline.text,
-    support: slide?.caption ?? headline.detail,
+    caption: slide?.caption ?? headline.detail,
     clock: `${formatClock(clock)} s`,
-    blank: isScreenBlank,
+    isScreenBlank,
     theme,
-    talk: talkTimer,
+    talkTimer,
   };
 }
 
-function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitle: string): StepNotes {
+function notesOfLesson(openLesson: OpenLesson, serverCount: number, nextLessonTitle: string): StepNotes {
   const { lesson, position } = openLesson;
   const { step: stepIndex, phase } = position;
   const step = lesson.steps[stepIndex];
@@ -50,12 +55,12 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
   return {
     title: lesson.title,
     step: stepIndex + 1,
-    of: lesson.steps.length,
+    stepCount: lesson.steps.length,
     text: [step?.text, step?.task?.instruction, step?.task?.because].filter(Boolean).join(' '),
-    // The messages to the notes window use older names for these two phases.
-    phase: phase === 'movingToStep' ? 'going' : phase === 'doingTask' ? 'doing' : phase,
-    own: step?.speakerNotes ?? '',
-    teacher: lesson.instructorNotes,
+    phase,
+
+    stepNotes: step?.speakerNotes ?? '',
+    lessonNotes: lesson.instructorNotes,
     ...upNextNotes(openLesson, nextLessonTitle),
     question: question ? questionNotes(question, openLesson, serverCount) : null,
   };
@@ -64,16 +69,19 @@ function lessonNotes(openLesson: OpenLesson, serverCount: number, nextLessonTitl
 function upNextNotes(
   { lesson, position: { step, phase }, plan, isFromScenario }: OpenLesson,
   nextLessonTitle: string,
-): Pick<StepNotes, 'next' | 'nextAsks'> {
+): Pick<StepNotes, 'nextStepText' | 'nextQuestion'> {
   const nextStep = phase === 'ended' ? undefined : lesson.steps[step + 1];
-  if (nextStep) return { next: nextStep.text, nextAsks: nextStep.question?.text ?? '' };
-  if (plan === undefined && isFromScenario) return { next: presentationText.endOfScenario, nextAsks: '' };
+  if (nextStep) return { nextStepText: nextStep.text, nextQuestion: nextStep.question?.text ?? '' };
+  if (plan === undefined && isFromScenario) return { nextStepText: presentationText.endOfScenario, nextQuestion: '' };
   if (plan === undefined)
-    return { next: presentationText[phase === 'ended' ? 'nextLesson' : 'lastStep'](nextLessonTitle), nextAsks: '' };
+    return {
+      nextStepText: presentationText[phase === 'ended' ? 'nextLesson' : 'lastStep'](nextLessonTitle),
+      nextQuestion: '',
+    };
   const nextPart = plan.lessons[plan.part + 1];
   return {
-    next: nextPart ? presentationText.nextInPlan(nextPart.title) : presentationText.endOfPlan,
-    nextAsks: nextPart?.steps[0]!.question?.text ?? '',
+    nextStepText: nextPart ? presentationText.nextInPlan(nextPart.title) : presentationText.endOfPlan,
+    nextQuestion: nextPart?.steps[0]!.question?.text ?? '',
   };
 }
 
@@ -83,28 +91,26 @@ function questionNotes(
   serverCount: number,
 ): NonNullable<SpeakerNotes['question']> {
   const options = optionNotes(pollChoicesFor(prompt, serverCount));
-  // `ask` is the text of the question, and `hands` counts the raised hands for each option.
-  return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0), because };
+  return { prompt: text, options, handCounts: options.map((_, i) => handCounts[i] ?? 0), explanation: because };
 }
 
 const optionNotes = (answers: readonly AnswerOption[]) =>
-  answers.map((answer) => ({ text: optionText(answer), right: answer.right ?? false }));
+  answers.map((answer) => ({ text: optionText(answer), isCorrect: answer.right ?? false }));
 
-function scenarioNotes(state: State): StepNotes {
+function notesOfScenario(state: State): StepNotes {
   const { scenario } = state;
   const story = scenario?.story ?? [];
   const stepIndex = getCurrentStoryStepIndex(state);
   return {
     title: scenario?.title ?? '',
     step: stepIndex + 1,
-    of: story.length,
+    stepCount: story.length,
     text: story[stepIndex]?.note ?? '',
-    // `free` means that no lesson is open.
-    phase: 'free',
-    own: '',
-    teacher: '',
-    next: story[stepIndex + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
-    nextAsks: '',
+    phase: 'noLesson',
+    stepNotes: '',
+    lessonNotes: '',
+    nextStepText: story[stepIndex + 1]?.note ?? (story.length > 0 ? presentationText.lastStep('') : ''),
+    nextQuestion: '',
     question: null,
   };
 }

@@ -1,12 +1,11 @@
 /** A fake of the browser features that a presentation uses. The test plays the part of the notes window. */
 import type { PresentationChannel } from '../presentation/channel.ts';
 import type { PresentationEnvironment } from '../presentation/environment.ts';
-import type { ProjectorMessage } from '../presentation/messages.ts';
 
 export class FakePresentationEnvironment implements PresentationEnvironment {
   allowsPopups = true;
   savedPosition = '';
-  readonly sentMessages: ProjectorMessage[] = [];
+  readonly sentMessages: unknown[] = [];
   readonly openedUrls: string[] = [];
   /** Delivers a message from the notes window. */
   receive = (_: unknown): void => {};
@@ -14,7 +13,7 @@ export class FakePresentationEnvironment implements PresentationEnvironment {
   private talkTimer = '';
 
   openChannel = (): PresentationChannel => ({
-    send: (message) => void this.sentMessages.push(message as ProjectorMessage),
+    send: (message) => void this.sentMessages.push(message),
     listen: (listener) => void (this.receive = listener),
     close: () => void (this.receive = () => {}),
   });

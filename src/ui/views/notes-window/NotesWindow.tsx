@@ -70,21 +70,8 @@ interface Props {
 }
 
 function Notes({ notes, connection, isConnected }: Props) {
-  const {
-    title,
-    step,
-    of: stepCount,
-    text,
-    phase,
-    own: stepNotes,
-    teacher: teacherNotes,
-    next: nextStepText,
-    nextAsks: nextQuestion,
-    question,
-    detour: isOnDetour,
-  } = notes;
-  // In the `free` phase, no lesson is open, and the remote's buttons move between key events.
-  const { headline, support: subtitle, clock, blank: isBlank } = notes;
+  const { title, step, stepCount, text, phase, stepNotes, lessonNotes, nextStepText, nextQuestion, question } = notes;
+  const { headline, caption, clock, isScreenBlank, isOnDetour } = notes;
   const status = isOnDetour ? notesWindowText.detour : notesWindowText.phase[phase];
   return (
     <>
@@ -127,11 +114,11 @@ function Notes({ notes, connection, isConnected }: Props) {
               )}
             </section>
           )}
-          {teacherNotes !== '' && (
+          {lessonNotes !== '' && (
             <section className={styles.next} aria-label={notesWindowText.lessonNotes}>
               <h2>{notesWindowText.lessonNotes}</h2>
               <p>
-                <SubscriptText text={teacherNotes} />
+                <SubscriptText text={lessonNotes} />
               </p>
             </section>
           )}
@@ -144,31 +131,31 @@ function Notes({ notes, connection, isConnected }: Props) {
               <b>
                 <SubscriptText text={headline} />
               </b>{' '}
-              <SubscriptText text={subtitle} />
+              <SubscriptText text={caption} />
             </p>
-            <p>{isBlank ? notesWindowText.blank : clock}</p>
+            <p>{isScreenBlank ? notesWindowText.blank : clock}</p>
           </section>
         </div>
       </div>
       <nav className={styles.remote} aria-label={notesWindowText.remote}>
         <Button unavailable={!isConnected} onClick={() => connection.sendCommand('previous')}>
-          {phase === 'free'
+          {phase === 'noLesson'
             ? notesWindowText.previousKeyEvent
             : question?.poll?.previousAsksAgain
               ? notesWindowText.askAgain
               : notesWindowText.previous}
         </Button>
         <Button variant="primary" unavailable={!isConnected} onClick={() => connection.sendCommand('next')}>
-          {phase === 'free'
+          {phase === 'noLesson'
             ? notesWindowText.nextKeyEvent
             : phase === 'ended'
               ? notesWindowText.nextLesson
               : notesWindowText.nextSlide}
         </Button>
-        <Button aria-pressed={isBlank} unavailable={!isConnected} onClick={() => connection.sendCommand('blank')}>
-          {isBlank ? notesWindowText.showScreen : notesWindowText.blankScreen}
+        <Button aria-pressed={isScreenBlank} unavailable={!isConnected} onClick={() => connection.sendCommand('blank')}>
+          {isScreenBlank ? notesWindowText.showScreen : notesWindowText.blankScreen}
         </Button>
-        <Button unavailable={!isConnected} onClick={() => connection.sendCommand('code')}>
+        <Button unavailable={!isConnected} onClick={() => connection.sendCommand('toggleQrCode')}>
           {notesWindowText.qrCode}
         </Button>
       </nav>
@@ -180,9 +167,9 @@ function Notes({ notes, connection, isConnected }: Props) {
  * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
  * closes.
  */
-function Clocks({ notes: { talk: talkTimer }, connection, isConnected }: Props) {
+function Clocks({ notes: { talkTimer }, connection, isConnected }: Props) {
   const now = useNow();
-  const { since: startedAt, before: earlierElapsedMs } = talkTimer;
+  const { startedAt, earlierTotalMs } = talkTimer;
   const timerCommand = startedAt === null ? 'start' : 'stop';
   return (
     <section className={styles.clocks} aria-label={notesWindowText.clocks}>
@@ -191,7 +178,7 @@ function Clocks({ notes: { talk: talkTimer }, connection, isConnected }: Props) 
       </p>
       <p>
         {notesWindowText.elapsedLabel}{' '}
-        <b>{notesWindowText.elapsed(earlierElapsedMs + (startedAt === null ? 0 : now - startedAt))}</b>
+        <b>{notesWindowText.elapsed(earlierTotalMs + (startedAt === null ? 0 : now - startedAt))}</b>
       </p>
       <Button
         variant={timerCommand === 'start' ? 'primary' : 'plain'}

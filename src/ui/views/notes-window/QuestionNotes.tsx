@@ -18,7 +18,7 @@ type Options = Props['question']['options'];
 
 /** Shows the question with its correct answer and explanation, which the class can't see yet, and the counts of its rounds. */
 export function QuestionNotes({
-  question: { ask, options, hands, because, poll },
+  question: { prompt, options, handCounts, explanation, poll },
   phase,
   connection,
   isConnected,
@@ -28,12 +28,12 @@ export function QuestionNotes({
   return (
     <section className={styles.card} aria-label={notesWindowText.question}>
       <h2>
-        <SubscriptText text={ask} />
+        <SubscriptText text={prompt} />
       </h2>
       <OptionList options={options} names={names} rounds={poll?.counts ?? []} />
       {isCounting && (
         <>
-          <VoteSteppers options={names} voteCounts={hands} onCountChange={connection.setHandCount} />
+          <VoteSteppers options={names} voteCounts={handCounts} onCountChange={connection.setHandCount} />
           <p className={styles.row}>
             {poll?.closesRound && (
               <Button onClick={() => connection.sendCommand('next')}>{notesWindowText.closeRound}</Button>
@@ -46,11 +46,11 @@ export function QuestionNotes({
           {poll && options.length > 0 && <p>{notesWindowText.roundStatus(poll)}</p>}
         </>
       )}
-      {because !== '' && (
+      {explanation !== '' && (
         <>
           <h2>{notesWindowText.explanation}</h2>
           <p>
-            <SubscriptText text={because} />
+            <SubscriptText text={explanation} />
           </p>
         </>
       )}
@@ -67,7 +67,7 @@ interface ListProps {
 function OptionList({ options, names, rounds }: ListProps) {
   return (
     <ol className={styles.options}>
-      {options.map(({ text, right: isCorrect }, i) => (
+      {options.map(({ text, isCorrect }, i) => (
         <li key={i}>
           <b>{names[i]}</b> <SubscriptText text={text} />
           {rounds.length > 0 && <b> ({notesWindowText.counts(rounds.map((counts) => counts[i] ?? 0))})</b>}

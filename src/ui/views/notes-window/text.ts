@@ -31,13 +31,12 @@ export const notesWindowText = {
   question: 'Question',
   correct: 'correct',
   reveal: 'Reveal',
-  // A status line for each phase of a lesson. `free` means that no lesson is open, `going` is moving to a step, and
-  // `doing` is doing a task.
+  /** The status line for each phase of a lesson. */
   phase: {
-    free: '',
-    going: 'The simulation is playing toward this step. Press Next to skip ahead.',
+    noLesson: '',
+    movingToStep: 'The simulation is playing toward this step. Press Next to skip ahead.',
     reading: '',
-    doing: '',
+    doingTask: '',
     asking: '',
     watching: 'The simulation is playing the outcome. The answer is not on screen yet. Press Next to skip to it.',
     observing: '',
