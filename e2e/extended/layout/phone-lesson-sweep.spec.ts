@@ -124,7 +124,7 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
   // After a resize, a view is measured in one frame and laid out in the next.
   for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
 
-  const footerTop = all('[data-leads]')[0]?.getBoundingClientRect().top ?? innerHeight;
+  const footerTop = all('[data-navigation-buttons]')[0]?.getBoundingClientRect().top ?? innerHeight;
   function isInView(element: Element): boolean {
     const box = element.getBoundingClientRect();
     const limits = [new DOMRect(0, 0, innerWidth, footerTop)];

@@ -16,8 +16,8 @@ test('the outline of an empty log cell lies inside its SVG element', async ({ pa
 
 test('the footer of a lesson does not reach into the padding of the scrolling element', async ({ page }) => {
   await page.goto('./#lesson/an-ordered-log');
-  // `data-leads` marks the footer, which holds the navigation buttons.
-  const footer = page.getByRole('complementary', { name: 'Lesson' }).locator('[data-leads]');
+  // `data-navigation-buttons` marks the footer, which holds the navigation buttons.
+  const footer = page.getByRole('complementary', { name: 'Lesson' }).locator('[data-navigation-buttons]');
   // While the lesson loads, the footer may not be inside the scrolling element yet.
   await expect(async () => {
     const overlap = await footer.evaluate((element) => {

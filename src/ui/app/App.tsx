@@ -41,7 +41,6 @@ const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && 
 
 export function App() {
   useAppearance();
-  // Tracks whether each element got the focus from a click or from keyboard navigation, which affects shortcuts.
   useEffect(trackPassiveFocus, []);
   return (
     <>

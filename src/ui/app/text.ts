@@ -39,8 +39,8 @@ export const appText = {
   },
 
   modes: {
-    cut: (oneWay: boolean, from: number) =>
-      from === 0
+    cut: (oneWay: boolean, from: number | null) =>
+      from === null
         ? `Cut a link${oneWay ? ' in one direction' : ''}: press two server numbers, or Esc to cancel.`
         : `Cut the link ${oneWay ? `from ${server(from)} to` : `between ${server(from)} and`} another server: press its number, or Esc to cancel.`,
     partition: (side: readonly number[]) =>

@@ -10,17 +10,16 @@ const selectBranches = (state: State) => state.branches;
  */
 export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
   const branches = useStore(selectBranches);
-  // This is 0 unless a removal is pending.
-  const removedBranchId = useRef(0);
+  const pendingRemovalId = useRef<BranchId | null>(null);
   useEffect(() => {
-    if (removedBranchId.current === 0 || branches.some(({ id }) => id === removedBranchId.current)) return;
-    removedBranchId.current = 0;
+    if (pendingRemovalId.current === null || branches.some(({ id }) => id === pendingRemovalId.current)) return;
+    pendingRemovalId.current = null;
     list.current?.querySelector<HTMLElement>('[data-shown] button')?.focus();
   }, [branches, list]);
   // Removing the second-to-last branch may unmount the list itself.
-  useEffect(() => () => void (removedBranchId.current !== 0 && recoverFocus()), []);
+  useEffect(() => () => void (pendingRemovalId.current !== null && recoverFocus()), []);
   return (branch) => {
-    removedBranchId.current = branch;
+    pendingRemovalId.current = branch;
     actions.removeBranch(branch);
   };
 }

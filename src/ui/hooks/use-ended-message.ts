@@ -1,4 +1,4 @@
-import { actions, type MessageRecord, type State, useStore } from '../store/index.ts';
+import { actions, type MessageRecord, type State, useStore, NO_EVENT } from '../store/index.ts';
 import { useWorkerQuery } from './use-worker-query.ts';
 
 const selectIdIfNotInFlight = ({ selection, messagesInFlight }: State): number | null =>
@@ -14,7 +14,7 @@ export function useEndedMessage(): MessageRecord | 'notSent' | null {
   const detail = useWorkerQuery(actions.fetchMessage, useStore(selectIdIfNotInFlight));
   if (detail === null) return 'notSent';
   // A frame omits some messages of a large cluster, so the message can still be in flight.
-  return detail !== undefined && detail.message.endEventId >= 0 ? detail.message : null;
+  return detail !== undefined && detail.message.endEventId !== NO_EVENT ? detail.message : null;
 }
 
 /** Whether a message reached its receiver. A paused server queues the messages that reach it. */

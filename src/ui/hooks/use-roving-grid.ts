@@ -59,7 +59,7 @@ export function useSparseRovingGrid(nearestCell: (requestedCell: RovingCell) => 
   };
   return {
     /** The cell that has, or last had, the focus. */
-    activeCell: activeCell,
+    activeCell,
     hasFocus,
     gridProps: { ref, onKeyDown, onFocus, onBlur },
     cellProps: (row: number, column: number) => ({

@@ -13,11 +13,14 @@ import { type State, useStore } from '../store/index.ts';
  * Subscribes to a value that is derived from the window size. The component renders only when the value changes, not on
  * every resize.
  */
-export const useWindowValue = <T extends string | number | boolean>(read: (size: WindowSize) => T, serverValue: T): T =>
+export const useWindowValue = <T extends string | number | boolean>(
+  read: (size: WindowSize) => T,
+  valueWithoutWindow: T,
+): T =>
   useSyncExternalStore(
     subscribe,
     () => read(getWindowSize()),
-    () => serverValue,
+    () => valueWithoutWindow,
   );
 
 function subscribe(onChange: () => void): () => void {
@@ -67,8 +70,10 @@ export function isTimelineCollapsed(): boolean {
 /** Returns the height that is available for the timeline, in pixels. */
 export const useTimelineHeight = (): number => useWindowValue(availableTimelineHeight, Infinity);
 
+const MIN_WIDE_WINDOW_WIDTH = 600;
+
 /** Whether the window is as narrow as a phone in portrait orientation. */
-export const useIsNarrowWindow = (): boolean => useWindowValue(({ width }) => width < 600, false);
+export const useIsNarrowWindow = (): boolean => useWindowValue(({ width }) => width < MIN_WIDE_WINDOW_WIDTH, false);
 
 const SCREEN_CLASS_BY_LAYOUT: Readonly<Record<Layout, ScreenClass>> = {
   wide: 'desktop',

@@ -1,8 +1,12 @@
 /** Terms cycle through eight colors. Rims around a term's bullet distinguish terms that share a color. */
 
+const COLOR_COUNT = 8;
+/** The order in which a term tries the colors. Its second choice is halfway around, because the next terms are often shown too. */
+const SLOT_OFFSETS = [0, 4, 5, 6, 7, 1, 2, 3];
+
 /** Returns the color slot for `data-term`, from 1 to 8. Term 0 has slot 0, which has no color. */
 export function termColorSlot(term: number): number {
-  return term === 0 ? 0 : ((term - 1) % 8) + 1;
+  return term === 0 ? 0 : ((term - 1) % COLOR_COUNT) + 1;
 }
 
 /**
@@ -12,9 +16,8 @@ export function termColorSlot(term: number): number {
  */
 export function distinctTermColorSlot(term: number, lastingTerms: readonly number[]): number {
   const usedSlots = new Set<number>();
-  // The search continues halfway around, because pictures often show the terms that directly follow a lasting one.
   const slotOf = (someTerm: number) =>
-    [0, 4, 5, 6, 7, 1, 2, 3].map((offset) => termColorSlot(someTerm + offset)).find((slot) => !usedSlots.has(slot)) ??
+    SLOT_OFFSETS.map((offset) => termColorSlot(someTerm + offset)).find((slot) => !usedSlots.has(slot)) ??
     termColorSlot(someTerm);
   for (const lastingTerm of lastingTerms) if (lastingTerm < term) usedSlots.add(slotOf(lastingTerm));
   return slotOf(term);
@@ -22,8 +25,8 @@ export function distinctTermColorSlot(term: number, lastingTerms: readonly numbe
 
 /** Returns the number of rims: none for terms up to 8, one for 9 to 16, and two for all higher terms. */
 export function termRimCount(term: number): 0 | 1 | 2 {
-  if (term <= 8) return 0;
-  return term <= 16 ? 1 : 2;
+  if (term <= COLOR_COUNT) return 0;
+  return term <= 2 * COLOR_COUNT ? 1 : 2;
 }
 
 /**

@@ -5,7 +5,7 @@ import { createBranches } from './commands/branches.ts';
 import { createCommands } from './commands/commands.ts';
 import { createAnnouncer } from './commentary/announcer.ts';
 import { createEventList } from './commentary/event-list.ts';
-import { createHint } from './commentary/hint.ts';
+import { createFirstVisitHint } from './commentary/first-visit-hint.ts';
 import { createDeferredSliceLoader } from './deferred-actions.ts';
 import type { StoreEnvironment } from './environment.ts';
 import { createProgressTracker } from './lessons/progress.ts';
@@ -44,8 +44,7 @@ export type Actions = AppStore['actions'];
 
 export function createAppStore(environment: StoreEnvironment, presentationEnvironment?: PresentationEnvironment) {
   const store = create<State>()(() => ({ ...initialState }));
-  // Decides what the user may do while a lesson is open.
-  const policy = createLessonPolicy(store.getState);
+  const lessonPolicy = createLessonPolicy(store.getState);
 
   // Notices, storage and view
   const notices = createNotices(store);
@@ -65,7 +64,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   expireNoticesOnJump(store, notices);
 
   // Playback
-  const player = createPlayer({ store, environment, live, view, session, frames, policy });
+  const player = createPlayer({ store, environment, live, view, session, frames, lessonPolicy });
   const search = createTimeSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search });
   // A message is in flight only briefly, so the run stops while the user reads it.
@@ -76,21 +75,29 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   // Commentary
   const announcer = createAnnouncer({ store, environment, frames });
   const eventList = createEventList({ store, live, session, frames, player });
-  // The first-visit hint, which suggests crashing the leader.
-  const hint = createHint({ store, storage, player });
+  const hint = createFirstVisitHint({ store, storage, player });
 
   // Lifecycle
-  // Captures everything that is needed to reopen the run.
-  const capture = createRunCapture({ store, session, policy });
+  const runCapture = createRunCapture({ store, session, lessonPolicy });
   const previousRun = createPreviousRun({ store, environment, storage });
-  const runs = createRuns({ store, environment, notices, session, frames, player, capture, previousRun, policy });
-  const autosave = createAutosave({ store, environment, player, capture, previousRun, runs });
-  const crashRecovery = createCrashRecovery({ store, live, notices, session, player, capture });
+  const runs = createRuns({
+    store,
+    environment,
+    notices,
+    session,
+    frames,
+    player,
+    runCapture,
+    previousRun,
+    lessonPolicy,
+  });
+  const autosave = createAutosave({ store, environment, player, runCapture, previousRun, runs });
+  const crashRecovery = createCrashRecovery({ store, live, notices, session, player, runCapture });
   const welcome = createWelcome({ store, environment, view, session, player });
 
   // Commands
-  const commands = createCommands({ store, notices, view, session, search, eventList, hint, policy });
-  const branchActions = createBranches({ store, notices, player, search, runs, policy });
+  const commands = createCommands({ store, notices, view, session, search, eventList, hint, lessonPolicy });
+  const branchActions = createBranches({ store, notices, player, search, runs, lessonPolicy });
   const bookmarks = createBookmarks({ store, seek, branchActions });
 
   // Scenarios, lessons and sharing
@@ -99,7 +106,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const deferred = createDeferredSliceLoader({
     store,
     environment,
-    policy,
+    lessonPolicy,
     notices,
     storage,
     session,
@@ -108,7 +115,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     playback,
     seek,
     pages,
-    capture,
+    runCapture,
     runs,
     branchActions,
     progress,
@@ -129,7 +136,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     environment,
     notices,
     pages,
-    capture,
+    runCapture,
     previousRun,
     runs,
     resolveLink,
@@ -144,7 +151,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
       player,
       search,
       pages,
-      capture,
+      runCapture,
       runs,
       syllabusActions: deferred.actions,
       lessonActions: deferred.actions,
@@ -207,6 +214,6 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     session,
     player,
     runs,
-    capture,
+    runCapture,
   };
 }

@@ -37,7 +37,7 @@ type DeferrableAction = (...args: never[]) => Promise<unknown> | void;
 export interface DeferredSliceDependencies {
   readonly store: StoreApi<State>;
   readonly environment: StoreEnvironment;
-  readonly policy: LessonPolicy;
+  readonly lessonPolicy: LessonPolicy;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
   readonly session: WorkerSession;
@@ -46,7 +46,7 @@ export interface DeferredSliceDependencies {
   readonly playback: PlaybackActions;
   readonly seek: SeekActions;
   readonly pages: PageActions;
-  readonly capture: RunCapture;
+  readonly runCapture: RunCapture;
   readonly runs: Runs;
   readonly branchActions: BranchActions;
   readonly progress: ProgressTracker;
@@ -62,7 +62,6 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
     ...createPuzzles(dependencies),
     ...createSavedScenarios(dependencies.environment.storage),
     ...scenarios.actions,
-    // Edits a scenario's story: its notes and questions.
     ...createStoryEditor(dependencies),
     ...lessons.actions,
     ...createQuiz({ ...dependencies, scenarios }),

@@ -1,9 +1,4 @@
-/**
- * The store's entry point for views: the state, the actions, selectors, and the types that they use.
- *
- * A story is the list of a scenario's notes and questions. `catalog` holds the definitions of commands, settings and
- * checks. An early check is stricter than Figure 3, so it can fail while the five safety properties still hold.
- */
+/** The store's entry point for views: the state, the actions, selectors, and the types that they use. */
 import { appStore } from './instance.ts';
 import { createSelectorHook } from './selector-hook.ts';
 
@@ -25,6 +20,8 @@ export {
   countEventsSharedWithScenario,
   getScenarioBranch,
 } from './run/story.ts';
+export { NO_BRANCH } from '../../history/branches/types.ts';
+export { NO_EVENT } from '../../sim/state/types.ts';
 export { isLocalUrl } from './sharing/base-url.ts';
 export type { ShareLink } from './sharing/sharing.ts';
 export type { LinkStart } from './links/link-writer.ts';

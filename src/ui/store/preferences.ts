@@ -22,6 +22,12 @@ const STORED_FIELDS: Readonly<Record<keyof Preferences, readonly [string, (value
   ],
   historyView: ['dock', (value) => value === 'timeline' || value === 'spaceTime'],
 };
+/** The stored name of the key event kind 'rejection'. */
+const RELEASED_REJECTION_KIND = 'refusal';
+
+const replaceInList = (value: unknown, from: string, to: string): unknown =>
+  Array.isArray(value) ? value.map((item) => (item === from ? to : item)) : value;
+
 const NAMES = Object.keys(STORED_FIELDS) as (keyof Preferences)[];
 
 /**
@@ -34,7 +40,12 @@ export function persistPreferences(store: SliceStore<Preferences>, storage: Devi
   store.subscribe((state, previousState) => {
     if (NAMES.every((name) => state[name] === previousState[name])) return;
     const names = NAMES.filter((name) => name !== 'reducedMotion' || state.reducedMotion !== systemReducedMotion);
-    storage.save(KEY, Object.fromEntries(names.map((name) => [STORED_FIELDS[name][0], state[name]])));
+    storage.save(
+      KEY,
+      Object.fromEntries(
+        names.map((name) => [STORED_FIELDS[name][0], replaceInList(state[name], 'rejection', RELEASED_REJECTION_KIND)]),
+      ),
+    );
   });
 }
 
@@ -45,7 +56,8 @@ function readPreferences(value: unknown): Partial<Preferences> | null {
   return Object.fromEntries(
     NAMES.flatMap((name) => {
       const [storedName, isValid] = STORED_FIELDS[name];
-      return isValid(fields[storedName]) ? [[name, fields[storedName]]] : [];
+      const preference = replaceInList(fields[storedName], RELEASED_REJECTION_KIND, 'rejection');
+      return isValid(preference) ? [[name, preference]] : [];
     }),
   );
 }

@@ -4,7 +4,15 @@
  */
 import { DEFAULT_SETTINGS, type Settings } from '../../sim/settings/settings.ts';
 import { MS } from '../../sim/util/time.ts';
-import type { ClientOperationState, LogCell, LogWindow, MessageInFlight, ServerState, State } from '../store/index.ts';
+import {
+  type ClientOperationState,
+  type LogCell,
+  type LogWindow,
+  type MessageInFlight,
+  type ServerState,
+  type State,
+  NO_BRANCH,
+} from '../store/index.ts';
 import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
@@ -283,7 +291,7 @@ export const sampleState: State = {
   branch: 1,
   branches: [],
   manualSpeed: 1,
-  comparedBranch: 0,
+  comparedBranch: NO_BRANCH,
   bookmarks: [],
   keyEventKinds: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
   timeSearch: null,

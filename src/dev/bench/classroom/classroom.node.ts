@@ -28,6 +28,7 @@ const QUESTIONS = 10;
 const RESTART_AT_QUESTION = 7;
 /** This is larger than every slide of the built-in lessons. */
 const SLIDE_LENGTH = 5000;
+const BYTES_PER_BASE64_CHARACTER = 0.75;
 
 const key = createSecret();
 const port = await freePort();
@@ -101,7 +102,7 @@ async function runLecture(roomCount: number, studentsPerRoom: number): Promise<L
   for (let question = 1; question <= QUESTIONS; question++) {
     await waitFor('the students', () => rooms.every(({ participants }) => participants === studentsPerRoom));
     const round = `question ${question}`;
-    const slide = randomBytes(SLIDE_LENGTH * 0.75).toString('base64url');
+    const slide = randomBytes(SLIDE_LENGTH * BYTES_PER_BASE64_CHARACTER).toString('base64url');
     arrivalTimes = [];
     // All rooms change their slide at the same moment, which is the worst case.
     const sentAt = performance.now();

@@ -132,13 +132,18 @@ export function measureSlowdownOverTime(
   const minute5Rates: number[] = [];
   const minute60Rates: number[] = [];
   for (let i = 0; i < repetitions; i++) {
-    const engine = createEngine('withHistory', servers, 3600);
-    engine.run(240 * SECOND);
-    minute5Rates.push(rateOf(timeEngine(engine, 300, 240)));
-    engine.run(3540 * SECOND);
-    minute60Rates.push(rateOf(timeEngine(engine, 3600, 3540)));
+    const engine = createEngine('withHistory', servers, 60 * 60);
+    minute5Rates.push(rateInMinute(engine, 5));
+    minute60Rates.push(rateInMinute(engine, 60));
   }
   return { minute5: median(minute5Rates), minute60: median(minute60Rates) };
+}
+
+/** `minute` counts from 1. */
+function rateInMinute(engine: Engine, minute: number): number {
+  const [from, to] = [(minute - 1) * 60, minute * 60];
+  engine.run(from * SECOND);
+  return rateOf(timeEngine(engine, to, from));
 }
 
 const rateOf = ({ deliveries, milliseconds }: EngineTiming): number => (deliveries / milliseconds) * 1000;

@@ -37,8 +37,7 @@ export async function checkConsistency(
 ): Promise<ConsistencyResult> {
   // A frozen real-time clock makes the replies deterministic.
   const handle = createSimulationService(() => 0);
-  // `random(n)` returns an integer from 0 to n, inclusive.
-  const random = createBenchRandom();
+  const randomUpTo = createBenchRandom();
   const tracker = new CommandTracker();
   const hashByPosition = new Map<string, number>();
   const positions: Moment[] = [];
@@ -105,8 +104,9 @@ export async function checkConsistency(
 
   /** Makes one random navigation request, usually to a position that was seen before. */
   async function move(): Promise<Frame | null> {
-    const position = positions[random(positions.length - 1)]!;
-    switch (random(19)) {
+    const position = positions[randomUpTo(positions.length - 1)]!;
+    // Each case is one of 20 equally likely outcomes, so a move with several cases is more frequent.
+    switch (randomUpTo(19)) {
       case 0:
         return request({ type: 'undo' });
       case 1:
@@ -114,12 +114,12 @@ export async function checkConsistency(
       case 2:
         return request({
           type: 'changeBranch',
-          change: { op: 'show', branch: branches[random(branches.length - 1)]! },
+          change: { op: 'show', branch: branches[randomUpTo(branches.length - 1)]! },
         });
       case 3: {
-        if (random(3) > 0) return null;
-        const server = 1 + random(servers - 1);
-        return request({ type: 'runCommand', name: random(1) === 0 ? 'crash' : 'timeout', args: { server } });
+        if (randomUpTo(3) > 0) return null;
+        const server = 1 + randomUpTo(servers - 1);
+        return request({ type: 'runCommand', name: randomUpTo(1) === 0 ? 'crash' : 'timeout', args: { server } });
       }
       case 4:
       case 5:

@@ -52,6 +52,7 @@ export type BenchRandom = (max: number) => number;
 export function createBenchRandom(seed = 12345): BenchRandom {
   let state = seed;
   return (max) => {
+    // A linear congruential generator, with the constants from Numerical Recipes.
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
     return Math.floor((state / 0x1_0000_0000) * (max + 1));
   };

@@ -67,7 +67,7 @@ export class CommandTracker {
   }
 }
 
-/** Combines two hashes into 52 bits, enough to make collisions among tens of thousands of keyframes unlikely. */
+/** Combines an FNV-1a hash and a Murmur-style hash into 52 bits, enough to make collisions among tens of thousands of keyframes unlikely. */
 function hash(text: string, seed = 0): number {
   let a = 0x811c9dc5 ^ seed;
   let b = 0x41c6ce57 ^ seed;

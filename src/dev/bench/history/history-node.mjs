@@ -1,5 +1,5 @@
 // Measures the navigation speed and memory use of a long run in Node, and checks that its history is consistent.
-import { heapRow, navigationRows, consistencyRows, reachabilityRows, memoryRows } from './rows.mjs';
+import { heapRow, navigationRows, consistencyRows, seekAccuracyRows, memoryRows } from './rows.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 
 export const title = 'History, Node';
@@ -12,8 +12,7 @@ export async function measure() {
     ...navigationRows(navigation, 'in the request handler'),
     heapRow(memory.hours, memory.heap),
     ...memoryRows(memory),
-    // Whether every seek in the long run arrived at the requested event.
-    ...reachabilityRows(memory),
+    ...seekAccuracyRows(memory),
     ...consistencyRows(consistency),
   ];
 }

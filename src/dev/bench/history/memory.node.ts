@@ -17,8 +17,7 @@ const { events } = shownHistory(longSession.session.branches).end;
 const heap = usedBytes();
 const cachedEvents = loadRecentEvents(longSession);
 const bytesPerCachedEvent = (usedBytes() - heap) / cachedEvents;
-// Counts the seeks that arrive at the wrong event or the wrong state.
-const reachability = checkSeekAccuracy(longSession, MEMORY_SEEK_COUNT);
+const seekAccuracy = checkSeekAccuracy(longSession, MEMORY_SEEK_COUNT);
 console.log(
   JSON.stringify({
     hours: MEMORY_RUN_HOURS,
@@ -26,6 +25,6 @@ console.log(
     heap,
     bytesPerCachedEvent,
     bytesPerEvent: (heap - baselineBytes) / events,
-    reachability,
+    seekAccuracy,
   }),
 );

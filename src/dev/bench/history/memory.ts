@@ -28,6 +28,8 @@ export interface LongSession {
 /** The simulated time between two frames. */
 const FRAME_INTERVAL = 10 * SECOND;
 const KEYFRAME_COUNT = 400;
+/** Enough to fill the cache of recently used segments. */
+const SEGMENTS_TO_LOAD = 12;
 /** The run is divided into rounds of 20 seconds, and one in this many rounds has faults. */
 const ROUNDS_PER_FAULTY_ROUND = 30;
 /** A time budget that never runs out. */
@@ -53,7 +55,7 @@ export function simulateHours(servers: number, hours: number): LongSession {
   return { session, tracker, hashByPosition };
 }
 
-export interface ReachabilityResult {
+export interface SeekAccuracy {
   /** The number of random events that were sought. */
   readonly events: number;
   /** The number of those seeks that did not arrive at the right event. */
@@ -63,15 +65,12 @@ export interface ReachabilityResult {
   readonly mismatches: number;
 }
 
-export function checkSeekAccuracy(
-  { session, tracker, hashByPosition }: LongSession,
-  events: number,
-): ReachabilityResult {
+export function checkSeekAccuracy({ session, tracker, hashByPosition }: LongSession, events: number): SeekAccuracy {
   const history = shownHistory(session.branches);
-  const random = createBenchRandom();
+  const randomUpTo = createBenchRandom();
   let [missing, mismatches] = [0, 0];
   for (let i = 0; i < events; i++) {
-    const event = random(history.end.events - 1);
+    const event = randomUpTo(history.end.events - 1);
     const frame = buildFrame(session, seekSession(session, { kind: 'after', event }));
     const foundEvent = eventById(history, event);
     if (frame.events !== event + 1 || foundEvent?.id !== event || foundEvent.at !== frame.now) missing++;
@@ -96,7 +95,7 @@ function toKeyframe(session: SimulationSession, frame: Frame): Frame {
 /** Loads the most recent segments into the cache, and returns the number of cached events. */
 export function loadRecentEvents({ session }: LongSession): number {
   const history = shownHistory(session.branches);
-  for (let i = 1; i <= 12; i++) eventById(history, history.end.events - i * history.segmentSize - 1);
+  for (let i = 1; i <= SEGMENTS_TO_LOAD; i++) eventById(history, history.end.events - i * history.segmentSize - 1);
   return [...history.segmentCache.values()].reduce((sum, { length }) => sum + length, 0);
 }
 

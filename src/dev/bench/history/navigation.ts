@@ -48,16 +48,16 @@ export async function measureNavigation(
   let frame = unwrapFrame(await request(advanceRequest));
   while (frame.end.events < events) frame = unwrapFrame(await request(advanceRequest));
   const { end } = frame;
-  const random = createBenchRandom();
+  const randomUpTo = createBenchRandom();
 
   const navigate = async (move: SimulationRequest<keyof MoveApi>) => {
     frame = unwrapFrame(await request(move));
   };
   const seekRandomly = () =>
-    navigate({ type: 'seek', to: { kind: 'after', event: random(end.events - 1) }, view: BENCH_VIEWPORT });
+    navigate({ type: 'seek', to: { kind: 'after', event: randomUpTo(end.events - 1) }, view: BENCH_VIEWPORT });
   const drag = () => {
-    const nearbyTime = frame.now + random(4 * SECOND) - 2 * SECOND;
-    const at = nearbyTime < 0 || nearbyTime > end.now ? random(end.now) : nearbyTime;
+    const nearbyTime = frame.now + randomUpTo(4 * SECOND) - 2 * SECOND;
+    const at = nearbyTime < 0 || nearbyTime > end.now ? randomUpTo(end.now) : nearbyTime;
     return navigate({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
   // Searches backward for a role change. A search runs in time slices, and this requests only the first one.

@@ -70,15 +70,15 @@ export function memoryRows({ bytesPerCachedEvent, bytesPerEvent }) {
 }
 
 /**
- * @param {{ hours: number, events: number, reachability: import('./memory.ts').ReachabilityResult }} memory
+ * @param {{ hours: number, events: number, seekAccuracy: import('./memory.ts').SeekAccuracy }} memory
  * @returns {import('../harness/row.d.ts').BenchRow[]}
  */
-export function reachabilityRows({ hours, events, reachability }) {
+export function seekAccuracyRows({ hours, events, seekAccuracy }) {
   const prefix = `${(events / 1e6).toFixed(1)} M events in ${hours} hours`;
-  const { missing, keyframes, mismatches } = reachability;
+  const { missing, keyframes, mismatches } = seekAccuracy;
   return [
     {
-      metric: `${prefix}: seeks to ${reachability.events} random events`,
+      metric: `${prefix}: seeks to ${seekAccuracy.events} random events`,
       value: `${missing} not found`,
       target: '0',
       isTargetMet: missing === 0,

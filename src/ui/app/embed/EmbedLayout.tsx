@@ -6,7 +6,7 @@ import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { ClusterView } from '../../views/cluster/ClusterView.tsx';
 import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
-import { overrideShortcut, shortcutsExcept, type Shortcut } from '../keyboard/shortcuts.ts';
+import { overrideShortcut, filterShortcuts, type Shortcut } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
 import { readEmbedAttributes, type EmbedAttributes } from './attributes.ts';
 import styles from './EmbedLayout.module.css';
@@ -35,6 +35,8 @@ const regionsByView: Readonly<Record<View, FrameRegions>> = {
   logs: { whole: <EmbedLogs termsOnly={false} /> },
   'space-time': { whole: <SpaceTime isEmbedded /> },
 };
+
+const TERM_BULLET_SIZE = 34;
 
 const closeDialog = () => actions.openDialog('none');
 
@@ -105,7 +107,7 @@ function EmbedHeadline() {
   const title = useStore(({ scenario }) => scenario?.title ?? '');
   return (
     <header className={styles.headline} data-violation={isViolation || undefined}>
-      <TermBullet term={term} size={34} label={`term ${term}`} />
+      <TermBullet term={term} size={TERM_BULLET_SIZE} label={`term ${term}`} />
       <h1>
         <SubscriptText text={text || appText.loading} />
       </h1>
@@ -119,11 +121,10 @@ function EmbedHeadline() {
 }
 
 /** The playback, selection and fault shortcuts. An embed has no side panel and no other pages to open. */
-const sharedShortcuts = shortcutsExcept(
-  ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'inspectSelection'],
-  // The first list is excluded. This second list has the only page-level shortcuts that are kept.
-  ['spaceTime', 'announce', 'escape'],
-).map(
+const sharedShortcuts = filterShortcuts({
+  excluded: ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'inspectSelection'],
+  keptFromPageGroup: ['spaceTime', 'announce', 'escape'],
+}).map(
   // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
   overrideShortcut(['step', 'nextKeyEvent', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
     isPlaybackOver(context.state)

@@ -18,6 +18,9 @@ const ROW_HEIGHT_LIMITS = { max: 46, min: 26 };
 const HEADER_HEIGHT = 22;
 const ROW_HEAD_WIDTH = 64;
 const SIDE_MARGINS = 12;
+const MIN_LOG_WIDTH = 20;
+const MAX_ENTRY_HEIGHT = 30;
+const ROW_GAP = 10;
 /** The minimum width, in pixels, for a snapshot's index range when the logs are next to the cluster. */
 const SNAPSHOT_WIDTH = 44;
 
@@ -28,7 +31,7 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const serverCount = useStore((state) => state.serverCount);
   const logWindow = useStore((state) => state.logs);
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
-  const availableWidth = Math.max(20, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
+  const availableWidth = Math.max(MIN_LOG_WIDTH, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
     () => logColumns(availableWidth, logWindow, { commands: termsOnly ? 'never' : 'preferred', hasSnapshot }),
@@ -40,7 +43,7 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
     ROW_HEIGHT_LIMITS.min,
     Math.min(ROW_HEIGHT_LIMITS.max, Math.floor((height - HEADER_HEIGHT) / serverCount)),
   );
-  const rows = useMemo(() => centeredRow(rowHeight, Math.min(30, rowHeight - 10)), [rowHeight]);
+  const rows = useMemo(() => centeredRow(rowHeight, Math.min(MAX_ENTRY_HEIGHT, rowHeight - ROW_GAP)), [rowHeight]);
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable

@@ -38,7 +38,6 @@ export function toggleEmbedPlayback({ from, to }: Span): void {
 function goTo(at: Micros): Promise<void> {
   const { recordedEnd, isManualClock } = useStore.getState();
   const target = isManualClock ? Math.min(at, recordedEnd.now) : at;
-  // `timeSearch` is set while the simulator is still advancing to the target.
   const hasArrived = ({ clock, timeSearch }: State) => timeSearch === null && clock === target;
   if (target <= recordedEnd.now) actions.seek(target);
   else actions.runToTime(target);

@@ -1,7 +1,9 @@
 /** The text of an embed. */
 import { formatList } from '../../../narration/index.ts';
 
-const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+const MAX_QUOTED_LENGTH = 40;
+
+const truncate = (text: string) => (text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text);
 
 export const embedText = {
   region: 'Playback controls',

@@ -12,10 +12,9 @@ export function NoticeBars() {
   const stopped = useStore((state) => state.phase === 'stopped');
   const presenting = useStore((state) => state.presenting);
   if (stopped) return <SimulationStoppedBar />;
-  // The style sheet uses `data-bar` to tell whether one of these bars is showing.
   if (!previousRun || presenting) return null;
   return (
-    <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>
+    <section className={styles.bar} data-notice-bar="" aria-label={appText.continueRegion}>
       <p>{appText.continueOffer(previousRun.at, previousRun.commandCount, previousRun.noteCount ?? 0)}</p>
       <Button variant="primary" onClick={actions.continuePreviousRun}>
         {appText.continueRun}
@@ -27,7 +26,7 @@ export function NoticeBars() {
 
 function SimulationStoppedBar() {
   return (
-    <section className={styles.bar} data-bar="" role="alert">
+    <section className={styles.bar} data-notice-bar="" role="alert">
       <p>{appText.stopped(useStore((state) => state.clock))}</p>
       <Button variant="primary" onClick={actions.restartWorker}>
         {appText.restart}

@@ -18,7 +18,8 @@ interface Props {
 /** The button in the corner of the bottom sheet, which resizes the sheet on a drag, a tap or an arrow key. */
 export function SheetHandle({ size, onResize }: Props) {
   const dragStartY = useRef<number | null>(null);
-  const resizeBy = (sizeSteps: number) => onResize(SIZES[Math.max(0, Math.min(2, SIZES.indexOf(size) + sizeSteps))]!);
+  const resizeBy = (sizeSteps: number) =>
+    onResize(SIZES[Math.max(0, Math.min(SIZES.length - 1, SIZES.indexOf(size) + sizeSteps))]!);
   const cycleSize = () => onResize(SIZES[(SIZES.indexOf(size) + 1) % SIZES.length]!);
 
   const onKeyDown = (event: KeyboardEvent) => {

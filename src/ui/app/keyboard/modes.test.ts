@@ -21,7 +21,7 @@ function typeKeys(mode: KeyboardMode, chords: readonly string[], cluster = conne
 }
 
 // `firstServer` is 0 until a server number has been typed.
-const cutMode: KeyboardMode = { kind: 'cut', oneWay: false, firstServer: 0 };
+const cutMode: KeyboardMode = { kind: 'cut', oneWay: false, firstServer: null };
 const partitionMode: KeyboardMode = { kind: 'partition', side: [] };
 const delayMode: KeyboardMode = { kind: 'delay', message: 7, digits: '' };
 

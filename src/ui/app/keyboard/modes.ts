@@ -11,8 +11,8 @@ export type KeyboardMode =
   | { readonly kind: 'none' }
   /** A status message, which the next shortcut clears. */
   | { readonly kind: 'status'; readonly text: string }
-  /** `firstServer` is 0 until one end of the link has been chosen. */
-  | { readonly kind: 'cut'; readonly oneWay: boolean; readonly firstServer: ServerId }
+  /** `firstServer` is null until one end of the link has been chosen. */
+  | { readonly kind: 'cut'; readonly oneWay: boolean; readonly firstServer: ServerId | null }
   | { readonly kind: 'partition'; readonly side: readonly ServerId[] }
   /** `server` is the leader. The next number chooses the transfer target. */
   | { readonly kind: 'transfer'; readonly server: ServerId }
@@ -36,6 +36,8 @@ export function keyboardModePrompt(mode: KeyboardMode): string {
   }
 }
 
+const MAX_DELAY_DIGITS = 6;
+
 interface KeyResult {
   readonly mode: KeyboardMode;
   readonly command?: TypedCommand;
@@ -49,13 +51,13 @@ export function pressInMode(
 ): KeyResult | null {
   if (mode.kind === 'none' || mode.kind === 'status') return null;
   if (chord === 'Esc') return { mode: { kind: 'none' } };
-  const digit = /^\d$/.test(chord) ? Number(chord) : -1;
+  const digit = /^\d$/.test(chord) ? Number(chord) : null;
   if (mode.kind === 'delay') return pressInDelay(mode, chord, digit);
-  if (digit > cluster.serverCount || digit === 0) return { mode };
-  if (mode.kind === 'cut') return digit < 0 ? null : pressInCut(mode, digit, cluster.network);
-  if (mode.kind === 'transfer') return digit < 0 ? null : pressInTransfer(mode, digit);
+  if (digit !== null && (digit < 1 || digit > cluster.serverCount)) return { mode };
+  if (mode.kind === 'cut') return digit === null ? null : pressInCut(mode, digit, cluster.network);
+  if (mode.kind === 'transfer') return digit === null ? null : pressInTransfer(mode, digit);
   if (chord === 'Enter') return finishPartition(mode.side, cluster.serverCount);
-  if (digit < 0) return null;
+  if (digit === null) return null;
   const side = mode.side.includes(digit) ? mode.side.filter((id) => id !== digit) : [...mode.side, digit].sort();
   return { mode: { ...mode, side } };
 }
@@ -63,8 +65,8 @@ export function pressInMode(
 /** The second number cuts the link, or heals it if it is already cut in both directions. */
 function pressInCut(mode: Extract<KeyboardMode, { kind: 'cut' }>, server: ServerId, { cuts }: NetworkState): KeyResult {
   const { firstServer, oneWay } = mode;
-  if (firstServer === 0) return { mode: { ...mode, firstServer: server } };
-  if (server === firstServer) return { mode: { ...mode, firstServer: 0 } };
+  if (firstServer === null) return { mode: { ...mode, firstServer: server } };
+  if (server === firstServer) return { mode: { ...mode, firstServer: null } };
   const endpoints = { a: firstServer, b: server };
   const command: TypedCommand = oneWay
     ? { name: 'cutOneWay', args: { from: firstServer, to: server } }
@@ -93,10 +95,10 @@ function finishPartition(side: readonly ServerId[], size: number): KeyResult {
 function pressInDelay(
   mode: Extract<KeyboardMode, { kind: 'delay' }>,
   chord: KeyChord,
-  digit: number,
+  digit: number | null,
 ): KeyResult | null {
   const { message, digits } = mode;
-  if (digit >= 0 && digits.length < 6) return { mode: { ...mode, digits: digits + String(digit) } };
+  if (digit !== null && digits.length < MAX_DELAY_DIGITS) return { mode: { ...mode, digits: digits + String(digit) } };
   if (chord === 'Backspace') return { mode: { ...mode, digits: digits.slice(0, -1) } };
   if (chord !== 'Enter') return null;
   if (digits === '') return { mode: { kind: 'none' } as const };

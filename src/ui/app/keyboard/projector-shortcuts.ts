@@ -1,13 +1,8 @@
-/**
- * The shortcuts of the projector view: the presenter's own, plus those for a slide or for the live views.
- *
- * A hand is one student's answer in a class poll. `pointerRing` is a ring that highlights the mouse pointer, and
- * `timeSearch` is a search in progress for a later or earlier event, such as "Run until".
- */
+/** The shortcuts of the projector view: the presenter's own, plus those for a slide or for the live views. */
 import { actions, useStore, type State } from '../../store/index.ts';
 import { pollActions } from '../../store/instructor-polls.ts';
-import { selectIsControlledByHand, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
-import { shortcuts, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
+import { selectPresenterControlsRun, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
+import { shortcuts, shortcutsInGroup, filterShortcuts, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
 
@@ -127,11 +122,11 @@ const PAGE_ACTIONS: readonly Shortcut['action'][] = ['qrCode', 'announce', 'show
 /** The shortcuts while the live views are shown: the normal ones, except for features that the projector view lacks. */
 export const liveProjectorShortcuts = addUnbound(
   [...presenterShortcuts, ...liveViewShortcuts],
-  shortcutsExcept(
-    ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
-    ['spaceTime', ...PAGE_ACTIONS],
-    // A presenter may have only one hand free.
-  ).map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
+  filterShortcuts({
+    excluded: ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
+    keptFromPageGroup: ['spaceTime', ...PAGE_ACTIONS],
+    // A presenter may have only one hand free, so Undo also has a single key.
+  }).map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
 );
 
 /** A task's slide has a picture instead of the live views, so it lacks the keys that switch between those. */
@@ -167,7 +162,7 @@ const slideShortcutsWithHints = addUnbound(
 
 /** Selects the shortcuts that do something now, for the keyboard shortcuts dialog. */
 export const selectListedShortcuts = (state: State): readonly Shortcut[] =>
-  state.lesson === null ? liveProjectorShortcuts : selectIsControlledByHand(state) ? taskShortcuts : slideShortcuts;
+  state.lesson === null ? liveProjectorShortcuts : selectPresenterControlsRun(state) ? taskShortcuts : slideShortcuts;
 
 export const selectProjectorShortcuts = (state: State): readonly Shortcut[] =>
-  selectIsControlledByHand(state) ? selectListedShortcuts(state) : slideShortcutsWithHints;
+  selectPresenterControlsRun(state) ? selectListedShortcuts(state) : slideShortcutsWithHints;

@@ -46,9 +46,11 @@ const KEY_LABELS: Readonly<Record<string, string>> = {
   ContextMenu: 'Menu',
 };
 
+const MAX_LISTED_KEYS = 4;
+
 /** Abbreviates a long list of keys, such as the digits, to a range. */
 function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
-  return chords.length > 4 ? [`${chords[0]} – ${chords.at(-1)}`] : chords;
+  return chords.length > MAX_LISTED_KEYS ? [`${chords[0]} – ${chords.at(-1)}`] : chords;
 }
 
 /** Formats a chord for display, as in `Shift + K`. */

@@ -3,7 +3,7 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import type { CommandFunction, CommandName } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
-import { actions, catalog, type CatalogCommand, type State } from '../../store/index.ts';
+import { actions, catalog, type CatalogCommand, type State, NO_BRANCH } from '../../store/index.ts';
 import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { previousCause, firstEffect, loadExplanation, LATEST_EVENT } from '../../views/side-panel/why/explanation.ts';
 import { isTimelineCollapsed } from '../../hooks/use-screen.ts';
@@ -116,7 +116,6 @@ const explicitShortcuts: readonly Shortcut[] = [
       requiredSelection: 'serverOrEntry',
       commands: ['compact'],
       run: ({ state: { selection }, command }) => {
-        // `upTo` is the last log index that the snapshot covers.
         if (selection.kind === 'entry') command('compact', { server: selection.server, upTo: selection.index });
         else if (selection.kind === 'server') command('compact', { server: selection.server });
       },
@@ -214,13 +213,13 @@ export const shortcutsOnEveryPage: readonly Shortcut[] = shortcuts.filter(({ act
   ACTIONS_ON_EVERY_PAGE.includes(action),
 );
 
-/** Returns the shortcuts for another layout: all but `excluded`, and from the `page` group only `pageShortcuts`. */
-export const shortcutsExcept = (
-  excluded: readonly Shortcut['action'][],
-  pageShortcuts: readonly Shortcut['action'][],
-): readonly Shortcut[] =>
+/** Returns the shortcuts for another layout. */
+export const filterShortcuts = ({
+  excluded,
+  keptFromPageGroup,
+}: Record<'excluded' | 'keptFromPageGroup', readonly Shortcut['action'][]>): readonly Shortcut[] =>
   shortcuts.filter(({ action, group }) =>
-    group === 'page' ? pageShortcuts.includes(action) : !excluded.includes(action),
+    group === 'page' ? keptFromPageGroup.includes(action) : !excluded.includes(action),
   );
 
 /** Returns a `map` callback that replaces the handler of the named shortcuts. `handler` can call the original one. */
@@ -282,11 +281,11 @@ function cancelOrDeselect({ state }: ShortcutContext): void {
   else if (state.pointerTool !== 'select') actions.setPointerTool('select');
   else if (state.selection.kind !== 'none') actions.select({ kind: 'none' });
   else if (state.viewAsServer !== 0) actions.setViewAsServer(0);
-  else if (state.comparedBranch !== 0) actions.compareWithBranch(0);
+  else if (state.comparedBranch !== NO_BRANCH) actions.compareWithBranch(NO_BRANCH);
 }
 
 function startCut({ enterMode }: ShortcutContext, oneWay: boolean): void {
-  enterMode({ kind: 'cut', oneWay, firstServer: 0 });
+  enterMode({ kind: 'cut', oneWay, firstServer: null });
 }
 
 /** Builds one shortcut that toggles: it runs `revert` if the server already has `status`, and `apply` otherwise. */

@@ -1,3 +1,4 @@
+/** Listens for key presses, and runs the matching shortcut unless a focused control needs the key. */
 import { useEffect, useMemo, useState } from 'react';
 import type { CommandFunction } from '../../../sim/index.ts';
 import { isMac } from '../../hooks/use-copy.ts';
@@ -64,10 +65,9 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
     };
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
-      // A chord is a key with its modifiers, such as 'Shift+G'.
       const chord = chordOf(event);
       if (!areShortcutsActive(event, chord, state)) return;
-      // In a mode, a shortcut with several keys is waiting for its next key.
+      // A shortcut with several keys may be waiting for its next key.
       const modeResult = pressInMode(mode, chord, state);
       if (modeResult) {
         setMode(modeResult.mode);

@@ -46,7 +46,7 @@ export function LessonLayout() {
       playback={<PlaybackControls />}
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
-      // Set while a question is open, so that the style sheet hides whatever would reveal the answer.
+      // While a question is open, the style sheet hides whatever would reveal the answer.
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
       data-fills-screen={fillsScreen || undefined}
       style={{ '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}

@@ -17,7 +17,7 @@ import { LiveViews } from './LiveViews.tsx';
 import styles from './ProjectorLayout.module.css';
 import { TaskControls } from './TaskControls.tsx';
 
-// Whether to dim everything but the selected server or message.
+/** Whether to dim everything but the selected server or message. */
 const selectSpotlight = ({ isSpotlightOn, selection: { kind } }: State) =>
   isSpotlightOn && (kind === 'server' || kind === 'message');
 

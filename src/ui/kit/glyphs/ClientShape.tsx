@@ -9,6 +9,10 @@ interface ClientShapeProps {
 
 /** The room that "Client C1" takes on one line, and on two, as multiples of the font size. */
 const [FULL_NAME_WIDTH, TWO_LINES_HEIGHT] = [5, 2.6];
+const CORNER_RADIUS_EM = 0.36;
+const LINE_HEIGHT_EM = 1.2;
+/** The distance from the middle of a line of text down to its baseline. */
+const BASELINE_OFFSET_EM = 0.35;
 
 /** Draws a client, centered on (0, 0). It has the color of text, because it has no term. A small one says only "C1". */
 export function ClientShape({ id, width, height, fontSize }: ClientShapeProps) {
@@ -16,9 +20,19 @@ export function ClientShape({ id, width, height, fontSize }: ClientShapeProps) {
   const lines = height >= TWO_LINES_HEIGHT * fontSize ? ['Client', `C${id}`] : [fullName];
   return (
     <g fontSize={fontSize} textAnchor="middle">
-      <rect className={styles.inkFill} x={-width / 2} y={-height / 2} {...{ width, height }} rx={0.36 * fontSize} />
+      <rect
+        className={styles.inkFill}
+        x={-width / 2}
+        y={-height / 2}
+        {...{ width, height }}
+        rx={CORNER_RADIUS_EM * fontSize}
+      />
       {lines.map((line, i) => (
-        <text key={line} className={styles.clientName} y={(0.35 + 1.2 * (i - (lines.length - 1) / 2)) * fontSize}>
+        <text
+          key={line}
+          className={styles.clientName}
+          y={(BASELINE_OFFSET_EM + LINE_HEIGHT_EM * (i - (lines.length - 1) / 2)) * fontSize}
+        >
           {line}
         </text>
       ))}

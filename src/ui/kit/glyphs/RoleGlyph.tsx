@@ -69,11 +69,13 @@ function Outline(props: ShapeProps) {
 
 /** The diamond and the crown extend beyond their radius, so an icon shrinks them to match the circle. */
 const ICON_SCALES = { follower: 1, leader: 0.94, candidate: 0.86, preCandidate: 0.86 } as const;
+/** Leaves room for the learner's dotted ring. */
+const LEARNER_ICON_SCALE = 0.66;
 
 /** Draws the small symbol for a server's role, centered on (0, 0). The caller draws the server's id next to it. */
 export const RoleShape = memo(function RoleShape(props: ShapeProps) {
   const role = props.status === 'down' ? undefined : props.role;
-  const radius = props.radius * (isLearner(props) ? 0.66 : ICON_SCALES[role ?? 'follower']);
+  const radius = props.radius * (isLearner(props) ? LEARNER_ICON_SCALE : ICON_SCALES[role ?? 'follower']);
   return (
     <g
       data-term={useTermColorSlot(props.term)}
@@ -95,14 +97,17 @@ interface ServerShapeProps extends ShapeProps {
 
 /** A smaller server shows a two-digit id without the S. */
 const MIN_RADIUS_FOR_LONG_NAME = 16;
+const NAME_SIZE_PER_RADIUS = 0.77;
+const LONG_NAME_SIZE_PER_RADIUS = 0.66;
 /** On a smaller server, the bullet's rims would cover the name. */
 const MIN_RADIUS_FOR_RIMS = 28;
 
 /** Draws a server, centered on (0, 0). The outline shows its role, and the bullet shows its term. */
 export function ServerShape({ id, minFontSize = 13, bullet, ...shape }: ServerShapeProps) {
   const { role, status, term, radius } = shape;
-  const name = id > 9 && radius < MIN_RADIUS_FOR_LONG_NAME ? String(id) : `S${id}`;
-  const fontSize = Math.max(minFontSize, (id > 9 ? 0.66 : 0.77) * radius);
+  const hasTwoDigits = id > 9;
+  const name = hasTwoDigits && radius < MIN_RADIUS_FOR_LONG_NAME ? String(id) : `S${id}`;
+  const fontSize = Math.max(minFontSize, (hasTwoDigits ? LONG_NAME_SIZE_PER_RADIUS : NAME_SIZE_PER_RADIUS) * radius);
   const outline = status === 'down' ? 'circle' : OUTLINE_OF_ROLE[role];
   const nameY = outline === 'crown' ? 0.1 * radius : 0;
   // The bullet keeps off the name, even on a small server or with a three-digit term.

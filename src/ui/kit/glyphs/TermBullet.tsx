@@ -14,11 +14,14 @@ interface ShapeProps {
 
 /** The minimum font size. For a long number, the bullet widens into a pill instead of shrinking the text. */
 const MIN_FONT_SIZE = 13;
-const fontSizeFor = (radius: number): number => Math.max(MIN_FONT_SIZE, radius * 1.22);
+const FONT_SIZE_PER_RADIUS = 1.22;
+const PADDING_PER_RADIUS = 0.24;
+const DIGIT_WIDTH_EM = 0.62;
+const fontSizeFor = (radius: number): number => Math.max(MIN_FONT_SIZE, radius * FONT_SIZE_PER_RADIUS);
 
-/** Returns half the width of the filled part. A digit is 0.62 em wide. */
+/** Returns half the width of the filled part. */
 const fillHalfWidth = (term: number, radius: number): number =>
-  Math.max(radius, String(term).length * 0.31 * fontSizeFor(radius) + 0.24 * radius);
+  Math.max(radius, String(term).length * (DIGIT_WIDTH_EM / 2) * fontSizeFor(radius) + PADDING_PER_RADIUS * radius);
 
 /** The distance between rims. */
 const RIM_SPACING = 3;

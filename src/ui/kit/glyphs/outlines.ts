@@ -5,6 +5,9 @@
 export type RoleOutline = 'circle' | 'diamond' | 'crown';
 type Point = readonly [x: number, y: number];
 
+const CURVE_COUNT = 8;
+
+/** In multiples of the radius. */
 const corners: Readonly<Record<'diamond' | 'crown', readonly Point[]>> = {
   diamond: [
     [0, -1.36],
@@ -35,8 +38,8 @@ export function outlinePath(outline: RoleOutline, radius: number): string {
 
 function polygon(points: readonly Point[], radius: number): string {
   const pointBetween = (i: number, j: number, fraction: number): string => {
-    const [ax, ay] = points[i % 8]!;
-    const [bx, by] = points[j % 8]!;
+    const [ax, ay] = points[i % points.length]!;
+    const [bx, by] = points[j % points.length]!;
     return formatPoint((ax + (bx - ax) * fraction) * radius, (ay + (by - ay) * fraction) * radius);
   };
   const sides = points.map(
@@ -54,7 +57,7 @@ function circle(radius: number): string {
     return formatPoint(radius * sin + tangentOffset * cos, -radius * cos + tangentOffset * sin);
   };
   const arcs = Array.from(
-    { length: 8 },
+    { length: CURVE_COUNT },
     (_, i) => `C${pointOnArc(i, handleLength)} ${pointOnArc(i + 1, -handleLength)} ${pointOnArc(i + 1, 0)}`,
   );
   return `M${pointOnArc(0, 0)}${arcs.join('')}Z`;

@@ -17,6 +17,8 @@ export interface SavedAssignment {
 }
 
 const KEY = 'assignments';
+/** An id is a time in milliseconds, written with digits and letters. */
+const ID_RADIX = 36;
 
 const gradeRowSchema = v.object({
   name: v.string(),
@@ -64,7 +66,7 @@ export function createSavedAssignments(storage: DeviceStorage) {
     const task = writeAssignment(assignment);
     const existing = list.find((saved) => writeAssignment(saved.assignment) === task);
     // Ids increase with time, which orders the list.
-    const id = existing?.id ?? Math.max(Date.now(), parseInt(list[0]?.id ?? '0', 36) + 1).toString(36);
+    const id = existing?.id ?? Math.max(Date.now(), parseInt(list[0]?.id ?? '0', ID_RADIX) + 1).toString(ID_RADIX);
     saveAssignment({ id, assignment, grades: existing?.grades ?? [] });
     return id;
   }

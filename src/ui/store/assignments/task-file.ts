@@ -1,3 +1,4 @@
+/** Reads an assignment from the file that an instructor has downloaded. */
 import { readAssignment } from '../../../formats/assignment/file.ts';
 import type { Assignment } from '../../../formats/assignment/types.ts';
 import { decodeText } from '../../../formats/scenario/file/encoding.ts';

@@ -13,6 +13,7 @@ import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
+import { NO_BRANCH } from '../../../history/branches/types.ts';
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState>;
@@ -20,18 +21,20 @@ interface Dependencies {
   readonly player: Pick<Player, 'pauseAndRequest'>;
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
   readonly runs: Pick<Runs, 'undoNewRun' | 'hasOnlyDemoWrites'>;
-  readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
+  readonly lessonPolicy: Pick<LessonPolicy, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
 
 export type BranchActions = ReturnType<typeof createBranches>;
 
-export function createBranches({ store, notices, player, search, runs, policy }: Dependencies) {
+export function createBranches({ store, notices, player, search, runs, lessonPolicy }: Dependencies) {
   const { getState, setState, subscribe } = store;
 
   subscribe(({ branches, branch, comparedBranch }, previousState) => {
-    if (comparedBranch === 0 || (branches === previousState.branches && branch === previousState.branch)) return;
+    if (comparedBranch === NO_BRANCH || (branches === previousState.branches && branch === previousState.branch))
+      return;
     // End the comparison if the other branch was removed, or if undo made it the current branch.
-    if (branch === comparedBranch || branches.every(({ id }) => id !== comparedBranch)) setState({ comparedBranch: 0 });
+    if (branch === comparedBranch || branches.every(({ id }) => id !== comparedBranch))
+      setState({ comparedBranch: NO_BRANCH });
   });
 
   async function move(request: MoveRequest): Promise<boolean> {
@@ -52,11 +55,13 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     if (removedIds.length > 0) notices.show('info', branchesRemovedText(removedIds), 'branches');
   }
 
-  /** 0 ends the comparison. */
+  /** `NO_BRANCH` ends the comparison. */
   function compareWithBranch(branch: BranchId): void {
-    const comparedBranch = branch === getState().branch ? 0 : branch;
+    const comparedBranch = branch === getState().branch ? NO_BRANCH : branch;
     // The Details tab shows the differences.
-    setState(comparedBranch === 0 ? { comparedBranch } : { comparedBranch, panelTab: 'details', panelOpen: true });
+    setState(
+      comparedBranch === NO_BRANCH ? { comparedBranch } : { comparedBranch, panelTab: 'details', panelOpen: true },
+    );
   }
 
   /** Shows the rejection, if there is one, and returns whether there was. */
@@ -67,7 +72,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
 
   return {
     undo(): void {
-      if (showIfRejected(policy.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
+      if (showIfRejected(lessonPolicy.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
       void move({ type: 'undo' });
     },
     redo: (): void => void move({ type: 'redo' }),
@@ -83,9 +88,9 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     /**
      * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
      */
-    async startWhatIfReplay(whatIfChange: WhatIfSwitch, compare = false): Promise<void> {
+    async startWhatIfReplay(whatIfChange: WhatIfSwitch, { compare = false } = {}): Promise<void> {
       const { branch } = getState();
-      if (showIfRejected(policy.whyCommandsBlocked())) return;
+      if (showIfRejected(lessonPolicy.whyCommandsBlocked())) return;
       if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
     },
     /** Goes back to just before an event that delivered a message, turns the rule off, and delivers the message again. */
@@ -93,7 +98,7 @@ export function createBranches({ store, notices, player, search, runs, policy }:
       { id: event, message }: Pick<EventRow, 'id' | 'message'>,
       rule: DisabledRuleId,
     ): Promise<void> {
-      if (showIfRejected(policy.whyCommandsBlocked())) return;
+      if (showIfRejected(lessonPolicy.whyCommandsBlocked())) return;
       if (!(await move({ type: 'seek', to: { kind: 'before', event } }))) return;
       if (!(await move({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
       await move({ type: 'runCommand', name: 'deliver', args: { message } });
@@ -101,6 +106,6 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     },
     /** With the manual clock, chooses the next event at random. */
     takeRandomEvent: (): void =>
-      void (showIfRejected(policy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
+      void (showIfRejected(lessonPolicy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
   };
 }

@@ -3,7 +3,7 @@ import type { CommandArgs } from '../../../sim/commands/params.ts';
 import type { CommandFunction, CommandName, CommandRejection } from '../../../sim/index.ts';
 import type { SettingId } from '../../../sim/settings/settings.ts';
 import type { EventList } from '../commentary/event-list.ts';
-import type { HintActions } from '../commentary/hint.ts';
+import type { FirstVisitHintActions } from '../commentary/first-visit-hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
@@ -26,18 +26,18 @@ interface Dependencies {
   readonly session: Pick<WorkerSession, 'request'>;
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
   readonly eventList: Pick<EventList, 'refresh'>;
-  readonly hint: HintActions;
-  readonly policy: Pick<LessonPolicy, 'whyCommandsBlocked'>;
+  readonly hint: FirstVisitHintActions;
+  readonly lessonPolicy: Pick<LessonPolicy, 'whyCommandsBlocked'>;
 }
 
-export function createCommands({ store, notices, view, session, search, eventList, hint, policy }: Dependencies) {
+export function createCommands({ store, notices, view, session, search, eventList, hint, lessonPolicy }: Dependencies) {
   const { getState, setState } = store;
 
   /**
    * Runs a command at the current time. Resolves with '' on success, and otherwise with the reason for the rejection.
    */
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
-    const rejection = policy.whyCommandsBlocked();
+    const rejection = lessonPolicy.whyCommandsBlocked();
     if (rejection !== '') return rejection;
     const { selection, eventCount, serverCount } = getState();
     const isLatestEventSelected = selection.kind === 'event' && selection.event === eventCount - 1;

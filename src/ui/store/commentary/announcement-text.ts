@@ -16,7 +16,8 @@ export function jumpAnnouncement(
   { historyVersion: previousVersion, eventCount: previousEventCount }: Pick<RunState, 'historyVersion' | 'eventCount'>,
   { historyVersion: newVersion, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,
 ): string {
-  // The version changes when another branch is shown, but not on a seek. The 0 is the number of omitted events.
-  if (newVersion !== previousVersion) return `${newBranchText(time)} ${announcementOf(newEventRows, 0)}`;
+  const omittedCount = 0;
+  // The version changes when another branch is shown, but not on a seek.
+  if (newVersion !== previousVersion) return `${newBranchText(time)} ${announcementOf(newEventRows, omittedCount)}`;
   return seekAnnouncement(newEventCount < previousEventCount ? 'back' : 'forward', time, newEventRows[0] ?? null);
 }

@@ -14,10 +14,13 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import type { CommentaryState, EventListState } from './state.ts';
+import { NO_EVENT } from '../../../sim/state/types.ts';
 
 /** The number of rows per query, which keeps a reply smaller than a frame. */
 const PAGE_SIZE = 24;
 const MAX_ROWS = 480;
+/** Less than every event count and every `historyVersion`. */
+const NOT_FETCHED = -1;
 /** The real time between two new rows during playback. */
 const ROW_INTERVAL_MS = 250;
 
@@ -43,10 +46,10 @@ export function createEventList({ store, live, session, frames, player }: Depend
   let lastRequestId = 0;
   let lastReplyId = 0;
   /** The total number of events in the last reply, and how many events matched the filter up to the top row. */
-  let lastTotal = -1;
+  let lastTotal = NOT_FETCHED;
   let shownMatchCount = 0;
   /** The `historyVersion` of the rows that are shown. It changes whenever another run or branch is shown. */
-  let versionOfRows = -1;
+  let versionOfRows = NOT_FETCHED;
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
@@ -77,7 +80,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
   ): void {
     const { eventList, historyVersion: currentVersion } = getState();
     const { rows: shownRows } = eventList;
-    const topRowId = shownRows[0]?.id ?? -1;
+    const topRowId = shownRows[0]?.id ?? NO_EVENT;
     const wentBack = topRowId >= totalCount;
     const isReset = currentVersion !== versionOfRows || shownRows.length === 0;
     versionOfRows = currentVersion;

@@ -6,6 +6,7 @@ import type { LessonAnswer, AnswerPrompt } from '../../../content/lessons/types.
 import type { SliceStore } from '../slice.ts';
 import type { ProgressTracker } from './progress.ts';
 import type { LessonState, OpenLesson } from './state.ts';
+import { CLIENT } from '../../../sim/index.ts';
 
 const MAX_HANDS = 999;
 
@@ -86,8 +87,14 @@ function answerText(prompt: AnswerPrompt, answer: LessonAnswer): string {
   }
 }
 
-const endpointName = (id: number): string => (id === 0 ? 'client' : `S${id}`);
+const endpointName = (id: number): string => (id === CLIENT ? 'client' : `S${id}`);
 
-/** Returns a zero for each option. A question without options gets two counts, for right and wrong. */
+/** A question without options has two counts: correct and incorrect. */
+const COUNTS_WITHOUT_OPTIONS = 2;
+
+/** Returns a zero for each option. */
 export const createEmptyHandCounts = (prompt: AnswerPrompt | undefined, servers: number): readonly number[] =>
-  Array.from({ length: prompt === undefined ? 0 : pollChoicesFor(prompt, servers).length || 2 }, () => 0);
+  Array.from(
+    { length: prompt === undefined ? 0 : pollChoicesFor(prompt, servers).length || COUNTS_WITHOUT_OPTIONS },
+    () => 0,
+  );

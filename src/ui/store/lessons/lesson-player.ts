@@ -34,15 +34,15 @@ import { type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
 import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
-import type { LessonState, OpenLesson, OpenPlan } from './state.ts';
+import { type LessonState, type OpenLesson, type OpenPlan, type Evidence } from './state.ts';
 import { createStepView } from './step-view.ts';
 import { fetchLessonCatalog } from './syllabus.ts';
 import { lessonText } from './text.ts';
 
 export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
 
-type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'plan'>;
-const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
+type LessonOrigin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'plan'>;
+const SYLLABUS_ORIGIN: LessonOrigin = { isFromScenario: false };
 
 type State = ViewState & RunState & LessonState;
 
@@ -51,7 +51,7 @@ interface Dependencies {
   readonly notices: Notices;
   readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
   readonly seek: Pick<SeekActions, 'seekEvent'>;
-  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly branchActions: Pick<BranchActions, 'compareWithBranch'>;
   readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
@@ -66,7 +66,7 @@ export function createLessonPlayer({
   notices,
   player,
   seek,
-  capture,
+  runCapture,
   runs,
   branchActions,
   scenarios,
@@ -183,7 +183,7 @@ export function createLessonPlayer({
   async function start(
     lesson: Lesson,
     at: number | LessonPosition,
-    origin: Origin,
+    origin: LessonOrigin,
     openMode: LessonOpenMode,
   ): Promise<string> {
     const lessonRuns = await loadLessonRuns(lesson, scenarios);
@@ -239,7 +239,7 @@ export function createLessonPlayer({
   /** Opens the current scenario as a lesson that consists of its notes and questions. */
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
-    const sourceRun = branches.length > 1 ? capture.getCurrent() : null;
+    const sourceRun = branches.length > 1 ? runCapture.getCurrent() : null;
     const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const { lessonFromScenario } = await import('../../../content/lessons/from-scenario.ts');
     const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
@@ -300,13 +300,15 @@ export function createLessonPlayer({
     else dispatch({ kind: 'continue' });
   }
 
-  /** Goes to and selects the event that proves the right answer, or that disproves the user's wrong answer. */
-  function showDecidingEvent(which: 'right' | 'wrong'): void {
+  /** Goes to and selects the event that is the evidence. */
+  function showDecidingEvent(evidence: Evidence): void {
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
     const { proofMarker, decidingMarker } = step.question;
-    const marker = (which === 'wrong' ? lesson.grade?.wrongAnswerFeedback?.proofMarker : proofMarker) ?? decidingMarker;
+    const marker =
+      (evidence === 'disprovesUserAnswer' ? lesson.grade?.wrongAnswerFeedback?.proofMarker : proofMarker) ??
+      decidingMarker;
     void driver.locateMarker(marker).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });

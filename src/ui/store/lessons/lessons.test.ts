@@ -80,7 +80,7 @@ test('a question holds the run until it is answered, and a wrong observation cau
   expect(state().lesson!.grade).toMatchObject({ isCorrect: false });
   expect(state().lesson!.grade!.wrongAnswerFeedback!.misconception).not.toBe('');
 
-  await actions.showDecidingEvent('right');
+  await actions.showDecidingEvent('provesCorrectAnswer');
   await eventually(() => expect(state().selection).toEqual({ kind: 'event', event: eventsAfterAnswer - 1 }));
   expect(state().progress.answers).toMatchObject([{ question: `${TEST_LESSON_ID}/s3-is-asked-twice`, right: false }]);
 });

@@ -46,7 +46,6 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       progress.recordAnswer({
         question: quizVariantKey(item.id, variantIndex),
         right: isCorrect,
-        // The text of the answer that the student gave.
         given: answerText,
         misconception,
       });

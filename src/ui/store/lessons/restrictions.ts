@@ -27,7 +27,9 @@ const whyUndoBlocked = ({ lesson, scenario, run }: State): string =>
 
 /** Explains why playback can't continue past the lesson's playback limit. */
 const whyPlaybackLimited = ({ lesson }: State): string =>
-  /asking|observing/.test(lesson?.position.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;
+  lesson?.position.phase === 'asking' || lesson?.position.phase === 'observing'
+    ? storeText.waitsForAnswer
+    : storeText.waitsForLesson;
 
 export const createLessonPolicy = (getState: () => State): LessonPolicy => ({
   isLessonOpen: () => getState().lesson !== null,

@@ -60,7 +60,6 @@ export function createRunControl({ store, player }: Dependencies) {
     async playTo(moment: Moment, mode: 'play' | 'playAndLinger' | 'slowReplay'): Promise<boolean> {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
-      // `historyVersion` changes whenever another run or branch is shown.
       const { historyVersion } = getState();
       const guidance = { stopAt: moment, isSlow: mode === 'slowReplay', decidesQuestion: mode !== 'play' };
       player.play(guidance);

@@ -41,6 +41,9 @@ export interface OpenLesson {
   readonly earlierHandCounts?: Readonly<Record<number, readonly number[]>>;
 }
 
+/** The events that the explanation of a question can show. */
+export type Evidence = 'provesCorrectAnswer' | 'disprovesUserAnswer';
+
 /** The parts of a plan are those of its items that can be presented. */
 export interface OpenPlan {
   readonly source: Plan;

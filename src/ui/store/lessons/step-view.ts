@@ -3,6 +3,7 @@ import type { Lesson } from '../../../content/lessons/types.ts';
 import type { BranchActions } from '../commands/branches.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
+import { NO_BRANCH } from '../../../history/branches/types.ts';
 
 export function createStepView(
   { getState, setState }: SliceStore<ViewState>,
@@ -23,7 +24,7 @@ export function createStepView(
         isPictureShown: slide !== undefined && task === undefined,
         selection: { kind: 'none' },
       });
-      if (comparedBranch !== 0) branchActions.compareWithBranch(0);
+      if (comparedBranch !== NO_BRANCH) branchActions.compareWithBranch(NO_BRANCH);
     },
     restore(): void {
       if (userViews !== null) setState(userViews);

@@ -15,21 +15,21 @@ interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly player: Pick<Player, 'onTick'>;
-  readonly capture: RunCapture;
+  readonly runCapture: RunCapture;
   readonly previousRun: PreviousRun;
   readonly runs: Pick<Runs, 'isUntouched'>;
 }
 
-export function createAutosave({ store, environment, player, capture, previousRun, runs }: Dependencies) {
+export function createAutosave({ store, environment, player, runCapture, previousRun, runs }: Dependencies) {
   let savedAt = -Infinity;
   let cancelPendingSave = () => {};
 
   function save(): void {
     cancelPendingSave();
-    const storedRun = capture.getCurrent();
+    const storedRun = runCapture.getCurrent();
     if (storedRun === null || store.getState().phase === 'loading') return;
     // Saving before the worker has sent the other branches would lose them.
-    if (!capture.hasAllBranches()) return;
+    if (!runCapture.hasAllBranches()) return;
     // A run that the user only watched must not replace the previous one.
     if (previousRun.get() !== null && runs.isUntouched(storedRun)) return;
     previousRun.overwrite(storedRun);

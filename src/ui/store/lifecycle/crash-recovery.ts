@@ -18,14 +18,14 @@ interface Dependencies {
   readonly notices: Notices;
   readonly session: Pick<WorkerSession, 'open' | 'getLastOpened' | 'onCrash'>;
   readonly player: Pick<Player, 'pause'>;
-  readonly capture: RunCapture;
+  readonly runCapture: RunCapture;
 }
 
-export function createCrashRecovery({ store, live, notices, session, player, capture }: Dependencies) {
+export function createCrashRecovery({ store, live, notices, session, player, runCapture }: Dependencies) {
   let hasCrashed = false;
 
   function restartWorker(): void {
-    const currentRun = capture.getCurrent();
+    const currentRun = runCapture.getCurrent();
     // There is no current run if the worker crashed before its first frame.
     const runToRestore = currentRun ? { ...currentRun, at: Math.floor(live.playhead) } : session.getLastOpened();
     if (runToRestore !== null) void session.open(runToRestore);
@@ -37,7 +37,7 @@ export function createCrashRecovery({ store, live, notices, session, player, cap
       store.setState({ phase: 'stopped' });
     } else {
       hasCrashed = true;
-      notices.show('info', storeText.restarted(formatClock(live.playhead), capture.hasAllBranches()));
+      notices.show('info', storeText.restarted(formatClock(live.playhead), runCapture.hasAllBranches()));
       restartWorker();
     }
   });

@@ -12,12 +12,12 @@ import type { SliceStore } from '../slice.ts';
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly policy: Pick<LessonPolicy, 'getPresentedScenario'>;
+  readonly lessonPolicy: Pick<LessonPolicy, 'getPresentedScenario'>;
 }
 
 export type RunCapture = ReturnType<typeof createRunCapture>;
 
-export function createRunCapture({ store, session, policy }: Dependencies) {
+export function createRunCapture({ store, session, lessonPolicy }: Dependencies) {
   const { getState, subscribe } = store;
   let exportedBranches: StoredBranches | null = null;
 
@@ -39,7 +39,7 @@ export function createRunCapture({ store, session, policy }: Dependencies) {
 
   return {
     /** Null when there is no run yet. */
-    getCurrent: (): StoredRun | null => storedRun(getState(), exportedBranches, policy.getPresentedScenario()),
+    getCurrent: (): StoredRun | null => storedRun(getState(), exportedBranches, lessonPolicy.getPresentedScenario()),
     hasAllBranches,
     /** Returns all branches, fetching them if necessary, or null if there is only one. */
     async fetchBranches(): Promise<StoredBranches | null> {

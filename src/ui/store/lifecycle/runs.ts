@@ -18,6 +18,7 @@ import type { ViewState } from '../view/state.ts';
 import type { PreviousRun } from './previous-run.ts';
 import type { RunCapture } from './run-capture.ts';
 import type { LifecycleState } from './state.ts';
+import { NO_BRANCH } from '../../../history/branches/types.ts';
 
 /** A callback passed to `onOpened` runs once the new run is shown, and never if the worker rejects that run. */
 type LeaveListener = (departedRun: StoredRun | null, onOpened: (callback: () => void) => void) => void;
@@ -41,9 +42,9 @@ interface Dependencies {
   readonly session: Pick<WorkerSession, 'open'>;
   readonly frames: Pick<FramePublisher, 'onPublish'>;
   readonly player: Pick<Player, 'play' | 'pause'>;
-  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
   readonly previousRun: PreviousRun;
-  readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
+  readonly lessonPolicy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
 
 export type Runs = ReturnType<typeof createRuns>;
@@ -56,9 +57,9 @@ export function createRuns({
   session,
   frames,
   player,
-  capture,
+  runCapture,
   previousRun,
-  policy,
+  lessonPolicy,
 }: Dependencies) {
   const { getState, setState } = store;
   let runBeforeSwitch: StoredRun | null = null;
@@ -109,7 +110,7 @@ export function createRuns({
   async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: SwitchOptions): Promise<string> {
     previousRun.discard();
     const previousUndoTarget = runBeforeSwitch;
-    runBeforeSwitch = capture.getCurrent();
+    runBeforeSwitch = runCapture.getCurrent();
     const openedEvent = createSliceEvent();
     if (addHistoryEntry) leaveEvent.emit(runBeforeSwitch, openedEvent.subscribe);
     const problem = await open(storedRun, playing);
@@ -145,7 +146,9 @@ export function createRuns({
     // The demo's writes are not the user's to undo.
     const commandLabel = areAllDemoWrites(run?.commands ?? [], getState().demoWriteCount) ? '' : lastCommandLabel;
     const canReturn =
-      runBeforeSwitch !== null && !policy.isLessonOpen() && run?.commands.length === openedRun?.run.commands.length;
+      runBeforeSwitch !== null &&
+      !lessonPolicy.isLessonOpen() &&
+      run?.commands.length === openedRun?.run.commands.length;
     const undoLabel =
       canReturn && (commandLabel === '' || openedRun === prebuiltRun) ? storeText.undoNewRun : commandLabel;
     if (undoLabel !== getState().undoLabel) setState({ undoLabel });
@@ -202,7 +205,7 @@ const VIEW_OF_NEW_RUN = {
   selection: { kind: 'none' },
   pointerTool: 'select',
   explanationQuery: null,
-  comparedBranch: 0,
+  comparedBranch: NO_BRANCH,
   viewAsServer: 0,
   quizCaption: '',
 } as const satisfies Partial<State>;

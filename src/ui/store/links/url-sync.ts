@@ -56,7 +56,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly notices: Notices;
   readonly pages: Pick<PageActions, 'setPage'>;
-  readonly capture: RunCapture;
+  readonly runCapture: RunCapture;
   readonly previousRun: Pick<PreviousRun, 'offer'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeaveRun'>;
   readonly resolveLink: LinkResolver;
@@ -68,7 +68,7 @@ export function createUrlSync({
   environment,
   notices,
   pages,
-  capture,
+  runCapture,
   previousRun,
   runs,
   resolveLink,
@@ -162,8 +162,8 @@ export function createUrlSync({
 
   /** Updates the entry of a run that is left for a page. After a reload, that link is all that Back can open. */
   function refreshRunEntry(runState: State): void {
-    const storedRun = capture.getCurrent();
-    const fetchedBranches = capture.fetchBranches();
+    const storedRun = runCapture.getCurrent();
+    const fetchedBranches = runCapture.fetchBranches();
     queueNavigation(async (isCurrent) => {
       const branches = await fetchedBranches;
       const hash = await hashToWrite(runState, branches);
@@ -209,8 +209,8 @@ export function createUrlSync({
 
   function rememberCurrentRun(): void {
     const state = getState();
-    if (capture.hasAllBranches() && writeLessonHash(state) === null)
-      visitedRuns.remember(shownHash, capture.getCurrent(), toViewParams(state));
+    if (runCapture.hasAllBranches() && writeLessonHash(state) === null)
+      visitedRuns.remember(shownHash, runCapture.getCurrent(), toViewParams(state));
   }
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
@@ -220,7 +220,7 @@ export function createUrlSync({
 
   const fetchShownHash = async (): Promise<string> => {
     const state = getState();
-    return state.run ? hashOf(state, await capture.fetchBranches()) : '';
+    return state.run ? hashOf(state, await runCapture.fetchBranches()) : '';
   };
 
   /** Keeps an empty hash empty while the default run is unchanged or the welcome is open. */
@@ -236,7 +236,7 @@ export function createUrlSync({
       if (writeId !== lastWriteId || state.embedded || state.phase !== 'ready') return;
       // Don't write while a link is loading, because that link must stay in the address bar.
       if (isOpeningLink()) return;
-      const hash = await hashToWrite(state, await capture.fetchBranches());
+      const hash = await hashToWrite(state, await runCapture.fetchBranches());
       const keepsBrokenLink = await brokenLinkNotice.shouldKeepUrl(hash);
       if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, state, 'replace');
     });

@@ -23,8 +23,8 @@ export interface GameState {
 
 export interface GameRound extends GamePosition {
   readonly level: GameLevel;
-  /** Whether the level's rule is turned back on, so that all rules apply. */
-  readonly isRuleEnabled: boolean;
+  /** Whether the level's rule is turned back on. */
+  readonly areAllRulesOn: boolean;
   /** The number of hints used in this round. */
   readonly hintsUsed: number;
 }
@@ -43,11 +43,11 @@ export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(
 const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
 
 export function toRoundQuery(
-  { level, isRuleEnabled: isRuleOn }: Pick<GameRound, 'level' | 'isRuleEnabled'>,
+  { level, areAllRulesOn }: Pick<GameRound, 'level' | 'areAllRulesOn'>,
   steps: number = getStepLimit(level),
 ): ModelCheckRequest {
   return {
-    start: { kind: 'rule', rule: level.rule, keepsRuleEnabled: isRuleOn },
+    start: { kind: 'rule', rule: level.rule, keepsRuleEnabled: areAllRulesOn },
     question: level.question,
     bounds: { ...level.bounds, steps },
   };
@@ -74,13 +74,13 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
       ...roundSetup,
       ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(roundSetup), priorSteps: choices })),
     };
-    if (!round.isRuleEnabled) searchFor(null);
+    if (!round.areAllRulesOn) searchFor(null);
     setState({ round, problem: '' });
     if (round.violatesProperty) saveScore(round);
   }
-  async function begin(level: GameLevel, isRuleOn = false): Promise<void> {
-    await playChoices({ level, isRuleEnabled: isRuleOn, hintsUsed: 0 }, []);
-    if (isRuleOn) searchFor(toRoundQuery({ level, isRuleEnabled: isRuleOn }));
+  async function begin(level: GameLevel, areAllRulesOn = false): Promise<void> {
+    await playChoices({ level, areAllRulesOn, hintsUsed: 0 }, []);
+    if (areAllRulesOn) searchFor(toRoundQuery({ level, areAllRulesOn }));
   }
 
   /** Rereads storage, because another tab may have solved other levels. */
@@ -88,8 +88,9 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   function saveScore({ level, run, hintsUsed }: GameRound): void {
     const scores = loadScores();
     const [bestScore, steps] = [scores[level.rule], run.steps.length];
-    // Fewer hints is better, and the number of steps breaks a tie.
-    if (bestScore && (bestScore.hints - hintsUsed || bestScore.steps - steps) <= 0) return;
+    const isImprovement =
+      !bestScore || hintsUsed < bestScore.hints || (hintsUsed === bestScore.hints && steps < bestScore.steps);
+    if (!isImprovement) return;
     setState({ scores: { ...scores, [level.rule]: { steps, hints: hintsUsed } } });
     storage.save(KEY, getState().scores);
   }
@@ -99,14 +100,14 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
     setState({ levels, scores, problem: '' });
     const { round } = getState();
     if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
-    else if (round.isRuleEnabled) searchFor(toRoundQuery(round));
+    else if (round.areAllRulesOn) searchFor(toRoundQuery(round));
   }
 
   return {
     useGame,
     /** Resumes the current round, or starts the first unsolved level. */
     enter: (): Promise<void> => enter().catch(fail),
-    startLevel: (level: GameLevel, isRuleOn?: boolean): Promise<void> => begin(level, isRuleOn).catch(fail),
+    startLevel: (level: GameLevel, areAllRulesOn?: boolean): Promise<void> => begin(level, areAllRulesOn).catch(fail),
     async takeStep(choice: ModelChoice): Promise<void> {
       const { round } = getState();
       if (round && !round.violatesProperty && getStepsLeft(round) > 0)

@@ -120,16 +120,15 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
     resumeAfterHidden: startLoop,
     refresh,
     catchUp,
-    /** `isClockFrame` is true if the frame is the reply to `requestFrame`. */
-    receiveFrame(frame: Frame, isClockFrame: boolean): void {
-      isInStep = isClockFrame && frame.now === requestedTo;
+    receiveFrame(frame: Frame, isReplyToClock: boolean): void {
+      isInStep = isReplyToClock && frame.now === requestedTo;
       isAheadOfWorker = false;
       if (!isInStep) targetTime = frame.now;
-      if (isClockFrame) requestedTo = null;
+      if (isReplyToClock) requestedTo = null;
       nextEventAt = frame.nextEventAt;
       live.playhead = Math.max(targetTime, frame.now);
       live.timers = frame.timers;
-      if (isClockFrame && needsRefresh) refresh();
+      if (isReplyToClock && needsRefresh) refresh();
     },
     /** Call when the requested frame will never arrive. */
     abandonRequest(): void {

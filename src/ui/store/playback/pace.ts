@@ -16,7 +16,6 @@ export interface AutoSpeedInput {
   readonly msSinceKeyEvent: number;
   /** Real milliseconds since the speed was last computed. */
   readonly elapsedMs: number;
-  /** The previous speed. */
   readonly previousSpeed: number;
 }
 
@@ -28,6 +27,8 @@ const ROUTINE_FLIGHT_MS = 420;
 const MAX_WAIT_MS = 2100;
 /** The minimum speed during a wait. */
 const MIN_WAIT_SPEED = 0.06;
+/** The minimum speed at the end of a wait, just before the next event. */
+const MIN_APPROACH_SPEED = MIN_WAIT_SPEED / 4;
 /**
  * Routine traffic runs twice as fast after this much quiet real time, and keeps speeding up to `MAX_QUIET_SPEEDUP`.
  */
@@ -106,7 +107,7 @@ export function getAutoSpeed(input: AutoSpeedInput): number {
 function waitingSpeed({ timeBetweenEvents, timeToNextEvent }: AutoSpeedInput, speedup: number): number {
   const waitSpeed =
     Math.max(MIN_WAIT_SPEED, timeBetweenEvents === Infinity ? 0 : timeBetweenEvents / toMicros(MAX_WAIT_MS)) * speedup;
-  return Math.min(waitSpeed, Math.max(timeToNextEvent / toMicros(SLOW_DOWN_MS), MIN_WAIT_SPEED / 4) * speedup);
+  return Math.min(waitSpeed, Math.max(timeToNextEvent / toMicros(SLOW_DOWN_MS), MIN_APPROACH_SPEED) * speedup);
 }
 
 function shortestTransitTime({ messages }: AutoSpeedInput, ofKeyMessages: boolean): Micros {

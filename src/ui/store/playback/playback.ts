@@ -6,6 +6,9 @@ import type { Player } from './player.ts';
 import type { TimeSearchActions } from './time-search.ts';
 import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
+/** A speed within this fraction of a step counts as that step. */
+const SPEED_TOLERANCE = 0.001;
+
 type State = RunState & PlaybackState;
 
 interface Dependencies {
@@ -46,7 +49,9 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
       );
     const speed = speedMode.kind === 'fixed' ? speedMode.speed : currentSpeed;
     const nextSpeed =
-      direction === 1 ? SPEEDS.find((step) => step > speed * 1.001) : SPEEDS.findLast((step) => step < speed * 0.999);
+      direction === 1
+        ? SPEEDS.find((step) => step > speed * (1 + SPEED_TOLERANCE))
+        : SPEEDS.findLast((step) => step < speed * (1 - SPEED_TOLERANCE));
     if (nextSpeed !== undefined) setSpeed(nextSpeed);
   }
 

@@ -51,13 +51,12 @@ interface Dependencies {
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
   readonly session: Pick<WorkerSession, 'request' | 'onBeforeMove'>;
   readonly frames: FramePublisher;
-  readonly policy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
+  readonly lessonPolicy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
 }
 
 export type Player = ReturnType<typeof createPlayer>;
 
-export function createPlayer({ store, environment, live, view, session, frames, policy }: Dependencies) {
-  // Measures the playback speed that is really achieved.
+export function createPlayer({ store, environment, live, view, session, frames, lessonPolicy }: Dependencies) {
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().serverCount);
@@ -201,15 +200,14 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     frames.publishNow(environment.realTime());
   }
 
-  // `isClockFrame` is true if the playback clock requested the frame.
-  frames.onBeforeFrame((frame, isClockFrame) => {
-    clock.receiveFrame(frame, isClockFrame);
+  frames.onBeforeFrame((frame, isReplyToClock) => {
+    clock.receiveFrame(frame, isReplyToClock);
     manualStepMs = frame.manual ? manualStepDuration(frame) : 0;
     if (frame.nextEventAt !== nextEventAt) {
       nextEventAt = frame.nextEventAt;
       gapStartTime = frame.now;
     }
-    if (isClockFrame && guidedPlayback !== null && frame.events > previousEventCount) {
+    if (isReplyToClock && guidedPlayback !== null && frame.events > previousEventCount) {
       const decidesQuestion = guidedPlayback.decidesQuestion && frame.events >= guidedPlayback.stopAt.events;
       // `stoppedOnMarks` has the `EventMark` flags of the event that ended the frame early, or 0.
       if (decidesQuestion || frame.stoppedOnMarks !== 0)
@@ -268,7 +266,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     /** Why time can't advance from the current moment; '' if it can. */
     whyCannotAdvance(): string {
       const state = store.getState();
-      if (isAtPlaybackLimit(state)) return policy.whyPlaybackLimited();
+      if (isAtPlaybackLimit(state)) return lessonPolicy.whyPlaybackLimited();
       return isManualClockIdle(state) ? storeText.manualClockIdle : '';
     },
     /** Fires on each animation frame while playing. */

@@ -22,7 +22,16 @@ export const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 
 export const MANUAL_SPEEDS = [0.25, 0.5, 1, 2, 4] as const;
 
 /** The kinds of events at which "Next key event" can stop. The user's choice is stored in `keyEventKinds`. */
-export const KEY_EVENT_KINDS = ['role', 'vote', 'refusal', 'commit', 'apply', 'client', 'fault', 'violation'] as const;
+export const KEY_EVENT_KINDS = [
+  'role',
+  'vote',
+  'rejection',
+  'commit',
+  'apply',
+  'client',
+  'fault',
+  'violation',
+] as const;
 export type KeyEventKind = (typeof KEY_EVENT_KINDS)[number];
 
 /** A search through time that is in progress. */
@@ -36,7 +45,7 @@ export const initialPlaybackState: PlaybackState = {
   speedMode: { kind: 'auto' },
   manualSpeed: 1,
   isTooSlow: false,
-  keyEventKinds: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
+  keyEventKinds: ['role', 'vote', 'rejection', 'commit', 'client', 'fault', 'violation'],
   timeSearch: null,
   isStepping: false,
 };

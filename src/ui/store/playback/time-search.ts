@@ -147,7 +147,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
 const MARKS_BY_KIND: Record<KeyEventKind, number> = {
   role: EventMark.roleChange,
   vote: EventMark.vote,
-  refusal: EventMark.ruleRejection,
+  rejection: EventMark.ruleRejection,
   // This kind covers both possible fates of an entry: it is committed or deleted. It also covers a new configuration
   // entry, which takes effect without waiting for its commit.
   commit: EventMark.commit | EventMark.truncate | EventMark.configurationChange,

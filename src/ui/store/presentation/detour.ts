@@ -14,12 +14,12 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState & PresentationState>;
   readonly notices: Pick<Notices, 'show'>;
   readonly player: Pick<Player, 'pause'>;
-  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'switchTo'>;
   readonly lessons: LessonPlayer;
 }
 
-export function createDetour({ store, notices, player, capture, runs, lessons }: Dependencies) {
+export function createDetour({ store, notices, player, runCapture, runs, lessons }: Dependencies) {
   const { getState, setState } = store;
 
   function reopen(lesson: OpenLesson): Promise<string> {
@@ -30,7 +30,7 @@ export function createDetour({ store, notices, player, capture, runs, lessons }:
   return {
     start(): void {
       player.pause();
-      setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: capture.getCurrent() } });
+      setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: runCapture.getCurrent() } });
       lessons.actions.leaveLesson();
     },
     async end(): Promise<void> {

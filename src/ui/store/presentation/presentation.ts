@@ -26,7 +26,7 @@ export interface PresenterDependencies {
   readonly player: Pick<Player, 'pause'>;
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
   readonly pages: Pick<PageActions, 'openModelChecker'>;
-  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly lessons: LessonPlayer;
   readonly syllabusActions: Pick<SyllabusActions, 'fetchLessonCatalog'>;

@@ -17,7 +17,7 @@ import { presentationText } from './text.ts';
 export type Presenter = ReturnType<typeof createPresenter>;
 
 export function createPresenter(dependencies: PresenterDependencies, browser: PresentationEnvironment) {
-  const { store, environment, pages, capture, lessons, syllabusActions } = dependencies;
+  const { store, environment, pages, runCapture, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
   const polls = pollsOf(dependencies.storage);
   const pollLink = linkPolls(store, polls);
@@ -134,7 +134,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   browser.onHide(() => {
     const { lesson, detour: detourPlace } = getState();
     if (isTalkInProgress())
-      browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: capture.getCurrent() }));
+      browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: runCapture.getCurrent() }));
     disconnect();
   });
 

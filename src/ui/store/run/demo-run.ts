@@ -9,8 +9,9 @@ import { type StoredRun, toStoredRun } from './stored-run.ts';
 /** The seed for a URL without a hash. Its first election starts early and succeeds on the first try. */
 export const DEFAULT_SEED = 1;
 
-/** The target 0 sends a write to the leader. */
-const write = (key: string, value: string) => ({ target: 0, op: 'set', key, value }) as const;
+const CLIENT_CHOOSES_SERVER = 0;
+
+const write = (key: string, value: string) => ({ target: CLIENT_CHOOSES_SERVER, op: 'set', key, value }) as const;
 export const DEMO_WRITES = [write('x', '1'), write('y', '2'), write('x', '3'), write('y', '4')] as const;
 
 /** The times of the writes that are already committed when the run opens. */

@@ -48,10 +48,10 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   const verdictArrival = createSliceEvent<[ClientVerdict]>();
   const publication = createSliceEvent<[MergedFrame]>();
 
-  session.onFrame((frame, isClockFrame) => {
+  session.onFrame((frame, isReplyToClock) => {
     const realTime = environment.realTime();
     if (frame.historyVersion !== getState().historyVersion) deselectEventsFrom(frame.events);
-    beforeFrame.emit(frame, isClockFrame);
+    beforeFrame.emit(frame, isReplyToClock);
     show(frame, realTime);
     afterFrame.emit(frame);
     if (frame.clientVerdict?.kind === 'checking') void fetchVerdict();
@@ -92,7 +92,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (mergedFrame === emptyMergedFrame) return;
     publishedAt = realTime;
     publishedFrame = mergedFrame;
-    const { now: _, nextEventAt: __, undoLabel: ___, ...fields } = mergedFrame;
+    const { now: _now, nextEventAt: _nextEventAt, undoLabel: _undoLabel, ...fields } = mergedFrame;
     const state = getState();
     const serverCount = mergedFrame.servers.length - 1;
     const changes = {

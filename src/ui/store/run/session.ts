@@ -11,8 +11,8 @@ import { connectSimulation, type SimulationConnection, isFrame } from './connect
 import type { RunState } from './state.ts';
 import { restoreBookmarks, type StoredRun } from './stored-run.ts';
 
-/** `isClockFrame` is true if the frame answers the playback clock's request, and false if it answers a seek or command. */
-export type FrameListener = (frame: Frame, isClockFrame: boolean) => void;
+/** A frame is the reply either to the playback clock's request, or to a seek or a command. */
+export type FrameListener = (frame: Frame, isReplyToClock: boolean) => void;
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;

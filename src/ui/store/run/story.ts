@@ -8,6 +8,7 @@ import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
 import type { RunCommand } from '../../../sim/state/types.ts';
 import { hasReached } from './position.ts';
 import type { RunState } from './state.ts';
+import { NO_BRANCH } from '../../../history/branches/types.ts';
 
 /**
  * The first pair of commands that differ between the scenario and the branch. A side is undefined if it has no more.
@@ -79,9 +80,9 @@ function ancestry(branches: readonly BranchInfo[], branchId: BranchId): readonly
   return branch === undefined ? [] : [branch, ...ancestry(branches, branch.parent)];
 }
 
-/** Returns the branch that all others descend from, or 0 if there are no branches. */
+/** Returns the branch that all others descend from, or `NO_BRANCH` if there are no branches. */
 export const getRootBranch = (branches: readonly BranchInfo[], branchId: BranchId): BranchId =>
-  ancestry(branches, branchId).at(-1)?.id ?? 0;
+  ancestry(branches, branchId).at(-1)?.id ?? NO_BRANCH;
 
 /** Returns how many initial events two branches have in common; Infinity for the same branch. */
 export function countSharedEvents(

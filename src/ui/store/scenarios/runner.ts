@@ -47,7 +47,6 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
     },
     /** Returns the result of an earlier `playCached`, if there was one. */
     getCached: (text: string): ScenarioResult | undefined => resultsByText.get(text)?.result,
-    // A surprise run is a randomly generated scenario.
     playRandom: async (seed: number): Promise<ScenarioResult | null> =>
       (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
     /** Resolves with null on any failure. */

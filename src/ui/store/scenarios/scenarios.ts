@@ -34,7 +34,7 @@ interface Dependencies {
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
   readonly runs: Pick<Runs, 'switchTo'>;
-  readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
+  readonly lessonPolicy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
 
 /** Resolves with null if the library has no scenario with the given name. */
@@ -43,7 +43,7 @@ const textOf = async (source: Source): Promise<string | null> =>
 
 export type Scenarios = ReturnType<typeof createScenarios>;
 
-export function createScenarios({ store, environment, notices, storage, session, runs, policy }: Dependencies) {
+export function createScenarios({ store, environment, notices, storage, session, runs, lessonPolicy }: Dependencies) {
   const runner = createScenarioRunner(session);
   trackCompletion({ store, storage }, runner.getCached);
 
@@ -122,7 +122,7 @@ export function createScenarios({ store, environment, notices, storage, session,
         scenario?.text &&
         scenario.title === title &&
         bookmarksWithNotes.length === 0 &&
-        !policy.isLessonOpen() &&
+        !lessonPolicy.isLessonOpen() &&
         isScenarioUnchanged(state)
       )
         return scenario.text;

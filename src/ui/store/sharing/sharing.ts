@@ -35,13 +35,13 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
   readonly baseUrl: Pick<BaseUrlActions, 'getShareBaseUrl'>;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly capture: Pick<RunCapture, 'fetchBranches'>;
+  readonly runCapture: Pick<RunCapture, 'fetchBranches'>;
   readonly writeRunHash: RunHashWriter;
 }
 
 export type SharingActions = ReturnType<typeof createSharing>;
 
-export function createSharing({ store, baseUrl, session, capture, writeRunHash }: Dependencies) {
+export function createSharing({ store, baseUrl, session, runCapture, writeRunHash }: Dependencies) {
   const { getState } = store;
 
   return {
@@ -50,7 +50,7 @@ export function createSharing({ store, baseUrl, session, capture, writeRunHash }
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
-      const hash = `#${await writeRunHash({ state, branches: await capture.fetchBranches(), opensAt })}`;
+      const hash = `#${await writeRunHash({ state, branches: await runCapture.fetchBranches(), opensAt })}`;
       const url = baseUrl.getShareBaseUrl() + hash;
       const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {

@@ -5,8 +5,9 @@ import type { BranchId, ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import type { SettingId } from '../../../sim/settings/settings.ts';
-import type { EventId, MessageId } from '../../../sim/state/types.ts';
+import { type EventId, type MessageId, NO_EVENT } from '../../../sim/state/types.ts';
 import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
+import { NO_BRANCH } from '../../../history/branches/types.ts';
 
 export interface ViewState {
   /** The open page. 'run' is the Playground, or the open lesson. The run keeps its state while another page is open. */
@@ -37,7 +38,7 @@ export interface ViewState {
   readonly pointerTool: PointerTool;
   /** The server whose knowledge "View as" shows; 0 for none. */
   readonly viewAsServer: ServerId;
-  /** The branch that the current branch is compared with; 0 for none. */
+  /** The branch that the current branch is compared with, or `NO_BRANCH`. */
   readonly comparedBranch: BranchId;
   /** Whether the run's history is shown as the timeline or as the larger space-time diagram. */
   readonly historyView: 'timeline' | 'spaceTime';
@@ -47,7 +48,7 @@ export interface ViewState {
   readonly firstServerRow: number;
   /**
    * The client that was selected last, which keeps its timeline row until a new linearizability conflict needs the space.
-   * `conflictEvent` identifies the conflict that was shown when it was selected; -1 for none.
+   * `conflictEvent` identifies the conflict that was shown when it was selected, or is `NO_EVENT`.
    */
   readonly pinnedClient: { readonly client: number; readonly conflictEvent: number };
   readonly panelTab: PanelTab;
@@ -145,11 +146,11 @@ export const initialViewState: ViewState = {
   selection: { kind: 'none' },
   pointerTool: 'select',
   viewAsServer: 0,
-  comparedBranch: 0,
+  comparedBranch: NO_BRANCH,
   historyView: 'timeline',
   isTimelineExpanded: null,
   firstServerRow: 0,
-  pinnedClient: { client: 0, conflictEvent: -1 },
+  pinnedClient: { client: 0, conflictEvent: NO_EVENT },
   panelTab: 'details',
   panelOpen: true,
   selectedRule: '',

@@ -67,7 +67,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
       setState({ firstServerRow: Math.max(0, Math.min(hiddenRowCount, getState().firstServerRow + rowDelta)) }),
     /**
      * Gives this client priority for a timeline row. `conflictEvent` identifies the linearizability violation at that
-     * time, or is -1.
+     * time, or is `NO_EVENT`.
      */
     pinClient: (client: number, conflictEvent: number): void => setState({ pinnedClient: { client, conflictEvent } }),
     setViewAsServer: (viewAsServer: ServerId): void => setState({ viewAsServer }),

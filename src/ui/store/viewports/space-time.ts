@@ -21,6 +21,8 @@ const DEFAULT_SPAN = 50_000;
 /** Zooming out stops at this multiple of the run's length. A shorter run counts as `MIN_RUN_LENGTH` long. */
 const MAX_SPAN_FACTOR = 1.6;
 const MIN_RUN_LENGTH = 200_000;
+/** A time counts as in view if it is at least this fraction of the visible range away from both edges. */
+const MARGIN_FRACTION = 0.1;
 
 export const useDiagramViewport = create<DiagramViewport>()(() => ({
   window: null,
@@ -70,7 +72,7 @@ export const followPlayheadInDiagram = (): void => useDiagramViewport.setState({
 export function bringIntoView(at: Micros): void {
   const window = getVisibleDiagramWindow();
   const { from, to } = windowRange(window);
-  const margin = window.span * 0.1;
+  const margin = window.span * MARGIN_FRACTION;
   if (at < from + margin) panDiagramBy(at - margin - from);
   else if (at > to - margin) panDiagramBy(at + margin - to);
 }

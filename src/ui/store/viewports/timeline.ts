@@ -36,6 +36,9 @@ export const useTimelineViewport = create<TimelineViewport>()(() => ({
 export const selectZoom = ({ zoomLevel }: TimelineViewport) => zoomLevel;
 export const selectIsScrolledAway = ({ isScrolledAway }: TimelineViewport) => isScrolledAway;
 
+/** Positions that differ by no more than this many pixels count as the same. */
+const ROUNDING_PX = 0.5;
+
 /** This changes on every animation frame, so it is kept out of the store. */
 let origin: Micros = 0;
 
@@ -59,14 +62,14 @@ export function getTimelineOrigin(timeScale: TimelineScale): Micros {
 
 const isPlayheadInView = (now: Micros, timeScale: TimelineScale): boolean => {
   const x = xOfTime(now, origin, timeScale);
-  return x >= 0 && x <= timeScale.originX + 0.5;
+  return x >= 0 && x <= timeScale.originX + ROUNDING_PX;
 };
 
 function recordMove(timeScale: TimelineScale, zoomLevel: number): void {
-  useTimelineViewport.setState(({ panZoomCount: moveCount }) => ({
+  useTimelineViewport.setState(({ panZoomCount }) => ({
     zoomLevel,
     isScrolledAway: !isPlayheadInView(live.playhead, timeScale),
-    panZoomCount: moveCount + 1,
+    panZoomCount: panZoomCount + 1,
   }));
 }
 
@@ -78,7 +81,7 @@ export function panTimeline(pixels: number, timeScale: TimelineScale): void {
 /** Zooms around `x`, or around the playhead while the timeline is following it. */
 export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, newScale: TimelineScale): void {
   const nowX = xOfTime(live.playhead, origin, oldScale);
-  const isFollowingPlayhead = !useTimelineViewport.getState().isScrolledAway && nowX >= oldScale.originX - 0.5;
+  const isFollowingPlayhead = !useTimelineViewport.getState().isScrolledAway && nowX >= oldScale.originX - ROUNDING_PX;
   origin = zoomOrigin(
     origin,
     isFollowingPlayhead ? oldScale.originX : x,
@@ -105,9 +108,9 @@ export function publishTimelineAxis(axis: TimelineScale, automaticZoomLevel: num
 
 /** Scrolls back to the playhead and follows it. */
 export function followPlayhead(): void {
-  useTimelineViewport.setState(({ panZoomCount: moveCount }) => ({
+  useTimelineViewport.setState(({ panZoomCount }) => ({
     isScrolledAway: false,
-    panZoomCount: moveCount + 1,
+    panZoomCount: panZoomCount + 1,
   }));
 }
 

@@ -30,7 +30,7 @@ const DRAWN_WIDTHS = 4;
  * the latest simulated time.
  */
 export const BranchLanes = memo(function BranchLanes({ branches, currentBranchId, axis, gutterWidth }: Props) {
-  const { recordedClip, recordedStrip, strip, now, originTime } = useLaneAnimation(axis);
+  const { recordedClip, recordedStrip, strip, playhead, originTime } = useLaneAnimation(axis);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
     const drawnRange = {
@@ -54,7 +54,7 @@ export const BranchLanes = memo(function BranchLanes({ branches, currentBranchId
           ({ id, linePath }) => id !== currentBranchId && <path key={id} className={styles.line} d={linePath} />,
         )}
       </SlidingStrip>
-      <div ref={recordedClip} className={styles.known} style={{ width: axis.width, height }}>
+      <div ref={recordedClip} className={styles.recorded} style={{ width: axis.width, height }}>
         <SlidingStrip stripRef={recordedStrip}>
           {currentLane && <path className={styles.line} data-shown d={currentLane.linePath} />}
           {lanes.map((lane, i) => (
@@ -62,7 +62,7 @@ export const BranchLanes = memo(function BranchLanes({ branches, currentBranchId
           ))}
         </SlidingStrip>
       </div>
-      <i ref={now} className={styles.now} />
+      <i ref={playhead} className={styles.now} />
     </div>
   );
 });
@@ -104,12 +104,11 @@ function BranchMarkers({ lane, branch, isCurrent }: { lane: BranchLane; branch: 
 
 const translateTo = ({ x, y }: { readonly x: number; readonly y: number }) => `translate(${x} ${y})`;
 
-const MOVING_ELEMENTS = ['strip', 'recordedClip', 'recordedStrip', 'now'] as const;
+const MOVING_ELEMENTS = ['strip', 'recordedClip', 'recordedStrip', 'playhead'] as const;
 
 /**
  * Moves the lines and the playhead with the timeline. `originTime` is the time at x = 0, and changes only every
- * `DRAWN_WIDTHS` timeline widths. `recordedClip` clips `recordedStrip` to the time that has been simulated, and `now`
- * is the playhead.
+ * `DRAWN_WIDTHS` timeline widths. `recordedClip` clips `recordedStrip` to the time that has been simulated.
  */
 function useLaneAnimation(axis: TimelineScale) {
   const drawnDuration = DRAWN_WIDTHS * (axis.width / axis.scale);
@@ -121,7 +120,7 @@ function useLaneAnimation(axis: TimelineScale) {
     const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, axis));
     const [recordedClip, recordedStrip] = showLeftOf(Math.min(x(end), axis.width), x(originTime), axis.width);
-    return { strip: x(originTime), recordedClip, recordedStrip, now: x(now) };
+    return { strip: x(originTime), recordedClip, recordedStrip, playhead: x(now) };
   }, [axis, originTime, drawnDuration]);
   return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), originTime };
 }

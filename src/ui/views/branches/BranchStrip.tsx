@@ -6,7 +6,7 @@ import { BRANCH_HEIGHT, branchListHeight, type RowLayout } from '../../geometry/
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { branchSummary } from '../../../narration/navigation/branch-summary.ts';
 import { branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
-import { actions, type BranchInfo, useStore } from '../../store/index.ts';
+import { actions, type BranchInfo, useStore, NO_BRANCH } from '../../store/index.ts';
 import { type RovingGrid, useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { useBranchRemoval } from '../../hooks/use-branch-removal.ts';
 import { NoteForm } from '../dialogs/DialogField.tsx';
@@ -79,8 +79,7 @@ function BranchRow({ branch, isCurrent, isCompared, removalBlocker, onRemove, ge
   const [menuPosition, setMenuPosition] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
   const [name, summary] = [branchName(branch), branchSummary(branch)];
-  // Branch id 0 ends the comparison.
-  const compare = () => actions.compareWithBranch(isCompared ? 0 : id);
+  const compare = () => actions.compareWithBranch(isCompared ? NO_BRANCH : id);
   const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
     if (shiftKey && !isCurrent) compare();
     else actions.showBranch(id);

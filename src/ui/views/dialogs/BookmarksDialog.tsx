@@ -14,8 +14,7 @@ const labels = dialogText.bookmarks;
 export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const bookmarks = useStore((state) => state.bookmarks);
   const hasSeveralBranches = useStore((state) => state.branches.length > 1);
-  // The id of the bookmark that is being renamed, or 0 for none.
-  const [editedId, setEditedId] = useState(0);
+  const [editedId, setEditedId] = useState<number | null>(null);
   const name = (id: number, note: string, at: number) => (editedId === id ? '' : bookmarkName(note, at));
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
@@ -36,7 +35,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
                 {name(id, note, moment.now)}
                 {hasSeveralBranches && <span className={styles.when}>{labels.inBranch(branch)}</span>}
               </Button>
-              <Button onClick={() => setEditedId(editedId === id ? 0 : id)} aria-expanded={editedId === id}>
+              <Button onClick={() => setEditedId(editedId === id ? null : id)} aria-expanded={editedId === id}>
                 {labels.rename}
               </Button>
               <Button onClick={() => actions.removeBookmark(id)}>{labels.remove}</Button>
@@ -44,9 +43,9 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
                 <NoteForm
                   label={labels.note}
                   initialText={note}
-                  onCancel={() => setEditedId(0)}
+                  onCancel={() => setEditedId(null)}
                   onSave={(text) => {
-                    setEditedId(0);
+                    setEditedId(null);
                     actions.renameBookmark(id, text);
                   }}
                 />

@@ -3,7 +3,7 @@ import { useBranchRemoval } from '../../hooks/use-branch-removal.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { branchSummary } from '../../../narration/navigation/branch-summary.ts';
 import { branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
-import { actions, useStore } from '../../store/index.ts';
+import { actions, useStore, NO_BRANCH } from '../../store/index.ts';
 import { NoteForm } from './DialogField.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
@@ -14,9 +14,8 @@ const labels = dialogText.branches;
 export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const branches = useStore((state) => state.branches);
   const currentBranchId = useStore((state) => state.branch);
-  // For both of these branch ids, 0 means none.
   const comparedBranch = useStore((state) => state.comparedBranch);
-  const [editedId, setEditedId] = useState(0);
+  const [editedId, setEditedId] = useState(NO_BRANCH);
   const list = useRef<HTMLUListElement>(null);
   const remove = useBranchRemoval(list);
   const closeAnd = (action: () => void) => () => {
@@ -45,12 +44,12 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
               {id !== currentBranchId && (
                 <Button
                   aria-pressed={id === comparedBranch}
-                  onClick={closeAnd(() => actions.compareWithBranch(id === comparedBranch ? 0 : id))}
+                  onClick={closeAnd(() => actions.compareWithBranch(id === comparedBranch ? NO_BRANCH : id))}
                 >
                   {labels.compare}
                 </Button>
               )}
-              <Button aria-expanded={editedId === id} onClick={() => setEditedId(editedId === id ? 0 : id)}>
+              <Button aria-expanded={editedId === id} onClick={() => setEditedId(editedId === id ? NO_BRANCH : id)}>
                 {labels.rename}
               </Button>
               <Button
@@ -65,9 +64,9 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
                 <NoteForm
                   label={labels.name}
                   initialText={branchName(branch)}
-                  onCancel={() => setEditedId(0)}
+                  onCancel={() => setEditedId(NO_BRANCH)}
                   onSave={(text) => {
-                    setEditedId(0);
+                    setEditedId(NO_BRANCH);
                     actions.renameBranch(id, text);
                   }}
                 />

@@ -15,16 +15,15 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const clock = useStore((state) => state.clock);
   const [text, setText] = useState(() => formatClock(clock));
   const [problem, setProblem] = useState('');
-  /** The requested time if it is past the end of the run, or -1 otherwise. */
-  const [futureTime, setFutureTime] = useState(-1);
+  const [timePastEnd, setTimePastEnd] = useState<Micros | null>(null);
   // Time doesn't advance by itself under the manual clock, so don't offer to run until a later time.
-  const offeredTime = useStore((state) => state.isManualClock) ? -1 : futureTime;
+  const offeredTime = useStore((state) => state.isManualClock) ? null : timePastEnd;
   const go = () => {
     const requestedTime = parseTypedTime(text);
     if (Number.isNaN(requestedTime)) return setProblem(labels.invalidTime);
     // The end time is displayed in whole milliseconds, so accept a value that was rounded up.
     if (requestedTime > endTime + 1000) {
-      setFutureTime(requestedTime);
+      setTimePastEnd(requestedTime);
       return setProblem(labels.pastEndOfRun(formatClock(endTime)));
     }
     onClose();
@@ -48,11 +47,11 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
           onChange={(newText) => {
             setText(newText);
             setProblem('');
-            setFutureTime(-1);
+            setTimePastEnd(null);
           }}
         />
         <div className={styles.foot}>
-          {offeredTime >= 0 && (
+          {offeredTime !== null && (
             <Button
               onClick={() => {
                 onClose();

@@ -43,7 +43,6 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
     Math.max(serverCount, ...targetMembers.voters, ...targetMembers.learners) + EXTRA_SERVERS,
   );
   const confirm = async () => {
-    // The reason that the command was rejected, or '' if it was accepted.
     const rejection = await actions.command('changeMembership', targetMembers);
     if (rejection === '') onClose();
     else setProblem(rejection);

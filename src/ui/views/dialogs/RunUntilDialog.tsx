@@ -23,15 +23,14 @@ const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
 /** Lists the conditions to run until. Choosing a condition that has parameters opens a form for them. */
 export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [expandedId, setExpandedId] = useState('');
-  // Whether to run the current run until the condition holds, or to search all runs with the model checker.
-  const [scope, setScope] = useState<'this' | 'all'>('this');
+  const [scope, setScope] = useState<'thisRun' | 'allRuns'>('thisRun');
   const presenting = useStore((state) => state.presenting);
   const conditions = OFFERED_CONDITIONS.filter(
-    (condition) => scope === 'this' || whyUnsupported(questionOf(condition)) === null,
+    (condition) => scope === 'thisRun' || whyUnsupported(questionOf(condition)) === null,
   );
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
-    if (scope === 'this') actions.runUntil(condition.id, args);
+    if (scope === 'thisRun') actions.runUntil(condition.id, args);
     else actions.openModelChecker({ question: questionOf(condition, args) });
   };
   return (
@@ -53,7 +52,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
             </button>
             {expandedId === condition.id && (
               <Form
-                submitLabel={scope === 'this' ? labels.run : labels.search}
+                submitLabel={scope === 'thisRun' ? labels.run : labels.search}
                 params={condition.params}
                 onRun={(args) => run(condition, args)}
               />

@@ -32,7 +32,7 @@ export const dialogText = {
     kinds: {
       role: 'role changes, such as becoming a candidate or stepping down',
       vote: 'granted votes',
-      refusal: 'rejected requests',
+      rejection: 'rejected requests',
       commit: 'commits, deleted entries and membership changes',
       apply: 'applied entries',
       client: 'client requests and responses',
@@ -46,8 +46,8 @@ export const dialogText = {
     outOfRange: (label: string, min: number, max: number) => `${label} must be a whole number from ${min} to ${max}.`,
     scopeLabel: 'Where to search',
     scopes: [
-      { value: 'this', label: 'In this run' },
-      { value: 'all', label: 'In all runs (model checker)' },
+      { value: 'thisRun', label: 'In this run' },
+      { value: 'allRuns', label: 'In all runs (model checker)' },
     ],
     search: 'Search',
   },

@@ -38,6 +38,7 @@ export function EditorSources(props: {
 
 /** The maximum length of a scenario file, in characters. */
 const MAX_FILE_SIZE = 1_000_000;
+const MAX_QUOTED_LENGTH = 160;
 
 type ImportedFile =
   | { readonly kind: 'scenario'; readonly name: string; readonly text: string }
@@ -64,7 +65,13 @@ export async function readScenarioFile(file: File): Promise<ImportedFile> {
     const [firstProblem] = await actions.checkScenario(text);
     if (firstProblem === undefined) return { kind: 'scenario', name, text };
     const line = (text.split('\n')[firstProblem.line - 1] ?? '').trim();
-    return { kind: 'invalid', name, text, firstProblem, lineText: line.length > 160 ? `${line.slice(0, 159)}…` : line };
+    return {
+      kind: 'invalid',
+      name,
+      text,
+      firstProblem,
+      lineText: line.length > MAX_QUOTED_LENGTH ? `${line.slice(0, MAX_QUOTED_LENGTH - 1)}…` : line,
+    };
   } catch {
     return { kind: 'unreadable', message: editorText.unreadableFile(name) };
   }

@@ -10,11 +10,11 @@ const PerspectiveHeadline = lazyComponent(async () => (await load()).Perspective
 const StepHeadline = lazyComponent(async () => (await load()).StepHeadline);
 
 /**
- * Returns the event that the headline describes, or -1 for none. The headline describes the selected event only in the
+ * Returns the event that the headline describes, or null. The headline describes the selected event only in the
  * space-time diagram, and a safety violation takes priority.
  */
 const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
-  historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : -1;
+  historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : null;
 
 /** Describes the current state of the cluster, what one server knows, the selected event or the latest step. */
 export function RunHeadline() {
@@ -38,6 +38,6 @@ export function RunHeadline() {
   // `fallback` is shown while the code loads, and `placeholder` while the data loads.
   const whileLoading = { placeholder: clusterHeadline, fallback: clusterHeadline };
   if (viewAs !== 0) return <PerspectiveHeadline viewAs={viewAs} {...whileLoading} />;
-  if (event >= 0) return <EventHeadline event={event} {...whileLoading} />;
+  if (event !== null) return <EventHeadline event={event} {...whileLoading} />;
   return isStepping && questionStep === null ? <StepHeadline {...whileLoading} /> : clusterHeadline;
 }

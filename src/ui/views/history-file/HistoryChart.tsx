@@ -19,6 +19,11 @@ export interface HistoryOperationsProps {
 }
 
 const MAX_CLIENT_COLUMN_WIDTH = 130;
+const CLIENT_COLUMN_PADDING = 20;
+const CLIENT_FONT_SIZE = 14;
+/** A bar that scrolls into view ends at this fraction of the plot's width, unless its start would be cut off. */
+const REVEAL_POSITION = 0.8;
+const REVEAL_MARGIN = 8;
 
 /**
  * Draws each operation as a bar from its request to its response. A line connects the linearization points in order.
@@ -32,8 +37,11 @@ export function HistoryChart({
 }: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const visibleWidth = useWidth(scroller, 0);
-  const nameWidths = operations.map(({ client }) => textWidth(historyFileText.client(client), 14, true));
-  const clientColumnWidth = Math.min(MAX_CLIENT_COLUMN_WIDTH, Math.ceil(Math.max(...nameWidths)) + 20);
+  const nameWidths = operations.map(({ client }) => textWidth(historyFileText.client(client), CLIENT_FONT_SIZE, true));
+  const clientColumnWidth = Math.min(
+    MAX_CLIENT_COLUMN_WIDTH,
+    Math.ceil(Math.max(...nameWidths)) + CLIENT_COLUMN_PADDING,
+  );
   const { width, height, rows, bars } = useMemo(
     () => layOutHistory(operations, visibleWidth - clientColumnWidth),
     [operations, visibleWidth, clientColumnWidth],
@@ -47,7 +55,7 @@ export function HistoryChart({
     const { scrollLeft, scrollTop, clientHeight } = element;
     // Leave most of the space on the left, to show the operations that came before the revealed operation.
     if (bar.left < scrollLeft || bar.right > scrollLeft + plotWidth) {
-      element.scrollLeft = Math.min(bar.left - 8, bar.right - 0.8 * plotWidth);
+      element.scrollLeft = Math.min(bar.left - REVEAL_MARGIN, bar.right - REVEAL_POSITION * plotWidth);
     }
     if (bar.y - bar.height < scrollTop || bar.y + bar.height / 2 > scrollTop + clientHeight) {
       element.scrollTop = bar.y - clientHeight / 2;

@@ -13,6 +13,9 @@ interface Props {
   readonly onQuery: (query: ExcerptQuery) => void;
 }
 
+/** The value of the option that shows every key. The other options have the index of their key. */
+const ALL_KEYS = -1;
+
 const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
   { value: 'conflict', label: historyFileText.scopes.conflict },
   { value: 'all', label: historyFileText.scopes.all },
@@ -20,7 +23,6 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
 
 /** Shows an excerpt of a checked history as a chart and a table, with the controls that choose the excerpt. */
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
-  // `key` limits the excerpt to one key, unless it is null.
   const { scope, key, previousPageStart, nextPageStart } = excerpt;
   const { keys, conflictSize, failedKey } = summary;
   const hasKeys = keys.length > 1 && scope === 'all';
@@ -41,12 +43,12 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
             <label>
               {historyFileText.key}
               <select
-                value={key === null ? -1 : keys.indexOf(key)}
+                value={key === null ? ALL_KEYS : keys.indexOf(key)}
                 onChange={({ currentTarget }) =>
                   onQuery({ scope, key: keys[Number(currentTarget.value)] ?? null, start: null })
                 }
               >
-                <option value={-1}>{historyFileText.allKeys}</option>
+                <option value={ALL_KEYS}>{historyFileText.allKeys}</option>
                 {keys.map((name, i) => (
                   <option key={name} value={i}>
                     {name}

@@ -18,13 +18,15 @@ interface Props extends Pick<StudentState, 'question' | 'answers'> {
   readonly onChoose: (option: number) => void;
 }
 
+const FALLBACK_OPTION_COUNT = 5;
+
 /** A student can still answer by letter, and read the options on the projector. */
 const DAMAGED_SLIDE: PhoneSlide = {
   kind: 'question',
   headline: joinText.damagedSlide,
   caption: '',
   question: '',
-  options: Array.from({ length: 5 }, () => ({ text: '', detail: '', because: '' })),
+  options: Array.from({ length: FALLBACK_OPTION_COUNT }, () => ({ text: '', detail: '', because: '' })),
   scene: null,
 };
 

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import type { LessonQuestion } from '../../../content/lessons/types.ts';
 import { formatClock, sentenceOf } from '../../../narration/index.ts';
-import { actions, useStore, type OpenLesson } from '../../store/index.ts';
+import { actions, useStore, type OpenLesson, type Evidence } from '../../store/index.ts';
 import { answerText, correctAnswerText } from '../../components/question/answers.ts';
 import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { questionText } from '../../components/question/text.ts';
@@ -17,14 +17,13 @@ import styles from './LessonPanel.module.css';
 
 /** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
 export function ExplanationPhase({ openLesson, step: { question }, children }: LessonPhaseProps) {
-  // Which event is shown: the one that proves the correct answer, or the one that disproves the user's wrong answer.
-  const [shownEvidence, setShownEvidence] = useState<'right' | 'wrong' | null>(null);
-  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const [shownEvidence, setShownEvidence] = useState<Evidence | null>(null);
+  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : null));
   const { grade } = openLesson;
   if (!question) return null;
-  const show = (answerKind: 'right' | 'wrong') => {
-    setShownEvidence(answerKind);
-    actions.showDecidingEvent(answerKind);
+  const show = (evidence: Evidence) => {
+    setShownEvidence(evidence);
+    actions.showDecidingEvent(evidence);
   };
   return (
     <>
@@ -35,16 +34,16 @@ export function ExplanationPhase({ openLesson, step: { question }, children }: L
         <Prose text={question.because} />
       </p>
       <div className={styles.proofs}>
-        <Button aria-pressed={shownEvidence === 'right'} onClick={() => show('right')}>
+        <Button aria-pressed={shownEvidence === 'provesCorrectAnswer'} onClick={() => show('provesCorrectAnswer')}>
           {lessonPlayerText.showWhyCorrect}
         </Button>
         {grade?.wrongAnswerFeedback && (
-          <Button aria-pressed={shownEvidence === 'wrong'} onClick={() => show('wrong')}>
+          <Button aria-pressed={shownEvidence === 'disprovesUserAnswer'} onClick={() => show('disprovesUserAnswer')}>
             {lessonPlayerText.showWhyIncorrect}
           </Button>
         )}
       </div>
-      {shownEvidence !== null && event >= 0 && <DecidingEvent key={event} event={event} />}
+      {shownEvidence !== null && event !== null && <DecidingEvent key={event} event={event} />}
       {children}
       <ContinueButton openLesson={openLesson} />
     </>

@@ -69,7 +69,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
     return () => observer.disconnect();
   }, [positionKey, isPhone]);
   const step = currentLessonStep(openLesson);
-  // Claims are general statements that the model checker can verify. They would reveal the answer, so they come later.
+  // A step's claims about all runs would reveal the answer, so they come later.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (
@@ -112,11 +112,10 @@ function headingText(openLesson: OpenLesson): string {
 }
 
 /**
- * Moves the focus to the next heading only after a click on a navigation button, which is inside the footer marked
- * `data-leads`. Other clicks leave the focus in place.
+ * Moves the focus to the next heading only after a click on a navigation button. Other clicks leave the focus in place.
  */
 function requestFocusOnNavigation({ target }: { readonly target: EventTarget }): void {
-  if (target instanceof Element && target.closest('[data-leads]')) requestPanelFocus();
+  if (target instanceof Element && target.closest('[data-navigation-buttons]')) requestPanelFocus();
 }
 
 const RULES = new Map(ruleGroups().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));

@@ -24,9 +24,8 @@ export function StepFooter({
   readonly hidesBackButton?: boolean;
   readonly children?: ReactNode;
 }) {
-  // After a click inside `data-leads`, the panel moves the focus to its next heading.
   return (
-    <div className={styles.foot} data-leads="">
+    <div className={styles.foot} data-navigation-buttons="">
       {children}
       {!hidesBackButton && (
         <Button variant="quiet" className={styles.back} onClick={actions.goToPreviousLessonStep}>

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import type { SettingId } from '../../../sim/index.ts';
-import { actions, catalog, useStore } from '../../store/index.ts';
+import { actions, catalog, useStore, NO_EVENT } from '../../store/index.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
@@ -19,7 +19,7 @@ const HINT_DELAY_MS = 20_000;
 
 export function ReadingPhase({
   openLesson,
-  step: { text, task, showsWhyPanel: showsExplanation, relatedPage },
+  step: { text, task, showsWhyPanel, relatedPage },
   children,
 }: LessonPhaseProps) {
   // This is false if the user skipped the task.
@@ -31,7 +31,7 @@ export function ReadingPhase({
         {/* The user already read the step's text during the task, so show the task's explanation instead. */}
         <Prose text={(isTaskDone && task?.because) || text} />
       </p>
-      {showsExplanation && isTaskDone && <LatestExplanation />}
+      {showsWhyPanel && isTaskDone && <LatestExplanation />}
       {relatedPage && (
         // The page opens on top of the lesson, which keeps its position.
         <p>
@@ -48,14 +48,13 @@ export function ReadingPhase({
 function LatestExplanation() {
   const explanation = useWorkerQuery(loadExplanation, LATEST_EVENT);
   if (!explanation) return null;
-  // -1 highlights no event.
   return (
     <section className={styles.proof} aria-labelledby="why">
       <h3 id="why">{lessonPlayerText.why}</h3>
       <p className={styles.note}>{lessonPlayerText.whyHint}</p>
       <ExplanationView
         explanation={explanation}
-        currentEvent={-1}
+        currentEvent={NO_EVENT}
         onJump={(event) => actions.select({ kind: 'event', event })}
       />
     </section>

@@ -87,7 +87,10 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
     const number = readNumber(newText);
     actions.draftAnswer(number === null ? null : { kind: 'number', number });
   };
-  const step = (delta: number) => write(String(Math.max(0, (readNumber(text) ?? (delta > 0 ? -1 : 1)) + delta)));
+  const step = (delta: 1 | -1) => {
+    const number = readNumber(text);
+    write(String(number === null ? 0 : Math.max(0, number + delta)));
+  };
   return (
     <>
       <label className={styles.instructions} htmlFor={id}>

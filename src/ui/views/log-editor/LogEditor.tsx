@@ -31,6 +31,10 @@ import { AnalysisAnnouncement, analysisSummary } from './AnalysisAnnouncement.ts
 import { logEditorText } from './text.ts';
 import styles from './LogEditor.module.css';
 
+/** From this many servers on, the rows are more compact. */
+const LARGE_CLUSTER_SIZE = 7;
+const MIN_COLUMNS = 6;
+
 const LEVELS = Object.keys(logEditorText.levels) as PuzzleLevel[];
 const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
 const SIZE_CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 }, (_, i) =>
@@ -129,7 +133,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
           className={styles.form}
           aria-label={logEditorText.form}
           data-solving={shownPuzzle !== null || undefined}
-          data-many={draft.length >= 7 || undefined}
+          data-many={draft.length >= LARGE_CLUSTER_SIZE || undefined}
         >
           <div className={styles.presets}>
             <span aria-hidden="true">{logEditorText.startWith}</span>
@@ -159,7 +163,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
           )}
           <LogTable
             firstIndex={firstIndex}
-            columns={Math.max(6, ...logs.map(({ log }) => log.length - firstIndex + 1))}
+            columns={Math.max(MIN_COLUMNS, ...logs.map(({ log }) => log.length - firstIndex + 1))}
           >
             {logs.map((serverLog, i) => (
               <ServerRow

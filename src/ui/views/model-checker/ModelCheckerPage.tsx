@@ -27,15 +27,14 @@ export function ModelCheckerPage() {
   }, [preset]);
   const parentPage = useToolParentPage();
   const { form, output } = useQueryForm();
-  // The id of the search whose result is shown, or 0 for none.
-  const searchId = output.kind === 'searchResult' ? output.id : 0;
+  const shownSearchId = output.kind === 'searchResult' ? output.id : null;
   const page = useRef<HTMLDivElement>(null);
   const resultSection = useRef<HTMLElement>(null);
   useEffect(() => {
     if (output.kind === 'nothing')
       page.current!.querySelector<HTMLElement>('input:checked')?.focus({ preventScroll: true });
     else if (output.kind !== 'waiting') revealResult(resultSection.current!);
-  }, [output.kind, searchId]);
+  }, [output.kind, shownSearchId]);
   return (
     <Page
       title={modelCheckerText.title}
@@ -44,14 +43,14 @@ export function ModelCheckerPage() {
       onEscape={modelCheckResults.stopAll}
     >
       <div ref={page} className={styles.page}>
-        <div className={styles.side}>{form && <QueryForm form={form} hasSearched={searchId !== 0} />}</div>
+        <div className={styles.side}>{form && <QueryForm form={form} hasSearched={shownSearchId !== null} />}</div>
         <section ref={resultSection} className={styles.main} aria-label={modelCheckerText.resultLabel} tabIndex={-1}>
           <Content output={output} />
-          <PreviousSearches currentSearchId={searchId} />
+          <PreviousSearches currentSearchId={shownSearchId} />
           {form && <SuggestedQueries />}
         </section>
       </div>
-      <ResultAnnouncement id={searchId} />
+      <ResultAnnouncement id={shownSearchId} />
     </Page>
   );
 }
@@ -83,7 +82,6 @@ function Content({ output }: { readonly output: ModelCheckOutput }) {
       return <SearchResult key={output.id} id={output.id} />;
     case 'nextOutcomes':
       return <NextSteps {...output} />;
-    // Why a rule is needed, explained without a search.
     case 'ruleNecessity': {
       const { kind, reason, exampleScenario } = output.necessity;
       return (

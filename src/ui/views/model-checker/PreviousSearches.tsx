@@ -15,7 +15,7 @@ const ICON_PATHS = {
 };
 
 /** A card for each of the other searches since the page loaded. Unfinished searches keep running in the background. */
-export function PreviousSearches({ currentSearchId }: { readonly currentSearchId: number }) {
+export function PreviousSearches({ currentSearchId }: { readonly currentSearchId: number | null }) {
   const otherSearches = useModelCheckResults((state) => state.searches).filter(({ id }) => id !== currentSearchId);
   if (otherSearches.length === 0) return null;
   return (

@@ -16,7 +16,7 @@ import { RunPicture } from './run/RunPicture.tsx';
 import { countsText, describeOutcome, requestText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-const useSearch = (id: number): ModelCheckEntry | undefined =>
+const useSearch = (id: number | null): ModelCheckEntry | undefined =>
   useModelCheckResults(({ searches }) => searches.find((search) => search.id === id));
 
 /** Shows a search's progress while it runs, and then its result. */
@@ -74,7 +74,7 @@ export function SearchResult({ id }: { readonly id: number }) {
 }
 
 /** Announces the result to screen readers, but not the changing statistics. */
-export function ResultAnnouncement({ id }: { readonly id: number }) {
+export function ResultAnnouncement({ id }: { readonly id: number | null }) {
   const modelCheck = useSearch(id);
   const outcome = modelCheck && describeOutcome(modelCheck);
   return (

@@ -14,6 +14,8 @@ const WIDTH = 1020;
 const CLUSTER_HEIGHT = 440;
 /** The height of the indexes and the notes around the rows of the logs. */
 const LOGS_MARGIN = 90;
+const ROW_HEIGHTS = { tall: 68, compact: 33 };
+const MAX_SERVERS_WITH_TALL_ROWS = 7;
 
 export const PrintedCluster = ({ state }: { readonly state: PrintedState }) => (
   <Picture scene={sceneOf(state, { views: ['cluster'] })} width={WIDTH} height={CLUSTER_HEIGHT} hidesVerdicts />
@@ -34,7 +36,8 @@ export function PrintedLogs({
     : logs.entries;
   const focus: Focus = { views: ['logs'], fields: selectHasMembershipChanged(state) ? ['configuration'] : [] };
   const scene = sceneOf({ ...state, logs: { ...logs, entries } }, focus);
-  const height = LOGS_MARGIN + serverCount * (serverCount <= 7 ? 68 : 33);
+  const height =
+    LOGS_MARGIN + serverCount * (serverCount <= MAX_SERVERS_WITH_TALL_ROWS ? ROW_HEIGHTS.tall : ROW_HEIGHTS.compact);
   return (
     <figure>
       <figcaption>{handoutText.logs(formatClock(clock))}</figcaption>

@@ -28,7 +28,7 @@ export function ProjectorWindow({ className, style, children, ...divProps }: HTM
       <div key={scale} className={styles.enlarged}>
         {children}
       </div>
-      <LaserRing />
+      <PointerRing />
       <BlankScreen />
     </div>
   );
@@ -39,7 +39,7 @@ let lastPointer = { x: window.innerWidth / 2, y: window.innerHeight / 2 };
 window.addEventListener('pointermove', ({ clientX: x, clientY: y }) => (lastPointer = { x, y }), { passive: true });
 
 /** A hollow ring for pointing at things. It follows the pointer until a click fixes it in place. */
-function LaserRing() {
+function PointerRing() {
   const pointer = useStore((state) => state.pointerRing);
   const ring = useRef<HTMLDivElement>(null);
   const isVisible = pointer !== null;

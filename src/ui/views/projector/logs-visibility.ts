@@ -1,9 +1,9 @@
-/** Decides whether the presentation can be controlled by hand, and whether the live views include the logs. */
+/** Decides whether the presenter controls the run, and whether the live views include the logs. */
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 
-/** The presenter controls the run by hand if there is no lesson, or if its step has a task. */
-export const selectIsControlledByHand = ({ lesson }: State): boolean =>
+/** The presenter controls the run if there is no lesson, or if its step has a task. */
+export const selectPresenterControlsRun = ({ lesson }: State): boolean =>
   lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task !== undefined);
 
 /** By default, the logs appear once they have entries, unless client operations need the space. */

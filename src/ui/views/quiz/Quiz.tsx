@@ -22,7 +22,7 @@ import {
   openExampleRun,
   type QuizViewState,
   type QuizVisit,
-} from './proof-run.ts';
+} from './example-run.ts';
 import { QuizQuestionCard } from './QuizQuestionCard.tsx';
 import { QuestionList, QuizResults } from './QuizResults.tsx';
 import { QuizSectionPicker, QuizSidebar } from './QuizSidebar.tsx';
@@ -34,6 +34,7 @@ import {
   type QuizPosition,
   quizSections,
   startingQuestion,
+  BEFORE_FIRST_QUESTION,
 } from './sections.ts';
 import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
@@ -74,7 +75,7 @@ function requestedVisits(sections: readonly QuizSection[], state: State): readon
   const position =
     (quizPreset && positionOfQuestion(sections, quizPreset.item, quizPreset.variantIndex)) ??
     startingQuestion(sections, pageSection, progress);
-  return position ? [{ ...position, submittedOption: -1 }] : [];
+  return position ? [{ ...position, submittedOption: null }] : [];
 }
 
 /** Returns the view that was saved before showing an example run, unless another question or topic is requested. */
@@ -92,7 +93,6 @@ function Questions(content: Content) {
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
   const [view, setView] = useState(() => initialView(content));
-  // `visits` lists the questions that the user has opened, with the current one last.
   const { dueQuestions, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, dueQuestions), [syllabus, dueQuestions]);
   useEffect(clearSavedQuizView, []);
@@ -111,17 +111,20 @@ function Questions(content: Content) {
     [sections],
   );
 
-  // A visit's `submittedOption` is -1 until the user submits an answer.
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.sectionId);
   const question = visit && section?.questions[visit.questionIndex];
-  const nextQuestion = nextQuestionAfter(sections, visit ?? { sectionId: OVERVIEW_ID, questionIndex: -1 }, progress);
+  const nextQuestion = nextQuestionAfter(
+    sections,
+    visit ?? { sectionId: OVERVIEW_ID, questionIndex: BEFORE_FIRST_QUESTION },
+    progress,
+  );
   const setVisits = (newVisits: readonly QuizVisit[]) => {
     setView({ dueQuestions, visits: newVisits });
     if (sectionIdOf(newVisits) !== sectionIdOf(visits)) actions.setPage('quiz', sectionIdOf(newVisits));
   };
   const goToQuestion = ({ sectionId, questionIndex }: QuizPosition) =>
-    setVisits([...visits, { sectionId, questionIndex, submittedOption: -1 }]);
+    setVisits([...visits, { sectionId, questionIndex, submittedOption: null }]);
   const isEndOfReview = section?.id === DUE_SECTION_ID && visit?.questionIndex === section.questions.length - 1;
   return (
     <>
@@ -141,7 +144,7 @@ function Questions(content: Content) {
             question={question}
             position={quizText.position(visit.questionIndex + 1, section.questions.length)}
             submittedOption={visit.submittedOption}
-            note={visit.submittedOption >= 0 && isEndOfReview ? quizText.reviewFinished : ''}
+            note={visit.submittedOption !== null && isEndOfReview ? quizText.reviewFinished : ''}
             nextLabel={quizText.next[nextQuestion.kind](
               sections.find(({ id }) => id === nextQuestion.sectionId)!.title,
             )}

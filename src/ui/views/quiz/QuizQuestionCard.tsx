@@ -20,8 +20,8 @@ interface Props {
   readonly question: DueQuizItem;
   /** The question's position, such as "Question 2 of 6". */
   readonly position: string;
-  /** The index of the submitted option, or -1 before submission. */
-  readonly submittedOption: number;
+  /** The index of the submitted option, or null before submission. */
+  readonly submittedOption: number | null;
   /** A note to show below the buttons, or ''. */
   readonly note: string;
   /** The label of the button that goes to the next question. */
@@ -49,7 +49,7 @@ export function QuizQuestionCard({
   onShowExampleRun,
 }: Props) {
   const [chosenIndex, setChosenIndex] = useState(-1);
-  const isSubmitted = submittedOption >= 0;
+  const isSubmitted = submittedOption !== null;
   const heading = useRef<HTMLHeadingElement>(null);
   const { text, answers } = question.variant;
   useEffect(() => heading.current?.focus(), []);
@@ -72,7 +72,7 @@ export function QuizQuestionCard({
       <h2 ref={heading} id="question" tabIndex={-1}>
         <Prose text={text} isInsideControl />
       </h2>
-      {isSubmitted ? (
+      {submittedOption !== null ? (
         <Answered variant={question.variant} chosenIndex={submittedOption} />
       ) : (
         <OptionCards options={answers} chosenIndex={chosenIndex} onChoose={setChosenIndex} />

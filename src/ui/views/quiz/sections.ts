@@ -11,6 +11,7 @@ export interface QuizPosition {
   readonly questionIndex: number;
 }
 
+export const BEFORE_FIRST_QUESTION = -1;
 export const DUE_SECTION_ID = 'due';
 /** The page that lists all questions, which is not a section of its own. */
 export const OVERVIEW_ID = 'all';
@@ -43,7 +44,7 @@ export interface NextQuizQuestion extends QuizPosition {
   readonly kind: (typeof PRIORITIES)[number];
 }
 
-/** Returns the question to ask next, which always exists. Pass the index -1 to get a section's first question. */
+/** Returns the question to ask next, which always exists.  */
 export function nextQuestionAfter(
   sections: readonly QuizSection[],
   { sectionId, questionIndex }: QuizPosition,
@@ -78,7 +79,7 @@ export function nextQuestionAfter(
 
 /** Returns the question that a section starts with: an unanswered one if possible, and then a missed one. */
 export const firstQuestionOf = (section: QuizSection, progress: LessonProgress): QuizPosition =>
-  nextQuestionAfter([section], { sectionId: section.id, questionIndex: -1 }, progress);
+  nextQuestionAfter([section], { sectionId: section.id, questionIndex: BEFORE_FIRST_QUESTION }, progress);
 
 /**
  * Returns the question that the quiz opens with for a section, or null for the overview. An unknown section gives the
@@ -92,7 +93,7 @@ export function startingQuestion(
   if (sectionId === OVERVIEW_ID) return null;
   const section = sections.find(({ id }) => id === sectionId);
   if (section && section.id !== DUE_SECTION_ID) return firstQuestionOf(section, progress);
-  return nextQuestionAfter(sections, { sectionId: DUE_SECTION_ID, questionIndex: -1 }, progress);
+  return nextQuestionAfter(sections, { sectionId: DUE_SECTION_ID, questionIndex: BEFORE_FIRST_QUESTION }, progress);
 }
 
 export interface AnswerTally {

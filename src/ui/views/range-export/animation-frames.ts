@@ -20,6 +20,8 @@ export interface AnimationFrame {
 
 export const MAX_SECONDS = 20;
 const DURATIONS = { first: 1000, moving: 80, keyEvent: 1200, last: 2200 };
+/** Keeps a short range from filling all the spare time with slow motion. */
+const MAX_FRAMES_PER_WEIGHT = 1.5;
 const MAX_KEY_FRAMES = Math.floor((MAX_SECONDS * 1000 - DURATIONS.first - DURATIONS.last) / DURATIONS.keyEvent);
 
 export function planAnimation(sequence: EventSequence): readonly AnimationFrame[] {
@@ -62,21 +64,21 @@ function messagesOfEvent(
   return received === null ? sent : [received, ...sent.filter(({ isReply, to }) => isReply && to === received.from)];
 }
 
-/** Spends the time that the stops leave on the gaps between them. */
+/** Adds frames between the stops, as many as fit into the time that is left. */
 function withMovingFrames(
   stops: readonly AnimationFrame[],
   { start, events }: EventSequence,
 ): readonly AnimationFrame[] {
   const spareFrames = (MAX_SECONDS * 1000 - sum(stops, ({ duration }) => duration)) / DURATIONS.moving;
   // The square root gives a 10 ms message a few frames, without giving a 300 ms timeout hundreds.
-  const wishes = stops.slice(1).map(({ moment }, i) => Math.sqrt((moment.now - stops[i]!.moment.now) / 1000));
-  const scale = Math.min(1.5, spareFrames / (sum(wishes) + 1));
+  const gapWeights = stops.slice(1).map(({ moment }, i) => Math.sqrt((moment.now - stops[i]!.moment.now) / 1000));
+  const scale = Math.min(MAX_FRAMES_PER_WEIGHT, spareFrames / (sum(gapWeights) + 1));
   const momentAt = (now: number): Moment => ({
     events: start.events + events.filter(({ at }) => at <= now).length,
     now,
   });
   return stops.flatMap((stop, i) => {
-    const stepCount = Math.floor((wishes[i] ?? 0) * scale);
+    const stepCount = Math.floor((gapWeights[i] ?? 0) * scale);
     const movingFrames = Array.from({ length: Math.max(0, stepCount - 1) }, (_, step) => {
       const gap = stops[i + 1]!.moment.now - stop.moment.now;
       const moment = momentAt(stop.moment.now + Math.floor((gap * (step + 1)) / stepCount));

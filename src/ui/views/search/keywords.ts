@@ -1,6 +1,7 @@
 /** Ranks entries by keywords, for queries that are whole questions. */
 import { containsAllTerms } from '../../components/text/text-search.ts';
 import type { SearchEntry } from './entries.ts';
+import { RANK } from './ranks.ts';
 
 /** Words that are too common to identify a topic. */
 const STOP_WORDS = new Set(
@@ -20,8 +21,7 @@ const MIN_SCORE_RATIO = 0.6;
 const TITLE_WEIGHT = 1.5;
 
 /**
- * Returns the entries that contain the most keywords, with more weight on rare words and on titles. `rank` is 4 for
- * the best entry and approaches 5 for the worst. Lower ranks are listed first.
+ * Returns the entries that contain the most keywords, with more weight on rare words and on titles.
  */
 export function rankByKeywords(
   entries: readonly SearchEntry[],
@@ -39,5 +39,5 @@ export function rankByKeywords(
   const bestScore = Math.max(...scores.values());
   return [...scores]
     .filter(([, score]) => score > 0 && score >= MIN_SCORE_RATIO * bestScore)
-    .map(([entry, score]) => ({ entry, rank: 5 - score / bestScore }));
+    .map(([entry, score]) => ({ entry, rank: RANK.worstKeywordMatch - score / bestScore }));
 }

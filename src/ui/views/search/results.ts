@@ -12,6 +12,7 @@ import type { SearchEntry, SearchEntryKind } from './entries.ts';
 import { isQuestionAboutLogs } from './exam-question.ts';
 import { createSpeller } from './spelling.ts';
 import { rankByKeywords, keywordsOf } from './keywords.ts';
+import { RANK } from './ranks.ts';
 
 export interface SearchHit {
   readonly entry: SearchEntry;
@@ -65,14 +66,14 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
     // Also search for the topic's standard name, because the query may be a synonym.
     const phrasings = topic ? [terms, searchTermsOf(topic.name)] : [terms];
     const queryNamesTopic = topic !== null && namesOf(topic).some((name) => startsWithTerms(name, terms));
-    // If only part of the query names the topic, its links rank below titles that match the whole query.
-    const linkRanks = new Map<string, number>((topic?.links ?? []).map((id) => [id, queryNamesTopic ? 0 : 2]));
-    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_PUZZLES_ID, -1);
+    const linkRank = queryNamesTopic ? RANK.linkedFromTopic : RANK.linkedFromPartOfQuery;
+    const linkRanks = new Map<string, number>((topic?.links ?? []).map((id) => [id, linkRank]));
+    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_PUZZLES_ID, RANK.directAnswer);
     const linkedEntries = [...linkRanks].flatMap(([id, rank]) => {
       const entry = byId.get(id);
       // A query that is exactly an action's title, such as "Add a server", puts that action first.
       const isExactAction = entry?.kind === 'action' && terms.length > 1 && isSamePhrase(entry.title, terms);
-      return entry ? [{ entry, rank: isExactAction ? -1 : rank }] : [];
+      return entry ? [{ entry, rank: isExactAction ? RANK.directAnswer : rank }] : [];
     });
     const unlinkedEntries = entries.filter((entry) => !linkedEntries.some((link) => link.entry === entry));
     const server = Number(terms.find((term) => SERVER_PATTERN.test(term))?.slice(1) ?? 0);
@@ -82,9 +83,9 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
         entry,
         rank: rankOf(entry, entry.kind === 'action' ? [actionTerms, ...phrasings.slice(1)] : phrasings),
       }))
-      .filter(({ rank }) => rank > 0);
-    // Fall back to keywords if no entry contains all the typed terms, which is what a rank of 3 or less means.
-    const usesKeywords = !queryNamesTopic && !fullMatches.some(({ rank }) => rank <= 3);
+      .filter(({ rank }) => rank !== RANK.noMatch);
+    // Fall back to keywords if no entry contains all the typed terms.
+    const usesKeywords = !queryNamesTopic && !fullMatches.some(({ rank }) => rank <= RANK.textContainsQuery);
     const keywords = usesKeywords ? keywordsOf(terms) : [];
     const highlightedTerms = usesKeywords ? keywords : [...new Set(phrasings.flat())];
     const rankedEntries = [
@@ -146,20 +147,20 @@ function subphrasesOf(terms: readonly string[]): readonly (readonly string[])[] 
   });
 }
 
+/** The terms as typed, followed by those of the glossary topic's standard name if the query has a topic. */
 type Phrasings = readonly (readonly string[])[];
 
-/**
- * Ranks an entry, lower being better. The rank is 1 if the title equals the query, 1.5 if it starts with the query, 2
- * if it contains the query, and 3 if the texts do. It is 4 or 5 if the title or the texts contain only the topic's
- * name, and -1 for no match.
- */
 function rankOf({ title, texts }: SearchEntry, phrasings: Phrasings): number {
   const [typed = [], topicName] = phrasings;
-  if (typed.length === 0) return -1;
-  if (containsAllTerms([title], typed)) return isSamePhrase(title, typed) ? 1 : startsWithTerms(title, typed) ? 1.5 : 2;
-  if (containsAllTerms([title, ...texts], typed)) return 3;
-  if (topicName === undefined) return -1;
-  return containsAllTerms([title], topicName) ? 4 : containsAllTerms(texts, topicName) ? 5 : -1;
+  if (typed.length === 0) return RANK.noMatch;
+  if (containsAllTerms([title], typed)) {
+    if (isSamePhrase(title, typed)) return RANK.titleEqualsQuery;
+    return startsWithTerms(title, typed) ? RANK.titleStartsWithQuery : RANK.titleContainsQuery;
+  }
+  if (containsAllTerms([title, ...texts], typed)) return RANK.textContainsQuery;
+  if (topicName === undefined) return RANK.noMatch;
+  if (containsAllTerms([title], topicName)) return RANK.titleContainsTopic;
+  return containsAllTerms(texts, topicName) ? RANK.textContainsTopic : RANK.noMatch;
 }
 
 /**

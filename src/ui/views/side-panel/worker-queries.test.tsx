@@ -131,15 +131,15 @@ describe('the list of rules', () => {
   test('shows a dash instead of zero for a rule that is not counted', () =>
     expect(text(boxes())).toMatch(/PS-6 [^§]*? – not counted/));
   test('highlights the rules that fired in the event, and can list only those', () => {
-    // `data-lit` highlights a rule with its verdict: 'tookEffect' if it took effect, and `'refused'` if it rejected something.
-    expect(renderView(boxes()).querySelectorAll('[data-lit="tookEffect"]')).toHaveLength(1);
+    // `data-highlighted` highlights a rule with its verdict: 'tookEffect' if it took effect, and `'refused'` if it rejected something.
+    expect(renderView(boxes()).querySelectorAll('[data-highlighted="tookEffect"]')).toHaveLength(1);
     expect(text(boxes(true))).toMatch(/^RequestVote RPC §5\.1–5\.4 Election restriction RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');
     expect(text(boxes(true, { ...voteEvent, firedRules: [] }))).toContain('This event did not trigger any rules.');
   });
   test('highlights a rejection differently', () => {
     const row = { ...voteEvent, firedRules: [{ rule: 'RV-2', verdict: 'rejected', facts: { votedFor: 2 } }] } as const;
-    expect(renderView(boxes(false, row)).querySelector('[data-lit="rejected"]')).toBeInTheDocument();
+    expect(renderView(boxes(false, row)).querySelector('[data-highlighted="rejected"]')).toBeInTheDocument();
   });
 });
 

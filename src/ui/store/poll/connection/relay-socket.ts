@@ -5,6 +5,9 @@ import { parseMessage, PROTOCOL_VERSION } from '../../../../formats/poll/message
 
 const PING_INTERVAL_MS = 15_000;
 const REPLY_TIMEOUT_MS = 6000;
+const CONNECTION_TIMEOUT_MS = 10_000;
+const RECONNECT_DELAY_MS = { min: 300, spread: 500 };
+const MAX_BACKOFF_FACTOR = 5;
 
 /** Where and how to connect. The defaults are right for a page, so only code that runs in Node sets these. */
 export interface RelayTransport {
@@ -39,12 +42,12 @@ export function openRelaySocket<Incoming, Outgoing>({
 }: RelaySocketOptions<Incoming>): RelaySocket<Outgoing> {
   const url = new URL(`relay/${role}?version=${PROTOCOL_VERSION}`, pageUrl).href.replace(/^http/, 'ws');
   // Random delays keep a whole lecture hall from reconnecting at the same moment.
-  const delay = 300 + Math.random() * 500;
+  const delay = RECONNECT_DELAY_MS.min + Math.random() * RECONNECT_DELAY_MS.spread;
   const socket = new ReconnectingWebSocket(url, undefined, {
     WebSocket,
     minReconnectionDelay: delay,
-    maxReconnectionDelay: 5 * delay,
-    connectionTimeout: 10_000,
+    maxReconnectionDelay: MAX_BACKOFF_FACTOR * delay,
+    connectionTimeout: CONNECTION_TIMEOUT_MS,
   });
   const listeners = new AbortController();
   const { signal } = listeners;

@@ -2,8 +2,10 @@
 import * as v from 'valibot';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+/** A `Date` can't represent much more than this. */
+const MAX_TIME = 8e15;
 /** Milliseconds since 1970, by this device's clock. */
-const time = v.pipe(count, v.maxValue(8e15));
+const time = v.pipe(count, v.maxValue(MAX_TIME));
 
 const round = v.object({
   /** Null while the round is open. */

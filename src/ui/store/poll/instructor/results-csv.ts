@@ -14,7 +14,7 @@ export function formatPollCsv({ questions }: PollResults): string {
         title,
         text,
         roundIndex + 1,
-        String.fromCharCode(65 + i),
+        String.fromCharCode('A'.charCodeAt(0) + i),
         option.text,
         isGraded ? (option.isCorrect ? 'yes' : 'no') : '',
         counts[i] ?? 0,

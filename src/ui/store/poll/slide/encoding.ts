@@ -10,6 +10,9 @@ import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { withoutVerdicts } from './verdicts.ts';
 import { STANDARD_MESSAGE_KINDS } from '../../../../formats/former-names.ts';
 
+/** Each option is named by a letter. */
+const MAX_OPTIONS = 26;
+
 const PhoneSlide = v.object({
   kind: v.picklist(['statement', 'question', 'answer']),
   headline: v.string(),
@@ -17,7 +20,10 @@ const PhoneSlide = v.object({
   /** The question's text, or '' on a statement slide. */
   question: v.string(),
   /** `because` explains an option, and is sent only with the answer. */
-  options: v.pipe(v.array(v.object({ text: v.string(), detail: v.string(), because: v.string() })), v.maxLength(26)),
+  options: v.pipe(
+    v.array(v.object({ text: v.string(), detail: v.string(), because: v.string() })),
+    v.maxLength(MAX_OPTIONS),
+  ),
   /** The phone doesn't validate a scene. It shows a note instead of a picture that it can't draw. */
   scene: v.nullable(v.union([v.literal('too-large'), v.custom<Scene>((value) => typeof value === 'object')])),
 });

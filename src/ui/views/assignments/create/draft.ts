@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { EMPTY_QUIZ_DRAFT, loadQuizDraft, type QuizDraft, saveQuizDraft } from '../../../store/assignments/index.ts';
 import type { Goal } from './goals.ts';
 
-/** `start` and `goals` refer to the open run, so they are not saved. */
+/** These fields refer to the open run, so they are not saved. */
 interface AssignmentDraft extends QuizDraft {
   /** 'beginning', 'now', or the position of the run's first action that students don't get. */
   readonly start: string;

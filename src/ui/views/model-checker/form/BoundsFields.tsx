@@ -11,8 +11,7 @@ const COMMON_BOUNDS: readonly BoundId[] = ['steps', 'crashes', 'term', 'writes']
 const ADVANCED_BOUNDS = BOUNDS.map(({ id }) => id).filter(
   (id) => id !== 'messagesInFlight' && !COMMON_BOUNDS.includes(id),
 );
-// With 'single', no message stays in flight between steps. With 'overlap', messages can be delayed past later steps.
-const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
+const DELIVERY_MODES = (['oneAtATime', 'delayed'] as const).map((value) => ({
   value,
   label: queryFormText.deliveryModes[value],
 }));
@@ -22,7 +21,7 @@ const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
  * message is delayed.
  */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
-  const deliveryMode = bounds.messagesInFlight === 0 ? 'single' : 'overlap';
+  const deliveryMode = bounds.messagesInFlight === 0 ? 'oneAtATime' : 'delayed';
   const field = (id: BoundId) => {
     const { label, min, max, allowsInfinity = false } = BOUNDS.find((bound) => bound.id === id)!;
     return (
@@ -48,9 +47,9 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
         label={queryFormText.delivery}
         choices={DELIVERY_MODES}
         value={deliveryMode}
-        onChange={(mode) => queryFormActions.setBounds({ messagesInFlight: mode === 'single' ? 0 : 1 })}
+        onChange={(mode) => queryFormActions.setBounds({ messagesInFlight: mode === 'oneAtATime' ? 0 : 1 })}
       />
-      {deliveryMode === 'overlap' && field('messagesInFlight')}
+      {deliveryMode === 'delayed' && field('messagesInFlight')}
       <p className={styles.note}>{queryFormText.deliveryNotes[deliveryMode]}</p>
       <details>
         <summary>{queryFormText.moreBounds}</summary>

@@ -34,12 +34,11 @@ export const queryFormText = {
   invalidNumber: (label: string, min: string, max: string, mayBeEmpty: boolean) =>
     `${label}: enter a whole number from ${min} to ${max}${mayBeEmpty ? ', or leave the field empty for no limit' : ''}.`,
   delivery: 'Message delivery',
-  // With `single`, no message stays in flight between steps. With `overlap`, several messages can be in flight.
-  deliveryModes: { single: 'One message at a time', overlap: 'Delayed messages' },
+  deliveryModes: { oneAtATime: 'One message at a time', delayed: 'Delayed messages' },
   deliveryNotes: {
-    single:
+    oneAtATime:
       'Each step is a timeout, a crash, a client write, or an RPC together with its reply. This mode is fast, but it misses bugs that require a delayed message.',
-    overlap:
+    delayed:
       'Messages can also be delayed, reordered or duplicated. This mode is slower, and it still misses bugs that require more messages in flight than the bound allows.',
   },
   disabledRuleLabel: 'Rule to turn off for this search',

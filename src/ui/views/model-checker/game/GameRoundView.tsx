@@ -23,7 +23,7 @@ import styles from './Game.module.css';
 /** Shows the level's goal, the run so far, and the steps to choose from. */
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
-  const { level, isRuleEnabled: areAllRulesOn, run, violatesProperty } = round;
+  const { level, areAllRulesOn, run, violatesProperty } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
   const nextLevel = levels[number];
   const canContinue = !violatesProperty && getStepsLeft(round) > 0 && round.nextSteps.length > 0;

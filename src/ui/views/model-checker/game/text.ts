@@ -28,7 +28,7 @@ export const gameText = {
   par: ({ shortestStepCount }: GameLevel) => `Par ${shortestStepCount}`,
   score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hintCountSuffix(score.hints)}`,
   round: 'Current level',
-  levelOverline: (number: number, { level, isRuleEnabled: areAllRulesOn }: GameRound) =>
+  levelOverline: (number: number, { level, areAllRulesOn }: GameRound) =>
     `Level ${number} · ${areAllRulesOn ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
   solution: ({ level, run }: GameRound) =>
     `Break it: ${level.property} violated in ${stepCountText(run.steps.length)} without the ${disabledRuleText(level.rule).requirementName}`,
@@ -45,7 +45,7 @@ export const gameText = {
 } as const;
 
 export function describeRound(round: GameRound): { readonly title: string; readonly detail: string } {
-  const { level, isRuleEnabled: areAllRulesOn, run, violatesProperty, hintsUsed, nextSteps } = round;
+  const { level, areAllRulesOn, run, violatesProperty, hintsUsed, nextSteps } = round;
   const { label, help } = disabledRuleText(level.rule);
   if (violatesProperty) {
     const stepsOverPar = run.steps.length - level.shortestStepCount;

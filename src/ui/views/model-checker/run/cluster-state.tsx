@@ -9,6 +9,12 @@ import type { RunLogColumns } from './layout.ts';
 import { runPictureText } from './text.ts';
 import styles from './cluster-state.module.css';
 
+/** In pixels. An entry shows its term, and its command in the room that is left. */
+const ENTRY_PADDING = 14;
+const ENTRY_GAP = 3;
+const DIGIT_WIDTH = 9;
+const FONT_SIZE = 13;
+
 /**
  * Shows each server's role and term. The CSS variables `--row` and `--head` set the heights of the rows and the header.
  */
@@ -29,13 +35,19 @@ export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluste
 /** Shows the last entries of each server's log, in rows that line up with `ClusterServers`. */
 export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readonly columns: RunLogColumns }) {
   const { servers, longestLogLength } = props.cluster;
-  const { count, columnSpacing: columnPitch, hasCommands } = props.columns;
+  const { count, columnSpacing, hasCommands } = props.columns;
   const firstIndex = Math.max(1, longestLogLength - count + 1);
   const columns = { first: firstIndex, last: firstIndex + count - 1 };
   const commandOf = (entry: LogEntryData) =>
-    hasCommands ? firstThatFits(commandTexts(entry), columnPitch - 14 - 9 * String(entry.term).length, 13) : '';
+    hasCommands
+      ? firstThatFits(
+          commandTexts(entry),
+          columnSpacing - ENTRY_PADDING - DIGIT_WIDTH * String(entry.term).length,
+          FONT_SIZE,
+        )
+      : '';
   return (
-    <div style={{ '--pitch': `${columnPitch}px` } as CSSProperties}>
+    <div style={{ '--pitch': `${columnSpacing}px` } as CSSProperties}>
       <div className={styles.indices} aria-hidden="true">
         {columnIndexes(columns).map((index) => (
           <span key={index}>{index}</span>
@@ -53,7 +65,7 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
                 command={entry ? commandOf(entry) : ''}
                 isConfiguration={entry?.kind === 'configuration'}
                 willBeOverwritten={entry?.willBeOverwritten}
-                width={columnPitch - 3}
+                width={columnSpacing - ENTRY_GAP}
                 height={26}
               />
             ))}

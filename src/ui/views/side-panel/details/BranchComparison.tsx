@@ -16,6 +16,7 @@ import {
   type BranchInfo,
   type BranchComparisonResult,
   type BranchDifference,
+  NO_BRANCH,
 } from '../../../store/index.ts';
 import { TextButton, PanelNote, PanelTable, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -157,8 +158,7 @@ function ComparisonActions({ otherBranchId }: { otherBranchId: number }) {
     <div className={styles.actions}>
       <Button
         onClick={() => {
-          // 0 ends the comparison.
-          actions.compareWithBranch(0);
+          actions.compareWithBranch(NO_BRANCH);
           actions.showBranch(otherBranchId);
         }}
       >
@@ -166,7 +166,7 @@ function ComparisonActions({ otherBranchId }: { otherBranchId: number }) {
       </Button>
       {/* Switching to the compared branch makes the store compare it with the previous branch. */}
       <Button onClick={() => actions.showBranch(otherBranchId)}>{labels.swap}</Button>
-      <Button onClick={() => actions.compareWithBranch(0)}>{labels.stop}</Button>
+      <Button onClick={() => actions.compareWithBranch(NO_BRANCH)}>{labels.stop}</Button>
     </div>
   );
 }

@@ -2,7 +2,14 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { selectLessonPhase, selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
-import { actions, type Explanation, type MessageDetail, type Selection, useStore } from '../../../store/index.ts';
+import {
+  actions,
+  type Explanation,
+  type MessageDetail,
+  type Selection,
+  useStore,
+  NO_BRANCH,
+} from '../../../store/index.ts';
 import { ModelCheckerSection } from '../shared/ModelCheckerSection.tsx';
 import { MissingSelection, PanelNote, TabScrollArea } from '../shared/parts.tsx';
 import { useWhy } from '../why/use-why.ts';
@@ -28,7 +35,6 @@ const EXPLANATIONS_HIDDEN = 'Explanations are hidden until you answer the questi
  * question of a lesson or a scenario is open.
  */
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
-  // `comparedBranch` is 0 if no comparison is open.
   const { selection, comparedBranch } = useStoreFields('selection', 'comparedBranch');
   const isInLesson = useStore((state) => state.lesson !== null);
   const showsVerdicts = useStore(selectShowsVerdicts);
@@ -42,7 +48,7 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   return (
     <TabScrollArea className={styles.scroll} tabIndex={0}>
       {children}
-      {comparedBranch !== 0 && !isInLesson && <BranchComparison otherBranchId={comparedBranch} />}
+      {comparedBranch !== NO_BRANCH && !isInLesson && <BranchComparison otherBranchId={comparedBranch} />}
       {showsData && (
         <div ref={data} className={styles.data}>
           <SelectionData selection={selection} messageDetail={messageDetail} />

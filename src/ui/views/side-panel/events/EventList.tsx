@@ -32,7 +32,7 @@ const LOAD_MORE_THRESHOLD = 240;
 
 interface ListProps {
   readonly eventList: EventListState;
-  /** The id of the selected event, or -1 for none. */
+  /** The id of the selected event, or `NO_EVENT`. */
   readonly selectedEventId: number;
 }
 

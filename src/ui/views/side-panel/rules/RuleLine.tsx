@@ -62,7 +62,12 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
   const variants = waysToDisableRule(id);
   const activeVariants = variants.filter((variant) => disabledRules.includes(variant.id));
   return (
-    <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={activeVariants.length > 0 || undefined}>
+    <li
+      className={styles.rule}
+      data-highlighted={verdict}
+      data-rule={id}
+      data-off={activeVariants.length > 0 || undefined}
+    >
       <TextButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
         <span className={styles.text}>
           <span className={styles.name}>

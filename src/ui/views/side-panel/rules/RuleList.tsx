@@ -77,8 +77,7 @@ function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
   useEffect(() => {
     if (row === null || hasScrolled.current) return;
     hasScrolled.current = true;
-    // `data-lit` marks a highlighted rule.
-    if (!hasOtherTarget) panel.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'start' });
+    if (!hasOtherTarget) panel.current?.querySelector('[data-highlighted]')?.scrollIntoView({ block: 'start' });
   }, [row, hasOtherTarget]);
   return panel;
 }

@@ -89,8 +89,7 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
 }
 
 function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
-  // The rule, option or read mode that the replay turns on. The second argument of `startWhatIfReplay` says whether
-  // to compare the replay with the original run.
+  // The rule, option or read mode that the replay turns on.
   const fix = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.actions}>
@@ -100,7 +99,7 @@ function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
       {fix === 'readIndex' ? (
         <CompareReadModesButton />
       ) : (
-        <Button onClick={() => actions.startWhatIfReplay(fix, true)}>{labels.compareBoth}</Button>
+        <Button onClick={() => actions.startWhatIfReplay(fix, { compare: true })}>{labels.compareBoth}</Button>
       )}
     </div>
   );

@@ -17,7 +17,15 @@ import {
 import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
 import type { DisabledRuleId } from '../../../../raft/disabled-rules/index.ts';
 import type { EventId, Violation } from '../../../../sim/state/types.ts';
-import { actions, catalog, isEarlyCheck, mainViolation, useStore, type BranchInfo } from '../../../store/index.ts';
+import {
+  actions,
+  catalog,
+  isEarlyCheck,
+  mainViolation,
+  useStore,
+  type BranchInfo,
+  NO_EVENT,
+} from '../../../store/index.ts';
 import { PanelNote, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
 import { ConflictingDecisions } from './ConflictingDecisions.tsx';
 import { LinearizabilitySection } from './LinearizabilitySection.tsx';
@@ -139,8 +147,8 @@ function Conflict({ violation }: { violation: Violation }) {
     (candidate) => candidate.violation.check === check && candidate.violation.index === index,
   );
   const property = catalog.checks.find(({ id }) => id === check)!;
-  // `conflictingEvent` is negative if one event is a violation by itself.
-  const events = [conflictingEvent, event].filter((id) => id >= 0);
+  // There is no conflicting event if one event is a violation by itself.
+  const events = [conflictingEvent, event].filter((id) => id !== NO_EVENT);
   if (conflict) return <ConflictingDecisions conflict={conflict} />;
   return (
     <section>
@@ -204,7 +212,7 @@ const replayOf = (branches: readonly BranchInfo[], rule: DisabledRuleId): Branch
 function DisabledRuleCard({ id }: { id: DisabledRuleId }) {
   const branches = useStore((state) => state.branches);
   const { rule, requirementName: shortName, help } = disabledRuleText(id);
-  // Without such a branch, the replay creates one. Passing `true` also compares the two runs.
+  // Without such a branch, the replay creates one.
   const replayBranch = replayOf(branches, id);
   return (
     <section>
@@ -223,7 +231,7 @@ function DisabledRuleCard({ id }: { id: DisabledRuleId }) {
         </Button>
         <Button
           onClick={() =>
-            replayBranch ? actions.compareWithBranch(replayBranch.id) : actions.startWhatIfReplay(id, true)
+            replayBranch ? actions.compareWithBranch(replayBranch.id) : actions.startWhatIfReplay(id, { compare: true })
           }
         >
           {labels.compareBoth}

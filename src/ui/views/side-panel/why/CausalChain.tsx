@@ -31,7 +31,7 @@ function countHiddenSteps(causeCount: number, extraStepCount: number): number {
 
 interface ChainProps {
   readonly causes: readonly CausalLink[];
-  /** The event in the chain that the user has jumped to, or -1 for none. */
+  /** The event in the chain that the user has jumped to, or `NO_EVENT`. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
   /** Whether each step has only its headline, because the last item gives the reasons. */

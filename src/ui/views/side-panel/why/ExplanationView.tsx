@@ -18,7 +18,7 @@ interface Props {
   readonly question?: string;
   /** Whether the event's effects follow the rule. */
   readonly showsEffects?: boolean;
-  /** The step that the user has jumped to, or -1 for none. */
+  /** The step that the user has jumped to, or `NO_EVENT`. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
 }

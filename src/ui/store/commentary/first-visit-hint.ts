@@ -16,9 +16,9 @@ interface Dependencies {
   readonly player: Pick<Player, 'onTick'>;
 }
 
-export type HintActions = ReturnType<typeof createHint>;
+export type FirstVisitHintActions = ReturnType<typeof createFirstVisitHint>;
 
-export function createHint({ store, storage, player }: Dependencies) {
+export function createFirstVisitHint({ store, storage, player }: Dependencies) {
   const { getState, setState } = store;
   /** Null until it has been read from storage. */
   let dismissed: boolean | null = null;

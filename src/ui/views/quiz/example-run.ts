@@ -2,9 +2,10 @@
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import type { QuizPosition } from './sections.ts';
 
-/** A question that the user has visited. `submittedOption` is -1 before submission. */
+/** A question that the user has visited. */
 export interface QuizVisit extends QuizPosition {
-  readonly submittedOption: number;
+  /** Null before submission. */
+  readonly submittedOption: number | null;
 }
 
 /** The state of the quiz page, which is saved while an example run is shown. */
