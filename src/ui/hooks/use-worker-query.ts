@@ -7,6 +7,9 @@ import { type State, useStore } from '../store/index.ts';
 /** During playback, a result stays on the screen for at least this many milliseconds, so that it can be read. */
 const MIN_DISPLAY_TIME = 1000;
 
+/** The query to pass if `fetch` has no parameter. */
+export const NO_ARGUMENTS = {};
+
 interface CachedResult<Query, T> {
   readonly query: Query;
   readonly result: T | null;

@@ -22,6 +22,7 @@ export {
 } from './run/story.ts';
 export { NO_BRANCH } from '../../history/branches/types.ts';
 export { NO_EVENT } from '../../sim/state/types.ts';
+export { MS } from '../../sim/util/time.ts';
 export { isLocalUrl } from './sharing/base-url.ts';
 export type { ShareLink } from './sharing/sharing.ts';
 export type { LinkStart } from './links/link-writer.ts';
@@ -37,6 +38,7 @@ export {
   SPEEDS,
 } from './playback/state.ts';
 export type * from './view/state.ts';
+export { selectSelectedEventId } from './view/selected-event.ts';
 export { selectShowsTeacherTools } from './view/teacher-tools.ts';
 export {
   type Catalog,

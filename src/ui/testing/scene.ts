@@ -293,7 +293,7 @@ export const sampleState: State = {
   manualSpeed: 1,
   comparedBranch: NO_BRANCH,
   bookmarks: [],
-  keyEventKinds: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
+  keyEventKinds: ['role', 'vote', 'rejection', 'commit', 'client', 'fault', 'violation'],
   timeSearch: null,
   viewAsServer: 0,
   historyView: 'timeline',

@@ -20,7 +20,7 @@ export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
         ref={(element) => markInitialFocus(element?.querySelector('input:not([type=radio])') ?? null)}
         className={styles.roomy}
       >
-        <OperationForm operationFilter={kind} onSent={onClose} />
+        <OperationForm operationKind={kind} onSent={onClose} />
         {hasSettings && (
           <Button variant="quiet" onClick={openRateSetting}>
             {dialogText[kind].sendAutomatically}

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { useWorkerQuery, NO_ARGUMENTS } from '../../hooks/use-worker-query.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock, formatCount, formatDuration } from '../../../narration/core/numbers.ts';
 import type { OperationBar, ReadModeComparison, ReadModeOutcome } from '../../../history/client-verdict.ts';
@@ -35,8 +35,7 @@ const labels = {
 export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   // Pause playback, because every change of the current time would trigger six more replays.
   useEffect(() => actions.pause(), []);
-  // The query takes no arguments, so `true` is only a constant key. The response is undefined while it loads.
-  const response = useWorkerQuery(actions.fetchReadModeComparison, true);
+  const response = useWorkerQuery(actions.fetchReadModeComparison, NO_ARGUMENTS);
   const compared = response?.comparison;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose} className={styles.dialog}>

@@ -21,7 +21,7 @@ export interface HistoryOperationsProps {
 const MAX_CLIENT_COLUMN_WIDTH = 130;
 const CLIENT_COLUMN_PADDING = 20;
 const CLIENT_FONT_SIZE = 14;
-/** A bar that scrolls into view ends at this fraction of the plot's width, unless its start would be cut off. */
+/** A bar that scrolls into view ends at this fraction of the plot's width, unless that would hide its start. */
 const REVEAL_POSITION = 0.8;
 const REVEAL_MARGIN = 8;
 

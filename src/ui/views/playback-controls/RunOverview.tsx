@@ -25,6 +25,8 @@ const DEFAULT_SIZE = { width: 340, height: 44 };
 const START_INSET = 12;
 const END_INSET = 22;
 const MIN_FRAME_WIDTH = 12;
+/** A frame around more of the run says nothing, and would leave no place to seek by dragging. */
+const MAX_FRAME_FRACTION = 0.8;
 /** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
 const MOVING_PARTS = ['future', 'frame', 'line', 'playhead'] as const;
@@ -45,8 +47,7 @@ export const RunOverview = memo(function RunOverview() {
   const plotWidth = Math.max(1, width - START_INSET - END_INSET);
   const scale = plotWidth / span;
   const frameWidth = axis ? Math.max(MIN_FRAME_WIDTH, (axis.width / axis.scale) * scale) : 0;
-  // A frame around most of the run says nothing, and would leave no place to seek by dragging.
-  const framedAxis = frameWidth < 0.8 * plotWidth ? axis : null;
+  const framedAxis = frameWidth < MAX_FRAME_FRACTION * plotWidth ? axis : null;
   const getPositions = useCallback(() => {
     const { now, end } = getTimelineRunExtent();
     const frameStart = framedAxis ? leftEdge(getTimelineOrigin(framedAxis), framedAxis) * scale : 0;

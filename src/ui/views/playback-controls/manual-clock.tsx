@@ -1,13 +1,10 @@
 /** The playback controls that only the manual clock has. */
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, catalog, useStore, type NextEventChoice } from '../../store/index.ts';
-import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { useWorkerQuery, NO_ARGUMENTS } from '../../hooks/use-worker-query.ts';
 import { InlineSelect } from './InlineSelect.tsx';
 import styles from './PlaybackControls.module.css';
 import { playbackText } from './text.ts';
-
-/** The query takes no arguments, so any constant works as its key. */
-const QUERY_KEY = 'all';
 
 /**
  * Makes the selected event happen, or opens the list of possible events if none is selected. While recorded events
@@ -60,7 +57,7 @@ const showChoices = () => actions.openPanel('events');
 
 /** Returns the possible next event that matches the selection, if any. */
 function useSelectedChoice(): NextEventChoice | undefined {
-  const choices = useWorkerQuery(actions.fetchNextEventChoices, QUERY_KEY);
+  const choices = useWorkerQuery(actions.fetchNextEventChoices, NO_ARGUMENTS);
   const selection = useStore((state) => state.selection);
   return choices?.find(({ subject }) =>
     subject.kind === 'message'

@@ -24,6 +24,7 @@ import styles from './SearchDialog.module.css';
 /** The height of one result, and of the rest of the dialog, in pixels. On a phone, results wrap onto more lines. */
 const SIZES = { wide: { rowHeight: 52, chromeHeight: 310 }, narrow: { rowHeight: 84, chromeHeight: 500 } };
 const MIN_ROWS = 5;
+const NO_ACTIVE_OPTION = -1;
 
 /** Searches the pages, lessons, scenarios, quiz questions, rules and actions, using the glossary for synonyms. */
 export function SearchDialog({
@@ -37,7 +38,7 @@ export function SearchDialog({
   const [text, setText] = useState('');
   /** If set, the dialog shows all results of this kind and no others. */
   const [expandedKind, setExpandedKind] = useState<SearchEntryKind | null>(null);
-  const [activeIndex, setActiveIndex] = useState(-1);
+  const [activeIndex, setActiveIndex] = useState(NO_ACTIVE_OPTION);
   const [filter, setFilter] = useState(NO_FILTER);
   const field = useRef<HTMLInputElement>(null);
   const listId = useId();
@@ -66,7 +67,7 @@ export function SearchDialog({
   const search = (newText: string) => {
     setText(newText);
     setExpandedKind(null);
-    setActiveIndex(newText.trim() === '' ? -1 : 0);
+    setActiveIndex(newText.trim() === '' ? NO_ACTIVE_OPTION : 0);
   };
   const changeFilter = (newFilter: ScenarioFilter) => {
     setFilter(newFilter);
@@ -77,8 +78,8 @@ export function SearchDialog({
     else if (choice.kind === 'hit') {
       onClose();
       // If the query names a server, as in "Remove S2", select it so that an action applies to it.
-      const server = results?.server ?? 0;
-      if (choice.hit.entry.kind === 'action' && server > 0 && server <= useStore.getState().serverCount) {
+      const server = results?.server ?? null;
+      if (choice.hit.entry.kind === 'action' && server !== null && server <= useStore.getState().serverCount) {
         actions.select({ kind: 'server', server });
       }
       choice.hit.entry.open();

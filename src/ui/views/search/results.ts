@@ -39,13 +39,14 @@ export interface SearchResults {
   readonly groups: readonly SearchResultGroup[];
   /** Similar terms to suggest when there are no results. */
   readonly suggestions: readonly string[];
-  /** The server that the query names, as in "Remove S2", or 0 for none. An action applies to this server. */
-  readonly server: ServerId;
+  /** The server that the query names, as in "Remove S2", or null. An action applies to this server. */
+  readonly server: ServerId | null;
 }
 
 export type SearchFunction = (typed: string) => SearchResults;
 
 const KINDS: readonly SearchEntryKind[] = ['page', 'lesson', 'scenario', 'question', 'rule', 'action'];
+/** Matches the names s1 to s51. */
 const SERVER_PATTERN = /^s([1-9]|[1-4]\d|5[01])$/;
 const LOG_PUZZLES_ID = 'page/logEditor';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
@@ -76,7 +77,8 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
       return entry ? [{ entry, rank: isExactAction ? RANK.directAnswer : rank }] : [];
     });
     const unlinkedEntries = entries.filter((entry) => !linkedEntries.some((link) => link.entry === entry));
-    const server = Number(terms.find((term) => SERVER_PATTERN.test(term))?.slice(1) ?? 0);
+    const serverName = terms.find((term) => SERVER_PATTERN.test(term));
+    const server = serverName === undefined ? null : Number(serverName.slice(1));
     const actionTerms = terms.filter((term) => !SERVER_PATTERN.test(term));
     const fullMatches = unlinkedEntries
       .map((entry) => ({
@@ -131,13 +133,15 @@ function topicOf(topics: readonly GlossaryEntry[], terms: readonly string[]): Gl
     findTopic((name) => isSamePhrase(name, terms)) ??
     findTopic((name) => startsWithWholeTerms(name, terms)) ??
     subphrasesOf(terms).flatMap((part) => findTopic((name) => isSamePhrase(name, part)) ?? [])[0] ??
-    (terms.join('').length > 2 ? findTopic((name) => startsWithTerms(name, terms)) : undefined) ??
+    (terms.join('').length >= MIN_PREFIX_LENGTH ? findTopic((name) => startsWithTerms(name, terms)) : undefined) ??
     null
   );
 }
 
 /** Queries with more words than this are not matched to a topic. */
 const MAX_TOPIC_TERMS = 8;
+/** A shorter query must be a whole word of the topic's name. */
+const MIN_PREFIX_LENGTH = 3;
 
 /** Returns every run of consecutive terms that is shorter than the whole query, longest first. */
 function subphrasesOf(terms: readonly string[]): readonly (readonly string[])[] {

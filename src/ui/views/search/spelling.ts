@@ -4,6 +4,10 @@ import { editDistance } from '../../../formats/scenario/values/suggestions.ts';
 
 /** The maximum number of suggestions when there are no results. */
 const MAX_SUGGESTIONS = 3;
+const MIN_LENGTH_FOR_TWO_TYPOS = 8;
+/** These two apply to suggestions, which may be further from the query than a correction. */
+const LETTERS_PER_TYPO = 3;
+const MAX_COMPARED_LENGTH = 40;
 
 export interface Speller {
   /** Returns the closest known word, or the term itself if it is known or nothing is close. */
@@ -27,10 +31,14 @@ export function createSpeller(names: readonly string[], texts: readonly string[]
   return {
     correct(term) {
       if (!/^\p{L}{4,40}$/u.test(term) || containsAllTerms([corpus], [term])) return term;
-      return nearestOf(knownWords, term, term.length < 8 ? 1 : 2)[0] ?? term;
+      return nearestOf(knownWords, term, term.length < MIN_LENGTH_FOR_TWO_TYPOS ? 1 : 2)[0] ?? term;
     },
     suggest(query) {
-      const nearbyNames = nearestOf(names, query.slice(0, 40), Math.max(1, Math.floor(query.length / 3)));
+      const nearbyNames = nearestOf(
+        names,
+        query.slice(0, MAX_COMPARED_LENGTH),
+        Math.max(1, Math.floor(query.length / LETTERS_PER_TYPO)),
+      );
       return [...new Set(nearbyNames)].slice(0, MAX_SUGGESTIONS);
     },
   };

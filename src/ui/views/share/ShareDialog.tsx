@@ -71,19 +71,18 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** Returns the hash of the current state, or '' until it is known. */
 function useStateHash(): string {
-  const [digest, setDigest] = useState('');
-  // A key for the current moment, or '' during playback.
-  const moment = usePausedMoment();
+  const [stateHash, setStateHash] = useState('');
+  const pausedMomentKey = usePausedMoment();
   useEffect(() => {
-    if (moment === '') return;
+    if (pausedMomentKey === '') return;
     let isCurrent = true;
     actions.fetchStateHash().then(
-      (hash) => isCurrent && setDigest(hash ?? ''),
+      (hash) => isCurrent && setStateHash(hash ?? ''),
       () => undefined,
     );
     return () => {
       isCurrent = false;
     };
-  }, [moment]);
-  return digest;
+  }, [pausedMomentKey]);
+  return stateHash;
 }

@@ -18,8 +18,8 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
   // A link to the question would omit the actions that a student has taken since. `acts` are the scenario's commands.
   const hasUserCommands = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
-  // Only built-in scenarios have a name.
-  return lesson === null && (scenario?.name !== '' || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
+  const isBuiltIn = scenario?.name !== '';
+  return lesson === null && (isBuiltIn || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 
 /** Returns the title of the lesson or scenario that a link opens, or '' if it has none. */

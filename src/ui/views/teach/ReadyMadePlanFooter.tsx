@@ -19,13 +19,14 @@ export function ReadyMadePlanFooter(props: { readonly list: MaterialList; readon
   const times = useResolvedItems(plan).flatMap((resolved) => resolved?.time ?? []);
   const lessons = lessonIds.map((lessonId) => ({ id: lessonId }));
   const nextIndex = useStore(({ progress }) => lessonIds.indexOf(suggestNextLesson(lessons, progress)?.id ?? ''));
-  const start = () => (nextIndex < 0 ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextIndex]!, '', id));
+  const isFinished = nextIndex < 0;
+  const start = () => (isFinished ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextIndex]!, '', id));
   return (
     <div className={styles.footer}>
       <TimeBar times={times} classMinutes={plan.classMinutes} />
       <div className={styles.buttons}>
         <Button onClick={() => void start()}>
-          {nextIndex < 0
+          {isFinished
             ? teachText.restartPlan
             : nextIndex === 0
               ? teachText.startPlan

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Button } from '../../../kit/controls/index.ts';
 import type { ReadModeId, SettingDefinition } from '../../../../sim/index.ts';
 import { catalog, useStore } from '../../../store/index.ts';
-import { SettingRow } from '../shared/SettingRow.tsx';
+import { SettingRow, ALL_CLIENTS } from '../shared/SettingRow.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { PanelSection, RejectionMessage } from '../shared/parts.tsx';
 import { usePanelAnchor } from '../shared/use-panel-anchor.ts';
@@ -32,10 +32,9 @@ export function ClientSettings() {
   const network = useStore((state) => state.network);
   const disabledRules = useStore((state) => state.disabledRules);
   const anchor = usePanelAnchor('clients');
-  // 0 stands for all clients.
-  const [chosenClient, setChosenClient] = useState(0);
+  const [chosenClient, setChosenClient] = useState(ALL_CLIENTS);
   const hasSeveralClients = network.clients.length > 1;
-  const targetClient = hasSeveralClients && chosenClient <= network.clients.length ? chosenClient : 0;
+  const targetClient = hasSeveralClients && chosenClient <= network.clients.length ? chosenClient : ALL_CLIENTS;
   // A client's own values override the shared ones.
   const values = { ...network.settings, ...network.clients[targetClient - 1]?.settings };
   const notes = settingNotes(network);
@@ -43,7 +42,7 @@ export function ClientSettings() {
     <SettingRow
       key={setting.id}
       setting={setting}
-      client={setting.scope === 'eachClient' ? targetClient : 0}
+      client={setting.scope === 'eachClient' ? targetClient : ALL_CLIENTS}
       value={values[setting.id]}
       effectNote={notes[setting.id] ?? ''}
     />
@@ -56,7 +55,10 @@ export function ClientSettings() {
           <div className={styles.below}>
             <IdSelect
               label={labels.scope}
-              choices={[[0, labels.all], ...network.clients.map((_, i) => [i + 1, labels.only(i + 1)] as const)]}
+              choices={[
+                [ALL_CLIENTS, labels.all],
+                ...network.clients.map((_, i) => [i + 1, labels.only(i + 1)] as const),
+              ]}
               value={targetClient}
               onChange={setChosenClient}
             />

@@ -5,7 +5,7 @@ import { sampleState } from '../../../testing/scene.ts';
 import { OperationForm } from './OperationForm.tsx';
 
 const formText = (changes: Partial<State> = {}) =>
-  textOf(renderView(<OperationForm operationFilter="write" onSent={() => undefined} />, changes));
+  textOf(renderView(<OperationForm operationKind="write" onSent={() => undefined} />, changes));
 
 test('sends a write to the leader by default, and explains how the client picks a server if there is no leader', () => {
   const note = 'The client can’t see which server is the leader';

@@ -35,12 +35,13 @@ const WRITES = (Object.keys(labels.operations) as WriteOp[]).map((value) => ({
   label: labels.operations[value],
 }));
 
-/** Returns 0 if there is no leader. */
-const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
+/** The target that lets the client choose the server. */
+const CLIENTS_CHOICE = 0;
+
+const selectLeader = (state: State): number => leaderOf(state)?.id ?? CLIENTS_CHOICE;
 
 interface Props {
-  /** Whether the form sends a write or a read. */
-  readonly operationFilter: 'write' | 'read';
+  readonly operationKind: 'write' | 'read';
   readonly onSent: () => void;
 }
 
@@ -48,10 +49,10 @@ interface Props {
  * A form that sends one client operation. It defaults to the selected client, and to the selected server or the leader.
  * If the command is rejected, the form keeps the input.
  */
-export function OperationForm({ operationFilter, onSent }: Props) {
+export function OperationForm({ operationKind, onSent }: Props) {
   const { selection, network, servers } = useStoreFields('selection', 'network', 'servers');
   const leader = useStore(selectLeader);
-  const [op, setOp] = useState<Op>(operationFilter === 'read' ? 'get' : 'set');
+  const [op, setOp] = useState<Op>(operationKind === 'read' ? 'get' : 'set');
   const [key, setKey] = useState('x');
   const [value, setValue] = useState('1');
   const [overrides, setOverrides] = useState<{ client?: number; target?: number; readMode?: ReadModeId }>({});
@@ -60,9 +61,8 @@ export function OperationForm({ operationFilter, onSent }: Props) {
 
   const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.defaultReadMode } = overrides;
   const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
-  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : 0 } = overrides;
-  // A target of 0 lets the client choose the server.
-  const clientGuesses = target === 0 && op !== 'get';
+  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : CLIENTS_CHOICE } = overrides;
+  const clientGuesses = target === CLIENTS_CHOICE && op !== 'get';
   const invalidField = fieldOf(problem);
 
   const send = async (event: FormEvent) => {
@@ -77,7 +77,7 @@ export function OperationForm({ operationFilter, onSent }: Props) {
   };
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
-      {operationFilter !== 'read' && (
+      {operationKind !== 'read' && (
         <ToggleGroup<Op> label={labels.operation} choices={WRITES} value={op} onChange={setOp} />
       )}
       <div className={styles.fields}>
@@ -100,7 +100,10 @@ export function OperationForm({ operationFilter, onSent }: Props) {
         <IdSelect
           label={labels.target}
           value={target}
-          choices={[[0, needsLeader ? labels.leader : labels.anyServer], ...serverChoices(servers, leader)]}
+          choices={[
+            [CLIENTS_CHOICE, needsLeader ? labels.leader : labels.anyServer],
+            ...serverChoices(servers, leader),
+          ]}
           describedBy={clientGuesses ? noteId : undefined}
           onChange={(id) => setOverrides({ ...overrides, target: id })}
         />
@@ -122,7 +125,7 @@ export function OperationForm({ operationFilter, onSent }: Props) {
       <div id={problemId}>
         <RejectionMessage text={problem} />
       </div>
-      {operationFilter === 'read' && (
+      {operationKind === 'read' && (
         <ReadModePicker value={readMode} onChange={(id) => setOverrides({ ...overrides, readMode: id })} />
       )}
     </form>

@@ -4,7 +4,7 @@ import {
   findDegradedDirection,
   isDirectionCut,
 } from '../../../components/commands/available-commands.ts';
-import { useStore } from '../../../store/index.ts';
+import { useStore, MS } from '../../../store/index.ts';
 import { PanelNote } from '../shared/parts.tsx';
 import { DetailsHeading } from './DetailsHeading.tsx';
 
@@ -25,7 +25,6 @@ const labels = {
 export function LinkDetails({ from, to }: { from: number; to: number }) {
   const network = useStore((state) => state.network);
   const { cuts } = network;
-  // Times are in microseconds.
   const { latency, jitter } = network.settings;
   const [a, b] = from < to ? [from, to] : [to, from];
   const directions = [
@@ -50,7 +49,7 @@ export function LinkDetails({ from, to }: { from: number; to: number }) {
           </FieldRow>
         ))}
       </FieldGroup>
-      <PanelNote>{labels.delay(latency / 1000, (latency + jitter) / 1000)}</PanelNote>
+      <PanelNote>{labels.delay(latency / MS, (latency + jitter) / MS)}</PanelNote>
     </>
   );
 }

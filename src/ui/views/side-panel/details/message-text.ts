@@ -1,7 +1,7 @@
 /** The text that describes a message and what has become of it. */
 import { formatClock } from '../../../../narration/index.ts';
 import type { MessageKind } from '../../../../sim/state/types.ts';
-import type { MessageDetail, MessageRecord } from '../../../store/index.ts';
+import { type MessageDetail, type MessageRecord, NO_EVENT } from '../../../store/index.ts';
 import { sidePanelText } from '../shared/text.ts';
 
 export const MESSAGE_NAMES: Readonly<Record<MessageRecord['type'], string>> = {
@@ -105,7 +105,9 @@ export function questionAboutMessage({
 }: MessageDetail): { readonly question: string; readonly event: number } | null {
   const verdict = reply && VERDICTS[reply.kind];
   const { endEventId: event } = message;
-  if (isLost(message) && event >= 0) return { question: 'What happened to this message?', event };
+  if (isLost(message) && event !== NO_EVENT) return { question: 'What happened to this message?', event };
   if (verdict && request) return { question: `Why did S${request.to} ${verdict.action}?`, event: request.endEventId };
-  return event < 0 ? null : { question: `What did ${endpointName(message.to, message)} do with this message?`, event };
+  return event === NO_EVENT
+    ? null
+    : { question: `What did ${endpointName(message.to, message)} do with this message?`, event };
 }

@@ -1,7 +1,7 @@
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { lastHeardText } from '../../../../narration/index.ts';
-import { actions, useStore, type ServerKnowledge } from '../../../store/index.ts';
+import { actions, useStore, type ServerKnowledge, NO_EVENT } from '../../../store/index.ts';
 import { TextButton, PanelSection } from '../shared/parts.tsx';
 import styles from './DetailsTab.module.css';
 
@@ -19,14 +19,13 @@ export function ViewAsKnowledge({ id }: { id: number }) {
 
 /** Lists what a server last heard from each other server, which is all that it knows about them. */
 export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
-  // In the list below, a negative `event` means that the server has never heard from that peer.
   const clock = useStore((state) => state.clock);
   return (
     <PanelSection title={labels.title(knowledge.server)}>
       <ul className={styles.heard}>
         {knowledge.others.map((lastContact) => (
           <li key={lastContact.server}>
-            {lastContact.event < 0 ? (
+            {lastContact.event === NO_EVENT ? (
               <NarrationText parts={lastHeardText(lastContact, clock)} showsTermBullets />
             ) : (
               <TextButton title={labels.goTo} onClick={() => actions.seekEvent(lastContact.event)}>

@@ -1,4 +1,4 @@
-import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts';
 import { actions, type EventDetail, type ServerState, useStore } from '../../../store/index.ts';
 
 const fetchLastEventDetail = (): Promise<EventDetail | null> => {
@@ -13,6 +13,6 @@ const fetchLastEventDetail = (): Promise<EventDetail | null> => {
 export function usePreviousServerState(server: ServerState): ServerState {
   const last = useStore((state) => state.eventCount - 1);
   const playing = useStore((state) => state.playing);
-  const detail = useWorkerQuery(fetchLastEventDetail, playing ? null : 'last');
+  const detail = useWorkerQuery(fetchLastEventDetail, playing ? null : NO_ARGUMENTS);
   return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;
 }

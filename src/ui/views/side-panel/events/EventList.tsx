@@ -13,7 +13,7 @@ import type { RuleId } from '../../../../raft/catalog/index.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
-import { actions, type EventListState } from '../../../store/index.ts';
+import { actions, type EventListState, NO_EVENT } from '../../../store/index.ts';
 import { EventButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';
 
@@ -29,6 +29,9 @@ const labels = {
 } as const;
 /** Older rows are loaded when the list is scrolled to within this many pixels of its end. */
 const LOAD_MORE_THRESHOLD = 240;
+const ROWS_PER_PAGE = 8;
+const EVENT_COLUMN = 0;
+const RULE_COLUMN = 1;
 
 interface ListProps {
   readonly eventList: EventListState;
@@ -40,7 +43,10 @@ interface ListProps {
 export function EventList({ eventList, selectedEventId }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(eventList.rows), [eventList.rows]);
   const scrollArea = useRef<HTMLDivElement>(null);
-  const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({ row: -1, column: 0 });
+  const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({
+    row: NO_EVENT,
+    column: EVENT_COLUMN,
+  });
   const hasOlder = eventList.rows.length < eventList.matchCount;
   const loadOlder = () => {
     const { scrollTop, scrollHeight, clientHeight, offsetParent } = scrollArea.current!;
@@ -48,7 +54,7 @@ export function EventList({ eventList, selectedEventId }: ListProps) {
     if (hasOlder && offsetParent !== null && scrollHeight - scrollTop - clientHeight < LOAD_MORE_THRESHOLD)
       actions.showOlderEvents();
   };
-  const oldestEventId = eventList.rows.at(-1)?.id ?? -1;
+  const oldestEventId = eventList.rows.at(-1)?.id ?? NO_EVENT;
   useEffect(loadOlder, [hasOlder, oldestEventId]);
 
   const focusedIndex = lines.findIndex(({ row }) => row.id === focusedCell.row);
@@ -61,10 +67,10 @@ export function EventList({ eventList, selectedEventId }: ListProps) {
       ArrowUp: tabStopIndex - 1,
       Home: 0,
       End: lines.length - 1,
-      PageDown: tabStopIndex + 8,
-      PageUp: tabStopIndex - 8,
+      PageDown: tabStopIndex + ROWS_PER_PAGE,
+      PageUp: tabStopIndex - ROWS_PER_PAGE,
     }[event.key];
-    const targetColumn = { ArrowLeft: 0, ArrowRight: 1 }[event.key];
+    const targetColumn = { ArrowLeft: EVENT_COLUMN, ArrowRight: RULE_COLUMN }[event.key];
     if (targetRow === undefined && targetColumn === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -122,7 +128,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
           className={styles.eventButton}
           tabIndex={isTabStop ? 0 : -1}
           aria-current={selected || undefined}
-          onFocus={() => onFocus({ row: row.id, column: 0 })}
+          onFocus={() => onFocus({ row: row.id, column: EVENT_COLUMN })}
           onClick={() => actions.seekEvent(row.id)}
         >
           <span className="visually-hidden">{labels.mark[sentence.mark]}</span>
@@ -153,7 +159,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
               tabIndex={-1}
               title={rule.line}
               aria-label={openRuleLabel(sentence.rule as RuleId)}
-              onFocus={() => onFocus({ row: row.id, column: 1 })}
+              onFocus={() => onFocus({ row: row.id, column: RULE_COLUMN })}
               onClick={() => openRule(row.id, sentence.rule as RuleId)}
             >
               <span className={styles.chip}>{labels.rule}</span>

@@ -1,6 +1,6 @@
 import { Button } from '../../../kit/controls/index.ts';
 import { formatCount } from '../../../../narration/index.ts';
-import { actions, useStore, type EventListState, type State } from '../../../store/index.ts';
+import { actions, useStore, type EventListState, type State, selectSelectedEventId } from '../../../store/index.ts';
 import { NextEvents } from '../next-events/NextEvents.tsx';
 import { EventList } from './EventList.tsx';
 import styles from './EventsTab.module.css';
@@ -29,7 +29,7 @@ const labels = {
  */
 export function EventsTab() {
   const eventList = useStore((state) => state.eventList);
-  const selectedEventId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selectedEventId = useStore(selectSelectedEventId);
   return (
     <>
       <NextEvents />

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { readPreference, savePreference } from '../../../components/preferences.ts';
-import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts';
 import { Button, moveRovingFocus } from '../../../kit/controls/index.ts';
 import { pluralize } from '../../../../narration/index.ts';
 import { actions, useStore, type NextEventChoice, type State } from '../../../store/index.ts';
@@ -22,26 +22,25 @@ const labels = {
   keyboardHint:
     'Select an event with the arrow keys. Press Enter to activate its first button, or X to drop a message.',
 } as const;
-const selectManual = (state: State) => state.isManualClock;
+const selectIsManualClock = (state: State) => state.isManualClock;
 
 /** Lists the events that can happen next while the run is paused. It is collapsible unless the manual clock is on. */
 export function NextEvents() {
-  const manual = useStore(selectManual);
-  const playing = useStore((state) => state.playing) && !manual;
+  const isManualClock = useStore(selectIsManualClock);
+  const playing = useStore((state) => state.playing) && !isManualClock;
   // Whether the list is expanded is a preference on this device.
   const [expanded, setExpanded] = useState(() => readPreference('choicesOpen') === 'true');
-  const isOpen = manual || expanded;
+  const isOpen = isManualClock || expanded;
   const toggle = () => {
     setExpanded(!isOpen);
     savePreference('choicesOpen', String(!isOpen));
   };
-  // The query has no arguments, so 'now' is only a placeholder. Null skips the query.
-  const choices = useWorkerQuery(actions.fetchNextEventChoices, isOpen && !playing ? 'now' : null);
+  const choices = useWorkerQuery(actions.fetchNextEventChoices, isOpen && !playing ? NO_ARGUMENTS : null);
   return (
-    <section className={styles.next} aria-label={labels.title} data-manual={manual || undefined}>
+    <section className={styles.next} aria-label={labels.title} data-manual={isManualClock || undefined}>
       <header className={styles.head}>
         <h2>
-          {manual ? (
+          {isManualClock ? (
             labels.title
           ) : (
             <TextButton aria-expanded={isOpen} onClick={toggle}>
@@ -62,22 +61,20 @@ const INITIAL_MESSAGE_LIMIT = 12;
 
 export function NextEventChoices({ choices }: { choices: readonly NextEventChoice[] }) {
   const listElement = useRef<HTMLDivElement>(null);
-  /**
-   * The index of the row that was last activated while focused, or -1. The row that takes its place gets the focus.
-   */
-  const activatedRow = useRef(-1);
+  /** After a focused row is activated, the row that takes its place gets the focus. */
+  const activatedRowIndex = useRef<number | null>(null);
   const messages = useStore((state) => state.messagesInFlight);
   const selection = useStore((state) => state.selection);
   const allDown = useStore((state) => state.servers.slice(1).every(({ status }) => status === 'down'));
   // With the manual clock, the playback controls already have a "Random event" button.
-  const manual = useStore(selectManual);
+  const isManualClock = useStore(selectIsManualClock);
   const [messageLimit, setMessageLimit] = useState(INITIAL_MESSAGE_LIMIT);
   const { runCommand, rejection } = useCommand();
   useEffect(() => {
-    if (activatedRow.current === -1) return;
+    if (activatedRowIndex.current === null) return;
     const rows = rowsOf(listElement.current);
-    rows[Math.min(activatedRow.current, rows.length - 1)]?.focus();
-    activatedRow.current = -1;
+    rows[Math.min(activatedRowIndex.current, rows.length - 1)]?.focus();
+    activatedRowIndex.current = null;
   }, [choices]);
 
   if (choices.length === 0)
@@ -85,9 +82,8 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
 
   const perform = (choice: NextEventChoice, { name, args }: NextEventChoice['commands'][number]) => {
     const focusedElement = document.activeElement;
-    activatedRow.current = rowsOf(listElement.current).findIndex(
-      (row) => row.closest('li') === focusedElement?.closest('li'),
-    );
+    const index = rowsOf(listElement.current).findIndex((row) => row.closest('li') === focusedElement?.closest('li'));
+    activatedRowIndex.current = index < 0 ? null : index;
     void runCommand(name, args);
   };
   const { writes, timers, timerGroups, ...groups } = groupChoices(choices);
@@ -132,7 +128,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
         ))}
       </Group>
       <footer className={styles.foot}>
-        {!manual && <Button onClick={actions.takeRandomEvent}>{labels.random}</Button>}
+        {!isManualClock && <Button onClick={actions.takeRandomEvent}>{labels.random}</Button>}
         <span>{labels.keyboardHint}</span>
       </footer>
     </div>

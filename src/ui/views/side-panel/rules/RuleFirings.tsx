@@ -5,7 +5,7 @@ import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button, moveRovingFocus, ToggleGroup } from '../../../kit/controls/index.ts';
 import { ruleSentence, formatClock, fullCitation, plainText, type RuleRow } from '../../../../narration/index.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
-import { actions, useStore, type FiringsQuery } from '../../../store/index.ts';
+import { actions, useStore, type FiringsQuery, selectSelectedEventId, NO_EVENT } from '../../../store/index.ts';
 import { EventButton, PanelNote } from '../shared/parts.tsx';
 import styles from './RuleList.module.css';
 
@@ -33,7 +33,7 @@ function useRetainedFirings(
   const [retained, setRetained] = useState({ listKey, fetched: fetchedRows, rows: fetchedRows });
   if (retained.listKey === listKey && retained.fetched === fetchedRows) return retained.rows;
   const previousRows = retained.listKey === listKey ? (retained.rows ?? []) : [];
-  const newestFetchedId = fetchedRows?.[0]?.id ?? -1;
+  const newestFetchedId = fetchedRows?.[0]?.id ?? NO_EVENT;
   const laterRows = previousRows.filter((row) => row.id > newestFetchedId);
   const nextState = {
     listKey,
@@ -53,7 +53,7 @@ export function RuleFirings({
   hasRejections: boolean;
 }) {
   const list = useRef<HTMLUListElement>(null);
-  const selectedEvent = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selectedEvent = useStore(selectSelectedEventId);
   const [verdict, setVerdict] = useState<Verdict>('both');
   const [limit, setLimit] = useState(PAGE_SIZE);
   // `byConstruction` explains why no event reports this rule. It is '' for rules that have firings to list.

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
-import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { formatClock, ruleGroups, type RuleRow } from '../../../../narration/index.ts';
 import type { DisabledRuleId } from '../../../../raft/disabled-rules/index.ts';
 
 import type { EventRow } from '../../../../history/describe/types.ts';
-import { actions, useStore, type RuleCount } from '../../../store/index.ts';
+import { actions, useStore, type RuleCount, selectSelectedEventId, NO_EVENT } from '../../../store/index.ts';
 import { RuleLine } from './RuleLine.tsx';
 import styles from './RuleList.module.css';
 
@@ -24,8 +24,7 @@ const FIGURE_2_BOXES = ruleGroups();
  * Settings > Rules: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
  */
 export function RuleList() {
-  // The queries in this file have no arguments, so 'run' and 'present' are only placeholders. Null skips a query.
-  const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
+  const counts = useWorkerQuery(actions.fetchRuleCounts, NO_ARGUMENTS) ?? [];
   const highlightedEvent = useHighlightedEvent();
   const openRuleId = useStore((state) => state.selectedRule);
   const disabledRules = useStore((state) => state.disabledRules);
@@ -64,10 +63,10 @@ const fetchLatestEvent = (): Promise<EventRow | null> => {
 
 /** Returns the event whose rules are highlighted: the selected event, or otherwise the latest one. */
 function useHighlightedEvent(): EventRow | null {
-  const selectedId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
+  const selectedId = useStore(selectSelectedEventId);
   const selectedEvent = useEventRow(selectedId);
-  const latestEvent = useWorkerQuery(fetchLatestEvent, selectedId === -1 ? 'present' : null);
-  return (selectedId === -1 ? latestEvent : selectedEvent) ?? null;
+  const latestEvent = useWorkerQuery(fetchLatestEvent, selectedId === NO_EVENT ? NO_ARGUMENTS : null);
+  return (selectedId === NO_EVENT ? latestEvent : selectedEvent) ?? null;
 }
 
 /** Scrolls to the first highlighted rule once, unless the tab was opened at a specific rule. */

@@ -8,7 +8,7 @@ import {
   violationHeadline,
 } from '../../../../narration/index.ts';
 import type { QuorumConflict } from '../../../../history/explain/types.ts';
-import { actions, useStore } from '../../../store/index.ts';
+import { actions, useStore, selectSelectedEventId } from '../../../store/index.ts';
 import { PanelNote, SelectionTitle } from '../shared/parts.tsx';
 import styles from './SafetyTab.module.css';
 
@@ -29,7 +29,7 @@ const labels = {
 
 /** Shows the quorums behind two conflicting decisions, and whether any server was in both (Figure 10). */
 export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumConflict }) {
-  const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
+  const selectedEvent = useStore(selectSelectedEventId);
   const { title, decisions, overlappingServers: sharedServers } = disjointQuorumsText(conflict);
   const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
     groups.map((row, groupIndex): QuorumGridRow => {

@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react';
-import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { focusPassively } from '../../../kit/focus/passive-focus.ts';
 import { operationSentence } from '../../../../narration/linearizability/operation-text.ts';
@@ -56,8 +56,7 @@ function keepFocus({ target, currentTarget }: MouseEvent): void {
 }
 
 function LinearizationOrder() {
-  // This query has no arguments. Any value but null enables it.
-  const order = useWorkerQuery(actions.fetchLinearization, true);
+  const order = useWorkerQuery(actions.fetchLinearization, NO_ARGUMENTS);
   if (!order) return null;
   const { lastOperations: latestOperations, length: operationCount, pendingOperations, nextViolation } = order;
   return (

@@ -25,6 +25,7 @@ import {
   useStore,
   type BranchInfo,
   NO_EVENT,
+  selectSelectedEventId,
 } from '../../../store/index.ts';
 import { PanelNote, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
 import { ConflictingDecisions } from './ConflictingDecisions.tsx';
@@ -169,7 +170,7 @@ function Conflict({ violation }: { violation: Violation }) {
 
 function Card({ event, number }: { event: EventId; number: number }) {
   const row = useEventRow(event);
-  const isSelected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1)) === event;
+  const isSelected = useStore(selectSelectedEventId) === event;
   const sentence = row && sentenceOf(withoutViolation(row));
   return (
     <button

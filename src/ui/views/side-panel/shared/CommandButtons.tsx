@@ -7,7 +7,7 @@ import { AmountForm } from '../../../components/commands/AmountForm.tsx';
 import { findMissingParameter, sortByLabelLength } from '../../../components/commands/available-commands.ts';
 import { Button, NumberField } from '../../../kit/controls/index.ts';
 import { unsafeVariants } from '../../../../narration/rules/unsafe-variants.ts';
-import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
+import { actions, type CatalogCommand, useStore, MS } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
 import { sidePanelText } from './text.ts';
 import styles from './parts.module.css';
@@ -30,8 +30,7 @@ export function CommandButtons({ label, commands, args }: Props) {
   const size = useStore((state) => state.serverCount);
   const [openCommandId, setOpenCommandId] = useState('');
   const openCommand = commands.find(({ id }) => id === openCommandId);
-  // The parameter that the user must still provide, if any.
-  const param = openCommand && findMissingParameter(openCommand, args);
+  const missingParam = openCommand && findMissingParameter(openCommand, args);
   const send = (command: CatalogCommand, extraArgs: CommandArgs) =>
     runCommand(command.id, { ...argsFor(command, args), ...extraArgs });
   return (
@@ -57,27 +56,27 @@ export function CommandButtons({ label, commands, args }: Props) {
           </Button>
         )),
       )}
-      {openCommand && param?.type === 'server' && (
+      {openCommand && missingParam?.type === 'server' && (
         <ServerChoice
           key={openCommand.id}
           label={labels.to(openCommand.label)}
           servers={range(1, size + 1).filter((id) => !Object.values(args).includes(id))}
           onChoose={(server) => {
             setOpenCommandId('');
-            void send(openCommand, { [param.name]: server });
+            void send(openCommand, { [missingParam.name]: server });
           }}
         />
       )}
-      {openCommand && param?.type === 'duration' && (
+      {openCommand && missingParam?.type === 'duration' && (
         <DurationForm
           key={openCommand.id}
-          label={param.label}
-          initial={param.default / 1000}
+          label={missingParam.label}
+          initial={missingParam.default / MS}
           action={openCommand.label}
-          onSend={(ms) => send(openCommand, { [param.name]: Math.round(ms * 1000) })}
+          onSend={(ms) => send(openCommand, { [missingParam.name]: Math.round(ms * MS) })}
         />
       )}
-      {openCommand && param?.type === 'integer' && (
+      {openCommand && missingParam?.type === 'integer' && (
         <FaultAmountForm key={openCommand.id} command={openCommand} args={args} onDone={() => setOpenCommandId('')} />
       )}
       <RejectionMessage text={rejection} />

@@ -28,18 +28,20 @@ const labels = {
   },
 } as const;
 
+export const ALL_CLIENTS = 0;
+
 interface Props {
   readonly setting: SettingDefinition;
   /** The value in stored units, such as microseconds. */
   readonly value: number;
   /** A note on how the current settings affect the run, or '' for none. */
   readonly effectNote: string;
-  /** The client that the setting applies to, or 0 for all clients. */
+  /** The client that the setting applies to. */
   readonly client?: number;
 }
 
 /** A setting as a slider and a number field. Dragging the slider issues a single command on release. */
-export const SettingRow = memo(function SettingRow({ setting, value, effectNote, client = 0 }: Props) {
+export const SettingRow = memo(function SettingRow({ setting, value, effectNote, client = ALL_CLIENTS }: Props) {
   const [draggedValue, setDraggedValue] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
   const displayedValue = (draggedValue ?? value) / storedPerDisplayed(setting);
@@ -54,7 +56,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
 
   const save = async (newValue: number): Promise<string> => {
     if (newValue === value) return '';
-    return client === 0 || setting.scope !== 'eachClient'
+    return client === ALL_CLIENTS || setting.scope !== 'eachClient'
       ? actions.changeSetting(setting.id, newValue)
       : actions.command('changeClientSetting', { client, setting: setting.id, value: newValue });
   };
@@ -124,6 +126,7 @@ const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].suffix;
 
 /** Elections count as reliable if this many round trips fit in the minimum election timeout. */
 const MIN_ROUND_TRIPS = 5;
+const TOTAL_LOSS_PER_MILLE = 1000;
 
 /**
  * Returns notes on how the settings affect the run, by setting. Raft needs broadcastTime << electionTimeout (§5.6).
@@ -132,8 +135,8 @@ export function settingEffectNotes(settings: Settings): Readonly<Partial<Record<
   const notes: Partial<Record<SettingId, string>> = { jitter: roundTripNote(settings) };
   const { effectNotes } = labels;
   const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = settings;
-  // `loss` is in thousandths.
-  if (loss > 0) notes.loss = loss === 1000 ? effectNotes.allLost : effectNotes.loss(formatPerMille(loss));
+  if (loss > 0)
+    notes.loss = loss === TOTAL_LOSS_PER_MILLE ? effectNotes.allLost : effectNotes.loss(formatPerMille(loss));
   if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0)
     notes.electionTimeoutMax = effectNotes.equalTimeouts;
   // Latency delays every heartbeat equally, so it doesn't widen the gap between them.

@@ -48,7 +48,7 @@ export function CausalChain({ causes, currentEvent, onJump, isBrief = false, chi
     isExpanded || causes.some(({ linkKind }) => linkKind === 'client')
       ? 0
       : countHiddenSteps(causes.length, children ? 1 : 0);
-  const lastIndex = children ? -1 : causes.length - 1;
+  const explainedIndex = children ? null : causes.length - 1;
   const steps = causalChainText(causes);
   return (
     <ol aria-label={labels.chain}>
@@ -67,7 +67,7 @@ export function CausalChain({ causes, currentEvent, onJump, isBrief = false, chi
             timeText={formatClock(link.row.at)}
             mark={mark}
             isCurrent={link.row.id === currentEvent}
-            isExplained={i === lastIndex}
+            isExplained={i === explainedIndex}
             name={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >

@@ -29,29 +29,29 @@ function selectUnsentEntry({ servers }: State): string {
 
 const selectIsMembershipChanging = ({ membership }: State) => membership.change !== null || membership.step !== null;
 
-/** Returns the selected server if it is a learner or not a member, and 0 otherwise. */
+/** Returns the selected server if it is a learner or not a member, and null otherwise. */
 const selectNonVoter = ({ selection, servers }: State) =>
   selection.kind === 'server' && /learner|none/.test(servers[selection.server]?.nonVoterStatus ?? '')
     ? selection.server
-    : 0;
+    : null;
 
-/** Returns the selected server if its configuration differs from the newest leader's, and 0 otherwise. */
-function selectOutOfSyncServer({ selection, servers, membership: { configurationByServer } }: State): number {
-  if (selection.kind !== 'server') return 0;
+/** Returns the selected server if its configuration differs from the newest leader's, and null otherwise. */
+function selectOutOfSyncServer({ selection, servers, membership: { configurationByServer } }: State): number | null {
+  if (selection.kind !== 'server') return null;
   const leaders = servers.slice(1).filter(({ status, role }) => status !== 'down' && role === 'leader');
   const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
   return leader !== undefined && configurationByServer[leader.id] !== configurationByServer[selection.server]
     ? selection.server
-    : 0;
+    : null;
 }
 
 /**
- * Returns the client that has waited longest if any server has a pending read, and 0 otherwise. It is always 0 during
+ * Returns the client that has waited longest if any server has a pending read, and null otherwise. It is always null during
  * playback, when reads finish too quickly to ask about.
  */
-function selectWaitingClient({ playing, servers, clientOperations }: State): number {
-  if (playing || !servers.slice(1).some(({ pendingReads }) => pendingReads !== undefined)) return 0;
-  return clientOperations.find(({ outcome }) => outcome === 'pending')?.client ?? 0;
+function selectWaitingClient({ playing, servers, clientOperations }: State): number | null {
+  if (playing || !servers.slice(1).some(({ pendingReads }) => pendingReads !== undefined)) return null;
+  return clientOperations.find(({ outcome }) => outcome === 'pending')?.client ?? null;
 }
 
 /** Returns the selected server if Why? explains its commitIndex instead of its role. */
@@ -84,9 +84,9 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
     if (isLeaderless) queries.push({ about: 'leader' });
     if (unsentEntry !== '') queries.push({ about: 'unsent', server: server!, index: index! });
     if (isMembershipChanging) queries.push({ about: 'change' });
-    if (nonVoter !== 0) queries.push({ about: 'voter', server: nonVoter });
-    if (outOfSyncServer !== 0) queries.push({ about: 'members', server: outOfSyncServer });
-    if (waitingClient !== 0) queries.push({ about: 'client', client: waitingClient });
+    if (nonVoter !== null) queries.push({ about: 'voter', server: nonVoter });
+    if (outOfSyncServer !== null) queries.push({ about: 'members', server: outOfSyncServer });
+    if (waitingClient !== null) queries.push({ about: 'client', client: waitingClient });
     return queries;
   }, [isLeaderless, unsentEntry, isMembershipChanging, nonVoter, outOfSyncServer, waitingClient]);
   const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.isLeader;

@@ -1,6 +1,6 @@
 import { selectHasMembershipChanged } from '../../../components/quorum/configuration-names.ts';
 import { explanationTitle, plainText } from '../../../../narration/index.ts';
-import { actions, useStore } from '../../../store/index.ts';
+import { actions, useStore, NO_EVENT } from '../../../store/index.ts';
 import { QuorumSection } from '../membership/QuorumSection.tsx';
 import { LinkButton, PanelNote } from '../shared/parts.tsx';
 import { usePanelAnchor } from '../shared/use-panel-anchor.ts';
@@ -49,7 +49,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
           explanation={explanation}
           question={title}
           showsEffects={(isEventSelected || isPresenting) && pinnedStep === null}
-          currentEvent={pinnedStep ?? -1}
+          currentEvent={pinnedStep ?? NO_EVENT}
           onJump={why.jumpToStep}
         />
       ) : (

@@ -39,7 +39,7 @@ export function ExportMenu(props: { readonly plan: Plan; readonly presentableIte
         run: () => downloadGift(plan.title || planText.untitled, questions),
       },
     ],
-    true,
+    { opensUpward: true },
   );
   return (
     <>

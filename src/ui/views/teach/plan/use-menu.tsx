@@ -3,6 +3,8 @@ import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import type { MenuItem } from '../../../kit/controls/Menu.tsx';
 import type { ViewportPoint } from '../../../kit/controls/use-point-anchor.ts';
 
+const MENU_GAP = 4;
+
 export interface MenuCommand extends Omit<MenuItem, 'id'> {
   readonly run: () => void;
 }
@@ -17,12 +19,12 @@ interface MenuButtonProps {
 export function useMenu(
   label: string,
   commands: readonly MenuCommand[],
-  opensUpward = false,
+  { opensUpward = false } = {},
 ): { readonly buttonProps: MenuButtonProps; readonly menu: ReactNode } {
   const [position, setPosition] = useState<ViewportPoint | null>(null);
   const onClick = ({ currentTarget }: MouseEvent) => {
     const { left, top, bottom } = currentTarget.getBoundingClientRect();
-    setPosition({ x: left, y: opensUpward ? top - 4 : bottom + 4, opensUpward });
+    setPosition({ x: left, y: opensUpward ? top - MENU_GAP : bottom + MENU_GAP, opensUpward });
   };
   const menu = position && (
     <LazyMenu

@@ -32,5 +32,5 @@ export const livePollText = {
   confirmDelete: (title: string) => `Delete the results of ${title}? This can’t be undone.`,
   /** The Swedish format is the one with the year first. */
   fileName: ({ startedAt }: PollResults) =>
-    `raftarium-poll-${new Date(startedAt).toLocaleString('sv').slice(0, 16).replace(' ', '-').replace(':', '')}.csv`,
+    `raftarium-poll-${new Date(startedAt).toLocaleString('sv').slice(0, 'YYYY-MM-DD hh:mm'.length).replace(' ', '-').replace(':', '')}.csv`,
 } as const;

@@ -22,13 +22,12 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
   );
   // For a real cluster, the diagnosis is the verdict.
   const isSafe = diagnosis === null && !findings.some(({ isProven }) => isProven);
+  const wasLeaderless = timeWithoutLeader !== null && timeWithoutLeader > 0;
   const facts = [
     total > PAGE_SIZE
       ? `Leaders ${formatCount(start + 1)}–${formatCount(Math.min(total, start + PAGE_SIZE))} of ${formatCount(total)}`
       : `${countLabel(total, 'leader')} elected`,
-    timeWithoutLeader !== null &&
-      timeWithoutLeader > 0 &&
-      `At least ${formatLogTime(timeWithoutLeader)} without a leader`,
+    wasLeaderless && `At least ${formatLogTime(timeWithoutLeader)} without a leader`,
   ];
   return (
     <section className={resultStyles.card} data-tone={isSafe ? 'safe' : undefined} aria-label="Leader changes">
@@ -58,7 +57,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
             </tbody>
           </table>
         )}
-        {facts[1] && <p>Time without a leader: {LEADERLESS_TIME_EXPLANATION}</p>}
+        {wasLeaderless && <p>Time without a leader: {LEADERLESS_TIME_EXPLANATION}</p>}
       </div>
     </section>
   );

@@ -14,11 +14,11 @@ interface Props {
   readonly position: LinePosition;
 }
 
-/** `target` is the highlighted line, and `start` is the number of lines before the first one that is shown. */
 interface FilePage {
   readonly file: number;
+  /** The number of lines before the first one that is shown. */
   readonly start: number;
-  readonly target: number | null;
+  readonly highlightedLine: number | null;
 }
 
 const PAGE_SIZE = 200;
@@ -26,7 +26,7 @@ const PAGE_SIZE = 200;
 const pageAround = ({ file, line }: LinePosition): FilePage => ({
   file,
   start: Math.max(0, line - PAGE_SIZE / 2),
-  target: line,
+  highlightedLine: line,
 });
 
 const close = (): void => yourRaftActions.viewLine(null);
@@ -45,7 +45,9 @@ export function LogFileDialog({ files, position }: Props): ReactNode {
             className={resultStyles.select}
             aria-label="File"
             value={file}
-            onChange={({ currentTarget }) => setPage({ file: Number(currentTarget.value), start: 0, target: null })}
+            onChange={({ currentTarget }) =>
+              setPage({ file: Number(currentTarget.value), start: 0, highlightedLine: null })
+            }
           >
             {files.map((option, i) => (
               <option key={i} value={i} translate="no">
@@ -68,7 +70,7 @@ export function LogFileDialog({ files, position }: Props): ReactNode {
           start={start}
           pageSize={PAGE_SIZE}
           total={lineCount}
-          onChange={(newStart) => setPage({ file, start: newStart, target: null })}
+          onChange={(newStart) => setPage({ file, start: newStart, highlightedLine: null })}
         />
       </div>
       <Lines key={JSON.stringify(page)} page={page} />
@@ -77,7 +79,7 @@ export function LogFileDialog({ files, position }: Props): ReactNode {
   );
 }
 
-function Lines({ page: { file, start, target } }: { readonly page: FilePage }): ReactNode {
+function Lines({ page: { file, start, highlightedLine } }: { readonly page: FilePage }): ReactNode {
   const run = useYourRaft((state) => state.report?.run);
   const load = useCallback(() => {
     const range = { file, line: start + 1, count: PAGE_SIZE };
@@ -94,7 +96,7 @@ function Lines({ page: { file, start, target } }: { readonly page: FilePage }): 
           <Line
             key={source.line}
             source={source}
-            isTarget={source.line === target}
+            isHighlighted={source.line === highlightedLine}
             observation={observations?.value?.get(source.line)}
           />
         ))}
@@ -105,13 +107,13 @@ function Lines({ page: { file, start, target } }: { readonly page: FilePage }): 
 
 interface LineProps {
   readonly source: SourceLine;
-  readonly isTarget: boolean;
+  readonly isHighlighted: boolean;
   readonly observation: number | undefined;
 }
 
-function Line({ source: { line, text }, isTarget, observation }: LineProps): ReactNode {
+function Line({ source: { line, text }, isHighlighted, observation }: LineProps): ReactNode {
   return (
-    <li ref={isTarget ? reveal : null} aria-current={isTarget} tabIndex={isTarget ? -1 : undefined}>
+    <li ref={isHighlighted ? reveal : null} aria-current={isHighlighted} tabIndex={isHighlighted ? -1 : undefined}>
       {observation === undefined ? (
         <span>{line}</span>
       ) : (

@@ -5,12 +5,16 @@ import type { PlotLayout } from './plot-layout.ts';
 import styles from './PlotRows.module.css';
 
 const FLAG_HEIGHT = 19;
+const MAX_LABEL_OVERHANG = { left: 20, right: 8 };
 
 /** The labels above the timeline: round times, and a flag for each line that the finding quotes. */
 export function PlotAxis({ plot, height }: { readonly plot: PlotLayout; readonly height: number }): ReactNode {
   const { ticks, flags, width, finding } = plot;
   const labeledTicks = ticks.filter(
-    (tick) => tick.left >= -20 && tick.right <= width + 8 && !flags.some((flag) => spansOverlap(flag, tick)),
+    (tick) =>
+      tick.left >= -MAX_LABEL_OVERHANG.left &&
+      tick.right <= width + MAX_LABEL_OVERHANG.right &&
+      !flags.some((flag) => spansOverlap(flag, tick)),
   );
   return (
     <svg width={width} height={height}>

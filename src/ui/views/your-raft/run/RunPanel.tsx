@@ -13,6 +13,8 @@ import { TimelinePane } from './TimelinePane.tsx';
 import { useLatestReply } from './use-latest-reply.ts';
 import { useStepping } from './use-stepping.ts';
 
+const DEFAULT_WINDOW_HEIGHT = 900;
+
 /** The timeline of one run, the servers' logs at the selected line, and the controls that step through the run. */
 export function RunPanel({ ref, report }: { readonly ref: Ref<HTMLElement>; readonly report: RunReport }): ReactNode {
   const { run } = report;
@@ -33,12 +35,12 @@ function OutlinedRun({ report, outline }: RunProps): ReactNode {
   const { run } = report;
   const observation = useYourRaft((state) => state.selectedObservation);
   const [view, setView] = useState<ServerView>(outline.features.has('logs') ? 'terms' : 'state');
-  const windowHeight = useWindowValue(({ height }) => height, 900);
+  const windowHeight = useWindowValue(({ height }) => height, DEFAULT_WINDOW_HEIGHT);
   const layout = panelLayout(outline, view, windowHeight, useIsNarrowWindow());
   const { entryCount } = layout;
   /** The user's choice of log entries lasts until another event is selected. */
-  const [page, setPage] = useState({ observation: -1, firstIndex: 1 });
-  const firstIndex = page.observation === observation ? page.firstIndex : null;
+  const [page, setPage] = useState<{ observation: number; firstIndex: number } | null>(null);
+  const firstIndex = page?.observation === observation ? page.firstIndex : null;
   const moment = useLatestReply(
     useCallback(
       () => queryLog({ type: 'getRunMoment', run, observation, entryCount, firstIndex }),

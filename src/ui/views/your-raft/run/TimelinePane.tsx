@@ -35,8 +35,10 @@ const ROLE_GLYPH_WIDTH = 30;
 const PARTITION_SIDE_WIDTH = 30;
 const AXIS_HEIGHT = 24;
 const MIN_PLOT_WIDTH = 120;
+const DEFAULT_WIDTH = 900;
 const DRAG_THRESHOLD = 4;
 const ZOOM_STEP = 2.5;
+const WHEEL_DELTA_PER_DOUBLING = 60;
 /** The number of events to show around a finding's lines. */
 const FINDING_CONTEXT = { before: 40, after: 10 };
 
@@ -58,7 +60,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   const element = useRef<HTMLDivElement>(null);
   const hasPartitions = outline.features.has('partition');
   const gutterWidth = ROLE_GLYPH_WIDTH + nameWidth + (hasPartitions ? PARTITION_SIDE_WIDTH : 0);
-  const width = Math.max(MIN_PLOT_WIDTH, useWidth(element, 900) - gutterWidth);
+  const width = Math.max(MIN_PLOT_WIDTH, useWidth(element, DEFAULT_WIDTH) - gutterWidth);
   const scale = useMemo(() => plotScale(viewport, width), [viewport, width]);
   const timeline = useLatestReply(
     useCallback(() => {
@@ -83,7 +85,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   });
   useAxisWheel(element, {
     gutterWidth,
-    onZoom: (delta, x) => zoom(2 ** Math.max(-1, Math.min(1, delta / 60)), scale.positionAt(x)),
+    onZoom: (delta, x) => zoom(2 ** Math.max(-1, Math.min(1, delta / WHEEL_DELTA_PER_DOUBLING)), scale.positionAt(x)),
     onPan: (pixels) => pan(pixels / scale.pixelsPerUnit),
     scrollsRows: ({ deltaX, deltaY, shiftKey }) => !shiftKey && Math.abs(deltaY) > Math.abs(deltaX),
   });

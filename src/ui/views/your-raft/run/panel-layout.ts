@@ -21,7 +21,11 @@ const PANEL_SHARE = 0.67;
 const OTHER_HEIGHT = { plain: 280, withMessages: 370 };
 const ENTRIES_WIDTH = { wide: 276, narrow: 240 };
 const CELL_WIDTH = { minTerm: 34, maxTerm: 60, command: 92 };
+const SERVER_PANE_WIDTH = { plain: 376, withProgress: 452 };
+const PADDING = { name: 4, term: 16, index: 4 };
+const NAME_FONT_SIZE = 14;
 const DIGIT_WIDTH = 9;
+const ROUNDING_TOLERANCE = 0.01;
 
 export function panelLayout(
   { serverLabels, maxTerm, maxIndex, features }: RunOutline,
@@ -32,10 +36,17 @@ export function panelLayout(
   const screen = isNarrow ? 'narrow' : 'wide';
   const names = shortenNames(serverLabels, MAX_NAME_LENGTH[screen]);
   const nameWidth = Math.ceil(
-    Math.min(MAX_NAME_WIDTH[screen], Math.max(...names.map((name) => textWidth(name, 14, true) + 4))),
+    Math.min(
+      MAX_NAME_WIDTH[screen],
+      Math.max(...names.map((name) => textWidth(name, NAME_FONT_SIZE, true) + PADDING.name)),
+    ),
   );
   const termWidth = String(maxTerm).length * DIGIT_WIDTH;
-  const numberWidth = Math.max(CELL_WIDTH.minTerm, termWidth + 16, String(maxIndex).length * DIGIT_WIDTH + 4);
+  const numberWidth = Math.max(
+    CELL_WIDTH.minTerm,
+    termWidth + PADDING.term,
+    String(maxIndex).length * DIGIT_WIDTH + PADDING.index,
+  );
   const cellWidth =
     view === 'commands'
       ? Math.max(numberWidth, CELL_WIDTH.command + termWidth - DIGIT_WIDTH)
@@ -47,8 +58,8 @@ export function panelLayout(
     rowHeight: Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, rowHeight)),
     names,
     nameWidth,
-    serverPaneWidth: hasProgress ? 452 : 376,
-    entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + 0.01)),
+    serverPaneWidth: SERVER_PANE_WIDTH[hasProgress ? 'withProgress' : 'plain'],
+    entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + ROUNDING_TOLERANCE)),
   };
 }
 
