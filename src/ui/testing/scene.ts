@@ -16,6 +16,7 @@ import {
 import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
+import { NO_SERVER } from '../geometry/server-ids.ts';
 
 const SAMPLE_TIME = 1288 * MS;
 
@@ -295,7 +296,7 @@ export const sampleState: State = {
   bookmarks: [],
   keyEventKinds: ['role', 'vote', 'rejection', 'commit', 'client', 'fault', 'violation'],
   timeSearch: null,
-  viewAsServer: 0,
+  viewpointServer: NO_SERVER,
   historyView: 'timeline',
   selectedRule: '',
   explanationQuery: null,

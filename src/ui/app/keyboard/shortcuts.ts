@@ -12,6 +12,7 @@ import type { KeyChord } from './chord.ts';
 import type { shortcutText } from './shortcut-text.ts';
 import type { KeyboardMode } from './modes.ts';
 import { appText } from '../text.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 type ShortcutText = typeof shortcutText;
 export type ShortcutGroup = keyof ShortcutText['groups'];
@@ -280,7 +281,7 @@ function cancelOrDeselect({ state }: ShortcutContext): void {
   if (state.timeSearch) actions.cancelTimeSearch();
   else if (state.pointerTool !== 'select') actions.setPointerTool('select');
   else if (state.selection.kind !== 'none') actions.select({ kind: 'none' });
-  else if (state.viewAsServer !== 0) actions.setViewAsServer(0);
+  else if (state.viewpointServer !== NO_SERVER) actions.setViewpointServer(NO_SERVER);
   else if (state.comparedBranch !== NO_BRANCH) actions.compareWithBranch(NO_BRANCH);
 }
 

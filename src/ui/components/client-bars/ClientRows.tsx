@@ -17,6 +17,7 @@ import { selectSelectedClient, selectConflictingOperations, useVisibleClients } 
 import { useClientBars } from './use-client-bars.ts';
 import shapeStyles from '../timeline/shapes.module.css';
 import styles from './bars.module.css';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 const clientRowsText = {
   gridLabel: 'Client requests and responses',
@@ -65,7 +66,7 @@ export const ClientRows = memo(function ClientRows({
   const selectedClient = useStore(selectSelectedClient);
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
   // The bars are dimmed while "View as" shows only what one server knows.
-  const isDimmed = useStore((state) => state.viewAsServer !== 0);
+  const isDimmed = useStore((state) => state.viewpointServer !== NO_SERVER);
 
   const barsByRow = useMemo(() => {
     const labeledBars = (bars ?? conflictingOperations.toSorted((a, b) => a.id - b.id)).map((bar) => {

@@ -5,6 +5,7 @@ import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { withoutDemoWrites } from '../../store/run/demo-run.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'isOpeningSession'>>;
 
@@ -71,7 +72,7 @@ export function wrongResponseLine(
  */
 export function selectClientName(state: State, id = 1): string {
   const operation =
-    state.viewAsServer === 0 && (selectClientsAreNumbered(state) || selectShowsVerdicts(state))
+    state.viewpointServer === NO_SERVER && (selectClientsAreNumbered(state) || selectShowsVerdicts(state))
       ? selectLatestOperation(state, id)
       : undefined;
   const name = describeClient(operation, selectClientsAreNumbered(state) ? `C${id}` : 'Client');

@@ -74,12 +74,12 @@ function serverActions(server: number, context: ActionContext): SelectionAction[
   ];
 }
 
-function viewAsAction(server: number, { viewAsServer }: ActionContext): SelectionAction {
-  const isActive = viewAsServer === server;
+function viewAsAction(server: number, { viewpointServer }: ActionContext): SelectionAction {
+  const isActive = viewpointServer === server;
   return {
     id: 'viewAs',
     label: (isActive ? actionText.stopViewingAs : actionText.viewAs)(server),
-    effect: viewEffect(() => actions.setViewAsServer(isActive ? NO_SERVER : server)),
+    effect: viewEffect(() => actions.setViewpointServer(isActive ? NO_SERVER : server)),
   };
 }
 

@@ -11,7 +11,7 @@ export const ACTION_CONTEXT_FIELDS = [
   'serverCount',
   'messagesInFlight',
   'network',
-  'viewAsServer',
+  'viewpointServer',
   'lesson',
   'embedded',
   'presenting',

@@ -71,7 +71,7 @@ export const PartitionSide = ({
 );
 
 const selectRowHeader = (id: number) => (state: State) => {
-  const { servers, selection, viewAsServer, network } = state;
+  const { servers, selection, viewpointServer, network } = state;
   const server = servers[id];
   const side = network.sides.findIndex((members) => members.includes(id));
   return {
@@ -81,7 +81,7 @@ const selectRowHeader = (id: number) => (state: State) => {
     term: server?.currentTerm ?? 0,
     partitionSideLetter: letterOfSide(side),
     selected: selection.kind === 'server' && selection.server === id,
-    isRoleUnknown: isOutsideViewpoint(id, viewAsServer),
+    isRoleUnknown: isOutsideViewpoint(id, viewpointServer),
   };
 };
 

@@ -26,10 +26,10 @@ async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0
 describe('an added server', () => {
   test('disappears, along with its selection and "View as", when seeking to before it was added', async () => {
     const { state, actions } = await startWithAddedServer();
-    actions.setViewAsServer(6);
+    actions.setViewpointServer(6);
     actions.goToStart();
     await flushPromises();
-    expect(state()).toMatchObject({ serverCount: 5, selection: { kind: 'none' }, viewAsServer: 0 });
+    expect(state()).toMatchObject({ serverCount: 5, selection: { kind: 'none' }, viewpointServer: 0 });
     // The array is indexed by server id, so index 0 is unused.
     expect(state().servers).toHaveLength(6);
     actions.goToEnd();

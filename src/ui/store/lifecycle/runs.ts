@@ -19,6 +19,7 @@ import type { PreviousRun } from './previous-run.ts';
 import type { RunCapture } from './run-capture.ts';
 import type { LifecycleState } from './state.ts';
 import { NO_BRANCH } from '../../../history/branches/types.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 /** A callback passed to `onOpened` runs once the new run is shown, and never if the worker rejects that run. */
 type LeaveListener = (departedRun: StoredRun | null, onOpened: (callback: () => void) => void) => void;
@@ -206,7 +207,7 @@ const VIEW_OF_NEW_RUN = {
   pointerTool: 'select',
   explanationQuery: null,
   comparedBranch: NO_BRANCH,
-  viewAsServer: 0,
+  viewpointServer: NO_SERVER,
   quizCaption: '',
 } as const satisfies Partial<State>;
 

@@ -20,7 +20,7 @@ export const LINKED_FIELDS = [
   'panelTab',
   'settingsSection',
   'selection',
-  'viewAsServer',
+  'viewpointServer',
   'selectedRule',
   'playing',
   'page',

@@ -335,15 +335,15 @@ describe('Back and Forward', () => {
     const secondHash = 'figure-8?at=0.05&view=space-time&tab=rules&select=S4&as=2';
     environment.navigateToHash(secondHash);
     await eventually(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
-    expect(state()).toMatchObject({ historyView: 'spaceTime', settingsSection: 'rules', viewAsServer: 2 });
+    expect(state()).toMatchObject({ historyView: 'spaceTime', settingsSection: 'rules', viewpointServer: 2 });
     environment.goBack();
     await eventually(() => expect(state().selection).toEqual({ kind: 'client', client: 1 }));
-    expect(state()).toMatchObject({ historyView: 'timeline', panelTab: 'details', viewAsServer: 0 });
+    expect(state()).toMatchObject({ historyView: 'timeline', panelTab: 'details', viewpointServer: 0 });
     await environment.advance(1000);
     expect(environment.hash).toBe(firstHash);
     environment.navigateToHash(secondHash);
     await eventually(() => expect(state().selection).toEqual({ kind: 'server', server: 4 }));
-    expect(state()).toMatchObject({ historyView: 'spaceTime', settingsSection: 'rules', viewAsServer: 2 });
+    expect(state()).toMatchObject({ historyView: 'spaceTime', settingsSection: 'rules', viewpointServer: 2 });
   });
 });
 

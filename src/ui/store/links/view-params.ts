@@ -3,6 +3,7 @@ import type { LinkViewState } from '../../../formats/link/index.ts';
 import type { RunState } from '../run/state.ts';
 import { PANEL_DESTINATIONS } from '../view/panel-destinations.ts';
 import type { PanelDestination, Selection, ViewState } from '../view/state.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 /**
  * The values of `tab`. Any other value, such as the former `inspect`, opens Details. The notes editor is never shared,
@@ -16,7 +17,7 @@ export function toViewParams({
   panelTab,
   settingsSection,
   selection,
-  viewAsServer,
+  viewpointServer,
   selectedRule,
 }: ViewState): LinkViewState {
   const view = historyView === 'spaceTime' ? 'space-time' : singleView === 'logs' ? 'logs' : undefined;
@@ -25,20 +26,20 @@ export function toViewParams({
     ...(view && { view }),
     ...(panelTab !== 'details' && { tab: panelTab === 'settings' ? settingsSection : panelTab }),
     ...(selectionParam && { selection: selectionParam }),
-    ...(viewAsServer !== 0 && { viewAsServer }),
+    ...(viewpointServer !== NO_SERVER && { viewAsServer: viewpointServer }),
     ...(selectedRule !== '' && { rule: selectedRule }),
   };
 }
 
 /** Ignores references to anything that doesn't exist in this run. */
 export function fromViewParams(params: LinkViewState, state: RunState): Partial<ViewState> {
-  const { view, tab, selection = '', viewAsServer: viewAs = 0, rule = '' } = params;
+  const { view, tab, selection = '', viewAsServer = NO_SERVER, rule = '' } = params;
   return {
     historyView: view === 'space-time' ? 'spaceTime' : 'timeline',
     singleView: view === 'logs' ? 'logs' : 'cluster',
     ...PANEL_DESTINATIONS[TABS.find((candidateTab) => candidateTab === tab) ?? 'details'],
     selection: readSelection(selection, state) ?? { kind: 'none' },
-    viewAsServer: viewAs <= state.serverCount ? viewAs : 0,
+    viewpointServer: viewAsServer <= state.serverCount ? viewAsServer : NO_SERVER,
     selectedRule: rule,
   };
 }

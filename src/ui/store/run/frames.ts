@@ -16,6 +16,7 @@ import type { WritableLiveState } from './live.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
 import type { FrameListener, WorkerSession } from './session.ts';
 import type { HeadlineText, RunState } from './state.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 const PUBLISH_INTERVAL_MS = 85;
 /** With the manual clock, playback can take events in quicker succession, and each of them should be shown. */
@@ -141,11 +142,14 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 }
 
 /** Clears a selection or "View as" that refers to a server that hasn't been added yet. */
-function deselectMissingServers({ selection, viewAsServer }: State, size: number): Partial<State> {
+function deselectMissingServers({ selection, viewpointServer }: State, size: number): Partial<State> {
   const isMissing =
     (selection.kind === 'link' && Math.max(selection.from, selection.to) > size) ||
     ('server' in selection && selection.server > size);
-  return { ...(isMissing && { selection: { kind: 'none' } }), ...(viewAsServer > size && { viewAsServer: 0 }) };
+  return {
+    ...(isMissing && { selection: { kind: 'none' } }),
+    ...(viewpointServer > size && { viewpointServer: NO_SERVER }),
+  };
 }
 
 function reuseIfEqual(previousHeadline: HeadlineText, nextHeadline: HeadlineText): HeadlineText {

@@ -8,6 +8,7 @@ import type { SettingId } from '../../../sim/settings/settings.ts';
 import { type EventId, type MessageId, NO_EVENT } from '../../../sim/state/types.ts';
 import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 import { NO_BRANCH } from '../../../history/branches/types.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 export interface ViewState {
   /** The open page. 'run' is the Playground, or the open lesson. The run keeps its state while another page is open. */
@@ -36,8 +37,8 @@ export interface ViewState {
   readonly logEditorSize: number;
   readonly selection: Selection;
   readonly pointerTool: PointerTool;
-  /** The server whose knowledge "View as" shows; 0 for none. */
-  readonly viewAsServer: ServerId;
+  /** The server whose knowledge "View as" shows, or `NO_SERVER`. */
+  readonly viewpointServer: ServerId;
   /** The branch that the current branch is compared with, or `NO_BRANCH`. */
   readonly comparedBranch: BranchId;
   /** Whether the run's history is shown as the timeline or as the larger space-time diagram. */
@@ -145,7 +146,7 @@ export const initialViewState: ViewState = {
   logEditorSize: 5,
   selection: { kind: 'none' },
   pointerTool: 'select',
-  viewAsServer: 0,
+  viewpointServer: NO_SERVER,
   comparedBranch: NO_BRANCH,
   historyView: 'timeline',
   isTimelineExpanded: null,

@@ -70,7 +70,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
      * time, or is `NO_EVENT`.
      */
     pinClient: (client: number, conflictEvent: number): void => setState({ pinnedClient: { client, conflictEvent } }),
-    setViewAsServer: (viewAsServer: ServerId): void => setState({ viewAsServer }),
+    setViewpointServer: (viewpointServer: ServerId): void => setState({ viewpointServer }),
     /** Opens the list of rules at this rule; '' closes the rule. */
     openRule(selectedRule: RuleId | ''): void {
       setState({ selectedRule });

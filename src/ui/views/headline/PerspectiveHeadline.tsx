@@ -6,14 +6,14 @@ import { actions, useStore } from '../../store/index.ts';
 
 /** The headline while viewing the cluster as one server. It states only what that server can know. */
 export function PerspectiveHeadline({
-  viewAs,
+  viewpointServer,
   placeholder,
 }: {
-  readonly viewAs: number;
+  readonly viewpointServer: number;
   readonly placeholder: ReactNode;
 }) {
-  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewAs);
-  const self = useStore(({ servers }) => servers[viewAs]);
+  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewpointServer);
+  const self = useStore(({ servers }) => servers[viewpointServer]);
   const clock = useStore(({ clock }) => clock);
   if (!self || !knowledge) return placeholder;
   return <StatusHeadline {...perspectiveHeadline(self, knowledge.others, clock)} />;

@@ -3,6 +3,7 @@ import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore, type State } from '../../store/index.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT, LOADING_TEXT } from '../../components/headline/text.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 const load = () => import('./deferred-headlines.ts');
 const EventHeadline = lazyComponent(async () => (await load()).EventHeadline);
@@ -20,8 +21,8 @@ const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
 export function RunHeadline() {
   const headline = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
-  // The server whose perspective is shown, or 0 for the global view. A safety violation overrides it.
-  const viewAs = useStore((state) => (state.headline.isViolation ? 0 : state.viewAsServer));
+  // A safety violation is shown even if the chosen server can't know about it.
+  const viewpointServer = useStore((state) => (state.headline.isViolation ? NO_SERVER : state.viewpointServer));
   // The cluster's status could answer a scenario's question.
   const questionStep = useStore(selectStepWithOpenQuestion);
   const isStepping = useStore((state) => state.isStepping);
@@ -37,7 +38,7 @@ export function RunHeadline() {
     );
   // `fallback` is shown while the code loads, and `placeholder` while the data loads.
   const whileLoading = { placeholder: clusterHeadline, fallback: clusterHeadline };
-  if (viewAs !== 0) return <PerspectiveHeadline viewAs={viewAs} {...whileLoading} />;
+  if (viewpointServer !== NO_SERVER) return <PerspectiveHeadline viewpointServer={viewpointServer} {...whileLoading} />;
   if (event !== null) return <EventHeadline event={event} {...whileLoading} />;
   return isStepping && questionStep === null ? <StepHeadline {...whileLoading} /> : clusterHeadline;
 }

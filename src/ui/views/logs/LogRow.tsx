@@ -49,7 +49,7 @@ const selectDiskStatus = (id: number) => (state: State) => {
   const server = state.servers[id];
   return server && server.status !== 'down' && selectShowsDiskStatus(state) ? diskStatusLines(server).join(' ') : '';
 };
-const selectIsOutsideViewpoint = (id: number) => (state: State) => isOutsideViewpoint(id, state.viewAsServer);
+const selectIsOutsideViewpoint = (id: number) => (state: State) => isOutsideViewpoint(id, state.viewpointServer);
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {

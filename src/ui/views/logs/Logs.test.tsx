@@ -371,7 +371,7 @@ describe('the logs with branches, the manual clock or one server’s perspective
   });
 
   test('dim the other rows and show matchIndex when viewing as the leader', () => {
-    show({ viewAsServer: 1 });
+    show({ viewpointServer: 1 });
     expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-outside-viewpoint'))).toHaveLength(4);
     expect(shownText()).toContain('S1’s matchIndex');
   });

@@ -34,8 +34,8 @@ const MAX_TERM_CELL_HEIGHT = 36;
 const MIN_ENTRIES_WIDTH = 60;
 
 /** Returns the leader whose nextIndex and matchIndex are shown, or 0 for none. */
-function selectInspectedLeader({ selection, servers, viewAsServer }: State): number {
-  const server = servers[viewAsServer || (selection.kind === 'server' ? selection.server : NO_SERVER)];
+function selectInspectedLeader({ selection, servers, viewpointServer }: State): number {
+  const server = servers[viewpointServer || (selection.kind === 'server' ? selection.server : NO_SERVER)];
   return server?.role === 'leader' && server.status !== 'down' ? server.id : 0;
 }
 

@@ -6,7 +6,7 @@ import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import styles from './LogTable.module.css';
 
 const selectHead = (id: number) => (state: State) => {
-  const { servers, selection, viewAsServer } = state;
+  const { servers, selection, viewpointServer } = state;
   const server = servers[id];
   return {
     role: server?.role ?? 'follower',
@@ -14,7 +14,7 @@ const selectHead = (id: number) => (state: State) => {
     term: server?.currentTerm ?? 0,
     membership: server?.nonVoterStatus,
     isSelected: selection.kind === 'server' && selection.server === id,
-    isRoleUnknown: isOutsideViewpoint(id, viewAsServer),
+    isRoleUnknown: isOutsideViewpoint(id, viewpointServer),
   };
 };
 

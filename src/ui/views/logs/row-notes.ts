@@ -50,7 +50,7 @@ function useComparedServers(): readonly number[] {
 
 function noteOf(state: State, server: ServerState, window: LogWindow, isCompared: boolean): RowNote | null {
   const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
-  if (isOutsideViewpoint(id, state.viewAsServer)) return null;
+  if (isOutsideViewpoint(id, state.viewpointServer)) return null;
   if (isCompared) return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
   if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
   if (state.violations.length > 0) {

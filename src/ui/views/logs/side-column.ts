@@ -42,7 +42,7 @@ const selectKey = (state: State): string =>
  */
 export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
-  if (!server || server.status === 'down' || isOutsideViewpoint(id, state.viewAsServer)) return '';
+  if (!server || server.status === 'down' || isOutsideViewpoint(id, state.viewpointServer)) return '';
   // The value could give away the answer to a lesson question.
   if (!selectShowsVerdicts(state)) return '';
   const key = selectKey(state);

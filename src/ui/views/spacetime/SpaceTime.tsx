@@ -53,7 +53,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const scroller = useRef<HTMLDivElement>(null);
   const { width: totalWidth, height } = useSize(scroller, DEFAULT_SIZE);
   const serverCount = useStore((state) => state.serverCount);
-  const viewpointServer = useStore((state) => state.viewAsServer);
+  const viewpointServer = useStore((state) => state.viewpointServer);
   const isManualClock = useStore((state) => state.isManualClock);
   const compact = isEmbedded || totalWidth < COMPACT_WIDTH;
   const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);

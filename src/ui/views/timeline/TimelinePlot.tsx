@@ -144,7 +144,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), serverIds, rowHeight });
   const pausedTime = useStore(selectPausedTime);
   // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
-  const overlayTiles = useStore((state) => state.viewAsServer !== NO_SERVER) ? [] : tiles;
+  const overlayTiles = useStore((state) => state.viewpointServer !== NO_SERVER) ? [] : tiles;
   const until = pausedTime ?? Infinity;
   const flagMovesAside = useMemo(
     () =>

@@ -56,7 +56,7 @@ export const DimmedRows = memo(function DimmedRows(props: {
 }) {
   const { layout, ids, width } = props;
   const { rowHeight, headerHeight, height } = layout;
-  const viewpointServer = useStore((state) => state.viewAsServer);
+  const viewpointServer = useStore((state) => state.viewpointServer);
   if (viewpointServer === NO_SERVER) return null;
   return (
     <svg className={shapeStyles.fixedLayer} width={width} height={height}>

@@ -9,7 +9,7 @@ import { textWidth } from '../../geometry/text-width.ts';
 import { layOutTileStrokes } from '../../geometry/timeline/strokes.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
-import { actions, type ExplanationQuery, type State, useStore } from '../../store/index.ts';
+import { actions, type ExplanationQuery, type State, useStore, NO_BRANCH } from '../../store/index.ts';
 import { leaderBarHalfHeight, timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { commitsOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
@@ -105,7 +105,7 @@ export const HighlightRings = memo(function TimelineRings({ rings, originTime, s
  * other's parent.
  */
 const selectForkTime = ({ branch, branches, comparedBranch }: State): Micros | null => {
-  if (comparedBranch === 0) return null;
+  if (comparedBranch === NO_BRANCH) return null;
   const [currentBranch, otherBranch] = [branch, comparedBranch].map((id) => branches.find((item) => item.id === id));
   if (currentBranch?.parent === comparedBranch) return currentBranch.fork.now;
   return otherBranch?.parent === branch ? otherBranch.fork.now : null;

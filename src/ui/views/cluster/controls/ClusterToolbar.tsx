@@ -23,11 +23,15 @@ const selectOffersTools = ({ lesson }: State): boolean => lesson === null || les
 
 /** The tools of the cluster view, and a note about the active tool or perspective. */
 export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: ClusterToolbarProps) {
-  const { pointerTool, viewAsServer, isWelcomeOpen } = useStoreFields('pointerTool', 'viewAsServer', 'isWelcomeOpen');
+  const { pointerTool, viewpointServer, isWelcomeOpen } = useStoreFields(
+    'pointerTool',
+    'viewpointServer',
+    'isWelcomeOpen',
+  );
   const hasTools = useStore(selectOffersTools) && form !== 'none';
   const hasRow = hasTools && form === 'row';
   const instructions = clusterText.instructions[pointerTool][form === 'row' ? 'long' : 'short'];
-  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewAsServer === NO_SERVER;
+  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewpointServer === NO_SERVER;
   return (
     <div className={styles.toolbar} data-form={form} data-control="">
       {hasTools && (
@@ -39,10 +43,10 @@ export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: Clus
       <p role="status" className={styles.instructions}>
         {instructions}
       </p>
-      {viewAsServer !== NO_SERVER && instructions === '' && (
+      {viewpointServer !== NO_SERVER && instructions === '' && (
         <div className={styles.perspective}>
-          <b>{clusterText.viewingAs(viewAsServer)}</b>
-          <Button onClick={() => actions.setViewAsServer(NO_SERVER)}>{clusterText.showEverything}</Button>
+          <b>{clusterText.viewingAs(viewpointServer)}</b>
+          <Button onClick={() => actions.setViewpointServer(NO_SERVER)}>{clusterText.showEverything}</Button>
         </div>
       )}
       {showsRunButtons && <RunButtons width={width} />}

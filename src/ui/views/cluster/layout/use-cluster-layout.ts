@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectClientsAreNumbered } from '../../../components/clients/client-status.ts';
 import type { Point } from '../../../geometry/plane.ts';
-import { type ServerState, type State, useStore } from '../../../store/index.ts';
+import { type ServerState, type State, useStore, NO_BRANCH } from '../../../store/index.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { MAX_LABELED_SERVERS } from '../../../geometry/cluster/ring.ts';
 import { isCompactWidth, layOutClusterView, type ClusterViewLayout, type ToolbarForm } from './cluster-layout.ts';
@@ -58,11 +58,12 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
 
 /** Returns the servers that get a label if there is no room for all labels. */
 function chooseLabeledServers(state: State, width: number, height: number): readonly number[] {
-  const { servers, serverCount, selection, viewAsServer, comparedBranch, pointerTool } = state;
+  const { servers, serverCount, selection, viewpointServer, comparedBranch, pointerTool } = state;
   const isCrowded = serverCount > MAX_LABELED_SERVERS;
   if (!isCrowded && !isCompactWidth(width)) return [];
   // "View as", a branch comparison and the Membership tool all show their results in the labels.
-  const labelsAll = !isCrowded && (viewAsServer !== NO_SERVER || comparedBranch !== 0 || pointerTool === 'members');
+  const labelsAll =
+    !isCrowded && (viewpointServer !== NO_SERVER || comparedBranch !== NO_BRANCH || pointerTool === 'members');
   const isLabeled = (server: ServerState) =>
     isCandidate(server) ||
     hasUnusualState(server) ||

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { actions, type State, useStore } from '../../../store/index.ts';
+import { actions, type State, useStore, NO_BRANCH } from '../../../store/index.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import type { ServerBelief } from './beliefs.ts';
 
@@ -15,20 +15,20 @@ export interface ServerPerspective {
   readonly diffLabels: ReadonlyMap<number, string>;
 }
 
-const selectBeliefTime = ({ viewAsServer, clock }: State): number => (viewAsServer === NO_SERVER ? 0 : clock);
+const selectBeliefTime = ({ viewpointServer, clock }: State): number => (viewpointServer === NO_SERVER ? 0 : clock);
 
 export function useServerPerspective(): ServerPerspective {
-  const { viewAsServer, comparedBranch } = useStoreFields('viewAsServer', 'comparedBranch');
-  const beliefs = useWorkerQuery(fetchBeliefs, viewAsServer === NO_SERVER ? null : viewAsServer);
-  const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === 0 ? null : comparedBranch);
+  const { viewpointServer, comparedBranch } = useStoreFields('viewpointServer', 'comparedBranch');
+  const beliefs = useWorkerQuery(fetchBeliefs, viewpointServer === NO_SERVER ? null : viewpointServer);
+  const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === NO_BRANCH ? null : comparedBranch);
   const beliefTime = useStore(selectBeliefTime);
   return useMemo(
     () => ({
-      viewpointServer: viewAsServer,
+      viewpointServer,
       beliefs: beliefs?.(beliefTime) ?? NO_BELIEFS,
       diffLabels: diffLabels ?? NO_DIFF_LABELS,
     }),
-    [viewAsServer, beliefs, diffLabels, beliefTime],
+    [viewpointServer, beliefs, diffLabels, beliefTime],
   );
 }
 

@@ -22,7 +22,7 @@ describe('a server', () => {
   });
   test('shows the leader’s nextIndex for a follower, except in “View as”', () => {
     expect(inspect({ kind: 'server', server: 2 })).toContain('On the leader, S1 nextIndex[S2] 8 matchIndex[S2] 6');
-    expect(inspect({ kind: 'server', server: 2 }, { viewAsServer: 2 })).not.toContain('nextIndex');
+    expect(inspect({ kind: 'server', server: 2 }, { viewpointServer: 2 })).not.toContain('nextIndex');
   });
   test('splits the leader state of a large cluster into several tables', () => {
     const indexes = Array.from({ length: 13 }, () => 3);

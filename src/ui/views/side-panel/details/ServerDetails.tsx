@@ -11,11 +11,12 @@ import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
 import { FieldColumns } from './FieldColumns.tsx';
 import styles from './fields.module.css';
-import { ViewAsKnowledge } from './server-knowledge.tsx';
+import { ViewpointKnowledge } from './server-knowledge.tsx';
 import { ReplicationProgress, type ServerWithPrevious } from './server-tables.tsx';
 import { useElectionTimer } from './use-election-timer.ts';
 import { usePreviousServerState } from './use-previous-server-state.ts';
 import { useVoteTally } from './use-vote-tally.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 
 const labels = {
   status: { down: 'Down', paused: 'Paused', stalled: 'Stalled' },
@@ -72,7 +73,7 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
       {!isDown && role === 'leader' && <ReplicationProgress {...states} />}
       {!isDown && role === 'follower' && <FollowerState {...states} />}
       {!isDown && (role === 'candidate' || role === 'preCandidate') && <CandidateState role={role} {...states} />}
-      <ViewAsKnowledge id={id} />
+      <ViewpointKnowledge id={id} />
       {showsVerdicts && <RemovedServerNotice server={id} />}
       <ReplacementGuide server={id} />
     </>
@@ -140,10 +141,10 @@ function VariableRows({ storage, ...states }: ServerWithPrevious & { readonly st
 /** Includes the follower's nextIndex and matchIndex, which users look for here although the leader stores them. */
 function FollowerState(states: ServerWithPrevious) {
   const { id } = states.server;
-  const { servers, viewAsServer } = useStoreFields('servers', 'viewAsServer');
+  const { servers, viewpointServer } = useStoreFields('servers', 'viewpointServer');
   const leaderId = useStore((state) => leaderOf(state)?.id ?? 0);
   // A follower can't know these values, so "View as" omits them.
-  const leader = viewAsServer === 0 ? servers[leaderId] : undefined;
+  const leader = viewpointServer === NO_SERVER ? servers[leaderId] : undefined;
   // A leader keeps no progress for a server that is not a member, which shows as a nextIndex of 0.
   const nextIndex = leader?.nextIndex[id] ?? 0;
   return (

@@ -11,8 +11,8 @@ const labels = {
 } as const;
 
 /** Shows what the server knows while the user views the cluster as that server. */
-export function ViewAsKnowledge({ id }: { id: number }) {
-  const isActive = useStore((state) => state.viewAsServer) === id;
+export function ViewpointKnowledge({ id }: { id: number }) {
+  const isActive = useStore((state) => state.viewpointServer) === id;
   const knowledge = useWorkerQuery(actions.fetchServerKnowledge, isActive ? id : null);
   return knowledge ? <KnowledgeList knowledge={knowledge} /> : null;
 }
