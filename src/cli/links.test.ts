@@ -32,7 +32,7 @@ describe('a link to a scenario with a time', () => {
     const read = readScenario(findLibraryScenario(name)!.text);
     if (!read.ok) throw new Error('The scenario is valid.');
     const { run, end } = runScenario(read.scenario);
-    const { world } = openHistoryAt(run, { ...parsePosition(at)!, known: end }, () => false, {});
+    const { world } = openHistoryAt(run, { ...parsePosition(at)!, recordedEnd: end }, () => false, {});
     const played = playInput(await readSource(`#${name}?at=${at}`)).history.end;
     expect([played.events, played.now, stateHash(played)]).toEqual([world.events, world.now, stateHash(world)]);
   });

@@ -236,7 +236,7 @@ export interface OpenRunOptions {
   /** An alternative to `events`: the number of events that have happened at exactly `at`. */
   readonly eventsAtTime?: number;
   /** How far to replay the run, when that is further than `at`. */
-  readonly known?: Moment;
+  readonly recordedEnd?: Moment;
 }
 
 /** Where to seek to. A target beyond the recorded part of the branch is clamped to its end. */

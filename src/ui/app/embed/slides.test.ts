@@ -5,7 +5,7 @@ import { startsAsSlides } from './slides.ts';
 
 const run = defaultRun(1);
 const story = [{ index: 0, moment: { events: 9, now: 50 }, note: 'Look.', question: null }];
-const scenario = { name: '', title: 'A', text: '', acts: run.commands, story };
+const scenario = { name: '', title: 'A', text: '', commands: run.commands, story };
 const state = { scenario, run, clock: 0, eventCount: 5, historyView: 'timeline', singleView: 'cluster' } as const;
 
 const showsSlides = (query: string, changes: Partial<Parameters<typeof startsAsSlides>[1]> = {}, height = 420) =>

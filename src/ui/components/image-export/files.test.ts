@@ -2,8 +2,13 @@ import { expect, test } from 'vitest';
 import type { OpenScenario, State } from '../../store/index.ts';
 import { exportFileName } from './files.ts';
 
-// `story` holds a scenario's notes and questions, and `acts` holds its commands.
-const makeScenario = (name: string, title: string): OpenScenario => ({ name, title, story: [], acts: [], text: '' });
+const makeScenario = (name: string, title: string): OpenScenario => ({
+  name,
+  title,
+  story: [],
+  commands: [],
+  text: '',
+});
 const stateWith = (scenario: OpenScenario | null) =>
   ({ scenario, serverCount: 5, clock: 1_288_400, run: { seed: 7 } }) as Pick<
     State,

@@ -10,7 +10,7 @@ import type { StudentWorkStore } from './student-work.ts';
 const SAVE_DELAY_MS = 300;
 const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
 
-const scenarioWithoutStory = (title: string): OpenScenario => ({ name: '', title, story: [], acts: [], text: '' });
+const scenarioWithoutStory = (title: string): OpenScenario => ({ name: '', title, story: [], commands: [], text: '' });
 
 const toRunAt = (
   { run, moment, end }: Pick<SharedRun, 'run' | 'moment' | 'end'>,
@@ -19,7 +19,7 @@ const toRunAt = (
   run,
   at: moment.now,
   events: moment.events,
-  known: end,
+  recordedEnd: end,
   branch: FIRST_BRANCH,
   branches: null,
   bookmarks: [],
@@ -43,7 +43,7 @@ export function createTaskRuns(
     const played = await actions.fetchPlayedScenario({ text });
     if (played === null) return 'The start of the task could not be simulated. Reload the page and try again.';
     const { run, end } = played.result;
-    const scenario = { ...scenarioWithoutStory(title), acts: run.commands, assignment: link };
+    const scenario = { ...scenarioWithoutStory(title), commands: run.commands, assignment: link };
     // Undo must not remove the actions that lead to the task's start.
     return showOnceOpen(runs.switchToPrebuiltRun(toRunAt({ run, moment: end, end }, scenario)));
   }

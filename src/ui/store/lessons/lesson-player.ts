@@ -261,7 +261,7 @@ export function createLessonPlayer({
   /** Restores the run from before the lesson, at the lesson's current moment if both runs have the same commands. */
   function restoreRun(runToRestore: StoredRun): void {
     const { run, clock, eventCount } = getState();
-    const { known: recordedEnd } = runToRestore;
+    const { recordedEnd } = runToRestore;
     const position =
       eventCount <= recordedEnd.events
         ? { at: clock, events: eventCount }

@@ -43,10 +43,9 @@ function fromInlineRun({ title, run, markers }: InlineLessonRun): LoadedLessonRu
   // A run starts after its boot events, of which there is one per server.
   const start: Moment = { events: run.options.servers, now: 0 };
   const recordedEnd = Object.values(markers).at(-1) ?? start;
-  // `story` holds a scenario's notes and questions, and `acts` its own commands. `known` is the end of the recording.
-  const scenario = { name: '', title, story: [], acts: run.commands, text: '' };
+  const scenario = { name: '', title, story: [], commands: run.commands, text: '' };
   return {
-    storedRun: { ...toStoredRun(run), events: start.events, known: recordedEnd, scenario },
+    storedRun: { ...toStoredRun(run), events: start.events, recordedEnd, scenario },
     momentOf: (marker) => (marker === 'start' ? start : markers[marker]),
   };
 }

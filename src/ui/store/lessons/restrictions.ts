@@ -20,8 +20,7 @@ export function whyCommandsBlocked({ lesson, presenting }: State): string {
 
 /** The user can't undo the lesson's own commands. */
 const whyUndoBlocked = ({ lesson, scenario, run }: State): string =>
-  // `acts` are the scenario's own commands.
-  lesson !== null && countUserCommands(scenario?.acts ?? [], run?.commands ?? []) === 0
+  lesson !== null && countUserCommands(scenario?.commands ?? [], run?.commands ?? []) === 0
     ? storeText.cannotUndoLesson
     : '';
 

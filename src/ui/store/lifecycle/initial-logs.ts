@@ -26,8 +26,7 @@ export function createInitialLogs({ environment, notices, runs }: Dependencies) 
      */
     async startWithLogs(servers: readonly StartingServer[]): Promise<void> {
       const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
-      // `known` is the stored name for the end of the recorded part of the run.
-      const storedRun = { ...toStoredRun(run), events: recordedEnd.events, known: recordedEnd };
+      const storedRun = { ...toStoredRun(run), events: recordedEnd.events, recordedEnd };
       const problem = await runs.switchToPrebuiltRun(storedRun);
       if (problem !== '') notices.show('problem', storeText.runRejected(problem));
     },

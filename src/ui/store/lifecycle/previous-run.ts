@@ -38,9 +38,8 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
     // If the user wrote the scenario, all of its notes and commands count as the user's work.
     // A scenario that the user wrote has no library name and no source text. Its `story` is its notes and questions.
     const noteCount = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
-    // `acts` are the scenario's own commands.
     const commandCount = countUserCommands(
-      noteCount > 0 ? [] : (scenario?.acts ?? []),
+      noteCount > 0 ? [] : (scenario?.commands ?? []),
       withoutDemoWrites(run.commands),
     );
     if (commandCount + noteCount > 0)

@@ -62,7 +62,7 @@ function storedRun(
     run,
     ...position,
     // The end of the recorded part of the run.
-    known: recordedEnd,
+    recordedEnd,
     branch,
     branches: withCurrentBranch(state, exportedBranches),
     bookmarks,

@@ -74,7 +74,7 @@ export function createLinkResolver({ environment, previousRun, scenarios, lesson
       at: moment.now,
       events: moment.events,
       // The end of the recorded part of the run.
-      known: end,
+      recordedEnd: end,
       branch: branches?.shownId ?? FIRST_BRANCH,
       branches,
       bookmarks: [],
@@ -153,10 +153,10 @@ async function scenarioOf(
     const steps = story.map((step, index) => ({ ...step, index }));
     // The story in a link belongs to the branch that the link shows.
     const branch = branches?.shownId ?? FIRST_BRANCH;
-    // `acts` are the scenario's own commands. It has no library name and no source text.
-    return { name: '', title, story: steps, acts: run.commands, text: '', branch };
+    // A linked scenario has no library name and no source text.
+    return { name: '', title, story: steps, commands: run.commands, text: '', branch };
   }
-  return title === '' ? null : { name: '', title, story: [], acts: [], text: '' };
+  return title === '' ? null : { name: '', title, story: [], commands: [], text: '' };
 }
 
 async function readScenario(
@@ -179,11 +179,11 @@ async function readScenario(
       warning: '',
     };
   const { events: _, ...rest } = storedRun;
-  const end = storedRun.known.now;
+  const end = storedRun.recordedEnd.now;
   // With the automatic clock, the run can continue past the scenario's last step.
   const isPastEnd = linkPosition.at > end && endsOnManualClock(storedRun.run);
   const positionedRun: StoredRun = isPastEnd
-    ? { ...rest, at: end, events: storedRun.known.events }
+    ? { ...rest, at: end, events: storedRun.recordedEnd.events }
     : { ...rest, ...linkPosition };
   const getNotice = ({ clock, eventsAtCurrentTime }: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>): string => {
     if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);

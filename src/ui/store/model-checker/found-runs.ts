@@ -68,7 +68,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
       title: truncateTitle(title),
       story: storyOf(diagram, openingNote),
       // The scenario's own commands.
-      acts: run.commands,
+      commands: run.commands,
       text: '',
     };
     return runs.switchToPrebuiltRun({
@@ -76,7 +76,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
       at: start.now,
       events: start.events,
       // The end of the recorded part of the run.
-      known: endOf(diagram),
+      recordedEnd: endOf(diagram),
       scenario,
     });
   }

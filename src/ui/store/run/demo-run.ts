@@ -25,7 +25,7 @@ export function createDemoRun(): StoredRun {
   return {
     ...toStoredRun({ ...defaultRun(DEFAULT_SEED), commands }),
     at: OPENING_TIME,
-    known: { events: Number.MAX_SAFE_INTEGER, now: OPENING_TIME },
+    recordedEnd: { events: Number.MAX_SAFE_INTEGER, now: OPENING_TIME },
   };
 }
 

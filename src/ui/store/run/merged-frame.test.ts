@@ -133,8 +133,7 @@ describe('merging frames', () => {
         }
         const { run, now, eventCount, recordedEnd } = mergedFrame;
         const freshService = createSimulationService(() => 0);
-        // `known` is how far to replay the run.
-        const openingFrame = (await frameOf(freshService, { type: 'openRun', run, at: 0, known: recordedEnd }))!;
+        const openingFrame = (await frameOf(freshService, { type: 'openRun', run, at: 0, recordedEnd }))!;
         const to = { kind: 'moment', moment: { events: eventCount, now } } as const;
         const seekFrame = (await frameOf(freshService, { type: 'seek', to, view: VIEW }))!;
         expect(comparable(mergedFrame)).toEqual(

@@ -75,7 +75,7 @@ export interface Bookmark {
   readonly note: string;
 }
 
-/** The scenario that a run started as. It is stored with the run, so its field names are fixed. */
+/** The scenario that a run started as. It is stored as part of a `StoredRun`. */
 export interface OpenScenario {
   /** Its name in the library; '' for one from a file or a link. */
   readonly name: string;
@@ -83,7 +83,7 @@ export interface OpenScenario {
   /** In the order of their moments. */
   readonly story: readonly StoryStep[];
   /** The scenario's own commands. Its story stops applying where a branch's commands differ from these. */
-  readonly acts: readonly RunCommand[];
+  readonly commands: readonly RunCommand[];
   /** The source text of the scenario; '' if there is none. */
   readonly text: string;
   /** The branch that the story belongs to. Defaults to the first branch. */

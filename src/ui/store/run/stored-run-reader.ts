@@ -32,7 +32,7 @@ export function readStoredRun(value: unknown): StoredRun | null {
   return {
     run: parsed.run,
     ...position,
-    known: end,
+    recordedEnd: end,
     branch: currentBranch,
     branches: fromReleasedRun(branches),
     bookmarks: validBookmarks,
@@ -40,10 +40,7 @@ export function readStoredRun(value: unknown): StoredRun | null {
   };
 }
 
-/**
- * Returns null for an invalid scenario, so that the run can still open without it. The `story` is the scenario's notes
- * and questions, and `acts` are its own commands.
- */
+/** Returns null for an invalid scenario, so that the run can still open without it. */
 function readScenario(value: unknown, run: Run): OpenScenario | null {
   const {
     name,
@@ -64,7 +61,7 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
     title,
     text,
     story: isReadable ? steps : [],
-    acts: parsed.ok ? parsed.run.commands : [],
+    commands: parsed.ok ? parsed.run.commands : [],
     ...(typeof assignment === 'string' && { assignment }),
   };
   return isNonNegativeInteger(branch) ? { ...scenario, branch } : scenario;

@@ -6,7 +6,7 @@ import type { Bookmark, OpenScenario, RunState } from './state.ts';
 import { toReleasedRun } from '../../../formats/released-run.ts';
 import type { StoredBranches } from '../../../history/branches/types.ts';
 
-/** This is the stored format, so its field names are fixed. */
+/** Renaming a field changes the stored format, unless `toStorageValue` and `readStoredRun` translate it. */
 export interface StoredRun {
   /** The current branch, as a standalone run. */
   readonly run: Run;
@@ -15,8 +15,7 @@ export interface StoredRun {
   readonly events?: number;
   /** An alternative to `events`: the number of events at exactly `at`. */
   readonly eventsAtTime?: number;
-  /** The end of the recorded part of the run. */
-  readonly known: Moment;
+  readonly recordedEnd: Moment;
   readonly branch: BranchId;
   /** All branches, or null if there is only one. The worker validates this value. */
   readonly branches: unknown;
@@ -25,12 +24,18 @@ export interface StoredRun {
   readonly scenario: OpenScenario | null;
 }
 
-/** Returns the value to write to storage, which `readStoredRun` reads. */
-export const toStorageValue = ({ run, branches, scenario, ...fields }: StoredRun): object => ({
+/** Returns the value to write to storage, which has the field names of released versions. */
+export const toStorageValue = ({ run, recordedEnd, branches, scenario, ...fields }: StoredRun): object => ({
   ...fields,
   run: toReleasedRun(run),
+  known: recordedEnd,
   branches: branches && toReleasedRun(branches as StoredBranches),
-  scenario: scenario && { ...scenario, acts: toReleasedRun(scenario.acts) },
+  scenario: scenario && toReleasedScenario(scenario),
+});
+
+const toReleasedScenario = ({ commands, ...fields }: OpenScenario): object => ({
+  ...fields,
+  acts: toReleasedRun(commands),
 });
 
 export const FIRST_BRANCH = 1;
@@ -44,7 +49,7 @@ const START = { events: 0, now: 0 };
 export const toStoredRun = (run: Run): StoredRun => ({
   run,
   at: 0,
-  known: START,
+  recordedEnd: START,
   branch: FIRST_BRANCH,
   branches: null,
   bookmarks: [],

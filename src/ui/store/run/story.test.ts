@@ -39,12 +39,11 @@ const setRule = (at: number): RunCommand => ({
 });
 
 const story = [step(0, 0, 0), step(2, 5, 50), step(3, 5, 80), step(4, 9, 90)];
-/** The scenario's own commands, which a scenario stores as `acts`. */
 const scenarioCommands = [crash(40, 1), crash(85, 2)];
 
 /** Returns the state at a moment of a branch that has these commands. */
 function stateAt(eventCount: number, clock: number, commands = scenarioCommands, changes: Partial<State> = {}): State {
-  const scenario = { name: '', title: '', text: '', story, acts: scenarioCommands };
+  const scenario = { name: '', title: '', text: '', story, commands: scenarioCommands };
   return { ...initialState, scenario, run: { ...defaultRun(1), commands }, eventCount, clock, ...changes };
 }
 
@@ -61,7 +60,7 @@ describe('the current step', () => {
   });
 
   test('is -1 before the first step and without a scenario', () => {
-    const scenario = { name: '', title: '', text: '', story: story.slice(1), acts: scenarioCommands };
+    const scenario = { name: '', title: '', text: '', story: story.slice(1), commands: scenarioCommands };
     expect(getCurrentStoryStepIndex(stateAt(4, 45, scenarioCommands, { scenario }))).toBe(-1);
     expect(getCurrentStoryStepIndex(stateAt(4, 45, scenarioCommands, { scenario: null }))).toBe(-1);
   });
@@ -154,7 +153,7 @@ describe('branches', () => {
       getScenarioBranch({
         branches,
         branch: 3,
-        scenario: { name: '', title: '', text: '', story, acts: scenarioCommands, branch },
+        scenario: { name: '', title: '', text: '', story, commands: scenarioCommands, branch },
       });
     expect([scenarioBranchFor(2), scenarioBranchFor(7)]).toEqual([2, 1]);
     expect(getScenarioBranch({ branches, branch: 3, scenario: null })).toBe(1);

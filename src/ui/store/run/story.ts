@@ -50,9 +50,9 @@ let cachedDivergence = NO_DIVERGENCE;
 /** `scenario.acts` are the scenario's own commands. Memoized, because selectors call this on every state change. */
 function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): Divergence {
   if (scenario === null || run === null) return NO_DIVERGENCE;
-  if (cachedInputs[0] !== scenario.acts || cachedInputs[1] !== run.commands) {
-    cachedInputs = [scenario.acts, run.commands];
-    cachedDivergence = findDivergence(scenario.acts, run.commands);
+  if (cachedInputs[0] !== scenario.commands || cachedInputs[1] !== run.commands) {
+    cachedInputs = [scenario.commands, run.commands];
+    cachedDivergence = findDivergence(scenario.commands, run.commands);
   }
   return cachedDivergence;
 }
@@ -66,7 +66,7 @@ export const isStepOnBranch = (state: Pick<RunState, 'scenario' | 'run'>, step: 
 
 /** Whether the current branch has exactly the scenario's commands, with no user commands or rule changes. */
 export const isScenarioUnchanged = (state: Pick<RunState, 'scenario' | 'run'>): boolean =>
-  state.scenario?.acts.length === state.run?.commands.length && getDivergence(state) === NO_DIVERGENCE;
+  state.scenario?.commands.length === state.run?.commands.length && getDivergence(state) === NO_DIVERGENCE;
 
 /** Returns the steps that are in the recorded part of the current branch, with the same event numbers. */
 export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'recordedEnd'>): readonly StoryStep[] {

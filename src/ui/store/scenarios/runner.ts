@@ -64,12 +64,18 @@ const failureAsProblems = (reply: SimulationReply<unknown> | null): Problems => 
 /** Converts a simulated scenario to a run that opens at its start, with all of its events recorded. */
 export function toScenarioRun(
   { run, end, story }: ScenarioResult,
-  scenario: Omit<OpenScenario, 'story' | 'acts'>,
+  scenario: Omit<OpenScenario, 'story' | 'commands'>,
 ): StoredRun {
-  // `story` lists the scenario's notes and questions, and `acts` are its own commands.
-  const openScenario = { ...scenario, story, acts: run.commands };
+  const openScenario = { ...scenario, story, commands: run.commands };
   // Start just after the servers have booted.
   const start = { at: 0, events: Math.min(run.options.servers, end.events) };
-  // `known` is the end of the recorded part of the run.
-  return { run, ...start, known: end, branch: FIRST_BRANCH, branches: null, bookmarks: [], scenario: openScenario };
+  return {
+    run,
+    ...start,
+    recordedEnd: end,
+    branch: FIRST_BRANCH,
+    branches: null,
+    bookmarks: [],
+    scenario: openScenario,
+  };
 }

@@ -41,7 +41,7 @@ export function createStoryEditor({ store, notices, session, playback }: Depende
       title: title ?? state.scenario?.title ?? scenarioText.defaultTitle,
       story,
       // The run's commands become the scenario's own commands.
-      acts: state.run.commands,
+      commands: state.run.commands,
       text: '',
       branch: state.branch,
     };

@@ -11,7 +11,7 @@ const scenario: OpenScenario = {
   title: 'Cut',
   text: '',
   // The scenario's own commands.
-  acts: sampleState.run!.commands,
+  commands: sampleState.run!.commands,
   story: [
     { index: 0, moment: { events: 40, now: 900_000 }, note: 'S1 leads.', question: null },
     // An empty `until` means that the answer is revealed at the next step with a note or a question.

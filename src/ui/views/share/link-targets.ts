@@ -16,8 +16,8 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   const { lesson, scenario, run } = state;
   if (lesson !== null && !lesson.isFromScenario) return LESSON_TARGETS;
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
-  // A link to the question would omit the actions that a student has taken since. `acts` are the scenario's commands.
-  const hasUserCommands = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
+  // A link to the question would omit the actions that a student has taken since.
+  const hasUserCommands = countUserCommands(scenario?.commands ?? [], run?.commands ?? []) > 0;
   const isBuiltIn = scenario?.name !== '';
   return lesson === null && (isBuiltIn || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }

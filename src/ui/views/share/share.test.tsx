@@ -92,8 +92,7 @@ test('escapes markup in the title of the embed code', () => {
 });
 
 test("a run's title is its scenario's title, or otherwise its cluster size", () => {
-  // `story` holds a scenario's notes and questions, and `acts` holds its commands.
-  const scenario = { name: '', title: 'Figure 8', story: [], acts: [], text: '' };
+  const scenario = { name: '', title: 'Figure 8', story: [], commands: [], text: '' };
   expect(runTitle({ scenario: null, serverCount: 5 })).toBe('Raft: 5 servers');
   expect(runTitle({ scenario, serverCount: 5 })).toBe('Figure 8');
 });

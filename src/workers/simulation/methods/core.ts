@@ -103,9 +103,8 @@ export function createCoreMethods(context: MethodContext) {
   } satisfies Partial<RpcMethods<SimulationApi>>;
 }
 
-function parseRunToOpen({ run, at, events = 0, eventsAtTime = 0, known }: OpenRunOptions): Run {
-  // `known` is how far the run had been simulated.
-  const numbers = [at, events, eventsAtTime, known?.events ?? 0, known?.now ?? 0];
+function parseRunToOpen({ run, at, events = 0, eventsAtTime = 0, recordedEnd }: OpenRunOptions): Run {
+  const numbers = [at, events, eventsAtTime, recordedEnd?.events ?? 0, recordedEnd?.now ?? 0];
   if (!numbers.every((number) => Number.isSafeInteger(number) && number >= 0))
     throw new SimulationError('badRun', INVALID_TIME);
   const parsed = parseRun(run);

@@ -20,8 +20,7 @@ describe('scenarios', () => {
     expect(title).not.toBe('');
     expect(result.failures).toEqual([]);
     const { run, end } = result;
-    // `known` is how far the run is simulated when it opens.
-    const frame = await client.frame({ type: 'openRun', run, at: end.now, events: end.events, known: end });
+    const frame = await client.frame({ type: 'openRun', run, at: end.now, events: end.events, recordedEnd: end });
     expect(frame).toMatchObject({ now: end.now, events: end.events, end });
   });
 

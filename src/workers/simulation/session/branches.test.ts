@@ -173,7 +173,7 @@ test('a run can be opened at a time before the end of its recorded part', async 
     run: defaultRun(1),
     at: SECOND,
     // How far the run is simulated when it opens.
-    known: { events: 1e6, now: 2 * SECOND },
+    recordedEnd: { events: 1e6, now: 2 * SECOND },
   });
   expect(frame).toMatchObject({ now: SECOND, end: { now: 2 * SECOND } });
   expect(frame.end.events).toBeGreaterThan(frame.events);

@@ -311,14 +311,13 @@ test.each(Array.from({ length: scaledCaseCount(6) }, (_, i) => i + 1))(
       type: 'openRun',
       run,
       at: history.end.now,
-      known: endMoment(history),
+      recordedEnd: endMoment(history),
     });
     const event = 10 + random(recorded.events - 20);
     const at = momentOf(await seek({ kind: 'after', event }));
     await setHold(at);
     const referenceClient = openTestClient();
-    // `known` is how far the run is simulated when it opens.
-    await referenceClient.frame({ type: 'openRun', run, at: 0, known: at });
+    await referenceClient.frame({ type: 'openRun', run, at: 0, recordedEnd: at });
     for (let i = 0; i < 60; i++) {
       const reply = await client.request(randomMove(random, recorded.events, recorded.now));
       if (reply.ok) {

@@ -103,7 +103,7 @@ export function openHistoryAt(
   options: HistoryOptions,
 ): History {
   const history = createHistory(run, options);
-  if (position.known !== undefined) catchUp(history, position.known, isOutOfTime);
+  if (position.recordedEnd !== undefined) catchUp(history, position.recordedEnd, isOutOfTime);
   seekToOpenPosition(history, position, isOutOfTime);
   return history;
 }
@@ -115,9 +115,9 @@ export function seekToOpenPosition(
   isOutOfTime: StopConditions['isOutOfTime'],
 ): void {
   // A position has either `events`, which counts from the start of the run, or `eventsAtTime`.
-  const { known: replayEnd, events, eventsAtTime } = position;
+  const { recordedEnd, events, eventsAtTime } = position;
   // Under the manual clock, don't move past the recorded time.
-  const at = replayEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));
+  const at = recordedEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));
   const end = endMoment(history);
   const needsSimulation = events === undefined ? end.now <= at : end.events < events;
   if (needsSimulation) catchUp(history, { events: events ?? Infinity, now: at }, isOutOfTime);

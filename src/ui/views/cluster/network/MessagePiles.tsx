@@ -27,8 +27,7 @@ export function useMessagePiles(
 ) {
   // Messages that were sent up to this time count as old.
   const cutoffTime = useStore(selectOldMessageCutoff);
-  // `acts` are the scenario's own commands.
-  const scenarioCommands = useStore((state) => state.scenario?.acts ?? NONE);
+  const scenarioCommands = useStore((state) => state.scenario?.commands ?? NONE);
   const [openedPiles, setOpenedPiles] = useState<{ readonly cutoffTime: number; readonly linkKeys: readonly string[] }>(
     {
       cutoffTime,
