@@ -21,7 +21,6 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
     term: highestTerm + 2,
     writes: 2,
     crashes: 1,
-    // `compactAfter` is 0 if automatic log compaction is off.
     snapshots: Number(settings.compactAfter > 0),
   };
   const boundsReaching = (goalTerm = 0, goalIndex = 0): ModelCheckBounds => ({

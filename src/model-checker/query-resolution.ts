@@ -2,6 +2,7 @@
  * Fills in the details that a query leaves open, and adds notes about the starting state that help to interpret the
  * result.
  */
+import { ANY_SERVER } from '../sim/state/types.ts';
 import { isUpToDate, isLeading } from './engine/predicates.ts';
 import { configurationOf, isMajority } from '../raft/core/configuration.ts';
 import type { Index, ServerId, Term } from '../raft/index.ts';
@@ -44,7 +45,7 @@ function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): Resolv
   if (givenTerm === undefined && storedEntries.length === 0 && (kind === 'entryCommitted' || kind === 'entryApplied')) {
     const name = kind === 'entryCommitted' ? 'commits' : 'applies';
     return {
-      query: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
+      query: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? ANY_SERVER, index } } },
       notes: [
         `No server has an entry at index ${index} yet, so the question applies to any entry that is later stored at that index.`,
       ],

@@ -1,5 +1,6 @@
 /** Describes queries and their results in English. */
 import { serverOrAny } from '../sim/conditions/definitions.ts';
+import { ANY_SERVER } from '../sim/state/types.ts';
 import { getClaim } from './claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';
@@ -43,7 +44,7 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
         ? `${entryText(goal.index, goal.term)} be committed`
         : `S${goal.server}, as leader, advance commitIndex to cover ${entryText(goal.index, goal.term)}`;
     case 'entryApplied':
-      return `${serverOrAny(goal.server ?? 0, 'a server')} apply ${entryText(goal.index, goal.term)}`;
+      return `${serverOrAny(goal.server ?? ANY_SERVER, 'a server')} apply ${entryText(goal.index, goal.term)}`;
     case 'committedEntryLost':
       return 'a committed entry be lost';
     case 'committedEntryOverwritten':

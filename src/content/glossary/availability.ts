@@ -1,9 +1,8 @@
 import type { GlossarySection } from './types.ts';
 
 /**
- * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. Ids are released names:
- * `deaf-leader` is about a leader that can send but not receive, `loyal-voters` about leader stickiness, and
- * `half-of-the-links` about partial connectivity.
+ * Ids are released names: `deaf-leader` is about a leader that can send but not receive, `loyal-voters` about leader
+ * stickiness, and `half-of-the-links` about partial connectivity.
  */
 export const availability: GlossarySection = {
   title: 'Availability',
@@ -24,7 +23,7 @@ export const availability: GlossarySection = {
         'question/q26',
         'rule/PV-1',
         'rule/PV-2',
-        'act/option/preVote',
+        'action/option/preVote',
       ],
     },
     {
@@ -40,7 +39,7 @@ export const availability: GlossarySection = {
         'scenario/deaf-leader',
         'question/q18',
         'rule/CQ-1',
-        'act/checkQuorum',
+        'action/checkQuorum',
       ],
     },
     {
@@ -54,7 +53,7 @@ export const availability: GlossarySection = {
         'scenario/deaf-leader-loyal-voters',
         'scenario/transfer-ignored',
         'rule/CQ-3',
-        'act/option/stickiness',
+        'action/option/stickiness',
       ],
     },
     {
@@ -70,7 +69,7 @@ export const availability: GlossarySection = {
         'question/q27',
         'rule/LT-1',
         'rule/LT-3',
-        'act/transfer',
+        'action/transfer',
       ],
     },
   ],

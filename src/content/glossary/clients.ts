@@ -1,6 +1,5 @@
 import type { GlossarySection } from './types.ts';
 
-/** Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. */
 export const clients: GlossarySection = {
   title: 'Client interaction',
   entries: [
@@ -17,7 +16,7 @@ export const clients: GlossarySection = {
         'question/q14',
         'rule/LR-2',
         'rule/AE-9',
-        'act/write',
+        'action/write',
       ],
     },
     {
@@ -31,10 +30,10 @@ export const clients: GlossarySection = {
         'scenario/retry-twice',
         'question/q14',
         'lesson/an-ordered-log/old-message',
-        'act/retries',
+        'action/retries',
         'rule/AE-8',
-        'act/duplicate',
-        'act/duplication',
+        'action/duplicate',
+        'action/duplication',
       ],
     },
     {
@@ -59,7 +58,7 @@ export const clients: GlossarySection = {
         'question/q38',
         'rule/CL-3',
         'rule/CL-2',
-        'act/option/sessions',
+        'action/option/sessions',
       ],
     },
     {
@@ -74,7 +73,7 @@ export const clients: GlossarySection = {
         'question/q39',
         'rule/CL-4',
         'rule/CL-5',
-        'act/maxSessions',
+        'action/maxSessions',
       ],
     },
     {
@@ -90,7 +89,7 @@ export const clients: GlossarySection = {
       definition:
         'Linearizability is the guarantee that each operation appears to take effect instantaneously, exactly once, at some point between its request and its response.',
       section: '§8, diss. §6.3',
-      links: ['lesson/stale-read', 'scenario/stale-read', 'scenario/retry-twice', 'question/q34', 'act/read'],
+      links: ['lesson/stale-read', 'scenario/stale-read', 'scenario/retry-twice', 'question/q34', 'action/read'],
     },
     {
       name: 'Stale read',
@@ -105,7 +104,7 @@ export const clients: GlossarySection = {
         'scenario/read-through-log',
         'question/q35',
         'rule/RI-3',
-        'act/read',
+        'action/read',
       ],
     },
     {
@@ -147,7 +146,7 @@ export const clients: GlossarySection = {
         'scenario/reads-go-back',
         'question/q37',
         'rule/RI-6',
-        'act/option/monotonicReads',
+        'action/option/monotonicReads',
       ],
     },
     {
@@ -165,7 +164,7 @@ export const clients: GlossarySection = {
         'rule/LL-1',
         'rule/LL-2',
         'rule/LL-3',
-        'act/option/leases',
+        'action/option/leases',
       ],
     },
     {
@@ -182,8 +181,8 @@ export const clients: GlossarySection = {
         'scenario/lease-stalled',
         'question/q40',
         'rule/LL-2',
-        'act/drift',
-        'act/driftBound',
+        'action/drift',
+        'action/driftBound',
       ],
     },
   ],

@@ -1,9 +1,6 @@
 import type { GlossarySection } from './types.ts';
 
-/**
- * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. The step `whole-again` is
- * the one in which a partition heals.
- */
+/** The step `whole-again` is the one in which a partition heals. */
 export const elections: GlossarySection = {
   title: 'Leader election',
   entries: [
@@ -20,7 +17,7 @@ export const elections: GlossarySection = {
         'question/q01',
         'rule/EL-1',
         'rule/EL-3',
-        'act/timeout',
+        'action/timeout',
       ],
     },
     {
@@ -68,8 +65,8 @@ export const elections: GlossarySection = {
         'question/q25',
         'rule/EL-2',
         'rule/EL-7',
-        'act/electionTimeoutMin',
-        'act/electionTimeoutMax',
+        'action/electionTimeoutMin',
+        'action/electionTimeoutMax',
       ],
     },
     {
@@ -82,8 +79,8 @@ export const elections: GlossarySection = {
         'lesson/losing-a-leader/heartbeats',
         'lesson/normal-election/next-election',
         'rule/AE-6',
-        'act/heartbeat',
-        'act/heartbeatInterval',
+        'action/heartbeat',
+        'action/heartbeatInterval',
       ],
     },
     {

@@ -1,4 +1,3 @@
-/** Each item of `links` is a kind and an id. `question/` names a quiz item, and `act/` names a command or a setting. */
 import type { GlossarySection } from './types.ts';
 
 export const faults: GlossarySection = {
@@ -16,8 +15,8 @@ export const faults: GlossarySection = {
         'scenario/minority-partition',
         'scenario/leader-isolated',
         'question/q13',
-        'act/partition',
-        'act/healAll',
+        'action/partition',
+        'action/healAll',
       ],
     },
     {
@@ -58,8 +57,8 @@ export const faults: GlossarySection = {
         'scenario/whole-cluster-restart',
         'question/q09',
         'rule/PS-4',
-        'act/crash',
-        'act/restart',
+        'action/crash',
+        'action/restart',
       ],
     },
     {
@@ -68,7 +67,14 @@ export const faults: GlossarySection = {
       definition:
         'Raft assumes that the network can lose, delay, duplicate or reorder messages. These faults can slow the cluster down, but they cannot cause a committed entry to be lost.',
       section: '§2, diss. §2.1',
-      links: ['lesson/heals-itself/lost-messages', 'question/q25', 'rule/LR-3', 'act/drop', 'act/delay', 'act/loss'],
+      links: [
+        'lesson/heals-itself/lost-messages',
+        'question/q25',
+        'rule/LR-3',
+        'action/drop',
+        'action/delay',
+        'action/loss',
+      ],
     },
     {
       name: 'Byzantine fault',
@@ -90,7 +96,7 @@ export const faults: GlossarySection = {
         'scenario/four-servers',
         'scenario/minority-partition',
         'question/q13',
-        'act/partition',
+        'action/partition',
       ],
     },
   ],

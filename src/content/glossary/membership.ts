@@ -1,4 +1,3 @@
-/** Each item of `links` is a kind and an id. `question/` names a quiz item, and `act/` names a command or a setting. */
 import type { GlossarySection } from './types.ts';
 
 export const membership: GlossarySection = {
@@ -25,8 +24,8 @@ export const membership: GlossarySection = {
         'question/q31',
         'rule/MC-1',
         'rule/MC-2',
-        'act/addServer',
-        'act/changeMembership',
+        'action/addServer',
+        'action/changeMembership',
       ],
     },
     {
@@ -42,7 +41,7 @@ export const membership: GlossarySection = {
         'question/q20',
         'rule/JC-1',
         'rule/JC-2',
-        'act/changeMembership',
+        'action/changeMembership',
       ],
     },
     {
@@ -66,9 +65,9 @@ export const membership: GlossarySection = {
         'question/q21',
         'rule/LN-1',
         'rule/MC-7',
-        'act/promote',
-        'act/demote',
-        'act/addServer',
+        'action/promote',
+        'action/demote',
+        'action/addServer',
       ],
     },
     {
@@ -83,7 +82,7 @@ export const membership: GlossarySection = {
         'scenario/old-name-empty-disk',
         'question/q32',
         'rule/MC-14',
-        'act/replaceServer',
+        'action/replaceServer',
       ],
     },
     {
@@ -100,7 +99,7 @@ export const membership: GlossarySection = {
         'question/q33',
         'rule/MC-9',
         'rule/MC-12',
-        'act/removeServer',
+        'action/removeServer',
       ],
     },
   ],

@@ -1,6 +1,4 @@
-/**
- * The glossary's entries on log replication. `links` has the ids of related lessons, scenarios, quiz items and rules.
- */
+/** The glossary's entries on log replication. */
 import type { GlossarySection } from './types.ts';
 
 export const replication: GlossarySection = {

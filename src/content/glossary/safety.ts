@@ -1,6 +1,4 @@
-/**
- * The glossary entries about safety. Each of `links` is a kind and an id. The kind `act` means a command or a setting.
- */
+/** The glossary entries about safety. */
 import type { GlossarySection } from './types.ts';
 
 export const safety: GlossarySection = {
@@ -132,7 +130,7 @@ export const safety: GlossarySection = {
         'question/q10',
         'rule/PS-1',
         'rule/PS-4',
-        'act/diskLatency',
+        'action/diskLatency',
       ],
     },
   ],

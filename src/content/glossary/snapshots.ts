@@ -1,9 +1,6 @@
 import type { GlossarySection } from './types.ts';
 
-/**
- * Each link is a kind and an id. An `act/` link refers to a command, a setting or an option. The lesson `what-may-go`
- * is about which entries a server can discard.
- */
+/** The lesson `what-may-go` is about which entries a server can discard. */
 export const snapshots: GlossarySection = {
   title: 'Snapshots and log compaction',
   entries: [
@@ -19,8 +16,8 @@ export const snapshots: GlossarySection = {
         'scenario/own-snapshots',
         'question/q28',
         'rule/SN-1',
-        'act/compact',
-        'act/compactAfter',
+        'action/compact',
+        'action/compactAfter',
       ],
     },
     {

@@ -15,17 +15,14 @@ export interface GlossaryEntry {
   readonly links: readonly GlossaryLink[];
 }
 
-/**
- * Refers to a lesson or one of its steps, a scenario, a quiz item or a rule by its id. An `act/` link refers to a
- * command, a setting or an option.
- */
+/** Refers to a lesson or one of its steps, a scenario, a quiz item or a rule by its id. */
 export type GlossaryLink =
   | `lesson/${string}`
   | `scenario/${string}`
   | `question/${string}`
   | `rule/${RuleId}`
-  | `act/${CommandName | SettingId}`
-  | `act/option/${OptionId}`;
+  | `action/${CommandName | SettingId}`
+  | `action/option/${OptionId}`;
 
 /** The terms of one topic. */
 export interface GlossarySection {

@@ -9,7 +9,7 @@ import type { Moment } from '../../history/index.ts';
 import type { CommandArgs, EventId, Micros, Run } from '../../sim/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { ExpectationName } from './expectations/index.ts';
-import { type FocusMessageType } from '../focus.ts';
+import type { FocusMessageType } from '../focus.ts';
 
 export interface Scenario extends ScenarioMetadata {
   /** The initial run, which has no commands. */

@@ -51,7 +51,7 @@ test('describes each event of an election', () => {
   ]);
   expect(execute(world, 'timeout', { server: 3 })[0]).toMatchObject({ what: 'startsElection', term: 1 });
   expect(deliver(world, 'requestVote', 3, 2)).toEqual([
-    { what: 'deniesVote', candidate: 3, term: 1, rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
+    { what: 'deniesVote', candidate: 3, term: 1, reason: 'votedFor', rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
   ]);
   expect(deliver(world, 'voteGranted', 2, 1)).toEqual([
     { what: 'becomesLeader', term: 1, votes: 2, voterCount: 3 },
@@ -112,6 +112,7 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
     {
       what: 'rejectsEntries',
       leader: 1,
+      isLogMismatch: true,
       rule: 'AE-2',
       facts: { prevLogIndex: 2, prevLogTerm: 3, ownTerm: 2, ownLastIndex: 3 },
     },

@@ -2,6 +2,7 @@
 import type { Facts } from '../../raft/core/reports.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
+import type { VoteDenialReason } from '../../raft/elections/reports.ts';
 import type { ChangeBlocker, ConfigurationStep } from '../../raft/membership/changes.ts';
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { CommandRejection } from '../../sim/commands/rejections.ts';
@@ -53,6 +54,7 @@ export type EventOutcome =
       readonly what: 'deniesVote';
       readonly candidate: ServerId;
       readonly term: Term;
+      readonly reason: VoteDenialReason;
       readonly rule: RuleId;
       readonly facts: Facts;
     }
@@ -96,7 +98,13 @@ export type EventOutcome =
   | { readonly what: 'storesEntries'; readonly leader: ServerId; readonly firstIndex: Index; readonly lastIndex: Index }
   /** The follower already had every entry in the request, because of a duplicate or an overlap (AE-8). */
   | { readonly what: 'alreadyHasEntries'; readonly leader: ServerId; readonly lastIndex: Index }
-  | { readonly what: 'rejectsEntries'; readonly leader: ServerId; readonly rule: RuleId; readonly facts: Facts }
+  | {
+      readonly what: 'rejectsEntries';
+      readonly leader: ServerId;
+      readonly isLogMismatch: boolean;
+      readonly rule: RuleId;
+      readonly facts: Facts;
+    }
   | {
       readonly what: 'deletesEntries';
       readonly firstIndex: Index;
@@ -156,6 +164,7 @@ export type EventOutcome =
       readonly what: 'deniesPreVote';
       readonly candidate: ServerId;
       readonly term: Term;
+      readonly reason: VoteDenialReason;
       readonly rule: RuleId;
       readonly facts: Facts;
     }
@@ -252,7 +261,14 @@ export type EventOutcome =
       readonly removedEntryCount: number;
     }
   /** The follower already has every entry that the snapshot covers (SN-6, SN-7). */
-  | { readonly what: 'needsNoSnapshot'; readonly leader: ServerId; readonly lastIndex: Index; readonly rule: RuleId }
+  | {
+      readonly what: 'needsNoSnapshot';
+      readonly leader: ServerId;
+      readonly lastIndex: Index;
+      /** Whether the log has the snapshot's last entry. Otherwise, commitIndex already covers that entry. */
+      readonly hasLastEntry: boolean;
+      readonly rule: RuleId;
+    }
   /**
    * The leader sends a snapshot chunk because it has compacted entry `nextIndex`, which the follower needs (SN-3,
    * SN-5).

@@ -47,7 +47,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   }
   const { readMode = 'readIndex' } = model;
   if (bounds.reads && (isLeader || readMode === 'any' || (readMode === 'follower' && volatile.leaderId !== NOBODY))) {
-    // `way` is the read mode. The model does not need request ids, so all of them are 0.
+    // The model does not need request ids, so all of them are 0.
     actions.push(action('read', { type: 'read', request: 0, mode: readMode }, 'reads'));
   }
   if (bounds.snapshots && lastApplied > log.base.index && lastApplied <= lastIndex(log)) {

@@ -6,6 +6,7 @@
 import { READ_MODES } from '../../sim/settings/read-modes.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import { CHECKS, type CommandArgs } from '../../sim/index.ts';
+import { ANY_SERVER } from '../../sim/state/types.ts';
 import type { EntryQuery, QueryGoal } from '../types.ts';
 import { LEGACY_READ_MODE_PHRASES } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
@@ -69,7 +70,7 @@ const serverConditionGoal =
   (name: ConditionName) =>
   (numbers: Partial<Numbers>): QueryGoal =>
     // Server 0 means any server.
-    condition(name, { server: 0, ...numbers });
+    condition(name, { server: ANY_SERVER, ...numbers });
 
 const RULES: readonly Rule[] = [
   [entryGoal('entryLost'), `${EXISTING_ENTRY} ${BE}lost`, `(?:we )?lose ${EXISTING_ENTRY}`],

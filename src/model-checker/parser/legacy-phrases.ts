@@ -3,6 +3,7 @@ import { serverOrAny } from '../../sim/conditions/definitions.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
+import { ANY_SERVER } from '../../sim/state/types.ts';
 
 export type ConditionPhrases = readonly [label: string, sentence: string];
 
@@ -113,7 +114,7 @@ export function legacyPhrasesFor({ name, args }: NamedCondition): ConditionPhras
   const serverPhrases: Readonly<Record<string, string>> = {
     server: serverOrAny(server, 'a server'),
     leader: serverOrAny(server, 'a leader'),
-    recipient: server === 0 ? '' : `to S${server}`,
+    recipient: server === ANY_SERVER ? '' : `to S${server}`,
   };
   const fillPlaceholder = (_: string, field: string): string => {
     const value = String(args[field]);

@@ -1,7 +1,7 @@
 /**
  * Text for CheckQuorum (diss. §6.2).
  *
- * The fact `of` is the number of voters. `leadsUnheard` is the id for disabling the quorum check.
+ * The fact `of` is the number of voters.
  */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';

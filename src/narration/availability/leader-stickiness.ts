@@ -1,7 +1,5 @@
-/**
- * Text for leader stickiness (§6, diss. §4.2.3). `ignoresSuccessor` is the bug in which a server ignores the target of
- * a leadership transfer.
- */
+/** Text for leader stickiness (§6, diss. §4.2.3). */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { formatDuration } from '../core/numbers.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -10,18 +8,18 @@ import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const STICKINESS_SENTENCES = {
-  // `leader` is 0 if the server knows no leader and is waiting for a possible lease to expire (LL-2).
+  // `leader` is `NOBODY` if the server knows no leader and is waiting for a possible lease to expire (LL-2).
   ignoresCandidate: ({ candidate, leader }, me) =>
     rejectionSentence(
       'CQ-3',
       richText`${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote`,
-      leader === 0
+      leader === NOBODY
         ? richText`${serverRef(me)} must wait before voting, because a leader may still hold a lease that depends on ${serverRef(me)}.`
         : richText`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
     ),
   // The time waited is not meaningful if the user fired the timer.
   losesLeaderContact: ({ leader, waited: waitTime, rule }, me, { isUserTriggered }) =>
-    leader === 0
+    leader === NOBODY
       ? actionSentence(
           rule,
           richText`${serverRef(me)} is free to vote again`,
@@ -42,19 +40,19 @@ const minimumTimeoutExpired = (me: ServerId): RichText =>
   richText`${serverRef(me)}’s waiting period (the minimum election timeout) has ended.`;
 
 /**
- * Returns a clause that says why a server won't vote. `leader` is 0 if the server is waiting out a possible lease
- * (LL-2).
+ * Returns a clause that says why a server won't vote. `leader` is `NOBODY` if the server is waiting out a possible
+ * lease (LL-2).
  */
 export function whyNoOtherLeader(me: ServerId, leader: ServerId): RichText {
   if (me === leader) return richText`${serverRef(me)} is the leader`;
-  return leader === 0
+  return leader === NOBODY
     ? richText`${serverRef(me)} is waiting in case a leader still holds a lease`
     : richText`${serverRef(me)} has recently heard from its leader, ${serverRef(leader)}`;
 }
 
 /** The rule text for when the minimum election timeout has passed since a server heard from its leader. */
 export const LEADER_CONTACT_EXPIRED = textFromFacts(['leaderId'], (me, leader) =>
-  leader === 0
+  leader === NOBODY
     ? richText`${serverRef(me)} is no longer waiting for a lease to expire, so it is free to vote again.`
     : richText`${serverRef(me)} has not heard from ${serverRef(leader)} recently, so it is free to vote for a new leader.`,
 );
@@ -71,7 +69,7 @@ export const STICKINESS_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['candidateId', 'leaderId'],
       (me, candidate, leader) =>
-        richText`${leader === 0 ? 'A leader' : serverRef(leader)} sent TimeoutNow to ${serverRef(candidate)}, but ${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote. ${disabledRuleNote('ignoresSuccessor')}`,
+        richText`${leader === NOBODY ? 'A leader' : serverRef(leader)} sent TimeoutNow to ${serverRef(candidate)}, but ${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote. ${disabledRuleNote('ignoresSuccessor')}`,
     ),
     outcomesExplainedWhenDisabled: ['ignoresCandidate'],
   },

@@ -1,4 +1,5 @@
 /** Text for PreVote (diss. §9.6). */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { formatDuration } from '../core/numbers.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -173,7 +174,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
 
 /** A server also denies a pre-vote for a term whose leader it knows, however long ago it heard from that leader. */
 function whyNoPreVote(me: ServerId, leader: ServerId): RichText {
-  return leader === 0 || leader === me
+  return leader === NOBODY || leader === me
     ? whyNoOtherLeader(me, leader)
     : richText`${serverRef(me)} still considers ${serverRef(leader)} the leader`;
 }

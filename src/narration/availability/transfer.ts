@@ -1,5 +1,6 @@
 /** Text for leadership transfer (diss. §3.10). */
 import type { RuleId } from '../../raft/catalog/index.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { ChangeDelayText } from '../core/change-waits.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -57,7 +58,7 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
     whenApplied: textFromFacts(['transferee'], transferInProgressText),
     whenRejected: [
       ...textFromFacts(['transferee', 'leaderId'], (me, target, leader) =>
-        leader === 0
+        leader === NOBODY
           ? richText`${serverRef(me)} is not the leader, so it cannot transfer leadership to ${serverRef(target)}.`
           : leader === me
             ? richText`${serverRef(me)} does not start a new leadership transfer to ${serverRef(target)}.`

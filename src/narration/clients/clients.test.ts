@@ -232,7 +232,7 @@ describe('the explanation of a write', () => {
   });
 });
 
-const startsElection = ({ firedRules: ruleFirings }: SimEvent) => ruleFirings.some(({ rule }) => rule === 'EL-1');
+const startsElection = ({ firedRules: ruleReports }: SimEvent) => ruleReports.some(({ rule }) => rule === 'EL-1');
 test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
   [onServer('stall', 1), startsElection, 'You stall S1. S1 stops sending messages.'],
   [['drift', { server: 1, rate: 10 }], startsElection, '10% of normal speed. S1’s messages now arrive later.'],

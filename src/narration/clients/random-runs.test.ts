@@ -32,8 +32,8 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   test('every event has well-formed text, and no rule is reported as violated', () => {
     expect(
       rows.filter(
-        ({ outcomes, firedRules: ruleFirings }) =>
-          outcomes.length === 0 || ruleFirings.some(({ isViolated: isRuleOff }) => isRuleOff),
+        ({ outcomes, firedRules: ruleReports }) =>
+          outcomes.length === 0 || ruleReports.some(({ isViolated: isRuleOff }) => isRuleOff),
       ),
     ).toEqual([]);
     const texts = rows.flatMap((row) => [

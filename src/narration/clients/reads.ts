@@ -1,4 +1,5 @@
 /** Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -60,7 +61,7 @@ export const READ_SENTENCES = {
     // `follower` is nonzero for a follower's ReadIndex request. `client` is 0 if the read did not just arrive from a
     // client.
     const possessive =
-      follower !== 0 ? richText`${serverRef(follower)}’s` : client === 0 ? 'a pending' : `C${client}’s`;
+      follower !== NOBODY ? richText`${serverRef(follower)}’s` : client === 0 ? 'a pending' : `C${client}’s`;
     const reasons = {
       commit: richText`${serverRef(me)}’s commitIndex has not reached an entry from its current term.`,
       round: richText`${noLeaseReason === null ? '' : richText`${noLeaseText(me, noLeaseReason)} `}A majority must first acknowledge heartbeat round ${round}.`,
@@ -98,7 +99,7 @@ export const READ_SENTENCES = {
 export const READ_RULE_TEXT: RuleNarrations = {
   'CL-1': {
     whenRejected: textFromFacts(['leaderId'], (me, leader) =>
-      leader === 0
+      leader === NOBODY
         ? richText`${serverRef(me)} cannot serve the read and does not know which server is the leader.`
         : richText`${serverRef(me)} cannot serve the read, and its response names ${serverOrItself(me, leader)} as the leader.`,
     ),

@@ -1,4 +1,5 @@
 /** Text for a client's command at a server (§5.3, §8): appending it, redirecting the client, or responding. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { rejectionDuringTransfer } from '../availability/transfer.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -7,7 +8,7 @@ import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
-  leader === 0
+  leader === NOBODY
     ? richText`${serverRef(me)} is not the leader and does not know which server is.`
     : richText`${serverRef(me)} is not the leader and believes that ${serverRef(leader)} is.`;
 
@@ -28,7 +29,7 @@ export const REQUEST_SENTENCES = {
   redirectsClient: ({ client, leader, transferee }, me) =>
     transferee === undefined
       ? rejectionSentence(
-          leader === 0 ? 'LR-1' : 'AE-9',
+          leader === NOBODY ? 'LR-1' : 'AE-9',
           clientRedirectText(me, client, leader),
           notLeaderReasonText(me, leader),
         )
@@ -62,7 +63,7 @@ export const REQUEST_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} is the leader of term ${termRef(term)}, so it appends the command as entry ${index}.`,
     ),
     whenRejected: textFromFacts(['leaderId'], (me, leader) =>
-      leader === 0
+      leader === NOBODY
         ? richText`${serverRef(me)} is not the leader and does not know of one, so it rejects the command.`
         : richText`${serverRef(me)} is a follower of ${serverRef(leader)}, so it rejects the command.`,
     ),

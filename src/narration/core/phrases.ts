@@ -1,4 +1,5 @@
 /** Phrases that the text of several features shares. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import { type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
@@ -76,6 +77,6 @@ export function commandName(command: string): string {
 }
 
 export const clientRedirectText = (me: ServerId, client: number, leader: ServerId): RichText =>
-  leader === 0 || leader === me
+  leader === NOBODY || leader === me
     ? richText`${serverRef(me)} rejects C${client}’s request`
     : richText`${serverRef(me)} redirects C${client} to ${serverRef(leader)}`;

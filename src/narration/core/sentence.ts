@@ -7,8 +7,8 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
-/** solid: something happened; hollow: a rule rejected something; fault: a failure; act: an action by the user. */
-export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'act';
+/** The bullet next to a sentence. It is solid if something happened, and hollow if a rule rejected something. */
+export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'userAction';
 /** The label at the right of the row: the rule that applied, 'you' for a user action, or a network fault. */
 export type SentenceRule = RuleId | 'you' | NetworkFaultLabel | '';
 /** A message was blocked by a cut link, was lost, or is waiting at a paused server. */
@@ -42,7 +42,7 @@ export const rejectionSentence = (rule: SentenceRule, headline: RichText, reason
 /** The event that an outcome belongs to. */
 export interface SentenceContext {
   /** The reports of the rules that were evaluated in the event. */
-  readonly fired: readonly DescribedReport[];
+  readonly ruleReports: readonly DescribedReport[];
   /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
   readonly isUserTriggered: boolean;
   /** Explains why a rule rejected the message from `sender`, using the text of the feature that owns the rule. */

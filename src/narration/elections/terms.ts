@@ -33,11 +33,11 @@ export const TERM_SENTENCES = {
         ? richText`${serverRef(leader)} is the leader of term ${termRef(term)}, so ${serverRef(me)} stops collecting pre-votes.`
         : richText`${serverRef(leader)} is the leader of term ${termRef(term)}.`,
     ),
-  ignores: (ignoredMessage, me, { fired: ruleFirings, rejectionReasonFor }) => {
+  ignores: (ignoredMessage, me, { ruleReports, rejectionReasonFor }) => {
     const messageNoun = ignoredMessage.rule === 'TM-3' ? 'reply' : 'message';
     return rejectionSentence(
       ignoredMessage.rule,
-      ruleFirings.some(isTermAdoption)
+      ruleReports.some(isTermAdoption)
         ? richText`${serverRef(me)} adopts the term in ${serverRef(ignoredMessage.from)}’s ${messageNoun} but otherwise ignores it`
         : richText`${serverRef(me)} ignores a ${messageNoun} from ${serverRef(ignoredMessage.from)}`,
       rejectionReasonFor(ignoredMessage, ignoredMessage.from),

@@ -150,7 +150,7 @@ test('every disabled rule has a run, except fixed timeouts and the membership an
 const TESTED_SEPARATELY: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
 function describeClusterEvent(
-  { server, input, before, after, reports: ruleFirings }: ClusterEvent,
+  { server, input, before, after, reports: ruleReports }: ClusterEvent,
   options: Options,
 ): EventRow {
   const event = {
@@ -159,7 +159,7 @@ function describeClusterEvent(
     server,
     before,
     after,
-    firedRules: ruleFirings,
+    firedRules: ruleReports,
   };
   switch (input.type) {
     case 'message': {

@@ -6,7 +6,7 @@ import { eventRow } from '../testing/rows.ts';
 
 type EventOutcomeKind = EventOutcome['what'];
 // `rule` is a rule id, or another source of the event, such as 'you' for the user. `mark` is the event's symbol:
-// 'solid' if something happened, 'hollow' for a rejection, 'fault' for a failure, and 'act' for a user action.
+// 'solid' if something happened, 'hollow' for a rejection, 'fault' for a failure, and 'userAction' for a user action.
 type Case = readonly [outcome: EventOutcome, headline: string, reason: string, rule: string, mark: string];
 
 const configuration = (voters: readonly number[], outgoing: readonly number[] = []) => ({
@@ -54,14 +54,28 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
   ],
   deniesPreVote: [
     [
-      { what: 'deniesPreVote', candidate: 4, term: 4, rule: 'PV-2', facts: { leaderId: 1, term: 4 } },
+      {
+        what: 'deniesPreVote',
+        candidate: 4,
+        term: 4,
+        reason: 'hearsLeader',
+        rule: 'PV-2',
+        facts: { leaderId: 1, term: 4 },
+      },
       'S3 rejects S4’s PreVote request',
       'S3 still considers S1 the leader.',
       'PV-2',
       'hollow',
     ],
     [
-      { what: 'deniesPreVote', candidate: 4, term: 4, rule: 'PV-2', facts: { term: 4, currentTerm: 6, votedFor: 0 } },
+      {
+        what: 'deniesPreVote',
+        candidate: 4,
+        term: 4,
+        reason: 'newerTerm',
+        rule: 'PV-2',
+        facts: { term: 4, currentTerm: 6, votedFor: 0 },
+      },
       'S3 rejects S4’s PreVote request',
       'The request is for term 4, but S3 is already in term 6.',
       'PV-2',
@@ -72,6 +86,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
         what: 'deniesPreVote',
         candidate: 4,
         term: 4,
+        reason: 'logNotUpToDate',
         rule: 'RV-3',
         facts: { lastLogTerm: 2, lastLogIndex: 3, ownLastLogTerm: 2, ownLastLogIndex: 5 },
       },
@@ -392,14 +407,14 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
   ],
   needsNoSnapshot: [
     [
-      { what: 'needsNoSnapshot', leader: 1, lastIndex: 8, rule: 'SN-7' },
+      { what: 'needsNoSnapshot', leader: 1, lastIndex: 8, hasLastEntry: true, rule: 'SN-7' },
       'S3 does not need S1’s snapshot',
       'S3 already has entry 8, the last entry in the snapshot, so it keeps its log.',
       'SN-7',
       'hollow',
     ],
     [
-      { what: 'needsNoSnapshot', leader: 1, lastIndex: 8, rule: 'SN-6' },
+      { what: 'needsNoSnapshot', leader: 1, lastIndex: 8, hasLastEntry: false, rule: 'SN-6' },
       'S3 does not need S1’s snapshot',
       'S3’s commitIndex already covers entry 8, the last entry in the snapshot.',
       'SN-6',
@@ -478,21 +493,28 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
   ],
   deniesVote: [
     [
-      { what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } },
+      { what: 'deniesVote', candidate: 2, term: 1, reason: 'votedFor', rule: 'RV-2', facts: { votedFor: 4, term: 1 } },
       'S3 rejects S2’s RequestVote',
       'S3 has already voted for S4 in term 1.',
       'RV-2',
       'hollow',
     ],
     [
-      { what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 3, term: 1 } },
+      { what: 'deniesVote', candidate: 2, term: 1, reason: 'votedFor', rule: 'RV-2', facts: { votedFor: 3, term: 1 } },
       'S3 rejects S2’s RequestVote',
       'S3 has already voted for itself in term 1.',
       'RV-2',
       'hollow',
     ],
     [
-      { what: 'deniesVote', candidate: 1, term: 3, rule: 'RV-1', facts: { term: 3, currentTerm: 4 } },
+      {
+        what: 'deniesVote',
+        candidate: 1,
+        term: 3,
+        reason: 'newerTerm',
+        rule: 'RV-1',
+        facts: { term: 3, currentTerm: 4 },
+      },
       'S3 rejects S1’s RequestVote',
       'The request is from term 3, but S3 is already in term 4.',
       'RV-1',
@@ -503,6 +525,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
         what: 'deniesVote',
         candidate: 5,
         term: 6,
+        reason: 'logNotUpToDate',
         rule: 'RV-3',
         facts: { lastLogTerm: 3, lastLogIndex: 9, ownLastLogTerm: 4, ownLastLogIndex: 2 },
       },
@@ -516,6 +539,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
         what: 'deniesVote',
         candidate: 5,
         term: 6,
+        reason: 'logNotUpToDate',
         rule: 'RV-3',
         facts: { lastLogTerm: 0, lastLogIndex: 0, ownLastLogTerm: 4, ownLastLogIndex: 2 },
       },
@@ -529,6 +553,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
         what: 'deniesVote',
         candidate: 5,
         term: 6,
+        reason: 'logNotUpToDate',
         rule: 'RV-3',
         facts: { lastLogTerm: 4, lastLogIndex: 5, ownLastLogTerm: 4, ownLastLogIndex: 7 },
       },
@@ -645,7 +670,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
   ],
   rejectsEntries: [
     [
-      { what: 'rejectsEntries', leader: 4, rule: 'SN-4', facts: { term: 3, currentTerm: 5 } },
+      { what: 'rejectsEntries', leader: 4, isLogMismatch: false, rule: 'SN-4', facts: { term: 3, currentTerm: 5 } },
       'S3 rejects S4’s InstallSnapshot',
       'The request is from term 3, but S3 is already in term 5.',
       'SN-4',
@@ -655,6 +680,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       {
         what: 'rejectsEntries',
         leader: 4,
+        isLogMismatch: true,
         rule: 'AE-2',
         facts: { prevLogIndex: 4, prevLogTerm: 3, ownTerm: 0, ownLastIndex: 2 },
       },
@@ -667,6 +693,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       {
         what: 'rejectsEntries',
         leader: 4,
+        isLogMismatch: true,
         rule: 'AE-2',
         facts: { prevLogIndex: 4, prevLogTerm: 3, ownTerm: 2, ownLastIndex: 6 },
       },
@@ -676,7 +703,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'hollow',
     ],
     [
-      { what: 'rejectsEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } },
+      { what: 'rejectsEntries', leader: 1, isLogMismatch: false, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } },
       'S3 rejects S1’s AppendEntries',
       'The request is from term 3, but S3 is already in term 4.',
       'AE-1',
@@ -1101,7 +1128,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'You restart S1',
       'The server comes back as a follower and loads its state from disk.',
       'you',
-      'act',
+      'userAction',
     ],
     [
       { what: 'userCommand', name: 'write', args: { op: 'set', key: 'x', value: '8', target: 0 }, rejection: null },
@@ -1190,16 +1217,16 @@ describe('the text of an event', () => {
 
   test('says so when a server adopts the term of a reply that it otherwise ignores', () => {
     const lateReply = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
-    const ruleFirings = [{ rule: 'TM-1', verdict: 'tookEffect', facts: {} }] as const;
-    const [sentence] = sentencesOf({ ...eventRow([lateReply]), firedRules: ruleFirings });
+    const ruleReports = [{ rule: 'TM-1', verdict: 'tookEffect', facts: {} }] as const;
+    const [sentence] = sentencesOf({ ...eventRow([lateReply]), firedRules: ruleReports });
     expect(plainText(sentence!.headline)).toBe('S3 adopts the term in S2’s reply but otherwise ignores it');
   });
 
   test('a leader is not said to adopt a term if that rule is disabled', () => {
     const rejection = { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } } as const;
     const facts = { sender: 2, term: 7, currentTerm: 5 };
-    const ruleFirings = [{ rule: 'TM-1', verdict: 'tookEffect', facts, isViolated: true }] as const;
-    const sentence = sentenceOf({ ...eventRow([rejection]), firedRules: ruleFirings });
+    const ruleReports = [{ rule: 'TM-1', verdict: 'tookEffect', facts, isViolated: true }] as const;
+    const sentence = sentenceOf({ ...eventRow([rejection]), firedRules: ruleReports });
     expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
     expect(plainText(sentence.reason)).toMatch(/^S2’s reply carries term 7, but S3 stays in term 5\./);
   });
@@ -1256,7 +1283,16 @@ describe('the spoken form', () => {
 
   test('joins the headline and a one-sentence reason with a colon', () => {
     const rejection = sentenceOf(
-      eventRow([{ what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
+      eventRow([
+        {
+          what: 'deniesVote',
+          candidate: 2,
+          term: 1,
+          reason: 'votedFor',
+          rule: 'RV-2',
+          facts: { votedFor: 4, term: 1 },
+        },
+      ]),
     );
     expect(plainText(spokenSentence(rejection))).toBe(
       'S3 rejects S2’s RequestVote: S3 has already voted for S4 in term 1.',

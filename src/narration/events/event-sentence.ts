@@ -1,6 +1,7 @@
 /** Describes an event: chooses its most relevant outcome, and lets the outcome's feature write the sentence. */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { CommandName } from '../../sim/index.ts';
 import { lowercaseFirst, plainText, type RichText, serverRef, richText } from '../core/parts.ts';
@@ -26,7 +27,6 @@ const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([...TRIGG
 /** Describes the most relevant outcome of the event. */
 export function sentenceOf(row: EventRow): Sentence {
   const [firstOutcome] = row.outcomes;
-  // `mark` is the style of the bullet next to the sentence.
   if (firstOutcome === undefined)
     return { headline: nothingChanges(row.server), reason: [], rule: NO_RULE, mark: 'hollow' };
   const stepDown = row.outcomes.find((outcome) => outcome.what === 'adoptsTerm' && outcome.previousRole === 'leader');
@@ -73,17 +73,17 @@ function withPronoun(headline: RichText, [subject, followingText, ...rest]: Rich
 }
 
 const nothingChanges = (me: ServerId): RichText =>
-  me === 0 ? richText`Nothing changes` : richText`Nothing changes at ${serverRef(me)}`;
+  me === NOBODY ? richText`Nothing changes` : richText`Nothing changes at ${serverRef(me)}`;
 
 /**
  * Describes one outcome. If a rule that decides the outcome was violated, the rule's text replaces the normal reason.
  */
 function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
-  const { server: me, firedRules: ruleFirings } = row;
+  const { server: me, firedRules: ruleReports } = row;
   const defaultSentence = normalSentence(outcome, row);
   // Of the user's commands, only a restart involves a rule.
   if (outcome.what === 'userCommand' && outcome.name !== 'restart') return defaultSentence;
-  const disabledRule = ruleFirings.find(
+  const disabledRule = ruleReports.find(
     ({ rule, isViolated: isRuleOff }) =>
       isRuleOff && RULE_TEXT[rule]?.outcomesExplainedWhenDisabled?.includes(outcome.what),
   );
@@ -100,7 +100,7 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
   };
 }
 
-function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleFirings, kind }: EventRow): Sentence {
+function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleReports, kind }: EventRow): Sentence {
   // TypeScript cannot tell that the writer for `outcome.what` accepts `outcome`.
   const writeSentence = SENTENCES[outcome.what] as (
     outcome: EventOutcome,
@@ -110,5 +110,5 @@ function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleFir
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
     fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ??
     richText`The protocol does not allow it.`;
-  return writeSentence(outcome, me, { fired: ruleFirings, rejectionReasonFor, isUserTriggered: kind === 'command' });
+  return writeSentence(outcome, me, { ruleReports, rejectionReasonFor, isUserTriggered: kind === 'command' });
 }

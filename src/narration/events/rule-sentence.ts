@@ -11,7 +11,6 @@ import { RULE_TEXT } from './features.ts';
  * were reported.
  */
 export function ruleSentence({ rule, verdict, facts, isViolated }: DescribedReport, row: EventRow): RichText {
-  // The verdict `acted` means that the rule took effect. Otherwise, it rejected something.
   const situation = isViolated ? 'whenDisabled' : verdict === 'tookEffect' ? 'whenApplied' : 'whenRejected';
   return fillTemplate(RULE_TEXT[rule]?.[situation], row.server, facts) ?? richText`${RULES[rule].line}`;
 }

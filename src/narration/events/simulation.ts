@@ -1,7 +1,5 @@
 /**
- * Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations. A
- * sentence's `mark` is its icon: 'solid' for an ordinary event, 'hollow' for a rejection, 'fault' for a failure, and
- * 'act' for a user action.
+ * Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations.
  */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -60,7 +58,7 @@ function describeCommand(command: EventOutcomeOf<'userCommand'>): Sentence {
     reason: consequence === '' ? [] : [consequence],
     // `you` labels the row as the user's action, and the `act` mark is the icon for such an action.
     rule: 'you',
-    mark: isFault(name, args) ? 'fault' : subject === 'client' ? 'solid' : 'act',
+    mark: isFault(name, args) ? 'fault' : subject === 'client' ? 'solid' : 'userAction',
   };
 }
 

@@ -1,4 +1,5 @@
 /** Explains why something has not happened: what is missing, what blocks it, and which servers it is waiting for. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { Diagnosis, Candidacy, MembershipChangeWait } from '../../history/index.ts';
 import type { Micros } from '../../sim/state/types.ts';
@@ -305,7 +306,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     missing.some(({ because: reason }) => reason === 'leaderStickiness'),
   );
   return {
-    headline: leader === 0 ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
+    headline: leader === NOBODY ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
     reasons: [
       ...(slowVoteRound === null
         ? []
@@ -316,7 +317,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
               slowVoteRound.maxElectionTimeout,
             ),
           ]),
-      ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
+      ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== NOBODY, shortfall)] : []),
       ...groupCandidates(candidates).map((group) => strings.candidateVoteCounts(group)),
       // `stickyVoters` still hear from the leader, so they reject other candidates. `checksQuorum` says whether
       // CheckQuorum will make that leader step down.

@@ -69,7 +69,7 @@ describe('the text of a causal chain', () => {
     [
       'a leader that steps down',
       [
-        { what: 'deniesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
+        { what: 'deniesVote', candidate: 5, term: 3, reason: 'logNotUpToDate', rule: 'RV-3', facts: {} },
         { ...termAdoption, previousRole: 'leader' },
       ],
       'S2 steps down and moves to term 4. S2 stops sending heartbeats.',
@@ -90,7 +90,20 @@ describe('the text of a causal chain', () => {
 
   test('describes an event with several outcomes by the one that caused the next event', () => {
     const rejectionLink = (rule: 'RV-1' | 'RV-2'): CausalLink =>
-      link(3, [{ what: 'deniesVote', candidate: 5, term: 3, rule, facts: {} }], 'explainedEvent');
+      link(
+        3,
+        [
+          {
+            what: 'deniesVote',
+            candidate: 5,
+            term: 3,
+            reason: rule === 'RV-1' ? 'newerTerm' : 'votedFor',
+            rule,
+            facts: {},
+          },
+        ],
+        'explainedEvent',
+      );
     const voteLink = link(3, [grantedVote, termAdoption], 'state');
     expect(chainText([voteLink, rejectionLink('RV-1')])[0]).toBe(
       'S3 moves to term 4: it saw a higher term in a message from S4.',
@@ -106,6 +119,7 @@ describe('the text of a causal chain', () => {
     const rejection: EventOutcome = {
       what: 'rejectsEntries',
       leader: 1,
+      isLogMismatch: false,
       rule: 'AE-1',
       facts: { term: 3, currentTerm: 4 },
     };
@@ -126,8 +140,8 @@ describe('the text of a causal chain', () => {
     const winLink = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 }], 'explainedEvent');
     const { text, rule, mark } = causeSentence(deliveryLink, winLink);
     expect(plainText(text)).toBe('You deliver message m7: S3 votes for S4.');
-    // `mark` selects the sentence's icon, and 'act' is the one for a user action.
-    expect([rule, mark]).toEqual(['RV-3', 'act']);
+    // `mark` selects the sentence's icon, and 'userAction' is the one for a user action.
+    expect([rule, mark]).toEqual(['RV-3', 'userAction']);
   });
 });
 

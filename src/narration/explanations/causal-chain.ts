@@ -3,6 +3,7 @@
  */
 import type { Explanation, CausalLink, ExplanationQuery } from '../../history/index.ts';
 import type { EventOutcome } from '../../history/describe/outcome.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { LEADER_CONTACT_KINDS } from '../core/rule-templates.ts';
@@ -43,7 +44,7 @@ function findEffect({ row, linkKind }: CausalLink, laterLinks: readonly CausalLi
     );
   // A `state` step produced state that a later step at the same server used. Server 0 is a client.
   const effect = laterLinks.find((laterLink) =>
-    linkKind === 'state' || (linkKind === 'client' && row.server !== 0)
+    linkKind === 'state' || (linkKind === 'client' && row.server !== NOBODY)
       ? laterLink.row.server === row.server
       : laterLink.row.cause === row.id,
   );

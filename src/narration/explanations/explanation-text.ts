@@ -1,4 +1,5 @@
 /** The text of "Why?": why something happened, and why something has not happened. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import type {
   Candidacy,
@@ -21,7 +22,7 @@ const { servers, votesNeeded, noVotesNote } = STATE_TEXT;
 const earlierTermText = (term: Term, leader: ServerId, leaderTerm: Term): RichText =>
   richText`The entry is from term ${termRef(term)}, but ${serverRef(leader)} is the leader of term ${termRef(leaderTerm)}.`;
 
-/** The label next to one or more servers that `leader` is waiting for. `leader` is 0 if there is none. */
+/** The label next to one or more servers that `leader` is waiting for. `leader` is `NOBODY` if there is none. */
 function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeLeft: Micros): RichText {
   switch (reason) {
     case 'learner':
@@ -43,7 +44,7 @@ function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeL
         ? richText`the disk write hasn’t finished`
         : richText`the disk write finishes ${formatDue(timeLeft)}`;
     case 'lost':
-      return leader === 0
+      return leader === NOBODY
         ? richText`the message with the entry was lost`
         : richText`the last message was lost, so ${serverRef(leader)} will retry`;
     case 'mismatch':
@@ -55,7 +56,7 @@ function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeL
     case 'newerTerm':
       return richText`in a higher term, so ${serverRef(leader)}’s requests are rejected`;
     case 'notSent':
-      return leader === 0 ? richText`the entry was never sent` : richText`the entry has not been sent yet`;
+      return leader === NOBODY ? richText`the entry was never sent` : richText`the entry has not been sent yet`;
     case 'refused':
       return richText`the entry was sent but not accepted`;
     case 'noLongerStored':
@@ -338,7 +339,7 @@ export const EXPLANATION_TEXT = {
     switch (reason) {
       case 'leaderStickiness':
         if (leader === server) return richText`is the leader, so it won’t vote for another server`;
-        if (leader === 0)
+        if (leader === NOBODY)
           return richText`won’t vote ${timeLeft === Infinity ? 'yet' : `for the next ${formatDuration(timeLeft)}`}, because a leader’s lease may still be valid`;
         return timeLeft === Infinity
           ? richText`still ${isPlural ? 'follow' : 'follows'} ${serverRef(leader)} and won’t vote for another server`

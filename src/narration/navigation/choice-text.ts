@@ -2,6 +2,7 @@
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
+import { CLIENT } from '../../sim/state/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { lowercaseFirst, type RichText, serverRef, richText } from '../core/parts.ts';
 import { entryRangeText } from '../core/phrases.ts';
@@ -10,7 +11,7 @@ import type { MessageView } from '../state/cluster-view.ts';
 
 /** Server id 0 stands for a client. */
 const endpointName = (id: ServerId, client?: number) =>
-  id !== 0 ? serverRef(id) : client === undefined ? 'a client' : `C${client}`;
+  id !== CLIENT ? serverRef(id) : client === undefined ? 'a client' : `C${client}`;
 
 export const CHOICE_TEXT = {
   unknownMessage: (message: MessageId): RichText => richText`Message m${message}`,

@@ -1,4 +1,5 @@
 /** The text for the differences between two branches. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { RoleName, ServerId } from '../../raft/core/types.ts';
 import { CHECKS } from '../../sim/checks/index.ts';
 import type { BranchDifference } from '../../history/index.ts';
@@ -11,7 +12,7 @@ const serverList = (ids: readonly ServerId[]): RichText => joinList(ids.map(serv
 const countText = (n: number, singular: string, pluralForm: string): string =>
   n === 0 ? 'none' : `${n} ${n === 1 ? singular : pluralForm}`;
 const serverOrNone = (id: string | number): RichText =>
-  id === 0 ? richText`none` : richText`${serverRef(Number(id))}`;
+  id === NOBODY ? richText`none` : richText`${serverRef(Number(id))}`;
 const valueAsText = (value: string | number): RichText => richText`${value}`;
 
 interface DifferenceKind {

@@ -1,5 +1,6 @@
 /** Text for persistence (Figure 2): disk writes, and what a server recovers after a crash. */
 import type { EventRow } from '../../history/describe/types.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { disabledRuleNote, serverOrItself } from '../core/phrases.ts';
@@ -24,8 +25,8 @@ export const acknowledgesAfterWrite = (row: EventRow): boolean => reportsDurabil
 export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 'matchIndex');
 
 /** PS-3 is the rule that entries must be on disk before they count. `facts` are the values that it looked at. */
-const reportsDurability = ({ firedRules: ruleFirings }: EventRow, fact: string): boolean =>
-  ruleFirings.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
+const reportsDurability = ({ firedRules: ruleReports }: EventRow, fact: string): boolean =>
+  ruleReports.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 
 const logUpTo = (index: Index): RichText =>
   index === 0 ? richText`an empty log` : richText`the log through entry ${index}`;
@@ -87,7 +88,7 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     whenApplied: textFromFacts(
       ['currentTerm', 'lastLogIndex', 'votedFor'],
       (me, term, index, candidate) =>
-        richText`${serverRef(me)} starts with only its persistent state: term ${termRef(term)}, ${logUpTo(index)}, and ${candidate === 0 ? 'no vote' : richText`its vote for ${candidate === me ? 'itself' : serverRef(candidate)}`}.`,
+        richText`${serverRef(me)} starts with only its persistent state: term ${termRef(term)}, ${logUpTo(index)}, and ${candidate === NOBODY ? 'no vote' : richText`its vote for ${candidate === me ? 'itself' : serverRef(candidate)}`}.`,
     ),
   },
 };

@@ -20,12 +20,12 @@ export const COMMITMENT_SENTENCES = {
   countsReplica: (
     { from, index, copies, needed: majority, group: configurationLabel, nonVoterStatus },
     me,
-    { fired: ruleFirings },
+    { ruleReports },
   ) => {
     // The commit rule (CM-1) reports only on entries that are not committed yet. Any other reply is a plain
     // acknowledgment.
     const needsMoreReplicas =
-      ruleFirings.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'rejected') && copies < majority;
+      ruleReports.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'rejected') && copies < majority;
     if (needsMoreReplicas && nonVoterStatus === undefined)
       return rejectionSentence(
         'CM-1',

@@ -26,9 +26,9 @@ export const LEADER_SENTENCES = {
           richText`At least one follower has not yet acknowledged all of ${serverRef(me)}’s entries.`,
         );
   },
-  lowersNextIndex: ({ follower, nextIndex, previousNextIndex: oldNextIndex }, me, { fired: ruleFirings }) =>
+  lowersNextIndex: ({ follower, nextIndex, previousNextIndex: oldNextIndex }, me, { ruleReports }) =>
     actionSentence(
-      ruleFirings.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
+      ruleReports.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
       richText`${serverRef(me)} decreases nextIndex for ${serverRef(follower)} to ${nextIndex}`,
       richText`${serverRef(follower)}’s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
     ),

@@ -43,11 +43,11 @@ export const SNAPSHOT_SENTENCES = {
         ? richText`${serverRef(me)} has received the complete snapshot, and its log will continue at index ${lastIndex + 1}.`
         : richText`${serverRef(me)} has received the complete snapshot, which replaces its old log.`,
     ),
-  needsNoSnapshot: ({ leader, lastIndex, rule }, me) =>
+  needsNoSnapshot: ({ leader, lastIndex, hasLastEntry, rule }, me) =>
     rejectionSentence(
       rule,
       richText`${serverRef(me)} does not need ${serverRef(leader)}’s snapshot`,
-      rule === 'SN-7'
+      hasLastEntry
         ? richText`${serverRef(me)} already has entry ${lastIndex}, the last entry in the snapshot, so it keeps its log.`
         : richText`${serverRef(me)}’s commitIndex already covers entry ${lastIndex}, the last entry in the snapshot.`,
     ),

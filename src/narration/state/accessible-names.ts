@@ -1,6 +1,8 @@
 /** The accessible names of servers and messages. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
+import { CLIENT } from '../../sim/state/types.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
 import {
   type ClusterView,
@@ -34,7 +36,7 @@ export function serverAccessibleName(
     ...(server.outgoingSnapshots ?? []).map(({ to, chunkNumber, chunkCount }) =>
       nameParts.sendingChunk(to, chunkNumber, chunkCount),
     ),
-    role === 'follower' && votedFor !== 0 ? nameParts.votedFor(votedFor) : '',
+    role === 'follower' && votedFor !== NOBODY ? nameParts.votedFor(votedFor) : '',
     timeoutFractionLeft === null ? '' : nameParts.timeoutLeft(Math.round(timeoutFractionLeft * 100)),
     server.pendingReads ? nameParts.reads(server.pendingReads) : '',
     server.clockRate ? nameParts.clockRate(server.clockRate) : '',
@@ -52,7 +54,7 @@ export function messageAccessibleName(
   { nameParts }: StateMessages = STATE_TEXT,
 ): string {
   // The id 0 stands for a client.
-  const endpointName = (id: ServerId) => (id === 0 ? nameParts.client(message.client) : `S${id}`);
+  const endpointName = (id: ServerId) => (id === CLIENT ? nameParts.client(message.client) : `S${id}`);
   const facts = [
     nameParts.fromTo(
       message.requestKind ? nameParts.clientRequestKind[message.requestKind] : nameParts.message[message.kind],

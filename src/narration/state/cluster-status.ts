@@ -57,7 +57,6 @@ export function leaderOf(view: StatusView): ServerView | undefined {
 
 /** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
 export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView): boolean {
-  // `responding` lists the servers that can exchange messages with this one.
   const voters = serverReachability(view, id).responding.filter((otherId) => {
     const voter = view.servers[otherId]!;
     return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);

@@ -32,11 +32,8 @@ export interface ServerView {
   readonly lastTerm: Term;
   /** The last index that the server's snapshot covers. Absent if it has no snapshot. */
   readonly snapshotIndex?: Index;
-  /**
-   * The replies to a candidate or pre-candidate, by server id: 0 for none, 1 for granted, 2 for denied. Empty in other
-   * roles.
-   */
-  readonly votes: readonly number[];
+  /** The replies to a candidate or pre-candidate, by server id. Empty in other roles. */
+  readonly votes: readonly Vote[];
   /** For a leader with CheckQuorum, the servers that have replied since its last check. */
   readonly respondedServers?: readonly ServerId[] | null;
   /** The target of the leader's leadership transfer, or 0 if there is none. */
@@ -75,7 +72,9 @@ export interface MessageView {
   /** The number of entries in an AppendEntries request, or the index that a successful reply acknowledges. */
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
-  /** The client that sends or receives the message, if `from` or `to` is 0. `requestKind` is absent for a write. */
+  /**
+   * The client that sends or receives the message, if `from` or `to` is `CLIENT`. `requestKind` is absent for a write.
+   */
   readonly client?: number;
   readonly requestKind?: 'read' | 'session';
 }

@@ -1,5 +1,6 @@
 /** Works out whether a candidate can still win its election, and what stands in its way. */
 import { allVotersIn } from '../../raft/core/configuration.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type ServerId, Vote } from '../../raft/core/types.ts';
 import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
@@ -26,7 +27,7 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
     view.messagesInFlight.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
   const canGrantVote = (voter: ServerView) => {
     const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
-    const mayVote = votedFor === 0 || isRuleDisabled(view, 'votesTwice');
+    const mayVote = votedFor === NOBODY || isRuleDisabled(view, 'votesTwice');
     const getsRequest = !isCut(view, id, voter.id) || isInFlight('requestVote', id, voter.id);
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));
   };

@@ -3,9 +3,10 @@
  * from the state, so it allows for replies that may be in flight.
  */
 import { allVotersIn, isJoint } from '../../raft/core/configuration.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import { type ServerId, type Term, Vote } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
-import { type QuorumStatus } from '../../sim/analysis/quorum-status.ts';
+import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../../sim/index.ts';
 import { conflictHeadline, conflictDetail } from '../linearizability/conflict-headline.ts';
 import { mayStillWin, unavailableVoters } from './election-prospects.ts';
@@ -219,7 +220,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   if (unavailable !== null)
     return headline(term, candidateText, strings.lacksVoters(candidate.id, unavailable.down, unavailable.moreUpToDate));
   const hasReplies =
-    candidate.votes.filter((vote) => vote !== 0).length > 1 || overview.hasRepliesInFlight(candidate.id);
+    candidate.votes.filter((vote) => vote !== Vote.none).length > 1 || overview.hasRepliesInFlight(candidate.id);
   const text = hasReplies ? strings.needsMoreVotes(candidate.id, votes) : candidateText;
   return headline(term, text, detail ?? strings.votesSoFar(candidate.id, votes, voters.includes(candidate.id)));
 }
@@ -251,7 +252,9 @@ function isSplitVote(
   if (new Set(view.membership?.configurationByServer.slice(1)).size > 1) return false;
   if (term !== highestTerm || !votesAreFinal || allServers.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
-    allServers.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
+    allServers.filter(
+      (s) => s.currentTerm < term || s.votedFor === NOBODY || (s.currentTerm === term && s.votedFor === id),
+    );
   return (
     candidates.length > 0 &&
     allServers.every(({ id }) => !hasQuorum(quorumStatusForServer(view, id, idsOf(mayVote(id)))))
@@ -277,7 +280,6 @@ function explainNoMajority(view: ClusterView, server: ServerView, strings: State
 
 function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView | undefined, strings: StateMessages) {
   if (leader === undefined) return undefined;
-  // `transferee` is the target of a leadership transfer in progress.
   if (leader.transferee === rival.id) return strings.transferNote(leader.id, rival.id);
   const isApart = sideOf(view, leader.id) !== sideOf(view, rival.id);
   const { id, currentTerm, pendingReads, lease } = leader;

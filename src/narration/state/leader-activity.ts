@@ -38,7 +38,6 @@ function snapshotActivity(
   { id, lastIndex, snapshotIndex = 0, outgoingSnapshots: snapshotTransfers = [] }: ServerView,
   strings: StateMessages,
 ) {
-  // `responding` lists the servers that can exchange messages with the leader.
   const reachableServers = serverReachability(view, id).responding;
   const pendingTransfers = snapshotTransfers.filter(
     ({ to, last: lastIncludedIndex }) =>

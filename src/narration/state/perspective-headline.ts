@@ -1,4 +1,5 @@
 /** The headline from one server's point of view, using only what that server can know. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { LastHeard } from '../../history/index.ts';
 import { type Micros, NO_EVENT } from '../../sim/state/types.ts';
@@ -33,12 +34,12 @@ export function perspectiveHeadline(
   strings: PerspectiveMessages = PERSPECTIVE_TEXT,
 ): Headline {
   const { id, role, status, currentTerm, leaderId } = viewer;
-  // `event` is the id of the event that delivered the message, so this sorts the newest first.
+  // Event ids grow with time, so this sorts the newest first.
   const receivedMessages = lastMessages.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
   const text = (): RichText => {
     if (status !== 'up') return strings.notRunning(id, status);
     if (role !== 'follower') return strings.viewOf(id, strings.ownRole[role](currentTerm));
-    if (leaderId !== 0) return strings.viewOf(id, strings.isLeaderOf(leaderId, currentTerm));
+    if (leaderId !== NOBODY) return strings.viewOf(id, strings.isLeaderOf(leaderId, currentTerm));
     return receivedMessages.length === 0
       ? strings.noMessagesReceived(id)
       : strings.viewOf(id, strings.noLeader(currentTerm));

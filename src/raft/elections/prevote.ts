@@ -2,7 +2,6 @@
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { preVoteRequest, type PreVoteRequest, preVoteResponse, type PreVoteResponse } from '../core/messages.ts';
 import { countQuorum, hasQuorum, quorumOfServer } from '../core/quorum.ts';
-import { reportRejected, reportTookEffect } from '../core/reports.ts';
 import { activeRules } from '../core/rules.ts';
 import { createPreCandidateRole } from '../core/state.ts';
 import { changeLeaderId, changeRole, type StepContext } from '../core/step-context.ts';
@@ -59,7 +58,7 @@ export function handlePreVoteRequest(context: StepContext, from: ServerId, reque
   }
   const { currentTerm } = context.server.persistent;
   const term = isGranted ? rules.termOfGrantedPreVote(request.term, currentTerm) : currentTerm;
-  if (isGranted) reportTookEffect(context, 'PV-2', { term });
+  if (isGranted) report.preVoteGranted(context, term);
   sendAfterTermWrite(context, from, preVoteResponse(term, isGranted));
 }
 
@@ -69,15 +68,15 @@ function wouldVote(context: StepContext, request: PreVoteRequest): boolean {
   const { leaderId } = context.server.volatile;
   // A sender that is one term behind proposes this server's current term, which may already have a leader.
   if (hasRecentLeaderContact(context.server) || (term === currentTerm && leaderId !== NOBODY)) {
-    reportRejected(context, 'PV-2', { leaderId, term });
+    report.preVoteDenied(context, request, 'hearsLeader');
     return false;
   }
   if (term < currentTerm) {
-    reportRejected(context, 'PV-2', { term, currentTerm });
+    report.preVoteDenied(context, request, 'newerTerm');
     return false;
   }
   if (term === currentTerm && !activeRules(REQUEST_VOTE_RULES, context.options).mayVoteFor(votedFor, candidateId)) {
-    reportRejected(context, 'PV-2', { term, votedFor });
+    report.preVoteDenied(context, request, 'votedFor');
     return false;
   }
   if (!passesElectionRestriction(context, request)) {

@@ -5,7 +5,7 @@
  */
 import type { Index, Term } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
-import { type QuorumStatus } from './quorum-status.ts';
+import type { QuorumStatus } from './quorum-status.ts';
 
 /** A view of a leader's log, built either from a world or from the part of the log that the page has. */
 export interface LeaderLog {

@@ -4,6 +4,7 @@ import type { ServerId, WaitingRead } from '../../raft/core/types.ts';
 import { checkName, CHECKS } from '../checks/index.ts';
 import { type CommandParam, FIRST_CLIENT } from '../commands/params.ts';
 import type { MessageKind } from '../state/types.ts';
+import { ANY_SERVER } from '../state/types.ts';
 import { type ConditionDefinition, defineCondition } from './define.ts';
 
 const SERVER_PARAM = {
@@ -23,7 +24,7 @@ const INDEX_PARAM = {
 
 /** Returns a name such as "S3", or `anyServerText` if `server` is 0. */
 export const serverOrAny = (server: ServerId, anyServerText: string): string =>
-  server === 0 ? anyServerText : `S${server}`;
+  server === ANY_SERVER ? anyServerText : `S${server}`;
 
 /** The messages that can arrive at a server. */
 const MESSAGE_KINDS = {
@@ -199,13 +200,13 @@ export const CONDITIONS = [
     id: 'clientWrites',
     params: [SERVER_PARAM],
     label: 'a client sends a write',
-    sentence: ({ server }) => `a client sends a write${server === 0 ? '' : ` to S${server}`}`,
+    sentence: ({ server }) => `a client sends a write${server === ANY_SERVER ? '' : ` to S${server}`}`,
   }),
   defineCondition({
     id: 'clientReads',
     params: [SERVER_PARAM],
     label: 'a client sends a read',
-    sentence: ({ server }) => `a client sends a read${server === 0 ? '' : ` to S${server}`}`,
+    sentence: ({ server }) => `a client sends a read${server === ANY_SERVER ? '' : ` to S${server}`}`,
   }),
   defineCondition({
     id: 'requestEnds',

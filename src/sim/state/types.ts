@@ -22,6 +22,9 @@ export type MessageId = number;
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT: ServerId = 0;
 
+/** As the `server` argument of a condition, this matches every server. */
+export const ANY_SERVER: ServerId = 0;
+
 export const SIMULATOR_VERSION = 1;
 
 /** A run's initial setup and its commands. The simulator derives everything else from these deterministically. */

@@ -61,7 +61,7 @@ function replayAndRecover(run: Run): RandomRun {
   const world = createWorld(run);
   while (world.nextCommandIndex < run.commands.length) processNextEvent(world);
   healAllFaults(world, (name, args) => void executeCommand(world, name, args));
-  // `true` says that the run may have changed the membership.
-  const livenessFailure: LivenessFailure = checkLiveness(world, createRandomSource(run.seed), true);
+  const mayHaveChangedMembers = true;
+  const livenessFailure: LivenessFailure = checkLiveness(world, createRandomSource(run.seed), mayHaveChangedMembers);
   return clientRunResult(world, livenessFailure);
 }

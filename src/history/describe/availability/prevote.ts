@@ -1,7 +1,7 @@
 /** PreVote (diss. §9.6), at the pre-candidate and at the voters. */
 import type { PreVoteRequest, PreVoteResponse } from '../../../raft/core/messages.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
-import { isVoteRejection } from '../../../raft/elections/reports.ts';
+import { voteDenialReasonOf, isVoteRejection } from '../../../raft/elections/reports.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf } from '../core/quorum-groups.ts';
@@ -40,7 +40,16 @@ export function preVoteRequestOutcomes(
 ): EventOutcome[] {
   const rejection = rejectionByRules(delivery, 'PV-2') ?? delivery.firedRules.find(isVoteRejection);
   if (rejection === undefined) return [{ what: 'grantsPreVote', candidate, term }];
-  return [{ what: 'deniesPreVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
+  return [
+    {
+      what: 'deniesPreVote',
+      candidate,
+      term,
+      reason: voteDenialReasonOf(rejection)!,
+      rule: rejection.rule,
+      facts: rejection.facts,
+    },
+  ];
 }
 
 export function preVoteResponseOutcomes(

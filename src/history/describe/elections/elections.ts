@@ -5,6 +5,7 @@ import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core
 import { activeRules } from '../../../raft/core/rules.ts';
 import { type Server, Vote } from '../../../raft/core/types.ts';
 import { CANDIDATE_RULES } from '../../../raft/elections/candidate.ts';
+import { voteDenialReasonOf } from '../../../raft/elections/reports.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
@@ -40,7 +41,16 @@ export function voteRequestOutcomes(
 ): EventOutcome[] {
   const rejection = rejectionByRules(delivery, 'RV-1', 'RV-2', 'RV-3');
   if (rejection !== null)
-    return [{ what: 'deniesVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
+    return [
+      {
+        what: 'deniesVote',
+        candidate,
+        term,
+        reason: voteDenialReasonOf(rejection)!,
+        rule: rejection.rule,
+        facts: rejection.facts,
+      },
+    ];
   const { currentTerm, votedFor } = delivery.before.persistent;
   const isRepeatedVote = votedFor === candidate && currentTerm === delivery.after.persistent.currentTerm;
   return [{ what: 'votes', candidate, term, isRepeat: isRepeatedVote }];

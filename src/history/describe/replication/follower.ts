@@ -8,6 +8,7 @@
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
+import { isLogMismatch } from '../../../raft/replication/reports.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
 import { APPEND_ENTRIES_RULES } from '../../../raft/replication/follower.ts';
 import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
@@ -23,7 +24,16 @@ export function appendRequestOutcomes(
   const rejection = rejectionByRules(delivery, 'AE-1', 'AE-2');
   const followLeaderOutcomes = newLeaderOutcomes(delivery, leader, term);
   if (rejection !== null)
-    return [...followLeaderOutcomes, { what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+    return [
+      ...followLeaderOutcomes,
+      {
+        what: 'rejectsEntries',
+        leader,
+        isLogMismatch: isLogMismatch(rejection),
+        rule: rejection.rule,
+        facts: rejection.facts,
+      },
+    ];
   if (rejectionByRules(delivery, 'RO-2') !== null) return ignoredMessageOutcomes(delivery);
   // A heartbeat changes the log, or identical entries are rewritten, only if a rule is disabled.
   const changes = before.persistent.log === after.persistent.log ? [] : logChangeOutcomes(delivery, leader);

@@ -37,14 +37,21 @@ export function snapshotRequestOutcomes(delivery: MessageDelivery, request: Inst
   const { leaderId: leader, lastIncludedIndex: snapshotIndex, term, offset, data } = request;
   const { before, firedRules } = delivery;
   const rejection = rejectionByRules(delivery, 'SN-4');
-  if (rejection !== null) return [{ what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+  if (rejection !== null)
+    return [{ what: 'rejectsEntries', leader, isLogMismatch: false, rule: rejection.rule, facts: rejection.facts }];
   if (rejectionByRules(delivery, 'RO-2') !== null) return ignoredMessageOutcomes(delivery);
   const followLeaderOutcomes = newLeaderOutcomes(delivery, leader, term);
   const skipReport = firedRules.find(({ rule }) => rule === 'SN-6' || rule === 'SN-7');
   if (skipReport !== undefined)
     return [
       ...followLeaderOutcomes,
-      { what: 'needsNoSnapshot', leader, lastIndex: snapshotIndex, rule: skipReport.rule },
+      {
+        what: 'needsNoSnapshot',
+        leader,
+        lastIndex: snapshotIndex,
+        hasLastEntry: skipReport.rule === 'SN-7',
+        rule: skipReport.rule,
+      },
     ];
   if (firedRules.some(({ rule }) => rule === 'SN-8')) {
     const removedCount = before.persistent.log.length;

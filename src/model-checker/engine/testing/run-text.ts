@@ -7,7 +7,6 @@ export const runText = (run: readonly { readonly choice: ModelChoice }[]): strin
 function choiceText(choice: ModelChoice): string {
   if ('server' in choice) return `${choice.do} S${choice.server}`;
   const { from, to, message } = choice.rpc;
-  // `replyFate` says whether the reply to a request arrives, is lost or is delayed.
   const replySuffix = 'replyFate' in choice && choice.replyFate !== 'arrives' ? ` (answer ${choice.replyFate})` : '';
   return `${choice.do}${choice.do === 'request' ? '' : ` ${message.type}`} S${from} S${to}${replySuffix}`;
 }

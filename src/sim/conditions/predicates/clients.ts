@@ -2,7 +2,7 @@
 import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
 import { FIRST_CLIENT } from '../../commands/params.ts';
-import { EventMark } from '../../state/types.ts';
+import { ANY_SERVER, EventMark } from '../../state/types.ts';
 import { isEventAtServer } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
@@ -11,12 +11,12 @@ export const CLIENT_PREDICATES = {
   clientWrites: (_, { id: eventId, operation }, { server }) =>
     operation?.invokeEventId === eventId &&
     operation.readMode === null &&
-    (server === 0 || operation.contactedServer === server),
+    (server === ANY_SERVER || operation.contactedServer === server),
   /** Holds for manual reads and for those from `readRate`. `server` is the one that the client contacts first. */
   clientReads: (_, { id: eventId, operation }, { server }) =>
     operation?.invokeEventId === eventId &&
     operation.readMode !== null &&
-    (server === 0 || operation.contactedServer === server),
+    (server === ANY_SERVER || operation.contactedServer === server),
   /** Holds when any client learns the outcome of an operation. A response after the operation ended doesn't count. */
   requestEnds: (_, { operation, marks }, { outcome }) => {
     if (operation === null || operation.outcome === 'pending' || (marks & EventMark.client) === 0) return false;

@@ -1,4 +1,4 @@
-import { type CSSProperties, type HTMLAttributes, type ReactNode } from 'react';
+import type { CSSProperties, HTMLAttributes, ReactNode } from 'react';
 import { cx } from '../../kit/controls/index.ts';
 import { useTimelineHeight } from '../../hooks/use-screen.ts';
 import { branchListHeight, rowLayout, type ScreenClass } from '../../geometry/row-layout.ts';

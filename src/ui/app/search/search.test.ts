@@ -37,7 +37,7 @@ test.each([
   ['poll', 'page/teach'],
   ['zoom in', 'zoomIn'],
 ])('“%s” leads to a control that is not on the screen', (query, id) => {
-  expect(topResultIds(query).map((result) => result.replace('act/', ''))).toContain(id);
+  expect(topResultIds(query).map((result) => result.replace('action/', ''))).toContain(id);
 });
 
 test('citations are spelled out', () => {
@@ -142,32 +142,32 @@ test.each([
 test('rules, scenarios, questions and actions are found by their own words', () => {
   expect(topResultIds('RV-3')[0]).toBe('rule/RV-3');
   expect(topResultIds('Figure 8')).toContain('scenario/figure-8');
-  // The ids of actions start with `act/`.
-  expect(topResultIds('bookmark')[0]).toBe('act/bookmark');
-  expect(topResultIds('crash')).toContain('act/crash');
-  expect(topResultIds('share')[0]).toBe('act/share');
-  expect(topResultIds('add a server')[0]).toBe('act/addServer');
+  // The ids of actions start with `action/`.
+  expect(topResultIds('bookmark')[0]).toBe('action/bookmark');
+  expect(topResultIds('crash')).toContain('action/crash');
+  expect(topResultIds('share')[0]).toBe('action/share');
+  expect(topResultIds('add a server')[0]).toBe('action/addServer');
   expect(topResultIds('buying a sixth')).toEqual(['question/q22/2']);
 });
 
 test.each([
-  ['snapshot', 'act/compact'],
-  ['compaction', 'act/compact'],
-  ['PreVote', 'act/option/preVote'],
-  ['pre-vote', 'act/option/preVote'],
-  ['CheckQuorum', 'act/option/checkQuorum'],
-  ['sticky', 'act/option/stickiness'],
-  ['leadership transfer', 'act/transfer'],
-  ['transfer', 'act/transfer'],
-  ['etcd', 'act/setPreset'],
-  ['add a server', 'act/addServer'],
-  ['remove', 'act/removeServer'],
-  ['remove S2', 'act/removeServer'],
-  ['replace a server', 'act/replaceServer'],
-  ['joint consensus', 'act/changeMembership'],
-  ['learner', 'act/addServer'],
-  ['demote', 'act/demote'],
-  ['promote S4', 'act/promote'],
+  ['snapshot', 'action/compact'],
+  ['compaction', 'action/compact'],
+  ['PreVote', 'action/option/preVote'],
+  ['pre-vote', 'action/option/preVote'],
+  ['CheckQuorum', 'action/option/checkQuorum'],
+  ['sticky', 'action/option/stickiness'],
+  ['leadership transfer', 'action/transfer'],
+  ['transfer', 'action/transfer'],
+  ['etcd', 'action/setPreset'],
+  ['add a server', 'action/addServer'],
+  ['remove', 'action/removeServer'],
+  ['remove S2', 'action/removeServer'],
+  ['replace a server', 'action/replaceServer'],
+  ['joint consensus', 'action/changeMembership'],
+  ['learner', 'action/addServer'],
+  ['demote', 'action/demote'],
+  ['promote S4', 'action/promote'],
 ])('%s finds the action %s', (query, actionId) => {
   const resultIds = find(query).groups.flatMap(({ hits }) => hits.map(({ entry }) => entry.id));
   expect(resultIds).toContain(actionId);
@@ -191,7 +191,7 @@ test.each(['RV-3', '5.4.2', 'figure 8'])('%s finds the scenarios that cover it',
 
 test('an action can be searched for together with its server', () => {
   expect(find('crash S3')).toMatchObject({ server: 3 });
-  expect(topResultIds('crash S3')).toContain('act/crash');
+  expect(topResultIds('crash S3')).toContain('action/crash');
   expect(find('crash')).toMatchObject({ server: 0 });
 });
 

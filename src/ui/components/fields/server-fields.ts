@@ -176,6 +176,12 @@ export function storeTexts(store: KeyValues, size: number): string[] {
   return [...lists, pluralize(size, 'key', 'keys')];
 }
 
+/** Lists all keys and values of the state machine, or counts the keys if the list doesn't fit. */
+export function stateMachineText({ store, storeSize }: ServerState, fits: (text: string) => boolean): string {
+  const texts = storeTexts(store, storeSize);
+  return store.length === storeSize && fits(texts[0]!) ? texts[0]! : texts.at(-1)!;
+}
+
 function sessionTexts({ sessions }: ServerState): string[] {
   if (sessions === undefined) return [EMPTY_TEXTS.none];
   const count = pluralize(sessions.count, 'session', 'sessions');

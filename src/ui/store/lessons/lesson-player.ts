@@ -34,7 +34,7 @@ import { type LoadedLessonRuns, loadLessonRuns } from './lesson-runs.ts';
 import { findLesson, findStep, findResumeStep } from './lookup.ts';
 import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
-import { type LessonState, type OpenLesson, type OpenPlan, type Evidence } from './state.ts';
+import type { LessonState, OpenLesson, OpenPlan, Evidence } from './state.ts';
 import { createStepView } from './step-view.ts';
 import { fetchLessonCatalog } from './syllabus.ts';
 import { lessonText } from './text.ts';

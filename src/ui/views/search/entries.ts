@@ -80,7 +80,7 @@ export const buildSearchEntries = ({
     };
     return {
       kind: 'action',
-      id: `act/${id}`,
+      id: `action/${id}`,
       title,
       secondaryText: shortcutKey,
       texts: [help],

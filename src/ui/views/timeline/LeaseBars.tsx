@@ -9,7 +9,7 @@ import { termColorSlot } from '../../kit/term-colors.ts';
 import { useStore } from '../../store/index.ts';
 import { selectPausedTime } from '../../components/paused-time.ts';
 import styles from '../../components/timeline/leases.module.css';
-import { type TimelineLayerProps } from './overlays.tsx';
+import type { TimelineLayerProps } from './overlays.tsx';
 
 interface Props extends TimelineLayerProps {
   /** The height of all server and client rows, in pixels. */

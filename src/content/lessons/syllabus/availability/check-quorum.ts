@@ -1,3 +1,4 @@
+import { CLIENT } from '../../../../sim/state/types.ts';
 import type { Lesson } from '../../types.ts';
 
 export const checkQuorumLesson: Lesson = {
@@ -23,7 +24,7 @@ export const checkQuorumLesson: Lesson = {
         headline: 'An isolated leader still accepts writes',
         caption:
           'A partition has just isolated S1. S1 has not noticed, so it appends the client’s write x=1, which no follower will receive.',
-        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest', from: 0, to: 1 }] },
+        focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest', from: CLIENT, to: 1 }] },
       },
     },
     {
@@ -123,8 +124,8 @@ export const checkQuorumLesson: Lesson = {
             views: ['cluster'],
             clients: [1],
             messages: [
-              { type: 'ClientResponse', from: 1, to: 0 },
-              { type: 'ClientResponse', from: 4, to: 0 },
+              { type: 'ClientResponse', from: 1, to: CLIENT },
+              { type: 'ClientResponse', from: 4, to: CLIENT },
             ],
           },
         },

@@ -1,3 +1,4 @@
+import { CLIENT, ANY_SERVER } from '../../../../sim/state/types.ts';
 import type { Lesson } from '../../types.ts';
 
 export const leadershipTransfer: Lesson = {
@@ -75,7 +76,7 @@ export const leadershipTransfer: Lesson = {
             clients: [1],
             messages: [
               { type: 'TimeoutNow', from: 1, to: 2 },
-              { type: 'ClientResponse', from: 1, to: 0 },
+              { type: 'ClientResponse', from: 1, to: CLIENT },
             ],
           },
         },
@@ -241,7 +242,7 @@ export const leadershipTransfer: Lesson = {
       },
       task: {
         instruction: 'Select S1 and choose More. Choose “Transfer leadership”, and then choose the target server.',
-        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
         hint: 'You can also select S1 and press Shift+T. If the simulation is paused, press Play.',
         because: 'S1 sent TimeoutNow to the target, which started an election immediately and won it.',
       },

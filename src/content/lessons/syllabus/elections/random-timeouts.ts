@@ -1,3 +1,4 @@
+import { ANY_SERVER } from '../../../../sim/state/types.ts';
 import type { Lesson } from '../../types.ts';
 import equalTimeouts from './equal-timeouts.json?raw';
 import randomTimeoutsBreakATieScenario from './random-timeouts-break-a-tie.json?raw';
@@ -178,7 +179,7 @@ export const randomTimeouts: Lesson = {
       },
       task: {
         instruction: 'Raise “Maximum election timeout” above 150 ms, and let the simulation run.',
-        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
         hint: 'Try 300 ms, and then press Play. Each server uses the new range the next time it picks a timeout.',
         settings: ['electionTimeoutMax'],
       },

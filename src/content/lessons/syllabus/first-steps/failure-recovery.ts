@@ -1,3 +1,4 @@
+import { ANY_SERVER } from '../../../../sim/state/types.ts';
 import type { Lesson } from '../../types.ts';
 import failureRecoveryScenario from './failure-recovery.json?raw';
 
@@ -236,7 +237,7 @@ export const failureRecovery: Lesson = {
       startMarker: 'end',
       task: {
         instruction: 'Select S4, the leader, and choose Crash.',
-        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
         hint: 'You can also double-click S4 to crash it. If the simulation is paused, press Play.',
       },
     },

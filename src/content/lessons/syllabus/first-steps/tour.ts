@@ -1,3 +1,4 @@
+import { ANY_SERVER } from '../../../../sim/state/types.ts';
 import { TOUR_ID } from '../../next-lesson.ts';
 import type { Lesson } from '../../types.ts';
 import tourRun from './tour.json?raw';
@@ -21,8 +22,7 @@ export const tour: Lesson = {
       pointsAt: 'play',
       task: {
         instruction: 'Press Play, and watch until a leader is elected.',
-        // `server: 0` matches any server.
-        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
         hint: 'The Play button is below the cluster. You can also press the space bar.',
         because:
           'One server’s election timer expired, and a majority of the servers voted for that server. A crown marks the leader. The number on each server is its current term, a counter that increases with each new election.',
@@ -35,7 +35,7 @@ export const tour: Lesson = {
       pointsAt: 'leader',
       task: {
         instruction: 'Select the leader, and choose Crash.',
-        completedWhen: { condition: 'serverCrashes', args: { server: 0 } },
+        completedWhen: { condition: 'serverCrashes', args: { server: ANY_SERVER } },
         hint: 'The leader has a crown. You can also double-click the leader, or select it and press C.',
         because:
           'A crashed server sends no messages. When the leader crashes, the followers stop receiving its heartbeats, the regular messages that reset their election timers.',
@@ -47,7 +47,7 @@ export const tour: Lesson = {
       pointsAt: 'play',
       task: {
         instruction: 'Press Play again, and watch until a new leader is elected.',
-        completedWhen: { condition: 'leaderElected', args: { server: 0 } },
+        completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
         hint: 'If you crashed a follower instead of the leader, crash the leader too.',
         because:
           'A follower’s election timer expired before any heartbeat arrived, and a majority of the servers voted for that follower.',
@@ -60,7 +60,7 @@ export const tour: Lesson = {
       pointsAt: 'crashedServer',
       task: {
         instruction: 'Select the crashed server, and choose Restart.',
-        completedWhen: { condition: 'serverRestarts', args: { server: 0 } },
+        completedWhen: { condition: 'serverRestarts', args: { server: ANY_SERVER } },
         hint: 'You can also double-click the crashed server, or select it and press C.',
         because:
           'The server had saved its term, its vote and its log to disk, so it restarts as a follower with all three intact.',

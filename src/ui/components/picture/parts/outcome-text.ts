@@ -1,6 +1,5 @@
 /** Short labels for what a server did. They are in the past tense, because the picture may show a later moment. */
 import type { EventOutcome } from '../../../../history/index.ts';
-import type { Facts } from '../../../../raft/core/reports.ts';
 import { entryRangeText } from './entry-range-text.ts';
 
 /** Returns '' for an outcome that a picture doesn't label. */
@@ -27,8 +26,8 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'deniesVote':
     case 'deniesPreVote':
       // Next to the voter's log, "Rejected S1: outdated log" would seem to describe that log.
-      if ('lastLogTerm' in outcome.facts) return `Denied: S${outcome.candidate}’s log is out of date`;
-      return `Rejected S${outcome.candidate}: ${denialReason(outcome.facts)}`;
+      if (outcome.reason === 'logNotUpToDate') return `Denied: S${outcome.candidate}’s log is out of date`;
+      return `Rejected S${outcome.candidate}: ${denialText(outcome)}`;
     case 'ignoresCandidate':
       return `Ignored S${outcome.candidate}`;
     case 'receivesHeartbeat':
@@ -42,14 +41,14 @@ export function outcomeLabel(outcome: EventOutcome): string {
     case 'alreadyHasEntries':
       return 'Left its log unchanged';
     case 'rejectsEntries':
-      return `Rejected S${outcome.leader}: ${'prevLogIndex' in outcome.facts ? 'log mismatch' : 'stale term'}`;
+      return `Rejected S${outcome.leader}: ${outcome.isLogMismatch ? 'log mismatch' : 'stale term'}`;
     case 'commits':
     case 'learnsCommit':
       return `Advanced commitIndex to ${outcome.lastIndex}`;
     case 'receivesChunk':
       return `Received chunk ${outcome.chunkNumber}`;
     case 'needsNoSnapshot':
-      return outcome.rule === 'SN-7' ? 'Kept its log' : 'Ignored the old snapshot';
+      return outcome.hasLastEntry ? 'Kept its log' : 'Ignored the old snapshot';
     case 'installsSnapshot':
       return 'Installed the snapshot';
     case 'ignores':
@@ -59,9 +58,7 @@ export function outcomeLabel(outcome: EventOutcome): string {
   }
 }
 
-/** A rule reports the values that it looked at, so they tell which condition failed. */
-function denialReason({ votedFor, leaderId, currentTerm }: Facts): string {
-  if (leaderId) return 'knows a leader';
-  if (votedFor !== undefined) return 'already voted';
-  return currentTerm === undefined ? 'a leader may be active' : 'stale term';
+function denialText({ reason, facts }: Extract<EventOutcome, { what: 'deniesVote' | 'deniesPreVote' }>): string {
+  if (reason === 'hearsLeader') return facts['leaderId'] ? 'knows a leader' : 'a leader may be active';
+  return reason === 'votedFor' ? 'already voted' : 'stale term';
 }

@@ -1,4 +1,4 @@
-import { type Box } from '../../../geometry/plane.ts';
+import type { Box } from '../../../geometry/plane.ts';
 import { fittingTextSize, lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import type { FieldValue } from './field-values.ts';

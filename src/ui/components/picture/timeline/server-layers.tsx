@@ -6,6 +6,7 @@ import type { Instant, ServerHistory } from '../../../../workers/simulation/scen
 import { TERM_BULLET_RADIUS } from '../../../geometry/picture/server.ts';
 import { lineWidth, wrapText, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { spotsAround, spotsInBand } from '../../../geometry/picture/timeline/labels.ts';
+import { stateMachineText } from '../../fields/server-fields.ts';
 import type { TimelinePlot } from './plot.ts';
 import { dropCrowdedSymbols, isTimeout, type RowSymbol, rowSymbols } from './symbols.ts';
 import { boxAround } from '../../../geometry/plane.ts';
@@ -16,7 +17,7 @@ import { describeServer } from '../parts/server-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
-import { FAULT_LABELS, outcomeLabels, stateMachineText, withServerName } from './text.ts';
+import { FAULT_LABELS, outcomeLabels, withServerName } from './text.ts';
 import styles from './timeline.module.css';
 
 /** Half the thickness of a leader's line. */
@@ -32,6 +33,7 @@ const ELECTION_LABELS = /^(Timed out|Elected|Stepped down)$/;
 
 const STATE_MACHINE_TITLE = 'State machine';
 const STATE_MACHINE_OFFSET = 26;
+const STATE_MACHINE_TEXT_SIZE = 24;
 const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, MIN_TEXT_SIZE);
 /** The room that `stateMachineLayer` needs after the current time. */
 export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
@@ -128,8 +130,11 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
         <PictureText
           x={left}
           y={y + 14}
-          text={stateMachineText(server, STATE_MACHINE_WIDTH)}
-          size={24}
+          text={stateMachineText(
+            server,
+            (text) => lineWidth(text, STATE_MACHINE_TEXT_SIZE, true) <= STATE_MACHINE_WIDTH,
+          )}
+          size={STATE_MACHINE_TEXT_SIZE}
           isBold
           draws={`field:stateMachine:${server.id}`}
         />

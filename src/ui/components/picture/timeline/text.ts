@@ -1,12 +1,6 @@
 /** The labels of the timeline picture, and its description for screen readers. */
 import type { EventOutcome } from '../../../../history/index.ts';
-import {
-  configurationText,
-  formatDuration,
-  formatEntryRange,
-  pluralize,
-  serversText,
-} from '../../../../narration/index.ts';
+import { configurationText, formatDuration, formatEntryRange, serversText } from '../../../../narration/index.ts';
 import { operationSentence, operationTimesText } from '../../../../narration/linearizability/operation-text.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type {
@@ -15,7 +9,6 @@ import type {
   SceneTimeline,
   TimerPeriod,
 } from '../../../../workers/simulation/scene/timeline-types.ts';
-import { lineWidth } from '../../../geometry/picture/text.ts';
 import { timelineText } from '../../timeline/text.ts';
 import { describeMessage } from '../parts/message-text.ts';
 import { outcomeLabel } from '../parts/outcome-text.ts';
@@ -81,13 +74,6 @@ export function timerLabels({ kind, at, until, isCutShort }: TimerPeriod): reado
 export function clockLines({ clockRate }: ServerState, isShort: boolean): readonly string[] {
   if (isShort) return ['Clock', `${clockRate ?? 100}%`];
   return clockRate === undefined ? ['Accurate', 'clock'] : ['Clock at', `${clockRate}% speed`];
-}
-
-/** Lists the keys and values of a state machine, or counts the keys if they don't fit. */
-export function stateMachineText({ store, storeSize }: ServerState, width: number): string {
-  if (storeSize === 0) return 'empty';
-  const text = store.map((pair) => pair.join('=')).join(', ');
-  return store.length === storeSize && lineWidth(text, 24, true) <= width ? text : pluralize(storeSize, 'key', 'keys');
 }
 
 const MAX_NAMED_LINKS = 3;

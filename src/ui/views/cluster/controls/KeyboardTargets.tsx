@@ -14,7 +14,7 @@ import { liveTimerOf } from '../../../components/live-timer.ts';
 import type { ClusterViewContent } from '../ClusterLayers.tsx';
 import styles from '../ClusterView.module.css';
 import { isSelected, type ClusterTarget, targetFromKey, targetKey } from './targets.ts';
-import { type MessageDisplayMode } from '../network/use-messages.ts';
+import type { MessageDisplayMode } from '../network/use-messages.ts';
 import { clusterText } from '../text.ts';
 
 const ARROW_DIRECTIONS: Readonly<Record<string, Point>> = {

@@ -4,7 +4,7 @@ import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { formatClock, formatDuration, leaderOf, pluralize } from '../../../../narration/index.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
-import { SERVER_FIELDS } from '../../../components/fields/server-fields.ts';
+import { stateMachineText, SERVER_FIELDS } from '../../../components/fields/server-fields.ts';
 import { RemovedServerNotice } from '../membership/RemovedServerNotice.tsx';
 import { ReplacementGuide } from '../membership/ReplacementGuide.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -33,8 +33,7 @@ const labels = {
     if (snapshotIndex > 0) return `${entries} after entry ${snapshotIndex}`;
     return lastIndex === 0 ? 'empty' : entries;
   },
-  emptyStateMachine: 'empty',
-  keyCount: (count: number) => pluralize(count, 'key', 'keys'),
+
   roleState: (role: string) => `${role} state`,
   atLeader: (leader: number) => `On the leader, S${leader}`,
   votes: { candidate: 'Votes', preCandidate: 'Pre-votes' },
@@ -97,7 +96,7 @@ function VolatileState({ showsStateMachine, ...states }: ServerWithPrevious & { 
           className={styles.shownInLogs}
           changed={String(server.store) !== String(previousServer.store)}
         >
-          {summarizeStateMachine(server)}
+          {stateMachineText(server, ({ length }) => length <= MAX_INLINE_CONTENTS)}
         </FieldRow>
       )}
     </FieldGroup>
@@ -109,12 +108,6 @@ function describeRole({ status, role, currentTerm, statusChangedAt, isPausedWith
   if (status !== 'up')
     return labels.since(labels.status[isPausedWithClockRunning ? 'stalled' : status], formatClock(statusChangedAt));
   return role === 'leader' ? labels.leader(currentTerm) : labels.inTerm(sidePanelText.role[role], currentTerm);
-}
-
-function summarizeStateMachine({ store, storeSize }: ServerState): string {
-  if (storeSize === 0) return labels.emptyStateMachine;
-  const contents = store.map(([key, value]) => `${key}=${value}`).join(', ');
-  return contents.length <= MAX_INLINE_CONTENTS ? contents : labels.keyCount(storeSize);
 }
 
 interface VariableProps extends ServerWithPrevious {

@@ -24,8 +24,8 @@ const labels = {
 
   /** Labels for events that the user or the network caused, rather than a rule. */
   causes: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
-  /** What screen readers announce for each kind of marker. 'act' is a user action. */
-  mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', act: '' },
+  /** What screen readers announce for each kind of marker. */
+  mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', userAction: '' },
 } as const;
 /** Older rows are loaded when the list is scrolled to within this many pixels of its end. */
 const LOAD_MORE_THRESHOLD = 240;

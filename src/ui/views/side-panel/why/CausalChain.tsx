@@ -164,8 +164,8 @@ function Step({ timeText, mark, isCurrent = false, isExplained = false, name, on
   );
 }
 
-/** Faults and user actions ('act') keep their markers. Other causes are hollow, and the explained event is solid. */
+/** Faults and user actions keep their markers. Other causes are hollow, and the explained event is solid. */
 function markerFor(mark: SentenceMark, isExplained: boolean): SentenceMark {
-  if (mark === 'fault' || mark === 'act') return mark;
+  if (mark === 'fault' || mark === 'userAction') return mark;
   return isExplained ? 'solid' : 'hollow';
 }

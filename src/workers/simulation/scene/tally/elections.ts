@@ -4,6 +4,8 @@ import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '../../../../history/index.ts';
 import { configurationOf, isVoterIn } from '../../../../raft/core/configuration.ts';
 import { type ServerId, type Term, Vote } from '../../../../raft/core/types.ts';
+import { isElectionWin, voteDenialReasonOf } from '../../../../raft/elections/reports.ts';
+import { isIgnoredVoteRequest } from '../../../../raft/roles/leader-stickiness.ts';
 import { quorumDecisionIn } from '../../../../sim/analysis/quorum-decisions.ts';
 import { messagesWaiting, scheduledMessages } from '../../../../sim/network/network.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
@@ -173,8 +175,7 @@ function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTa
   if (persistent.currentTerm !== term) return 'abandoned';
   if (role === 'candidate') return isPreVote ? 'won' : 'open';
   // With a disabled rule, a removed server can win and step down in one event, so only the vote count reports the win.
-  const hasWon =
-    role === 'leader' || event.firedRules.some(({ verdict, facts }) => verdict === 'tookEffect' && 'votes' in facts);
+  const hasWon = role === 'leader' || event.firedRules.some(isElectionWin);
   return hasWon ? 'won' : 'abandoned';
 }
 
@@ -187,14 +188,11 @@ function countedVoters(event: SimEvent, status: ElectionTally['status']): readon
     : [];
 }
 
-/** Returns a voter's decision on a request. The facts of a denial name the check that failed. */
+/** Returns a voter's decision on a request. */
 function decisionIn({ firedRules }: SimEvent): TallyCell {
-  for (const { verdict, facts } of firedRules) {
-    if (verdict !== 'rejected') continue;
-    if ('ownLastLogTerm' in facts) return missing('logNotUpToDate');
-    if ('votedFor' in facts) return missing('votedFor', facts['votedFor']);
-    if ('leaderId' in facts) return missing('hearsLeader');
-    if ('currentTerm' in facts) return missing('newerTerm');
+  for (const report of firedRules) {
+    const reason = isIgnoredVoteRequest(report) ? 'hearsLeader' : voteDenialReasonOf(report);
+    if (reason !== null) return missing(reason, report.facts['votedFor']);
   }
   return missing('voteInFlight');
 }
