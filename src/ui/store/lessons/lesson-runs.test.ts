@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { LESSONS } from '../../../content/lessons/index.ts';
+import { LESSONS, tour } from '../../../content/lessons/index.ts';
 import { advanceToPhase, currentLessonPosition } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
 import { slideAt } from '../../../content/lessons/slides.ts';
+import { findStep } from './lookup.ts';
 import { liveSceneQuery } from './slide-queries.ts';
 import type { LessonProgress } from './state.ts';
 import { eventually } from '../testing/eventually.ts';
@@ -164,3 +165,8 @@ async function dueAfter(progress: LessonProgress): Promise<readonly DueQuizItem[
   expect(due.length).toBeGreaterThan(0);
   return due;
 }
+
+test('a link to a former step of the tour opens its start, and a mistyped step is reported', () => {
+  expect(findStep(tour, 'share')).toEqual({ stepIndex: 0, problem: '' });
+  expect(findStep(tour, 'crsh').problem).toContain('crash');
+});

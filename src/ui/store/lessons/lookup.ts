@@ -24,16 +24,16 @@ export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
   return steps.slice(restartStep, stepIndex).some(({ task }) => task !== undefined) ? restartStep : stepIndex;
 }
 
-/**
- * Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`, except in the tour, because
- * released links lead to steps that it no longer has.
- */
+/** Released links lead to these steps, which the tour no longer has. */
+const FORMER_TOUR_STEPS = ['message', 'log', 'back', 'share', 'go-on'];
+
+/** Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`. */
 export function findStep(lesson: Lesson, id: string): { readonly stepIndex: number; readonly problem: string } {
   const ids = lesson.steps.map((step) => step.id);
   const stepIndex = ids.indexOf(id);
+  const meansStart = id === '' || (lesson.id === TOUR_ID && FORMER_TOUR_STEPS.includes(id));
   return {
     stepIndex: Math.max(stepIndex, 0),
-    problem:
-      stepIndex < 0 && id !== '' && lesson.id !== TOUR_ID ? lessonText.unknownStep(id, closestMatch(id, ids)) : '',
+    problem: stepIndex < 0 && !meansStart ? lessonText.unknownStep(id, closestMatch(id, ids)) : '',
   };
 }
