@@ -9,6 +9,7 @@ import { sampleState } from '../../testing/scene.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { withoutTextWrappers } from '../../testing/text-wrappers.ts';
 import { type HandoutMetadata, Handout } from './Handout.tsx';
+import { PrintedLogs } from './HandoutPictures.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
 
@@ -112,4 +113,11 @@ test('the logs show which entries are committed only if the handout has no quest
   const steps = handoutStepsOfLesson(LESSONS.find(({ steps }) => steps.some(({ question }) => question))!);
   expect(drawsCommitment(steps)).toBe(false);
   expect(drawsCommitment(steps.map((step) => ({ ...step, question: null })))).toBe(true);
+});
+
+test('a compacted log is printed with its snapshot', () => {
+  const servers = sampleState.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
+  const markup = renderToStaticMarkup(<PrintedLogs state={{ ...sampleState, servers }} hidesVerdicts={false} />);
+  expect(markup.match(/field:snapshot:\d/g)).toEqual(['field:snapshot:1']);
+  expect(textOf(markup)).toMatch(/Snapshot.*1–3/);
 });
