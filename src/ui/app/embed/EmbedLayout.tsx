@@ -5,6 +5,7 @@ import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { ClusterView } from '../../views/cluster/ClusterView.tsx';
+import { useStepText } from '../../views/headline/use-step-text.ts';
 import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
 import { overrideShortcut, filterShortcuts, type Shortcut } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
@@ -101,17 +102,18 @@ function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
   );
 }
 
-/** The headline that describes the current state, and the run's title. */
+/** The current state and the run's title. An embed has little room, so the text of a step replaces both. */
 function EmbedHeadline() {
   const { term, text, isViolation } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
+  const stepText = useStepText();
   return (
     <header className={styles.headline} data-violation={isViolation || undefined}>
       <TermBullet term={term} size={TERM_BULLET_SIZE} label={`term ${term}`} />
-      <h1>
-        <SubscriptText text={text || appText.loading} />
+      <h1 data-step={stepText !== '' || undefined}>
+        <SubscriptText text={stepText || text || appText.loading} />
       </h1>
-      {title !== '' && (
+      {title !== '' && stepText === '' && (
         <p>
           <SubscriptText text={title} />
         </p>

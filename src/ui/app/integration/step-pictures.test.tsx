@@ -1,6 +1,8 @@
 /** @module-tag slow */
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
+import { actions } from '../../store/index.ts';
 import { focusedElement, press } from '../../testing/input.ts';
 import { button, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
@@ -21,6 +23,17 @@ test('a question is answered in the picture, which then shows the answer slide',
   await waitUntil(() => expect(headline()).toHaveTextContent('S1 rejects the write, so the client finds S4'));
   await pictureIsComplete();
   expect(picture().querySelector('[data-draws~="message:ClientResponse:1:0"]')).not.toBeNull();
+});
+
+test('the headline says what a step did, unless a question is open', async () => {
+  const status = () => headline().parentElement!.textContent;
+  await renderApp('#lesson/tour/first-election');
+  await press('ArrowRight');
+  await waitUntil(() => expect(status()).toMatch(/S\d becomes a candidate in term 1/));
+  await act(() => actions.openLesson('counting-leader', 'next-write'));
+  await pictureIsComplete();
+  await press('ArrowLeft');
+  expect(status()).toContain(HIDDEN_STATUS_TEXT.reason);
 });
 
 test('the picture is one tab stop, in which the arrow keys reach a server to inspect', async () => {

@@ -40,5 +40,5 @@ export function RunHeadline() {
   const whileLoading = { placeholder: clusterHeadline, fallback: clusterHeadline };
   if (viewpointServer !== NO_SERVER) return <PerspectiveHeadline viewpointServer={viewpointServer} {...whileLoading} />;
   if (event !== null) return <EventHeadline event={event} {...whileLoading} />;
-  return isStepping && questionStep === null ? <StepHeadline {...whileLoading} /> : clusterHeadline;
+  return isStepping && questionStep === null ? <StepHeadline fallback={clusterHeadline} /> : clusterHeadline;
 }

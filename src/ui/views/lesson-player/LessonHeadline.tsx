@@ -1,9 +1,11 @@
 import { useShallow } from 'zustand/shallow';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
+import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { useStepText } from '../headline/use-step-text.ts';
 import { lessonHeadline } from './headlines.ts';
 import styles from './LessonHeadline.module.css';
 import { selectRunNotice, selectShownSlide } from './shown-slide.ts';
@@ -17,7 +19,11 @@ export function LessonHeadline() {
   // A phone shows two runs one at a time, and has no room to say why the status is hidden.
   const isBrief = useLayout() === 'phone' && isPictureShown;
   const runNotice = useStore((state) => (isBrief && slide?.comparison ? '' : selectRunNotice(state)));
-  const detail = isBrief && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
+  const statusDetail = isBrief && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
+  // An event could answer the open question. With two runs in the picture, it would be unclear which one it is in.
+  const describesSteps = useStore(selectShowsVerdicts) && !slide?.comparison;
+  const stepText = useStepText();
+  const detail = describesSteps && stepText !== '' ? stepText : statusDetail;
   return (
     <>
       <StatusHeadline {...headline} detail={`${runNotice} ${detail}`.trim()} />
