@@ -1,8 +1,7 @@
 /** @module-tag slow */
-import { act, screen, within } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
-import { actions } from '../../store/index.ts';
 import { focusedElement, press } from '../../testing/input.ts';
 import { button, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
@@ -16,6 +15,10 @@ test('a question is answered in the picture, which then shows the answer slide',
   await renderApp('#lesson/counting-leader/next-write');
   await pictureIsComplete();
   expect(headline()).toHaveTextContent('A client is about to send y=2 to S1');
+  // While the question is open, the headline doesn't describe steps.
+  await user.click(button(/^Step back/));
+  expect(headline().parentElement).toHaveTextContent(HIDDEN_STATUS_TEXT.reason);
+  await user.click(button(/^Step forward/));
   await user.click(button(/^S4/, picture()));
   expect(button(/^S4/, picture())).toHaveAttribute('aria-pressed', 'true');
   expect(button('S4', lessonPanel())).toHaveAttribute('aria-pressed', 'true');
@@ -25,15 +28,10 @@ test('a question is answered in the picture, which then shows the answer slide',
   expect(picture().querySelector('[data-draws~="message:ClientResponse:1:0"]')).not.toBeNull();
 });
 
-test('the headline says what a step did, unless a question is open', async () => {
-  const status = () => headline().parentElement!.textContent;
+test('the headline says what a step did', async () => {
   await renderApp('#lesson/tour/first-election');
   await press('ArrowRight');
-  await waitUntil(() => expect(status()).toMatch(/S\d becomes a candidate in term 1/));
-  await act(() => actions.openLesson('counting-leader', 'next-write'));
-  await pictureIsComplete();
-  await press('ArrowLeft');
-  expect(status()).toContain(HIDDEN_STATUS_TEXT.reason);
+  await waitUntil(() => expect(headline().parentElement).toHaveTextContent(/S\d becomes a candidate in term 1/));
 });
 
 test('the picture is one tab stop, in which the arrow keys reach a server to inspect', async () => {
