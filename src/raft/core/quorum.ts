@@ -40,10 +40,23 @@ export function quorumOfServer(server: Server, options: Options): Quorum {
 
 /** CM-1, JC-1: returns the highest index that a majority of every group stores, but at least `commitIndex`. */
 export function highestIndexOnQuorum(quorum: Quorum, matchIndex: ValuesByServer, commitIndex: Index): Index {
-  const { groups, self, rules } = quorum;
-  const indexOf = (group: readonly ServerId[]): Index =>
-    rules.highestMajorityIndex(matchIndex, rules.countedServers(group, self), rules.quorumSize(group), commitIndex);
-  return groups.length === 1 ? indexOf(groups[0]!) : Math.min(...groups.map(indexOf));
+  const { groups } = quorum;
+  if (groups.length === 1) return highestIndexInGroup(quorum, groups[0]!, matchIndex, commitIndex);
+  return Math.min(...groups.map((group) => highestIndexInGroup(quorum, group, matchIndex, commitIndex)));
+}
+
+function highestIndexInGroup(
+  { self, rules }: Quorum,
+  group: readonly ServerId[],
+  matchIndex: ValuesByServer,
+  commitIndex: Index,
+): Index {
+  return rules.highestMajorityIndex(
+    matchIndex,
+    rules.countedServers(group, self),
+    rules.quorumSize(group),
+    commitIndex,
+  );
 }
 
 /**
@@ -87,16 +100,18 @@ export const hasQuorum = ({ agreedCount, needed }: Pick<QuorumCount, 'agreedCoun
 
 /** EL-3, CM-1, JC-1: counts the servers that agree. */
 export function countQuorum(quorum: Quorum, agrees: (server: ServerId) => boolean): QuorumCount {
-  const { groups, self, rules } = quorum;
-  const countIn = (group: readonly ServerId[], isOldGroup: boolean): QuorumCount => {
-    let agreedCount = 0;
-    for (const server of rules.countedServers(group, self)) if (agrees(server)) agreedCount++;
-    return { agreedCount, needed: rules.quorumSize(group), isOldGroup };
-  };
-  const newVotersCount = countIn(groups[0]!, false);
-  if (groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
-  const oldVotersCount = countIn(groups[1]!, true);
+  const newVotersCount = countInGroup(quorum, false, agrees);
+  if (quorum.groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
+  const oldVotersCount = countInGroup(quorum, true, agrees);
   return hasQuorum(oldVotersCount) ? newVotersCount : oldVotersCount;
+}
+
+function countInGroup(quorum: Quorum, isOldGroup: boolean, agrees: (server: ServerId) => boolean): QuorumCount {
+  const { groups, self, rules } = quorum;
+  const group = groups[isOldGroup ? 1 : 0]!;
+  let agreedCount = 0;
+  for (const server of rules.countedServers(group, self)) if (agrees(server)) agreedCount++;
+  return { agreedCount, needed: rules.quorumSize(group), isOldGroup };
 }
 
 /** During joint consensus, adds the counted group to the facts of a report: `outgoing` is 1 for C_old. */
