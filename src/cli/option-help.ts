@@ -1,5 +1,4 @@
 /** The help text of the `--options` flag, derived from the options table. */
-import { standardName } from '../formats/former-names.ts';
 import { OPTION_IDS, PRESETS } from '../sim/settings/options.ts';
 import { formatList } from '../sim/util/english.ts';
 
@@ -14,9 +13,7 @@ export function optionsFlagHelp(description: string): string {
   );
   const lines: string[] = [];
   let line = FLAG;
-  for (const word of `${description} Valid values: ${OPTION_IDS.map(standardName).join(', ')}, or a preset (${presetList}).`.split(
-    ' ',
-  )) {
+  for (const word of `${description} Valid values: ${OPTION_IDS.join(', ')}, or a preset (${presetList}).`.split(' ')) {
     if (line.length + 1 + word.length > HELP_WIDTH) {
       lines.push(line);
       line = ' '.repeat(FLAG.length);

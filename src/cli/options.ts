@@ -4,7 +4,7 @@ import { isDisabledRuleId, DISABLED_RULE_IDS, type DisabledRuleId } from '../raf
 import { formatList } from '../sim/util/english.ts';
 import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, optionValuesOf, PRESETS } from '../sim/index.ts';
 import { isOptionId } from '../sim/settings/options.ts';
-import { formerName, standardName } from '../formats/former-names.ts';
+import { standardName } from '../formats/former-names.ts';
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
 import { HOUR, MINUTE, MS, SECOND } from '../sim/util/time.ts';
 import type { Terminal } from './terminal.ts';
@@ -143,13 +143,10 @@ export function readProtocolOptions(option: string, text: string): readonly Opti
   return text.split(',').flatMap((name): readonly OptionId[] => {
     const preset = PRESETS.find(({ id }) => id === name);
     if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.optionValues })[id]);
-    const id = formerName(name) ?? name;
+    const id = standardName(name);
     if (isOptionId(id)) return [id];
     throw new UsageError(
-      unknownNameMessage(`${option}: Unknown protocol option`, name, [
-        ...ids.map(standardName),
-        ...PRESETS.map(({ id }) => id),
-      ]),
+      unknownNameMessage(`${option}: Unknown protocol option`, name, [...ids, ...PRESETS.map(({ id }) => id)]),
     );
   });
 }
@@ -157,9 +154,9 @@ export function readProtocolOptions(option: string, text: string): readonly Opti
 /** Parses a comma-separated list of rules to disable, by standard or former name. */
 export function readRules(option: string, text: string): readonly DisabledRuleId[] {
   const ids = text.split(',').map((name) => {
-    const id = formerName(name) ?? name;
+    const id = standardName(name);
     if (isDisabledRuleId(id)) return id;
-    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, DISABLED_RULE_IDS.map(standardName)));
+    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, DISABLED_RULE_IDS));
   });
   return [...new Set(ids)];
 }

@@ -1,6 +1,5 @@
 /** The summary of a run that `raftarium run` prints. */
 import { pluralize } from '../sim/util/english.ts';
-import { standardName } from '../formats/former-names.ts';
 import { eventsFrom, type History } from '../history/index.ts';
 import {
   checkOf,
@@ -29,9 +28,7 @@ export function summaryLines(history: History): string[] {
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionLines(run),
-    ...(disabledRules.length === 0
-      ? []
-      : [`Rules disabled at the start: ${disabledRules.map(standardName).join(', ')}`]),
+    ...(disabledRules.length === 0 ? [] : [`Rules disabled at the start: ${disabledRules.join(', ')}`]),
     `Leaders: ${leadersText(history)}`,
     `Committed entries: ${commitsText(history)}`,
     ...configurationLines(history),

@@ -2,6 +2,7 @@
  * The names in scenario files, CLI options and model checker queries that have been replaced by standard ones. Input
  * may use either name, and output uses the standard one. For the names in stored runs, see `released-run.ts`.
  */
+import { RELEASED_RULE_IDS } from '../raft/disabled-rules/released-ids.ts';
 
 /** Maps each former `MessageKind` to its standard name. `voteRefused` was also the name of a condition. */
 export const STANDARD_MESSAGE_KINDS: Readonly<Record<string, string>> = {
@@ -48,16 +49,7 @@ export const STANDARD_NAMES: ReadonlyMap<string, string> = new Map(
     ClientAnswer: 'ClientResponse',
     ...STANDARD_MESSAGE_KINDS,
     // Disabled rules
-    timerHearsRefusals: 'deniedVoteResetsTimer',
-    timerHearsPreVotes: 'preVoteResetsTimer',
-    commitsOwnEnd: 'commitsToEndOfLog',
-    leadsUnheard: 'leadsWithoutQuorum',
-    ignoresSuccessor: 'ignoresTransferTarget',
-    leasesWithoutLoyalty: 'leasesWithoutStickiness',
-    refusesBelowSnapshot: 'rejectsBelowSnapshot',
-    changesAgainAtOnce: 'overlapsChanges',
-    resignsEarly: 'stepsDownEarly',
-    addsBehind: 'skipsCatchUp',
+    ...Object.fromEntries(Object.entries(RELEASED_RULE_IDS).map(([standard, former]) => [former, standard])),
   }),
 );
 

@@ -4,6 +4,7 @@
  * calls `fromReleasedRun`. Scenario files accept both names, which `former-names.ts` lists.
  */
 import type { StoredBranches } from '../history/branches/types.ts';
+import { RELEASED_RULE_IDS } from '../raft/disabled-rules/released-ids.ts';
 import type { NamedCommand } from '../sim/commands/index.ts';
 import type { Run } from '../sim/state/types.ts';
 
@@ -16,6 +17,8 @@ const RELEASED_NAMES: ReadonlyMap<string, string> = new Map(
     readMode: 'reads',
     requestVoteWithin: 'askWithin',
     maxSessions: 'mostSessions',
+    configurationAtApply: 'membersAtApply',
+    ...RELEASED_RULE_IDS,
     // Commands and their fields
     changeSetting: 'setDial',
     changeClientSetting: 'setClientDial',
@@ -42,15 +45,24 @@ export const currentName = (name: string): string => CURRENT_NAMES.get(name) ?? 
 /** A run is nested three levels deep, and a list of branches five. Deeper values are invalid, and are left as they are. */
 const MAX_DEPTH = 6;
 
-/** Renames all fields, and the ids of commands and settings. Text that a user typed, such as a key, stays as it is. */
+/** The fields whose value is an id or a list of ids. */
+const ID_FIELDS: readonly string[] = ['setting', 'option', 'rule', 'disabledRules'];
+
+/** Renames an id, or each id in a list. Any other value stays as it is. */
+export function renameIds(value: unknown, rename: (name: string) => string): unknown {
+  const renameId = (id: unknown) => (typeof id === 'string' ? rename(id) : id);
+  return Array.isArray(value) ? value.map(renameId) : renameId(value);
+}
+
+/** Renames all fields and ids. Text that a user typed, such as a key, stays as it is. */
 function translate(value: unknown, rename: (name: string) => string, depth = 0): unknown {
   if (typeof value !== 'object' || value === null || depth === MAX_DEPTH) return value;
   if (Array.isArray(value)) return value.map((item) => translate(item, rename, depth + 1));
-  const holdsId = (field: string) => currentName(field) === 'setting' || (field === 'name' && 'args' in value);
+  const holdsId = (field: string) => ID_FIELDS.includes(currentName(field)) || (field === 'name' && 'args' in value);
   return Object.fromEntries(
     Object.entries(value).map(([field, item]) => [
       rename(field),
-      typeof item === 'string' && holdsId(field) ? rename(item) : translate(item, rename, depth + 1),
+      holdsId(field) ? renameIds(item, rename) : translate(item, rename, depth + 1),
     ]),
   );
 }

@@ -109,7 +109,7 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
   appendsUnchecked: violates('logMatching', 8, { term: 2, writes: 2 }),
   keepsConflicts: violates('commitRule', 7, { term: 2, writes: 2 }),
   truncatesAlways: violates('leaderCompleteness', 8, { term: 2, writes: 1, messagesInFlight: 1 }),
-  commitsOwnEnd: violates(
+  commitsToEndOfLog: violates(
     'stateMachineSafety',
     12,
     { term: 4, writes: 1, messagesInFlight: 1 },
@@ -135,7 +135,7 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
   switchesDirectly: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
   countsUnion: violates('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
   newMembersDecide: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
-  changesAgainAtOnce: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 2 }),
+  overlapsChanges: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 2 }),
   changesBeforeCommit: violates(
     'leaderCompleteness',
     6,
@@ -165,7 +165,7 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     'A retried write is executed twice. The model checker cannot show this, because its clients never retry.',
     'sessions-ignored',
   ),
-  leasesWithoutLoyalty: notSearchable('outsideModel', STALE_LEASE_READ, 'lease-without-loyalty'),
+  leasesWithoutStickiness: notSearchable('outsideModel', STALE_LEASE_READ, 'lease-without-loyalty'),
   votesAfterRestart: notSearchable('outsideModel', STALE_LEASE_READ, 'lease-restarted-voter'),
 
   ignoresTermOfReplies: notSearchable(
@@ -178,7 +178,7 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     'If all logs are identical, no candidate can win an election.',
     COMMON_BUG_TESTS,
   ),
-  timerHearsRefusals: notSearchable(
+  deniedVoteResetsTimer: notSearchable(
     'livenessOnly',
     'A candidate that cannot win keeps resetting the other servers’ election timers, so they never start an election.',
     COMMON_BUG_TESTS,
@@ -193,7 +193,7 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     'A follower’s commitIndex can drop below an entry that the follower has already applied.',
     'commit-index-falls',
   ),
-  refusesBelowSnapshot: notSearchable(
+  rejectsBelowSnapshot: notSearchable(
     'livenessOnly',
     'A follower rejects entries that its snapshot covers, so the leader backtracks without making progress.',
     AVAILABILITY_COUNTEREXAMPLES,
@@ -203,27 +203,27 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     'Granted pre-votes are not counted, so no election starts.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
-  timerHearsPreVotes: notSearchable(
+  preVoteResetsTimer: notSearchable(
     'livenessOnly',
     'A server that cannot win keeps resetting the other servers’ election timers, so they never start a PreVote round.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
-  leadsUnheard: notSearchable(
+  leadsWithoutQuorum: notSearchable(
     'livenessOnly',
     'A leader that receives no replies keeps sending heartbeats, which prevents the other servers from electing a new leader.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
-  ignoresSuccessor: notSearchable(
+  ignoresTransferTarget: notSearchable(
     'livenessOnly',
     'A leadership transfer causes as much downtime as a leader crash.',
     'transfer-ignored',
   ),
-  resignsEarly: notSearchable(
+  stepsDownEarly: notSearchable(
     'livenessOnly',
     'A leader that is being removed can be reelected repeatedly, and it steps down each time.',
     'remove-leader-too-early',
   ),
-  addsBehind: notSearchable(
+  skipsCatchUp: notSearchable(
     'livenessOnly',
     'A new voter can block all commits until its log has caught up.',
     'added-behind',

@@ -18,7 +18,7 @@ const servers = fc.constantFrom(2, 3, 4, 5);
 interface Variant {
   readonly noop: boolean;
   /** Whether a configuration takes effect when it is applied instead of when it is appended. */
-  readonly membersAtApply?: boolean;
+  readonly configurationAtApply?: boolean;
   readonly disabledRules?: readonly DisabledRuleId[];
 }
 
@@ -26,10 +26,10 @@ interface Variant {
 function isSafe(
   choices: readonly RandomStep[],
   voters: number,
-  { noop, membersAtApply = false, disabledRules = [] }: Variant,
+  { noop, configurationAtApply = false, disabledRules = [] }: Variant,
 ): boolean {
-  const ruleOverrides = overridesDisabling([...disabledRules, 'addsBehind']);
-  const options = { noop, membersAtApply, ruleOverrides };
+  const ruleOverrides = overridesDisabling([...disabledRules, 'skipsCatchUp']);
+  const options = { noop, configurationAtApply, ruleOverrides };
   const cluster = new Cluster({ servers: voters, newServers: SERVERS - voters, options });
   for (const choice of choices) {
     performStep(cluster, choice);
@@ -61,10 +61,10 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
 test.each([
   ['when it is appended', false],
   ['when it is applied', true],
-])('the five safety properties hold if a configuration takes effect %s', (_, membersAtApply) => {
+])('the five safety properties hold if a configuration takes effect %s', (_, configurationAtApply) => {
   fc.assert(
     fc.property(steps, servers, fc.boolean(), (choices, voters, noop) =>
-      isSafe(choices, voters, { noop, membersAtApply }),
+      isSafe(choices, voters, { noop, configurationAtApply }),
     ),
     { numRuns: scaledCaseCount(2000) },
   );
@@ -78,7 +78,7 @@ test.each([
   // Counts only C_new during joint consensus.
   'newMembersDecide',
   // Starts a change before the previous one is committed.
-  'changesAgainAtOnce',
+  'overlapsChanges',
   'countsRemovedLeader',
 ] as const)('random runs detect the disabled rule %s', (disabledRule) => {
   const property = fc.property(steps, servers, fc.boolean(), (choices, voters, noop) =>

@@ -94,9 +94,9 @@ test('a cluster elects a leader and commits once the faults stop', () => {
   fc.assert(
     fc.property(randomMembershipSteps, fc.constantFrom(2, 3, 5), anyOptions, fc.constantFrom(0, 2), (...args) => {
       const [steps, servers, options, newServers] = args;
-      // With `membersAtApply`, a leader can leave before the other servers learn of the change, and the cluster can get
-      // stuck (LN-4).
-      const cluster = randomRun(steps, servers, { ...options, membersAtApply: false }, newServers);
+      // With `configurationAtApply`, a leader can leave before the other servers learn of the change, and the cluster
+      // can get stuck (LN-4).
+      const cluster = randomRun(steps, servers, { ...options, configurationAtApply: false }, newServers);
       // Servers time out in turn until one with an up-to-date log wins. The heartbeats make stale leaders step down.
       for (const id of [...cluster.ids, ...cluster.ids, ...cluster.ids, ...cluster.ids]) {
         heartbeatAndSettle(cluster);

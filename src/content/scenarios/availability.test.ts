@@ -132,13 +132,13 @@ const DETECTING_SCENARIOS: readonly (readonly [DisabledRuleId, string])[] = [
   ['installsOlder', 'late-snapshot'],
   ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
   // A follower rejects AppendEntries whose previous entry is covered by its snapshot.
-  ['refusesBelowSnapshot', 'own-snapshots'],
+  ['rejectsBelowSnapshot', 'own-snapshots'],
   // A PreVote request carries the current term instead of the proposed one.
   ['preVoteNamesOwnTerm', 'prevote-check-quorum'],
   // A PreVote request resets the receiver's election timer.
-  ['timerHearsPreVotes', 'prevote-check-quorum'],
+  ['preVoteResetsTimer', 'prevote-check-quorum'],
   // A leader remains leader although no majority replies.
-  ['leadsUnheard', 'prevote-check-quorum'],
+  ['leadsWithoutQuorum', 'prevote-check-quorum'],
 ];
 
 test.each(DETECTING_SCENARIOS)('with the disabled rule %s, %s fails', (rule, name) => {
@@ -147,13 +147,14 @@ test.each(DETECTING_SCENARIOS)('with the disabled rule %s, %s fails', (rule, nam
 });
 
 test('the transfer target is ignored only with the disabled rule', () => {
-  // With `ignoresSuccessor`, leader stickiness also applies to the target of a leadership transfer.
-  expect(failuresWithout('transfer-ignored', ['ignoresSuccessor'])).toEqual([]);
+  expect(failuresWithout('transfer-ignored', ['ignoresTransferTarget'])).toEqual([]);
   expect(failuresWithout('transfer-ignored', [])).not.toEqual([]);
 });
 
 test('every rule beyond Figure 2 that can be disabled has a scenario', () => {
   // The rules for snapshots (SN), PreVote (PV), CheckQuorum (CQ) and leadership transfer (LT).
   const extensionRules = DISABLED_RULE_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(DISABLED_RULES[id].rule));
-  expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual([...extensionRules].sort());
+  expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresTransferTarget'].sort()).toEqual(
+    [...extensionRules].sort(),
+  );
 });

@@ -52,7 +52,7 @@ const ANOMALIES: Record<
     resultWithRuleOn: '2',
   },
   // The leader uses a lease although leader stickiness is off.
-  leasesWithoutLoyalty: {
+  leasesWithoutStickiness: {
     name: 'lease-without-loyalty',
     anomaly: 'staleRead',
     resultWithRuleOff: '1',

@@ -60,8 +60,8 @@ test('an entry that is committed after the election of a later leader is reporte
     { after: 600 },
     ...removals,
   ];
-  // The disabled rule `changesAgainAtOnce` lets a leader start a membership change before the previous one is committed.
-  const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['changesAgainAtOnce'] }, steps };
+  // The disabled rule `overlapsChanges` lets a leader start a membership change before the previous one is committed.
+  const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['overlapsChanges'] }, steps };
   const { history } = runScenarioWithHistory(parseValidScenario(JSON.stringify(file)));
   expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(
     /^Entry \d is now committed in term 1, but S\d was already elected leader of term 2 without it\.$/,

@@ -2,8 +2,8 @@
  * Checks what the membership scenarios say about rules, by replaying them with each rule on and off.
  *
  * A disabled rule is named after the faulty behavior. `switchesDirectly` skips joint consensus, `countsUnion` counts
- * C_old and C_new as one group, and `newMembersDecide` counts only C_new. `changesAgainAtOnce` starts a change before
- * the previous one is committed, and `addsBehind` adds a voter before it has caught up. A scenario file lists its
+ * C_old and C_new as one group, and `newMembersDecide` counts only C_new. `overlapsChanges` starts a change before
+ * the previous one is committed, and `skipsCatchUp` adds a voter before it has caught up. A scenario file lists its
  * disabled rules in `unsafe`.
  */
 import { describe, expect, test } from 'vitest';
@@ -30,7 +30,7 @@ describe.each<readonly [name: string, rule: DisabledRuleId, property: string]>([
   ['figure-10', 'switchesDirectly', 'electionSafety'],
   ['figure-10', 'countsUnion', 'electionSafety'],
   ['figure-10', 'newMembersDecide', 'electionSafety'],
-  ['second-change-too-early', 'changesAgainAtOnce', 'leaderCompleteness'],
+  ['second-change-too-early', 'overlapsChanges', 'leaderCompleteness'],
   ['bug-of-2015', 'changesBeforeCommit', 'leaderCompleteness'],
   ['bug-of-2015-five-servers', 'changesBeforeCommit', 'leaderCompleteness'],
   ['removed-leader-counts', 'countsRemovedLeader', 'leaderCompleteness'],
@@ -53,9 +53,9 @@ test('an entry that is applied after a membership change is attributed to the se
 
 /** These disabled rules violate no safety property; they make the cluster unavailable. */
 test.each<readonly [name: string, rule: DisabledRuleId]>([
-  ['remove-leader-too-early', 'resignsEarly'],
-  ['added-behind', 'addsBehind'],
-  ['three-in-a-row', 'addsBehind'],
+  ['remove-leader-too-early', 'stepsDownEarly'],
+  ['added-behind', 'skipsCatchUp'],
+  ['three-in-a-row', 'skipsCatchUp'],
 ])('%s meets its expectations only with the disabled rule %s', (name, rule) => {
   const file = JSON.parse(findLibraryScenario(name)!.text) as ScenarioFile;
   const failures = (disabledRules: readonly DisabledRuleId[]) =>
@@ -74,5 +74,5 @@ test('every membership rule that can be disabled has a scenario', () => {
       rules.filter((rule) => violatedProperties(name, [rule]).length > 0),
     ),
   );
-  expect([...coveredRules, 'resignsEarly', 'addsBehind'].sort()).toEqual([...rules].sort());
+  expect([...coveredRules, 'stepsDownEarly', 'skipsCatchUp'].sort()).toEqual([...rules].sort());
 });

@@ -49,9 +49,8 @@ describe('membership changes', () => {
   });
 
   test('the removal of S6 is committed by the three live servers if changes may overlap (MC-4 is off)', () => {
-    // `addsBehind` skips the catch-up phase for new servers, and `changesAgainAtOnce` lets membership changes overlap.
     const steps = [...REMOVE_S6, { expect: { commitIndex: { S1: 5 }, members: 'S1-S5' } }];
-    expect(problemsAfter('three-in-a-row', 'stuck', steps, { unsafe: ['addsBehind', 'changesAgainAtOnce'] })).toEqual(
+    expect(problemsAfter('three-in-a-row', 'stuck', steps, { unsafe: ['skipsCatchUp', 'overlapsChanges'] })).toEqual(
       [],
     );
   });

@@ -36,7 +36,7 @@ export type MissingVoteReason =
       | 'needsSnapshotFirst'
       | 'notSent'
       | 'noLongerStored'
-      | 'refused'
+      | 'rejected'
       | 'awaitsNextHeartbeat'
       | 'heartbeatRoundNotStarted'
       | 'commitIndexNotSent'
@@ -98,10 +98,10 @@ export type MissingReplicaReason =
   | 'newerTerm'
   | 'notSent'
   /**
-   * The server rejected the entry or will reject it (`refused`), or it stored the entry and no longer has it
+   * The server rejected the entry or will reject it (`rejected`), or it stored the entry and no longer has it
    * (`noLongerStored`).
    */
-  | 'refused'
+  | 'rejected'
   | 'noLongerStored'
   /** The next heartbeat will carry the new commitIndex. */
   | 'awaitsNextHeartbeat'

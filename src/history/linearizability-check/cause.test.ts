@@ -77,10 +77,9 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
   ],
   [
     'a lease without leader stickiness',
-    // `leasesWithoutLoyalty` is the released id for allowing leases without leader stickiness.
-    [turnOn('leases'), disableRule('leasesWithoutLoyalty'), ...forcedElection().slice(1, -2), readX('lease', 1), 30],
-    { rule: 'leasesWithoutLoyalty' },
-    'leasesWithoutLoyalty',
+    [turnOn('leases'), disableRule('leasesWithoutStickiness'), ...forcedElection().slice(1, -2), readX('lease', 1), 30],
+    { rule: 'leasesWithoutStickiness' },
+    'leasesWithoutStickiness',
   ],
   [
     'voters that do not wait after a restart',

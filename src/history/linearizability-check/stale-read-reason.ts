@@ -40,7 +40,7 @@ export function findStaleReadReason(
 /** Finds why another leader could be elected while the lease was valid (LL-1, LL-2). */
 function whyLeaseFailed(history: History, world: World, response: SimEvent): AnomalyReason {
   // This is the id of the disabled rule that allows leases without leader stickiness.
-  if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
+  if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutStickiness' };
   let renewal = response;
   while (!renewal.firedRules.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previousAtServer)!;
   const worldAtRenewal = worldAfterEvent(history, renewal);

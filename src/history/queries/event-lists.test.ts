@@ -30,7 +30,7 @@ const MARKS: Record<EventFilter, number> = {
   key: KEY_EVENT_MARKS,
   faults: EventMark.fault | EventMark.messageLost | EventMark.violation,
   // Events in which a rule rejected something.
-  refused: EventMark.ruleRejection,
+  rejected: EventMark.ruleRejection,
 };
 const FILTERS = Object.keys(MARKS) as EventFilter[];
 

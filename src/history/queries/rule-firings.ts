@@ -7,7 +7,7 @@ import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedFirings } from '../record/tally.ts';
 
-/** The number of times that a rule took effect (`acted`) and rejected something (`refused`). */
+/** The number of times that a rule took effect (`acted`) and rejected something (`rejected`). */
 export interface RuleCount {
   readonly rule: RuleId;
   readonly tookEffect: number;

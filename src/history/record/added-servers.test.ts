@@ -105,8 +105,8 @@ describe('a run that adds servers', () => {
 
   test('counts the events of added servers correctly', () => {
     for (const server of [1, 4, 7]) {
-      // 'key' selects the important events, and `'refused'` those in which a rule rejected something.
-      for (const filter of ['all', 'key', 'refused'] as const satisfies readonly EventFilter[]) {
+      // 'key' selects the important events.
+      for (const filter of ['all', 'key', 'rejected'] as const satisfies readonly EventFilter[]) {
         const listedIds: number[] = [];
         let page = listEvents(history, { filter, server, limit: 500 });
         const { matchingCount } = page;

@@ -3,7 +3,7 @@ import type { ServerId } from '../../raft/core/types.ts';
 import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 
-export type EventFilter = 'key' | 'all' | 'faults' | 'refused';
+export type EventFilter = 'key' | 'all' | 'faults' | 'rejected';
 
 /** The marks that the "Faults" filter shows: injected faults, lost messages and safety violations. */
 export const FAULT_MARKS = EventMark.fault | EventMark.messageLost | EventMark.violation;
@@ -15,7 +15,7 @@ const FILTER_MARKS: Readonly<Record<EventFilter, number>> = {
   // Key events are the important ones, such as elections.
   key: KEY_EVENT_MARKS,
   faults: FAULT_MARKS,
-  refused: EventMark.ruleRejection,
+  rejected: EventMark.ruleRejection,
 };
 
 export function passesFilter({ marks }: SimEvent, filter: EventFilter): boolean {

@@ -9,7 +9,7 @@ import { type EventFilter, FAULT_MARKS } from './event-filter.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 
 /** The event list's filters: all events, key events, faults, and events in which a rule rejected something. */
-const FILTERS = ['all', 'key', 'faults', 'refused'] as const satisfies readonly EventFilter[];
+const FILTERS = ['all', 'key', 'faults', 'rejected'] as const satisfies readonly EventFilter[];
 
 /** Both arrays can grow from one boundary to the next, as servers are added and rules fire for the first time. */
 export interface Tally {
@@ -18,7 +18,7 @@ export interface Tally {
    * followed by the bitwise OR of the marks in the segment that ends here.
    */
   readonly servers: number[];
-  /** Two counts for each rule, `acted` and `refused`, in the order in which the rules first fired. */
+  /** Two counts for each rule, `acted` and `rejected`, in the order in which the rules first fired. */
   readonly rules: number[];
 }
 /** Each rule's position in the order in which the rules first fired. */

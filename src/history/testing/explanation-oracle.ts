@@ -29,7 +29,7 @@ export const termOf = (node: Node): number => node.server.persistent.currentTerm
 export function configurationAt(world: World, { server }: Node): Members {
   const { log } = server.persistent;
   const lastEffectiveIndex =
-    world.options.membersAtApply === true
+    world.options.configurationAtApply === true
       ? Math.max(server.volatile.lastApplied, appliedConfigurationIndex(log))
       : Infinity;
   const changes = log.entries.slice(0, log.length).flatMap(({ index, payload }) => {
@@ -71,7 +71,7 @@ export function clusterConfiguration(world: World): Members {
       configurationEntryOf(b).index - configurationEntryOf(a).index
     );
   });
-  return configurationAt({ ...world, options: { ...world.options, membersAtApply: false } }, newestNode!);
+  return configurationAt({ ...world, options: { ...world.options, configurationAtApply: false } }, newestNode!);
 }
 
 export const entryOf = (world: World, index: number, term: number): OracleEntry =>

@@ -97,7 +97,7 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['heard', 'of'],
       (me, heardCount, voterCount) =>
-        richText`${serverRef(me)} can count only ${heardCount} of ${voterCount} servers as active, but it remains the leader. ${disabledRuleNote('leadsUnheard')}`,
+        richText`${serverRef(me)} can count only ${heardCount} of ${voterCount} servers as active, but it remains the leader. ${disabledRuleNote('leadsWithoutQuorum')}`,
     ),
     outcomesExplainedWhenDisabled: ['checksQuorum'],
   },

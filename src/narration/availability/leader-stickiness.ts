@@ -69,7 +69,7 @@ export const STICKINESS_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['candidateId', 'leaderId'],
       (me, candidate, leader) =>
-        richText`${leader === NOBODY ? 'A leader' : serverRef(leader)} sent TimeoutNow to ${serverRef(candidate)}, but ${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote. ${disabledRuleNote('ignoresSuccessor')}`,
+        richText`${leader === NOBODY ? 'A leader' : serverRef(leader)} sent TimeoutNow to ${serverRef(candidate)}, but ${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote. ${disabledRuleNote('ignoresTransferTarget')}`,
     ),
     outcomesExplainedWhenDisabled: ['ignoresCandidate'],
   },

@@ -160,7 +160,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ...textFromFacts(
         ['candidateId'],
         (me, candidate) =>
-          richText`${serverRef(me)} resets its election timer when it replies to ${serverRef(candidate)}’s PreVote request. ${disabledRuleNote('timerHearsPreVotes')}`,
+          richText`${serverRef(me)} resets its election timer when it replies to ${serverRef(candidate)}’s PreVote request. ${disabledRuleNote('preVoteResetsTimer')}`,
       ),
       ...textFromFacts(
         ['votes', 'of'],

@@ -280,7 +280,7 @@ describe('client rules that are turned off', () => {
     ],
     [
       // Leases without leader stickiness.
-      'leasesWithoutLoyalty',
+      'leasesWithoutStickiness',
       [enableOption('leases'), 100],
       'S1 uses leases even though its followers do not use leader stickiness, so the lease is unsafe.',
     ],

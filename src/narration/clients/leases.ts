@@ -1,7 +1,7 @@
 /**
  * Text for leader leases (diss. §6.4.1).
  *
- * The id `leasesWithoutLoyalty` disables the rule that leases require leader stickiness.
+ * The id `leasesWithoutStickiness` disables the rule that leases require leader stickiness.
  */
 import { formatClock } from '../core/numbers.ts';
 import { serverRef, richText, termRef } from '../core/parts.ts';
@@ -66,7 +66,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
       ...textFromFacts(
         [],
         (me) =>
-          richText`${serverRef(me)} uses leases even though its followers do not use leader stickiness, so the lease is unsafe. ${disabledRuleNote('leasesWithoutLoyalty')}`,
+          richText`${serverRef(me)} uses leases even though its followers do not use leader stickiness, so the lease is unsafe. ${disabledRuleNote('leasesWithoutStickiness')}`,
       ),
     ],
     outcomesExplainedWhenDisabled: ['userCommand', 'servesRead', 'renewsLease'],

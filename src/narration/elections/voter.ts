@@ -123,7 +123,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       [],
       (me) =>
-        richText`${serverRef(me)} denies its vote but still resets its election timer. ${disabledRuleNote('timerHearsRefusals')}`,
+        richText`${serverRef(me)} denies its vote but still resets its election timer. ${disabledRuleNote('deniedVoteResetsTimer')}`,
     ),
   },
 };

@@ -39,7 +39,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
   },
   {
     // Denying a vote resets the election timer.
-    disabledRule: 'timerHearsRefusals',
+    disabledRule: 'deniedVoteResetsTimer',
     setup: { servers: 3 },
     run: (cluster) => {
       for (const id of [1, 2]) cluster.fireElectionTimer(id);
@@ -80,7 +80,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
   },
   {
     // A follower rejects AppendEntries whose previous entry is covered by its snapshot.
-    disabledRule: 'refusesBelowSnapshot',
+    disabledRule: 'rejectsBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });
@@ -105,7 +105,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
   },
   {
     // A PreVote request resets the receiver's election timer.
-    disabledRule: 'timerHearsPreVotes',
+    disabledRule: 'preVoteResetsTimer',
     setup: { servers: 3, logs: ['1', '', ''], options: { preVote: true } },
     run: (cluster) => {
       for (const id of [1, 2]) cluster.fireElectionTimer(id);
@@ -115,7 +115,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
   },
   {
     // A leader remains leader although no majority replies.
-    disabledRule: 'leadsUnheard',
+    disabledRule: 'leadsWithoutQuorum',
     setup: { servers: 3, options: { checkQuorum: true } },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });
@@ -124,7 +124,7 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
   },
   {
     // Leader stickiness also applies to the target of a leadership transfer.
-    disabledRule: 'ignoresSuccessor',
+    disabledRule: 'ignoresTransferTarget',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });
@@ -216,7 +216,7 @@ test.each(RUNS)(
       }
       // The event's reason doesn't mention the disabled rule in these cases: a denied vote is explained by why it was
       // denied, and a client's request is explained without the disk.
-      if (disabledRule === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
+      if (disabledRule === 'deniedVoteResetsTimer' || input.type === 'clientRequest') continue;
       expect(reasons.some((reason) => disabledRuleTexts.includes(reason))).toBe(true);
     }
     expect(deviationCount).toBeGreaterThan(0);

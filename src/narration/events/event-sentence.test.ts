@@ -255,7 +255,7 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'solid',
     ],
     [
-      { what: 'appendsConfiguration', index: 5, configuration: configuration([3, 4, 5], [1, 2, 3]), step: 'both' },
+      { what: 'appendsConfiguration', index: 5, configuration: configuration([3, 4, 5], [1, 2, 3]), step: 'joint' },
       'S3 appends C_old,new as entry 5',
       'During joint consensus, decisions need separate majorities of {S1, S2, S3} and {S3, S4, S5}.',
       'JC-1',

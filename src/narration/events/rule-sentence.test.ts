@@ -174,7 +174,7 @@ test('a denied vote does not reset the election timer, unless that rule is disab
     'S2 did not vote for S1, so this RequestVote does not reset its election timer.',
   ]);
   // With this rule disabled, denying a vote also resets the election timer.
-  executeCommand(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
+  executeCommand(world, 'setRule', { rule: 'deniedVoteResetsTimer', state: 'off' });
   expect(timerRuleTexts(2, 1)).toEqual([
     'S1 denies its vote but still resets its election timer. The limit on when election timers reset is turned off.',
   ]);

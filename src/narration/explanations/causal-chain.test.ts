@@ -253,7 +253,7 @@ describe('the explanation of an uncommitted entry', () => {
   test.each<[MissingReplica['because'], string]>([
     ['notSent', 'the entry was never sent'],
     ['lost', 'the message with the entry was lost'],
-    ['refused', 'the entry was sent but not accepted'],
+    ['rejected', 'the entry was sent but not accepted'],
     ['noLongerStored', 'had the entry, but it is no longer in the log'],
   ])('labels a server with the reason %s when there is no leader to resend the entry', (reason, text) => {
     const diagnosis = {

@@ -57,7 +57,7 @@ function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeL
       return richText`in a higher term, so ${serverRef(leader)}’s requests are rejected`;
     case 'notSent':
       return leader === NOBODY ? richText`the entry was never sent` : richText`the entry has not been sent yet`;
-    case 'refused':
+    case 'rejected':
       return richText`the entry was sent but not accepted`;
     case 'noLongerStored':
       return richText`had the entry, but it is no longer in the log`;

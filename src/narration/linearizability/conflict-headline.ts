@@ -8,7 +8,7 @@ export const requestText = ({ op, key, value }: OperationBar): string =>
   clientCommandText({ op, key, value: value ?? '' });
 
 // The disabled rules that make a lease unsafe: leases without leader stickiness, and voting right after a restart.
-const LEASE_RULES: readonly DisabledRuleId[] = ['leasesWithoutLoyalty', 'votesAfterRestart'];
+const LEASE_RULES: readonly DisabledRuleId[] = ['leasesWithoutStickiness', 'votesAfterRestart'];
 
 const resultText = ({ key, value }: OperationBar): string =>
   value === null ? `no value for ${key}` : `${key}=${value}`;

@@ -53,8 +53,7 @@ export const MEMBERSHIP_SENTENCES = {
     ),
   appendsConfiguration: ({ index, configuration, step }, me) => {
     const { voters, outgoing } = configuration;
-    // `step` is 'both' for C_old,new and 'new' for C_new. Any other step is a change without joint consensus.
-    if (step === 'both')
+    if (step === 'joint')
       return actionSentence(
         'JC-1',
         richText`${serverRef(me)} appends C_old,new as entry ${index}`,
@@ -191,7 +190,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['index', 'commitIndex'],
       (me, index, commitIndex) =>
-        richText`${serverRef(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${disabledRuleNote('changesAgainAtOnce')}`,
+        richText`${serverRef(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${disabledRuleNote('overlapsChanges')}`,
     ),
     outcomesExplainedWhenDisabled: ['appendsConfiguration'],
   },
@@ -247,7 +246,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['server'],
       (_, server) =>
-        richText`${serverRef(server)} becomes a voter even though it has not caught up. ${disabledRuleNote('addsBehind')}`,
+        richText`${serverRef(server)} becomes a voter even though it has not caught up. ${disabledRuleNote('skipsCatchUp')}`,
     ),
     outcomesExplainedWhenDisabled: ['appendsConfiguration'],
   },
@@ -264,7 +263,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['index'],
       (me, index) =>
-        richText`This is too early, because ${serverRef(me)}’s commitIndex has not reached entry ${index}, which removes ${serverRef(me)} as a voter. ${disabledRuleNote('resignsEarly')}`,
+        richText`This is too early, because ${serverRef(me)}’s commitIndex has not reached entry ${index}, which removes ${serverRef(me)} as a voter. ${disabledRuleNote('stepsDownEarly')}`,
     ),
     outcomesExplainedWhenDisabled: ['stepsDownAfterRemoval'],
   },

@@ -57,9 +57,9 @@ test.each(MEMBERSHIP_RULES)(
         const violations = row.firedRules.filter((firing) => firing.isViolated);
         // Null if the event was not a single protocol step.
         const deviates = deviatesFromStandardRules(event);
-        // Skipping catch-up (`addsBehind`) is an exception: while a change is blocked for another reason, it has no
+        // Skipping catch-up (`skipsCatchUp`) is an exception: while a change is blocked for another reason, it has no
         // effect to report yet.
-        if (deviates !== null && (disabledRule !== 'addsBehind' || !deviates))
+        if (deviates !== null && (disabledRule !== 'skipsCatchUp' || !deviates))
           expectEqual(violations.length > 0, deviates);
         for (const firing of violations) {
           reportCount++;

@@ -1,7 +1,7 @@
 /**
  * Text for AppendEntries at a follower (§5.3).
  *
- * The id `commitsOwnEnd` disables the rule that limits a follower's commitIndex to the last entry that the request
+ * The id `commitsToEndOfLog` disables the rule that limits a follower's commitIndex to the last entry that the request
  * confirms.
  */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
@@ -189,7 +189,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['verified', 'commitIndex'],
       (me, lastNewIndex, commitIndex) =>
-        richText`${serverRef(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? 'does not confirm that any of the follower’s entries match the leader’s' : `confirms only that the follower’s log matches the leader’s through entry ${lastNewIndex}`}. ${disabledRuleNote('commitsOwnEnd')}`,
+        richText`${serverRef(me)} advances commitIndex to ${commitIndex}, although the request ${lastNewIndex === 0 ? 'does not confirm that any of the follower’s entries match the leader’s' : `confirms only that the follower’s log matches the leader’s through entry ${lastNewIndex}`}. ${disabledRuleNote('commitsToEndOfLog')}`,
     ),
     outcomesExplainedWhenDisabled: ['learnsCommit'],
   },

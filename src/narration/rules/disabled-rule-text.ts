@@ -60,7 +60,7 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A voter requires a log that is more up-to-date than its own',
     help: 'A candidate’s log does not have to be more up-to-date than the voter’s: an equally up-to-date log is enough. Otherwise, no candidate can win when all logs are identical.',
   },
-  timerHearsRefusals: {
+  deniedVoteResetsTimer: {
     label: 'Denying a vote resets the election timer',
     help: 'A server does not reset its election timer when it denies a vote. Otherwise, a candidate that cannot win can keep the other servers from timing out.',
   },
@@ -92,7 +92,7 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A follower truncates its log even when there is no conflict',
     help: 'A follower truncates its log only at a conflict. Otherwise, a delayed AppendEntries can delete entries that the follower has already acknowledged.',
   },
-  commitsOwnEnd: {
+  commitsToEndOfLog: {
     label: 'A follower advances commitIndex over unchecked entries',
     help: 'A follower advances commitIndex only over entries that match the leader’s log, as confirmed by the current AppendEntries.',
   },
@@ -112,7 +112,7 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A snapshot replaces the entire log, even if the log matches',
     help: 'If a follower has a snapshot’s last entry, it keeps the later entries, because the leader may have counted them toward a majority.',
   },
-  refusesBelowSnapshot: {
+  rejectsBelowSnapshot: {
     label: 'A follower rejects AppendEntries that overlaps its snapshot',
     help: 'The entries in a snapshot are committed, so they match the leader’s log. Rejecting them makes the leader decrease nextIndex for no reason.',
   },
@@ -120,15 +120,15 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A granted pre-vote carries the voter’s own term',
     help: 'A granted pre-vote carries the proposed term. If the reply carried the voter’s own term instead, the pre-candidate could discard the reply as stale.',
   },
-  timerHearsPreVotes: {
+  preVoteResetsTimer: {
     label: 'Replying to PreVote resets the election timer',
     help: 'A PreVote request does not reset the receiver’s election timer. Otherwise, a server that cannot win can keep the other servers from timing out.',
   },
-  leadsUnheard: {
+  leadsWithoutQuorum: {
     label: 'A leader does not step down when it loses contact with a majority',
     help: 'A leader steps down if it stops hearing from a majority. Otherwise, its remaining followers can block the election of a new leader.',
   },
-  ignoresSuccessor: {
+  ignoresTransferTarget: {
     label: 'Leader stickiness blocks even the target of a leadership transfer',
     help: 'Leader stickiness does not apply to an election started by TimeoutNow. Otherwise, a leadership transfer is as disruptive as a leader crash.',
   },
@@ -144,7 +144,7 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'Joint consensus needs only a majority of C_new',
     help: 'Decisions under C_old,new also need a majority of C_old, because some servers may still be using the old configuration.',
   },
-  changesAgainAtOnce: {
+  overlapsChanges: {
     label: 'A membership change starts before the previous one is committed',
     help: 'A membership change waits until the previous one is committed, because configurations that are two changes apart can have disjoint majorities.',
   },
@@ -156,11 +156,11 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A removed leader counts itself toward a majority',
     help: 'A leader that removes itself continues to lead until C_new is committed, but its own replica does not count toward a majority.',
   },
-  resignsEarly: {
+  stepsDownEarly: {
     label: 'A removed leader steps down before its removal is committed',
     help: 'A removed leader continues to lead until its removal is committed. Otherwise, it can be reelected and step down again indefinitely.',
   },
-  addsBehind: {
+  skipsCatchUp: {
     label: 'A new server becomes a voter before it has caught up',
     help: 'A new server catches up before it becomes a voter. Otherwise, the cluster may be unable to commit entries until the new server has received the whole log.',
   },
@@ -176,7 +176,7 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A leader serves reads without confirming that it is still the leader',
     help: 'A majority must acknowledge a heartbeat that was sent after the read arrived. Otherwise, a newer leader may already have changed the value.',
   },
-  leasesWithoutLoyalty: {
+  leasesWithoutStickiness: {
     label: 'A leader relies on its lease without leader stickiness',
     help: 'A lease needs leader stickiness. Otherwise, a server can acknowledge a heartbeat and then immediately vote for another candidate.',
   },

@@ -163,7 +163,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     whenDisabled: textFromFacts(
       ['prevLogIndex', 'lastIncludedIndex'],
       (me, index, lastIndex) =>
-        richText`${serverRef(me)} reports a log mismatch at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${disabledRuleNote('refusesBelowSnapshot')}`,
+        richText`${serverRef(me)} reports a log mismatch at prevLogIndex ${index}, although its snapshot covers the log through entry ${lastIndex}. ${disabledRuleNote('rejectsBelowSnapshot')}`,
     ),
     outcomesExplainedWhenDisabled: ['rejectsEntries'],
   },

@@ -475,7 +475,7 @@ describe('the headline', () => {
     expect(headlineText(cluster(fiveServers(leader(1, 3)), { network }))).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3. S1 will step down unless it hears from a majority soon.',
     );
-    const disabledRules = ['leadsUnheard'] as const;
+    const disabledRules = ['leadsWithoutQuorum'] as const;
     expect(headlineText(cluster(fiveServers(leader(1, 3)), { network, disabledRules }))).toMatch(
       /including itself, but it needs 3\.$/,
     );

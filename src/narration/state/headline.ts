@@ -330,8 +330,8 @@ function explainStuckLeader(view: ClusterView, leader: ServerView, strings: Stat
     whyLeaderIsIsolated(view, leader) === 'majorityInLaterTerm'
       ? strings.higherTerms(leader.id)
       : explainNoMajority(view, leader, strings);
-  // With the disabled rule `leadsUnheard`, a leader does not step down even if no majority responds.
-  const checksQuorum = view.network.options?.checkQuorum === true && !isRuleDisabled(view, 'leadsUnheard');
+  // With the disabled rule `leadsWithoutQuorum`, a leader does not step down even if no majority responds.
+  const checksQuorum = view.network.options?.checkQuorum === true && !isRuleDisabled(view, 'leadsWithoutQuorum');
   if (checksQuorum) return richText`${reason} ${strings.stepsDownSoon(leader.id)}`;
   return leader.pendingReads ? richText`${reason} ${strings.readsWait(leader.id, leader.pendingReads)}` : reason;
 }

@@ -171,7 +171,9 @@ test('every rule has a test in `paper/` with its id in the title', () => {
 
 test('every rule id appears in the source code that implements it', () => {
   const sources = readdirSync(`${import.meta.dirname}/..`, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !/catalog|mutants|testing/.test(name))
+    .filter(
+      (name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !/catalog|disabled-rules|testing/.test(name),
+    )
     .map((name) => readFileSync(`${import.meta.dirname}/../${name}`, 'utf8'))
     .join('\n');
   expect(ids.filter((id) => !new RegExp(`${id}(?!\\d)`).test(sources))).toEqual([]);

@@ -173,7 +173,7 @@ export interface Options {
   /** CQ-3: a server ignores RequestVote if it has recently heard from a leader. Off by default. */
   readonly stickiness?: boolean;
   /** A configuration takes effect when it is applied, as in etcd, instead of when it is appended. Off by default. */
-  readonly membersAtApply?: boolean;
+  readonly configurationAtApply?: boolean;
   /**
    * LL-1: acknowledged heartbeats give the leader a lease. Needs `stickiness` and a clock in each step. Off by default.
    */

@@ -12,22 +12,20 @@ export const DISABLED_AVAILABILITY_RULES = {
     requirementName: 'requirement that pre-votes carry the proposed term',
     replacement: replacing(PRE_VOTE_RULES, { termOfGrantedPreVote: (_proposedTerm, currentTerm) => currentTerm }),
   },
-  // A pre-vote request resets the election timer.
-  timerHearsPreVotes: {
+  preVoteResetsTimer: {
     rule: 'PV-4',
     referenceNumber: 'M37',
     requirementName: 'ban on resetting the timer for a pre-vote',
     replacement: replacing(PRE_VOTE_RULES, { resetsElectionTimer: () => true }),
   },
-  // A leader stays in office even if it has not heard from a majority.
-  leadsUnheard: {
+  leadsWithoutQuorum: {
     rule: 'CQ-1',
     referenceNumber: 'M32',
     requirementName: 'leader’s quorum check',
     replacement: replacing(CHECK_QUORUM_RULES, { hasHeardFromMajority: () => true }),
   },
   // Leader stickiness also makes a server ignore the target of a leadership transfer.
-  ignoresSuccessor: {
+  ignoresTransferTarget: {
     rule: 'CQ-3',
     referenceNumber: 'M38',
     requirementName: 'exemption of leadership transfers from stickiness',

@@ -28,7 +28,7 @@ export const DISABLED_CLIENT_RULES = {
     requirementName: 'leadership check for reads',
     replacement: replacing(READ_INDEX_RULES, { isLeadershipConfirmed: () => true }),
   },
-  leasesWithoutLoyalty: {
+  leasesWithoutStickiness: {
     rule: 'LL-2',
     referenceNumber: 'M27',
     requirementName: 'rule that leases require leader stickiness',

@@ -105,8 +105,7 @@ export const DISABLED_FIGURE_2_RULES = {
         lastLogTerm > ownLastTerm || (lastLogTerm === ownLastTerm && lastLogIndex > ownLastIndex),
     }),
   },
-  // A server resets its election timer even when it denies a vote.
-  timerHearsRefusals: {
+  deniedVoteResetsTimer: {
     rule: 'RV-5',
     referenceNumber: 'M31',
     requirementName: 'limit on when election timers reset',
@@ -160,7 +159,7 @@ export const DISABLED_FIGURE_2_RULES = {
     }),
   },
   // A follower limits commitIndex by the end of its own log, instead of by the last entry that the request confirmed.
-  commitsOwnEnd: {
+  commitsToEndOfLog: {
     rule: 'AE-5',
     referenceNumber: 'M12',
     requirementName: 'limit on a follower’s commitIndex',

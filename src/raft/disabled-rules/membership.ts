@@ -25,7 +25,7 @@ export const DISABLED_MEMBERSHIP_RULES = {
     requirementName: 'requirement for a majority of C_old',
     replacement: replacing(QUORUM_RULES, { quorumGroups: ({ voters }) => [voters] }),
   },
-  changesAgainAtOnce: {
+  overlapsChanges: {
     rule: 'MC-4',
     referenceNumber: 'M22',
     requirementName: 'one-change-at-a-time rule',
@@ -45,13 +45,13 @@ export const DISABLED_MEMBERSHIP_RULES = {
       countedServers: (group, self) => (group.includes(self) ? group : [...group, self]),
     }),
   },
-  resignsEarly: {
+  stepsDownEarly: {
     rule: 'MC-8',
     referenceNumber: 'M39',
     requirementName: 'delay before a removed leader steps down',
     replacement: replacing(MEMBERSHIP_CHANGE_RULES, { remainsLeaderAfterRemoval: () => false }),
   },
-  addsBehind: {
+  skipsCatchUp: {
     rule: 'MC-7',
     referenceNumber: 'M40',
     requirementName: 'catch-up phase for new servers',

@@ -20,7 +20,7 @@ export const DISABLED_SNAPSHOT_RULES = {
     replacement: replacing(INSTALL_SNAPSHOT_RULES, { containsLastIncludedEntry: () => false }),
   },
   // The follower rejects an AppendEntries whose prevLogIndex is inside its snapshot.
-  refusesBelowSnapshot: {
+  rejectsBelowSnapshot: {
     rule: 'SN-9',
     referenceNumber: 'M35',
     requirementName: 'consistency check’s exception for compacted entries',

@@ -189,12 +189,12 @@ export type ChangeCommitRule = 'JC-1' | 'MC-3';
 export const commitRuleOf = (configuration: Configuration): ChangeCommitRule =>
   isJoint(configuration) ? 'JC-1' : 'MC-3';
 
-/** The entry that a leader appends: a single-server change, C_old,new ('both') or C_new ('new'). */
-export type ConfigurationStep = 'single' | 'both' | 'new';
+/** The entry that a leader appends: a single-server change, C_old,new or C_new. */
+export type ConfigurationStep = 'single' | 'joint' | 'new';
 
 /** Undefined unless the report says that a leader appended a configuration entry. */
 export function configurationStepOf({ rule }: RuleReport): ConfigurationStep | undefined {
   if (rule === 'MC-1') return 'single';
-  if (rule === 'JC-1') return 'both';
+  if (rule === 'JC-1') return 'joint';
   return rule === 'JC-2' ? 'new' : undefined;
 }

@@ -8,6 +8,7 @@ import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFro
 import { preVoteResponse, requestVoteResponse, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, reportedFacts, messageFrom, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
+import { lastConfigurationEntry } from '../core/log.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 // `voters` is C_new, and `outgoing` is C_old.
@@ -102,7 +103,7 @@ describe('the transition from C_old to C_new', () => {
     cluster.deliverUntilIdle();
     const configurationEntries = cluster.history
       .filter(({ server }) => server === 1)
-      .map(({ after }) => after.persistent.log.change);
+      .map(({ after }) => lastConfigurationEntry(after.persistent.log));
     expect(new Set(configurationEntries.map((entry) => entry?.payload))).toEqual(
       new Set([
         undefined,

@@ -21,6 +21,7 @@ import {
   appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
+import { lastConfigurationEntry } from '../core/log.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const changeTo = (...voters: number[]): Input => ({ type: 'changeMembers', voters, learners: [] });
@@ -238,7 +239,7 @@ describe('a new server', () => {
     cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     const receivedConfiguration = cluster.history.find(
-      ({ server, after }) => server === 4 && after.persistent.log.change != null,
+      ({ server, after }) => server === 4 && lastConfigurationEntry(after.persistent.log) !== null,
     )!;
     expect(setsTimer({ ...receivedConfiguration, server: receivedConfiguration.after }, 'election')).toBe(true);
   });

@@ -206,8 +206,7 @@ describe('leases', () => {
   test('LL-2: there is no lease without leader stickiness, or a read could be stale even with perfect clocks', () => {
     const run = (...disabledRules: DisabledRuleId[]) =>
       immediateResponse(deposeS1(createCluster({ leases: true }, ...disabledRules)), 1, 'lease');
-    // `leasesWithoutLoyalty` disables the rule that leases require leader stickiness.
-    expect([run(), run('leasesWithoutLoyalty')]).toEqual([undefined, readAt(1)]);
+    expect([run(), run('leasesWithoutStickiness')]).toEqual([undefined, readAt(1)]);
   });
 
   test('LL-2: a restarted server waits before it votes, or a new leader could be elected during the lease', () => {

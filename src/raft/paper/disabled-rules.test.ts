@@ -102,7 +102,7 @@ test('every rule that can be disabled has a test, in this file or elsewhere in t
   const testedInOtherFiles = [
     'commitsByCount',
     'wantsLongerLog',
-    'timerHearsRefusals',
+    'deniedVoteResetsTimer',
     ...Object.keys(DISABLED_CLIENT_RULES),
   ];
   expect([...testedHere, ...harmlessToDisable, ...testedInOtherFiles].sort()).toEqual([...DISABLED_RULE_IDS].sort());

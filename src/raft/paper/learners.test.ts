@@ -205,8 +205,7 @@ describe('a server that is being added as a voter', () => {
     };
     expect(resultOfAdding([])).toEqual(['1 2 3', 'applied']);
     // The third change needs four of six servers, and only three are up.
-    // `addsBehind` disables the catch-up phase.
-    expect(resultOfAdding(['addsBehind'])).toEqual(['1 2 3 4 5 6', undefined]);
+    expect(resultOfAdding(['skipsCatchUp'])).toEqual(['1 2 3 4 5 6', undefined]);
   });
 
   test('MC-7: a new server that has caught up and keeps acknowledging writes does not hide a dead one', () => {
@@ -241,7 +240,7 @@ describe('a server that is being added as a voter', () => {
 
 describe('with configurations that take effect at apply time', () => {
   test('LN-4: a server applies a committed configuration entry before it can start an election', () => {
-    const cluster = createCluster({ membersAtApply: true });
+    const cluster = createCluster({ configurationAtApply: true });
     cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     // S1 has applied the entry. The other servers store it, and learn that it is committed from the next heartbeat.
@@ -259,7 +258,7 @@ describe('with configurations that take effect at apply time', () => {
   });
 
   test('LN-4, EL-2: a new voter starts its election timer when it applies the entry', () => {
-    const cluster = createCluster({ membersAtApply: true });
+    const cluster = createCluster({ configurationAtApply: true });
     cluster.changeMembers(1, { voters: [1, 2, 3, 4] });
     cluster.deliverUntilIdle();
     cluster.sendHeartbeats(1);
@@ -270,7 +269,7 @@ describe('with configurations that take effect at apply time', () => {
   });
 
   test('PS-4: an applied configuration is still in effect and committed after a restart', () => {
-    const cluster = createCluster({ membersAtApply: true });
+    const cluster = createCluster({ configurationAtApply: true });
     cluster.changeMembers(1, { voters: [1, 2] });
     cluster.deliverUntilIdle();
     cluster.crash(1);
@@ -279,7 +278,7 @@ describe('with configurations that take effect at apply time', () => {
   });
 
   test('CM-1: applying a smaller configuration commits later entries that already have enough replicas', () => {
-    const cluster = new Cluster({ servers: 2, options: { membersAtApply: true } });
+    const cluster = new Cluster({ servers: 2, options: { configurationAtApply: true } });
     cluster.elect(1, { voters: [2] });
     cluster.sendWrite(1);
     cluster.deliverUntilIdle();

@@ -1,10 +1,6 @@
 /**
  * Tests PreVote (diss. §9.6). Where the dissertation leaves a case open, the behavior follows etcd.
  *
- * The `...Input` helpers take the sender, the term and the sender's log, or for a snapshot its [last index, last term]
- * and the chunk's [offset, end]. `preVoteRequest` and `requestVoteRequest` take the term, candidateId, lastLogIndex and
- * lastLogTerm. The `silence` timer expires after the minimum election timeout without hearing from the leader.
- *
  * A log is written as the term of each entry: '1 1 2'. Per-server arrays are indexed by server id, so slot 0 is unused.
  * Ids such as PV-1 name rules in `../catalog`.
  */

@@ -58,7 +58,7 @@ test('AppendEntries that starts inside the snapshot is accepted, or the leader w
   const s2 = follower({ id: 2, leaderId: 1, log: '[3:1]', commitIndex: 3 });
   const entries = appendEntriesInput({ from: 1, term: 1, leaderLog: '1 1 1 1', firstIndex: 3 });
   expect(sentMessagesOf(step(s2, entries, options))).toMatchObject([{ success: true, matchIndex: 4 }]);
-  const rejection = sentMessagesOf(step(s2, entries, optionsWithDisabledRule('refusesBelowSnapshot')))[0]!;
+  const rejection = sentMessagesOf(step(s2, entries, optionsWithDisabledRule('rejectsBelowSnapshot')))[0]!;
   expect(rejection).toMatchObject({ success: false });
   // The leader's matchIndex for S2 is 2, so it cannot backtrack any further.
   const s1 = leader(options, { log: '1 1 1 1', matchIndex: { 2: 2 } });
@@ -86,7 +86,7 @@ test('a pre-vote neither resets the election timer nor counts as a vote', () => 
   expect(result.server).toBe(s2);
   expect(setsTimer(result, 'election')).toBe(false);
   expect(
-    setsTimer(step(s2, preVoteInput({ from: 1, term: 3 }), optionsWithDisabledRule('timerHearsPreVotes')), 'election'),
+    setsTimer(step(s2, preVoteInput({ from: 1, term: 3 }), optionsWithDisabledRule('preVoteResetsTimer')), 'election'),
   ).toBe(true);
 });
 
@@ -107,7 +107,7 @@ test('leader stickiness does not block the transfer target, or the cluster would
   };
   expect(run([])).toEqual([true, false]);
   // S2's reply to the next heartbeat carries its higher term and deposes S1, so there is no leader.
-  expect(run(['ignoresSuccessor'])).toEqual([false, false]);
+  expect(run(['ignoresTransferTarget'])).toEqual([false, false]);
 });
 
 test('a server stuck in a higher term replies to the leader, which adopts that term', () => {
@@ -143,7 +143,7 @@ test('a membership change waits until the previous one is committed', () => {
   const log = [2, { term: 2, voters: [1, 2, 3] }];
   const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
   const outcomeWith = (testOptions: typeof options) => members(step(s1, changeTo(1, 2), testOptions).server);
-  expect([outcomeWith(options), outcomeWith(optionsWithDisabledRule('changesAgainAtOnce'))]).toEqual(['1 2 3', '1 2']);
+  expect([outcomeWith(options), outcomeWith(optionsWithDisabledRule('overlapsChanges'))]).toEqual(['1 2 3', '1 2']);
 });
 
 test('a new leader does not change the configuration until it has committed an entry from its term', () => {
@@ -166,7 +166,10 @@ test('a removed leader remains leader until its removal is committed', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
   const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
   const outcomeWith = (testOptions: typeof options) => step(s1, ackFrom(2, 2), testOptions).server.volatile.role.name;
-  expect([outcomeWith(options), outcomeWith(optionsWithDisabledRule('resignsEarly'))]).toEqual(['leader', 'follower']);
+  expect([outcomeWith(options), outcomeWith(optionsWithDisabledRule('stepsDownEarly'))]).toEqual([
+    'leader',
+    'follower',
+  ]);
 });
 
 test('joint consensus needs a majority of each configuration, not of their union', () => {

@@ -38,13 +38,12 @@ const isAppendEntries = (sent: SentMessage) => sent.message.type === 'AppendEntr
 
 describe('elections', () => {
   test('denying a vote does not reset the election timer, so a losing candidate cannot delay other servers', () => {
-    // With `timerHearsRefusals`, denying a vote resets the timer too.
     const outdatedLogRequest = requestVoteInput({ from: 3, term: 4, log: '1' });
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
     expect(
       setsTimer(
-        step(voter, outdatedLogRequest, optionsWith(DISABLED_RULES.timerHearsRefusals.replacement)),
+        step(voter, outdatedLogRequest, optionsWith(DISABLED_RULES.deniedVoteResetsTimer.replacement)),
         'election',
       ),
     ).toBe(true);
@@ -200,12 +199,12 @@ describe('AppendEntries', () => {
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
-    // With `commitsOwnEnd`, a follower limits commitIndex only by the end of its own log.
     const staleFollower = follower({ term: 2, log: '1 1 1' });
     const heartbeat = appendEntriesInput({ from: 2, term: 2, leaderLog: '1', firstIndex: 2, leaderCommit: 3 });
     expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(
-      step(staleFollower, heartbeat, optionsWith(DISABLED_RULES.commitsOwnEnd.replacement)).server.volatile.commitIndex,
+      step(staleFollower, heartbeat, optionsWith(DISABLED_RULES.commitsToEndOfLog.replacement)).server.volatile
+        .commitIndex,
     ).toBe(3);
   });
 

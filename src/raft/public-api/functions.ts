@@ -59,7 +59,11 @@ export function executeOnce(open: sessions.Sessions, serial: sessions.Serial, ex
   return toReleasedSessionStep(sessions.executeOnce(open, serial, execute));
 }
 
-const toCoreOptions = (options: Options): core.Options => ({ ...options, ruleOverrides: overridesIn(options.rules) });
+const toCoreOptions = (options: Options): core.Options => ({
+  ...options,
+  configurationAtApply: options.configurationAtApply ?? options.membersAtApply ?? false,
+  ruleOverrides: overridesIn(options.rules),
+});
 
 function toCoreInput(input: Input): core.Input {
   switch (input.type) {

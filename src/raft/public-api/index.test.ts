@@ -39,13 +39,17 @@ test('the package exports every released value', () => {
 test('each deprecated name is an alias of the standard name', () => {
   expect(raft.bootNewcomer).toBe(raft.bootNewServer);
   expect(raft.serverGiven).toBe(raft.serverFromSpec);
-  expect(raft.MUTANT_RULES).toBe(raft.RULE_BY_DISABLED_RULE);
-  expectTypeOf<raft.MutantId>().toEqualTypeOf<raft.DisabledRuleId>();
   expectTypeOf<raft.Fired>().toEqualTypeOf<raft.RuleReport>();
   expectTypeOf<raft.Given>().toEqualTypeOf<raft.ServerSpec>();
   expectTypeOf<raft.GivenChange>().toEqualTypeOf<raft.ConfigurationEntrySpec>();
   expectTypeOf<raft.Members>().toEqualTypeOf<raft.ConfigurationSpec>();
   expectTypeOf<raft.ReadWay>().toEqualTypeOf<raft.ReadMode>();
+});
+
+test('a disabled rule that was renamed keeps its former id', () => {
+  const formerId: raft.MutantId = 'commitsOwnEnd';
+  expect(raft.MUTANT_RULES[formerId]).toBe('AE-5');
+  expect(raft.rulesWith([formerId])).toEqual(raft.rulesWith(['commitsToEndOfLog']));
 });
 
 test('timers, reads and reports keep their released names', () => {

@@ -37,6 +37,7 @@ import { TERM_RULES } from '../roles/terms.ts';
 import { COMPACTION_RULES } from '../snapshots/compaction.ts';
 import { INSTALL_SNAPSHOT_RULES } from '../snapshots/follower.ts';
 import { TIMEOUT_RULES } from '../timeouts.ts';
+import { releasedRuleId, type ReleasedRuleId } from '../disabled-rules/released-ids.ts';
 
 const ruleAt = <Group extends RuleGroup, Name extends keyof Group & string>(group: Group, name: Name) => ({
   group,
@@ -130,16 +131,19 @@ export const rules: Rules = {
   restartsTimerOnAppend: (outcome) => APPEND_ENTRIES_RULES.resetsElectionTimer(OUTCOMES[outcome]),
 };
 
-/** Returns the table with the given rules disabled, or `rules` itself if there are none. */
-export function rulesWith(ids: readonly DisabledRuleId[]): Rules {
+/** Returns the table with the given rules disabled, or `rules` itself if there are none. Former ids also work. */
+export function rulesWith(ids: readonly (DisabledRuleId | ReleasedRuleId)[]): Rules {
   if (ids.length === 0) return rules;
-  const overrides = overridesDisabling(ids);
+  const overrides = overridesDisabling(ids.map(currentRuleId));
   const replacedFunctions = RELEASED_NAMES.flatMap((name) => {
     const replacement = activeFunction(name, overrides);
     return replacement === activeFunction(name, NO_OVERRIDES) ? [] : [[name, replacement] as const];
   });
   return { ...rules, ...Object.fromEntries(replacedFunctions) };
 }
+
+const currentRuleId = (id: DisabledRuleId | ReleasedRuleId): DisabledRuleId =>
+  DISABLED_RULE_IDS.find((current) => releasedRuleId(current) === id) ?? (id as DisabledRuleId);
 
 function activeFunction(releasedName: ReleasedName, ruleOverrides: RuleOverrides): RuleGroup[string] {
   const { group, name } = RULE_BY_RELEASED_NAME[releasedName];

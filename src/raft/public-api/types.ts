@@ -24,6 +24,8 @@ export type Effect =
   | { readonly type: 'clearTimer'; readonly timer: TimerKind };
 
 export interface Options extends Omit<core.Options, 'ruleOverrides'> {
+  /** @deprecated Use `configurationAtApply`. */
+  readonly membersAtApply?: boolean;
   /** The protocol's decisions. Each one can be replaced individually. */
   readonly rules: Rules;
 }

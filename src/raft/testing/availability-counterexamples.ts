@@ -20,7 +20,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   {
     // S2's snapshot extends past the leader's matchIndex for S2.
     // The bug: a follower rejects AppendEntries whose prevLogIndex is inside its snapshot.
-    disabledRule: 'refusesBelowSnapshot',
+    disabledRule: 'rejectsBelowSnapshot',
     setup: { servers: 3 },
     run: (cluster) => {
       cluster.elect(1, { voters: [3] });
@@ -52,7 +52,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   },
   {
     // S1 is missing an entry and can't win, so its PreVote must not reset S2's election timer.
-    disabledRule: 'timerHearsPreVotes',
+    disabledRule: 'preVoteResetsTimer',
     setup: { servers: 3, logs: ['', '1', '1'], options: { preVote: true } },
     run: (cluster) => {
       cluster.fireElectionTimer(1);
@@ -63,7 +63,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   {
     // S1 can send messages but receives none (diss. §6.2).
     // The bug: a leader stays leader without hearing from a majority.
-    disabledRule: 'leadsUnheard',
+    disabledRule: 'leadsWithoutQuorum',
     setup: { servers: 3, options: { preVote: true, checkQuorum: true } },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });
@@ -84,7 +84,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   {
     // S1 transfers leadership to S2 while the voters are still hearing from S1.
     // The bug: leader stickiness also applies to the target of a transfer.
-    disabledRule: 'ignoresSuccessor',
+    disabledRule: 'ignoresTransferTarget',
     setup: { servers: 3, options: { stickiness: true } },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });
@@ -96,7 +96,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   },
   {
     // Only S1 has the entry that removes it, so only S1 can win. Each time, it steps down before S2 gets the entry.
-    disabledRule: 'resignsEarly',
+    disabledRule: 'stepsDownEarly',
     setup: { servers: 2 },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });
@@ -117,7 +117,7 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
   {
     // S3 and the new server S4 are down. S1 and S2 are a majority of three voters, but not of four.
     // The bug: a new server becomes a voter without catching up.
-    disabledRule: 'addsBehind',
+    disabledRule: 'skipsCatchUp',
     setup: { servers: 3, newServers: 1 },
     run: (cluster) => {
       cluster.elect(1, { voters: [2] });

@@ -27,7 +27,7 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   { disabledRule: 'newMembersDecide', ...addTwoVotersRun },
   {
     // S1 removes S3 and then immediately S2. S1 then commits by itself, while S2 and S3 are still a majority of C_old.
-    disabledRule: 'changesAgainAtOnce',
+    disabledRule: 'overlapsChanges',
     violates: 'Leader Completeness',
     setup: { servers: 3 },
     run: (cluster) => {

@@ -34,7 +34,7 @@ export const anyOptions: fc.Arbitrary<Partial<Options>> = fc.record({
   // The number of chunks in a snapshot.
   snapshotParts: fc.constantFrom(1, 3),
   // Whether a configuration takes effect when it is applied instead of when it is appended.
-  membersAtApply: fc.boolean(),
+  configurationAtApply: fc.boolean(),
 });
 
 /** Membership changes happen only if there are new servers. */

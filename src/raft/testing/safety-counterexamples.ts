@@ -150,7 +150,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     // A follower advances commitIndex over entries that the request did not check.
-    disabledRule: 'commitsOwnEnd',
+    disabledRule: 'commitsToEndOfLog',
     violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1 2', '1', '1'] },
     run: (cluster) => {

@@ -1,5 +1,5 @@
 /**
- * The election deadlock that is possible if configurations take effect when they are applied (`membersAtApply`). A
+ * The election deadlock that is possible if configurations take effect when they are applied (`configurationAtApply`). A
  * server that has applied its own removal never starts an election, but the others may still need its vote, and it
  * rejects them if its log is more up to date than theirs.
  */
@@ -27,7 +27,7 @@ export interface ElectionDeadlock {
 export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   const { options, nodes } = world;
   if (
-    options.membersAtApply !== true ||
+    options.configurationAtApply !== true ||
     world.hasLostSafetyGuarantees ||
     newestLeader(world) !== null ||
     logsMayChange(world)

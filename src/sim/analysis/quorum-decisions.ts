@@ -85,7 +85,7 @@ export function configurationUsedFor(
     leaderAdvancesCommit({ firedRules });
   const usesNewConfiguration =
     index > 0 &&
-    options.membersAtApply !== true &&
+    options.configurationAtApply !== true &&
     (wasConfigurationAppendedFirst || latestConfigurationIndex(after!.persistent.log) <= index);
   return configurationOf(usesNewConfiguration ? after! : before!, options);
 }

@@ -5,6 +5,7 @@
 import { lastIndex, lastTerm, snapshotOf, lastConfigurationEntry } from '../../raft/core/log.ts';
 import { usesNoExtensions, isFollowerInContact, partialSnapshotOf } from '../../raft/core/state.ts';
 import type { Persistent, Role, Server } from '../../raft/core/types.ts';
+import { releasedRuleId } from '../../raft/disabled-rules/released-ids.ts';
 import type { SimOperation } from '../state/operation.ts';
 import type { SimClient } from '../state/clients.ts';
 import { DEFAULT_READ_MODE } from '../settings/read-modes.ts';
@@ -33,14 +34,16 @@ export function stateHash(world: World): number {
     add(value);
   // Hash the clock mode only if it differs from the initial one, so that older runs keep their hashes.
   if (world.isClockManual !== (world.run.clock === 'manual')) add('clock');
-  world.disabledRules.forEach(add);
+  world.disabledRules.map(releasedRuleId).forEach(add);
   for (const { id, default: defaultValue, addedAfterFirstRelease: addedAfterRelease } of SETTING_LIST) {
     // A newer setting is hashed only if it differs from its default, for the same reason.
     if (addedAfterRelease !== true) add(world.settings[id]);
     else if (world.settings[id] !== defaultValue) [hashedName(id), world.settings[id]].forEach(add);
   }
+  // An option is hashed by its released id.
   for (const { id } of OPTIONS) {
-    if (world.options[id] !== (world.run.options[id] ?? false)) add(id);
+    if (world.options[id] !== (world.run.options[id] ?? false))
+      add(id === 'configurationAtApply' ? 'membersAtApply' : id);
   }
   world.cutLinks.forEach(add);
   world.sentCountByLink.forEach(add);

@@ -163,7 +163,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     ['switchesDirectly'],
     ['countsUnion'],
     ['newMembersDecide'],
-    ['changesAgainAtOnce'],
+    ['overlapsChanges'],
     ['changesBeforeCommit'],
     ['countsRemovedLeader'],
   ] as const satisfies readonly DisabledRuleId[][])(

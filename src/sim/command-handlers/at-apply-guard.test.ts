@@ -1,5 +1,5 @@
 /**
- * With the option `membersAtApply`, a configuration takes effect when it is applied. A guard rejects turning the option
+ * With the option `configurationAtApply`, a configuration takes effect when it is applied. A guard rejects turning the option
  * on or off when that would be unsafe. These tests check the guard with random runs that have many membership changes,
  * deposed leaders and very late messages. Each step is a whole exchange of messages, which reaches these rare states
  * far sooner than random faults do.
@@ -23,8 +23,8 @@ function isSafe(seed: number): boolean {
     takeStep(world, random, lateMessages);
     if (random(2) === 0)
       executeCommand(world, 'setOption', {
-        option: 'membersAtApply',
-        state: world.options.membersAtApply ? 'off' : 'on',
+        option: 'configurationAtApply',
+        state: world.options.configurationAtApply ? 'off' : 'on',
       });
     for (const message of lateMessages)
       if (random(5) === 0 && lateMessages.delete(message)) executeCommand(world, 'deliver', { message });
@@ -76,7 +76,7 @@ const SEEDS_PER_TEST = 200;
 const seedsFrom = (firstSeed: number) => Array.from({ length: SEEDS_PER_TEST }, (_, i) => firstSeed + i);
 
 test.each(Array.from({ length: scaledCaseCount(2) }, (_, i) => 1 + i * SEEDS_PER_TEST))(
-  'every accepted switch of membersAtApply is safe (seeds from %i)',
+  'every accepted switch of configurationAtApply is safe (seeds from %i)',
   { tags: ['slow'] },
   (firstSeed) => expect(seedsFrom(firstSeed).filter((seed) => !isSafe(seed))).toEqual([]),
 );

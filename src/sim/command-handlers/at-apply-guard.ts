@@ -1,5 +1,5 @@
 /**
- * Decides when the option `membersAtApply` may be turned on or off. With it, a configuration takes effect when it is
+ * Decides when the option `configurationAtApply` may be turned on or off. With it, a configuration takes effect when it is
  * applied instead of when it is appended. Switching at the wrong time can leave two servers two configurations apart,
  * and their majorities need not overlap.
  */
@@ -20,7 +20,7 @@ export function atApplySwitchRejection(world: World): CommandRejection | null {
   );
   if (nodeWithUnappliedConfiguration !== undefined)
     return rejectCommand('configurationNotApplied', { server: nodeWithUnappliedConfiguration.id });
-  return world.options.membersAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
+  return world.options.configurationAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
 }
 
 /** A pending disk write or message could still give a server a configuration entry that it would then not use. */

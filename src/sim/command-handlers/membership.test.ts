@@ -1,5 +1,6 @@
 /** Tests the membership commands, including the error messages that say why a change was rejected. */
 import { describe, expect, test } from 'vitest';
+import { lastConfigurationEntry } from '../../raft/core/log.ts';
 import {
   issueOnBranch,
   advance,
@@ -240,7 +241,7 @@ test('a new server starts on the leader’s side of a partition', () => {
   tryCommand(world, 'addServer');
   wait(world, 1000);
   expect(members(world)).toBe('{S1, S2, S3, S4, S5, S6}');
-  for (const id of minority) expect(world.nodes[id - 1]!.server.persistent.log.change).toBeNull();
+  for (const id of minority) expect(lastConfigurationEntry(world.nodes[id - 1]!.server.persistent.log)).toBeNull();
 });
 
 describe('undo and redo', () => {

@@ -65,8 +65,8 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       if ((world.options[option] === true) === isOn) {
         return rejectCommand('optionUnchanged', { option: optionOf(option).label, state });
       }
-      // `membersAtApply` makes a configuration take effect when it is applied. Switching it is unsafe during a change.
-      return option === 'membersAtApply' ? atApplySwitchRejection(world) : null;
+      // Switching this option is unsafe during a change.
+      return option === 'configurationAtApply' ? atApplySwitchRejection(world) : null;
     },
     apply: (world, { option, state }) => {
       switchOptions(world, { [option]: state === 'on' });
@@ -78,7 +78,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       const currentValues = optionValuesOf(world);
       if (matchesPreset(currentValues, targetPreset))
         return rejectCommand('presetUnchanged', { preset: targetPreset.label });
-      return targetPreset.optionValues.membersAtApply === currentValues.membersAtApply
+      return targetPreset.optionValues.configurationAtApply === currentValues.configurationAtApply
         ? null
         : atApplySwitchRejection(world);
     },

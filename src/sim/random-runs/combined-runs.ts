@@ -92,7 +92,7 @@ function switchOption(world: World, random: RandomSource, modes: readonly ReadMo
   if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, random).id });
   else if (action === 1) executeCommand(world, 'setReadMode', { mode: pickRandom(modes, random) });
   else {
-    const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE_OPTIONS, random);
+    const option = action === 2 ? 'configurationAtApply' : pickRandom(SWITCHABLE_OPTIONS, random);
     executeCommand(world, 'setOption', { option, state: world.options[option] === true ? 'off' : 'on' });
   }
 }

@@ -43,14 +43,14 @@ test('the runs include membership changes, joint consensus, and changes that a l
  * The others cause only delays or harmless oddities. All have their own tests, and `raft/disabled-rules` describes each id.
  */
 const RARELY_CAUGHT_RULES: readonly DisabledRuleId[] = [
-  'commitsOwnEnd',
+  'commitsToEndOfLog',
   'countsLateReplies',
-  'timerHearsRefusals',
-  'timerHearsPreVotes',
+  'deniedVoteResetsTimer',
+  'preVoteResetsTimer',
   'lowersCommitIndex',
-  'refusesBelowSnapshot',
-  'ignoresSuccessor',
-  'addsBehind',
+  'rejectsBelowSnapshot',
+  'ignoresTransferTarget',
+  'skipsCatchUp',
 ];
 
 /**
@@ -62,11 +62,11 @@ const FIRST_SEED: Partial<Record<DisabledRuleId, number>> = {
   countsLateVotes: 76,
   installsOlder: 151,
   dropsLogForSnapshot: 2119,
-  leadsUnheard: 325,
+  leadsWithoutQuorum: 325,
   switchesDirectly: 133,
   countsUnion: 85,
   newMembersDecide: 310,
-  changesAgainAtOnce: 57,
+  overlapsChanges: 57,
   changesBeforeCommit: 2666,
 };
 

@@ -60,7 +60,7 @@ export const OPTIONS = [
     group: 'log',
   },
   {
-    id: 'membersAtApply',
+    id: 'configurationAtApply',
     rule: 'LN-4',
     label: 'Configuration at apply time',
     help: 'A configuration takes effect when it is applied, not when it is appended. Elections can then deadlock if the leader removes itself and the other servers never learn that the change is committed.',
@@ -166,7 +166,7 @@ export const PRESETS = [
       stickiness: true,
       noop: true,
       fastBacktrack: true,
-      membersAtApply: true,
+      configurationAtApply: true,
     },
   },
   {
@@ -179,7 +179,7 @@ export const PRESETS = [
       stickiness: true,
       noop: true,
       fastBacktrack: false,
-      membersAtApply: false,
+      configurationAtApply: false,
     },
   },
 ] as const satisfies readonly {

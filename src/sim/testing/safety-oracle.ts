@@ -107,14 +107,14 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
 
   /**
    * Returns the configurations that a leader used during an event, in order, each with the last index that it can
-   * commit. A configuration takes effect when it is appended, or when it is applied if `membersAtApply` is on.
+   * commit. A configuration takes effect when it is appended, or when it is applied if `configurationAtApply` is on.
    */
   const configurationsUsed = (
     before: ServerState,
     after: ServerState,
   ): readonly { members: Voters; upTo: number }[] => {
     const { log } = after.persistent;
-    const takesEffectAtApply = world.options.membersAtApply === true;
+    const takesEffectAtApply = world.options.configurationAtApply === true;
     const lastIndexBefore = before.persistent.log.base.index + before.persistent.log.length;
     const [from, to] = takesEffectAtApply ? [appliedAt(before), appliedAt(after)] : [lastIndexBefore, Infinity];
     const changes = log.entries.slice(0, log.length).filter(({ index, payload }) => {

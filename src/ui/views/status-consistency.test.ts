@@ -207,7 +207,7 @@ function expectCommitDiagnosis(
     if (leader !== undefined && leaderHasEntry)
       expect(oracle.reasonHolds(world, reason, server, id), context).toBe(true);
     else if (reason === 'notSent') expect(appends, context).toEqual([]);
-    else if (['lost', 'refused', 'noLongerStored'].includes(reason)) expect(appends, context).not.toEqual([]);
+    else if (['lost', 'rejected', 'noLongerStored'].includes(reason)) expect(appends, context).not.toEqual([]);
     // For these reasons, the server stores the entry but was never told of its commit, missed the message, or
     // restarted.
     if (!['commitIndexNotSent', 'commitIndexMessageLost', 'commitIndexLostInCrash'].includes(reason)) continue;

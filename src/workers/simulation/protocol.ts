@@ -266,7 +266,6 @@ export type BranchChange =
 /** Selects the firings of a rule up to the current moment, newest first. */
 export interface FiringsQuery {
   readonly rule: RuleId;
-  /** 'acted' selects the firings in which the rule took effect, and `'refused'` those in which it rejected something. */
   readonly verdict: 'tookEffect' | 'rejected' | 'both';
   /** Only events with a lower id are included. Infinity starts with the newest event. */
   readonly before: EventId;
@@ -274,8 +273,8 @@ export interface FiringsQuery {
 }
 
 export interface EventsQuery {
-  /** 'key' selects the key events, and `'refused'` the events in which a rule rejected something. */
-  readonly filter: 'key' | 'all' | 'faults' | 'refused';
+  /** 'key' selects the key events. */
+  readonly filter: 'key' | 'all' | 'faults' | 'rejected';
   /** Only this server's events are included. 0 includes all servers. */
   readonly server: ServerId;
   /** Only events with a lower id are included. Infinity starts with the newest event. */

@@ -1,5 +1,4 @@
 /** `search --rule all`: prints Markdown tables that show why each rule is needed. */
-import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
 import { RULES } from '../../../raft/catalog/index.ts';
@@ -28,7 +27,7 @@ const TITLES = {
 
 export async function* printRuleTables(context: SearchContext): AsyncGenerator<string> {
   const necessities = DISABLED_RULE_IDS.map((id) => ({
-    rule: `${RULES[DISABLED_RULES[id].rule].name} (${DISABLED_RULES[id].rule}): \`${standardName(id)}\``,
+    rule: `${RULES[DISABLED_RULES[id].rule].name} (${DISABLED_RULES[id].rule}): \`${id}\``,
     necessity: getRuleNecessity(id),
   }));
   yield* tableHeader(

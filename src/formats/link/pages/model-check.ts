@@ -9,6 +9,7 @@ import type { LinkedModelCheck } from '../types.ts';
 import { packValue, unpackValue } from './packed-value.ts';
 import { isRecord } from '../../../sim/util/validation.ts';
 import { releasedConditionWord, standardName } from '../../former-names.ts';
+import { currentName, releasedName } from '../../released-run.ts';
 
 export const MODEL_CHECK_PARAMETERS: readonly string[] = ['query'];
 
@@ -16,7 +17,7 @@ export const MODEL_CHECK_PARAMETERS: readonly string[] = ['query'];
 export async function writeModelCheckLink({ query, startInRun }: LinkedModelCheck): Promise<string> {
   const runPayload =
     startInRun && encodePayload({ ...startInRun, end: startInRun.moment, branches: null, viewState: {}, title: '' });
-  const releasedQuery = renameConditions(query, releasedConditionWord);
+  const releasedQuery = renameDisabledRules(renameConditions(query, releasedConditionWord), releasedName);
   return `${writePageLink('modelChecker')}?query=${await packValue(runPayload ? [releasedQuery, runPayload] : [releasedQuery])}`;
 }
 
@@ -28,7 +29,7 @@ export async function readModelCheck(
   if ('problem' in unpacked) return unpacked;
   if (!isList(unpacked.value)) return { problem: linkMessages.damagedContents };
   const [releasedQuery, runPayload] = unpacked.value;
-  const query = renameConditions(releasedQuery, standardName);
+  const query = renameDisabledRules(renameConditions(releasedQuery, standardName), currentName);
   if (typeof runPayload !== 'string') return { modelCheck: { query, startInRun: null } };
   const { run, moment } = decodePayload(runPayload);
   return { modelCheck: { query, startInRun: { run, moment } } };
@@ -47,4 +48,13 @@ function renameConditions(query: unknown, rename: (word: string) => string): unk
     question[field] = { ...condition, name: rename(name), ...messageArgs };
   }
   return { ...query, question };
+}
+
+/** Links have the released ids of disabled rules. A malformed query is returned as it is. */
+function renameDisabledRules(query: unknown, rename: (id: string) => string): unknown {
+  if (!isRecord(query) || !isRecord(query['start'])) return query;
+  const start = { ...query['start'] };
+  for (const field of ['rule', 'disabledRule'])
+    if (typeof start[field] === 'string') start[field] = rename(start[field]);
+  return { ...query, start };
 }

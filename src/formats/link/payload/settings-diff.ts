@@ -4,13 +4,13 @@
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { decodeKeyword, isList, encodeKeyword } from './values.ts';
 import { linkMessages } from '../messages.ts';
-import { currentName, releasedName } from '../../released-run.ts';
+import { currentName, releasedName, renameIds } from '../../released-run.ts';
 
 /** A value that is not in `base` is always included, unless it is an empty list. */
 export function encodeDiff(values: object, base: Readonly<Record<string, unknown>>): readonly unknown[] {
   return Object.entries<unknown>({ ...values })
     .filter(([name, value]) => base[name] !== value && !(Array.isArray(value) && value.length === 0))
-    .flatMap(([name, value]) => [encodeKeyword(releasedName(name)), value]);
+    .flatMap(([name, value]) => [encodeKeyword(releasedName(name)), renameIds(value, releasedName)]);
 }
 
 /** Applies the differences to `base` without validating them. The caller must pass the result to `parseRun`. */
@@ -20,7 +20,7 @@ export function decodeDiff(raw: unknown, base: Readonly<Record<string, unknown>>
   for (let i = 0; i < raw.length; i += 2) {
     const name = decodeKeyword(raw[i]);
     if (typeof name !== 'string') throw new InvalidLinkError(linkMessages.optionsUnreadable);
-    values[currentName(name)] = raw[i + 1];
+    values[currentName(name)] = renameIds(raw[i + 1], currentName);
   }
   return values;
 }

@@ -3,6 +3,7 @@
  */
 import { formatList } from '../../../sim/util/english.ts';
 import { OPTION_IDS, type PresetId, PRESETS } from '../../../sim/settings/options.ts';
+import { releasedName } from '../../released-run.ts';
 import { VIEW_STATE_FIELDS } from '../view-state.ts';
 import { parsePosition } from './position.ts';
 import { VIEW_STATE_READERS } from '../view-state-reader.ts';
@@ -22,7 +23,7 @@ const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.param
  * Cluster fields of scenario files. They are rejected instead of ignored, because ignoring them would open a different
  * cluster than the author intended.
  */
-const SCENARIO_FILE_FIELDS = ['preset', ...OPTION_IDS.map((id) => id.toLowerCase())];
+const SCENARIO_FILE_FIELDS = ['preset', ...OPTION_IDS.map((id) => releasedName(id).toLowerCase())];
 /**
  * Parameter names that are never ignored. `step` is here because users may try it, although a lesson link has its step
  * after a `/`.

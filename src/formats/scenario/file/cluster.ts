@@ -96,7 +96,7 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
     ...Object.fromEntries(
       [...impliedOptions, ...changedOptions].map(([name, value]) => [name === 'readMode' ? 'reads' : name, value]),
     ),
-    ...(disabledRules === undefined || disabledRules.length === 0 ? {} : { unsafe: disabledRules.map(standardName) }),
+    ...(disabledRules === undefined || disabledRules.length === 0 ? {} : { unsafe: disabledRules }),
     ...(changedSettings.length === 0
       ? {}
       : {

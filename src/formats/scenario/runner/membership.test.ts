@@ -53,7 +53,7 @@ describe('turning on the Configuration at apply time option', () => {
     ...COMMIT_WITHOUT_S3,
   ];
   const ENABLING_COMMANDS: [CommandName, CommandArgs][] = [
-    ['setOption', { option: 'membersAtApply', state: 'on' }],
+    ['setOption', { option: 'configurationAtApply', state: 'on' }],
     ['setPreset', { preset: 'etcd' }],
   ];
 
@@ -107,7 +107,7 @@ test('turning off the Configuration at apply time option is rejected until a dep
     { do: 'deliver', message: { type: 'AppendEntriesResponse', from: to, to: from } },
   ];
   // S1 applies {S1, S2}. S3 still uses {S1, S2, S3}, wins term 2 with S2's vote, and commits an entry without S1.
-  const history = runWithoutFailures({ ...MANUAL_CLUSTER, membersAtApply: true }, [
+  const history = runWithoutFailures({ ...MANUAL_CLUSTER, configurationAtApply: true }, [
     ...ELECT_S1,
     { do: 'removeServer', server: 'S3' },
     ...exchange('S1', 'S2'),
@@ -116,7 +116,8 @@ test('turning off the Configuration at apply time option is rejected until a dep
     { do: 'timeout', server: 'S3' },
     { do: 'deliverAll', expect: { role: { S1: 'leader' }, commitIndex: { S1: 2, S2: 3, S3: 3 } } },
   ]);
-  const switchOff = () => issueCommand(history, 'setOption', { option: 'membersAtApply', state: 'off' }).rejection;
+  const switchOff = () =>
+    issueCommand(history, 'setOption', { option: 'configurationAtApply', state: 'off' }).rejection;
   expect(switchOff()).toEqual({ reason: 'staleLeader', facts: { server: 1 } });
   issueCommand(history, 'crash', { server: 1 });
   expect(switchOff()).toBeNull();

@@ -111,7 +111,6 @@ function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, aft
  * a rejection. `reportedAs` is the rule under which the server itself reports the decision.
  */
 export const MEMBERSHIP_READERS: RuleReaders = {
-  // A 'single' step changes the voters directly, and a 'both' step appends the joint configuration C_old,new.
   'MC-1': {
     findViolation: onConfigurationChange(
       ({ index, oldConfiguration, newConfiguration }) =>
@@ -141,7 +140,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
           : { currentTerm };
       },
       'single',
-      'both',
+      'joint',
     ),
   },
   'MC-7': {
@@ -157,7 +156,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
         return newServer === undefined || isCaughtUp ? undefined : { server: newServer };
       },
       'single',
-      'both',
+      'joint',
     ),
   },
   'MC-8': {

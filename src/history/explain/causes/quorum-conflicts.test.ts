@@ -54,7 +54,7 @@ const configurationWith = (voters: readonly ServerId[]): Configuration => ({ vot
 
 test('Figure 10: reports two elections in one term with disjoint majorities', () => {
   // These turn off joint consensus, a new leader's wait for a commit in its term, and the catch-up of new servers.
-  const history = manualHistory(3, 'switchesDirectly', 'changesBeforeCommit', 'addsBehind');
+  const history = manualHistory(3, 'switchesDirectly', 'changesBeforeCommit', 'skipsCatchUp');
   elect(history, 1, [2]);
   // With `leader: 0`, the command goes to the current leader.
   issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });

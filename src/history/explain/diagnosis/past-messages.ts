@@ -1,7 +1,7 @@
 /**
  * When no current leader is sending an entry or its commitIndex to a server, these functions explain what happened to
  * the earlier messages that carried it. `indefiniteWait` builds a reason that has no expected end time. The reason
- * `refused` means that the server rejected the entry or will reject it.
+ * `rejected` includes an entry that the server will reject.
  */
 import type { Index, Term } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
@@ -30,14 +30,14 @@ export function whyEntryNeverArrived(history: History, node: SimNode, index: Ind
     (envelope) => carriesEntry(envelope) && isAccepted(node, envelope),
   );
   if (arrival !== null) return { server, because: 'requestInFlight', at: arrival };
-  if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('refused') };
+  if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('rejected') };
   const lastMessage = lastMessageTo(history, node, index, term, carriesEntry);
   if (lastMessage === null) return { server, ...indefiniteWait('notSent') };
   if (lastMessage.lossReason !== null) return { server, ...indefiniteWait('lost') };
   return {
     server,
     ...indefiniteWait(
-      lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'noLongerStored' : 'refused',
+      lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'noLongerStored' : 'rejected',
     ),
   };
 }

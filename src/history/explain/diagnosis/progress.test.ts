@@ -320,7 +320,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     deliver(history, [3, 4], [3, 5], [4, 3], [5, 3]);
     expect(diagnoseLastEntry(history, 1)).toMatchObject({
       ...{ obstacle: 'leaderLacksEntry', leader: 3 },
-      missing: [{ because: 'requestInFlight' }, ...[3, 4, 5].map((server) => ({ server, because: 'refused' }))],
+      missing: [{ because: 'requestInFlight' }, ...[3, 4, 5].map((server) => ({ server, because: 'rejected' }))],
     });
   });
 

@@ -293,7 +293,7 @@ const idsOf = (nodes: readonly SimNode[]): readonly ServerId[] => nodes.map(({ i
 function checkQuorumStatus({ options, disabledRules }: World) {
   if (options.checkQuorum !== true) return 'off';
   // With this disabled rule, a leader does not step down even if no majority responds.
-  return disabledRules.includes('leadsUnheard') ? 'ruleDisabled' : 'on';
+  return disabledRules.includes('leadsWithoutQuorum') ? 'ruleDisabled' : 'on';
 }
 
 /** Whether a server in a newer term can respond to the leader, which makes the leader step down (TM-1). */

@@ -10,8 +10,8 @@ export interface CommentaryState {
 }
 
 export interface EventListState {
-  /** `key` shows the important events, such as elections. `refused` shows rejected requests and denied votes. */
-  readonly filter: 'key' | 'all' | 'faults' | 'refused';
+  /** `key` shows the important events, such as elections. */
+  readonly filter: 'key' | 'all' | 'faults' | 'rejected';
   /** Limits the list to one server's events; 0 for all servers. */
   readonly server: ServerId;
   /** Newest first. */

@@ -408,10 +408,11 @@ describe('the manual clock', () => {
 test('the key event kinds and the space-time view survive a reload', async () => {
   const storage = new FakeStorage();
   const { actions } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-  actions.setKeyEventKinds(['commit', 'apply']);
+  actions.setKeyEventKinds(['commit', 'rejection']);
   actions.setHistoryView('spaceTime');
+  expect(storage.getItem('raftarium.preferences')).toContain('"interests":["commit","refusal"]');
   const { state } = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-  expect(state()).toMatchObject({ keyEventKinds: ['commit', 'apply'], historyView: 'spaceTime' });
+  expect(state()).toMatchObject({ keyEventKinds: ['commit', 'rejection'], historyView: 'spaceTime' });
 });
 
 test('opening a page pauses the run, and closing it resumes only a run that was playing', async () => {

@@ -25,8 +25,7 @@ function selectStatusNote(state: State): string {
 /** Selects the note that says how to read the logs. */
 function selectReadingHint(state: State): string {
   if (!selectHasMembershipChanged(state)) return logsText.entryNote;
-  // With `membersAtApply`, a configuration takes effect when it is applied instead of when it is appended.
-  return state.network.options.membersAtApply ? logsText.usesApplied : logsText.usesLatest;
+  return state.network.options.configurationAtApply ? logsText.usesApplied : logsText.usesLatest;
 }
 
 /** The title of the logs, and a note. The controls for long logs replace the reading hint, but not a status note. */

@@ -131,7 +131,6 @@ describe('the list of rules', () => {
   test('shows a dash instead of zero for a rule that is not counted', () =>
     expect(text(boxes())).toMatch(/PS-6 [^§]*? – not counted/));
   test('highlights the rules that fired in the event, and can list only those', () => {
-    // `data-highlighted` highlights a rule with its verdict: 'tookEffect' if it took effect, and `'refused'` if it rejected something.
     expect(renderView(boxes()).querySelectorAll('[data-highlighted="tookEffect"]')).toHaveLength(1);
     expect(text(boxes(true))).toMatch(/^RequestVote RPC §5\.1–5\.4 Election restriction RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');

@@ -218,7 +218,7 @@ test('advancing stops at the given `stopAt` moment without a hold', async () => 
   }
 });
 
-const EVENT_FILTERS = ['all', 'key', 'faults', 'refused'] as const;
+const EVENT_FILTERS = ['all', 'key', 'faults', 'rejected'] as const;
 /** Returns a random query, which may refer to events after the hold. */
 function randomQuery(random: RandomSource, events: number, now: number): SimulationRequest {
   const event = random(events);

@@ -37,5 +37,5 @@ export function leaseWarning(
   if (!options.leases) return defaultReadMode === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';
   // This id disables the rule that leases require leader stickiness.
-  return disabledRules.includes('leasesWithoutLoyalty') ? labels.staleLeaseReads : labels.noStickiness;
+  return disabledRules.includes('leasesWithoutStickiness') ? labels.staleLeaseReads : labels.noStickiness;
 }

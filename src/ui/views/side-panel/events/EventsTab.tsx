@@ -8,7 +8,7 @@ import styles from './EventsTab.module.css';
 const labels = {
   filters: 'Filter events',
   /** 'key' selects the key events, which are the important ones, such as role changes. */
-  filter: { key: 'Key', all: 'All', faults: 'Faults', refused: 'Rejected' },
+  filter: { key: 'Key', all: 'All', faults: 'Faults', rejected: 'Rejected' },
   only: (id: number) => `Only S${id}`,
   count: (matching: string, total: string) => `${matching} of ${total}`,
   newer: (count: string) => `${count} newer`,
@@ -17,7 +17,7 @@ const labels = {
     key: 'No key events yet.',
     all: 'No events yet.',
     faults: 'No faults in this run.',
-    refused: 'Nothing has been rejected in this run.',
+    rejected: 'Nothing has been rejected in this run.',
   },
   noneForServer: (id: number) => `S${id} has no matching events.`,
   showAll: 'Show all',

@@ -79,7 +79,7 @@ function statusOf(world: World, entry: Entry): ReplicaTally['status'] {
  */
 function decidingConfiguration(world: World, entry: Entry, node: SimNode, cells: readonly TallyCell[]): Configuration {
   const current = configurationOf(node.server, world.options);
-  if (!isCommitted(world, entry) || world.options.membersAtApply === true) return current;
+  if (!isCommitted(world, entry) || world.options.configurationAtApply === true) return current;
   const atEntry = configurationAt(logOf(node), entry.index, world.options);
   return isMajority(atEntry, (id) => cells[id - 1]!.hasAgreed) ? atEntry : current;
 }
