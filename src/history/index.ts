@@ -25,7 +25,7 @@ export { isBefore, type Moment } from './record/moment.ts';
 export { eventById, eventsBackFrom, eventsFrom, worldAt, worldAtTime } from './record/replay.ts';
 export { forkHistory } from './record/fork.ts';
 // Advances to a given moment within a real-time budget. It is unrelated to a new server's catch-up.
-export { catchUp } from './record/catch-up.ts';
+export { advanceToMoment } from './record/advance-to-moment.ts';
 export { truncateHistory } from './record/truncate.ts';
 export { describeRecordedEvent } from './record/event-rows.ts';
 export { countEvents, type EventPage, type EventQuery, listEvents } from './queries/event-list.ts';

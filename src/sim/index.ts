@@ -55,7 +55,7 @@ export {
   optionValuesOf,
 } from './settings/options.ts';
 export { messageInFlight, messagesInFlight, partitionSides } from './network/network.ts';
-export { type ClientStatus, clientStatusOf } from './clients/knowledge.ts';
+export { type ClientStatus, clientStatusOf } from './clients/client-status.ts';
 export type { SimOperation, OperationOutcome } from './state/operation.ts';
 export { type ReadModeDefinition, type ReadModeId, READ_MODES } from './settings/read-modes.ts';
 export { clientCommandText } from './state/command-text.ts';

@@ -59,7 +59,6 @@ function operationOf({
 }
 
 function readStateOf(server: Server): TraceReadState {
-  // `round` is the leader's latest heartbeat round, and `leaseUntil` is the end of its lease.
   const { round, leaseUntil } = heartbeatRoundsOf(server);
   return { reads: waitingReadsOf(server), round, leaseUntil };
 }

@@ -1,5 +1,5 @@
 /** Reads a trace. Only the first line is needed, because the others can be regenerated from it. */
-import { catchUp, createHistory, type History, type Moment, parseMoment } from '../../history/index.ts';
+import { advanceToMoment, createHistory, type History, type Moment, parseMoment } from '../../history/index.ts';
 import { type ParseResult, parseRun, type Run } from '../../sim/index.ts';
 import type { TraceHeader } from './types.ts';
 import { fromReleasedRun } from '../released-run.ts';
@@ -31,7 +31,7 @@ export function readTraceHeader(line: string): ParseResult<{ header: TraceHeader
 export function replayTrace({ run, end }: { readonly run: Run; readonly end: Moment }): History {
   const history = createHistory(run);
   // The callback says that there is no time budget to run out of.
-  catchUp(history, end, () => false);
+  advanceToMoment(history, end);
   return history;
 }
 

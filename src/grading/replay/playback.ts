@@ -4,7 +4,7 @@ import { isCoveredBy } from '../../formats/scenario/check-names.ts';
 import { versionNotice } from '../../formats/scenario/file/version.ts';
 import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../../formats/scenario/index.ts';
 import type { LinkPosition } from '../../formats/link/types.ts';
-import { catchUp, createHistory, forkHistory, type History, type Moment } from '../../history/index.ts';
+import { advanceToMoment, createHistory, forkHistory, type History, type Moment } from '../../history/index.ts';
 import { passTimeTo } from '../../sim/event-loop.ts';
 import { SECOND, timeText } from '../../sim/util/time.ts';
 import {
@@ -119,7 +119,7 @@ function playRun(source: ReplayInput & { kind: 'run' }, run: Run, overrides: Pla
 /** Does nothing if the history is already past `end`. */
 function playUntil(history: History, end: Moment, { onProgress, shouldStop }: PlayOverrides): void {
   if (end.now < history.end.now) return;
-  catchUp(history, end, () => {
+  advanceToMoment(history, end, () => {
     onProgress?.(history.end);
     return shouldStop?.() === true;
   });

@@ -2,7 +2,7 @@
 import { thinSharedCheckpoints } from '../record/checkpoint.ts';
 import { dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
-import { isBefore, type Moment } from '../record/moment.ts';
+import { isBefore, type Moment, RUN_START } from '../record/moment.ts';
 import type { RunCommand } from '../../sim/state/types.ts';
 import { type BranchId, type BranchInfo, NO_BRANCH, type WhatIfSwitch } from './types.ts';
 
@@ -90,7 +90,7 @@ interface RemovedBranch {
 }
 
 export function createBranches(history: History): Branches {
-  const fork = { events: 0, now: 0 };
+  const fork = RUN_START;
   const rootBranch: Branch = { id: 1, name: '', parent: NO_BRANCH, fork, firstCommand: null, history };
   return { list: [rootBranch], shownId: 1, nextId: 2, redoStack: [], removedBranches: [], infoCache: null };
 }

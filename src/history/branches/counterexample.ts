@@ -1,5 +1,5 @@
 /** Opens a counterexample from the model checker as a branch. A single undo reverts all of its commands. */
-import { catchUp } from '../record/catch-up.ts';
+import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { Moment } from '../record/moment.ts';
 import { currentMoment, seek } from '../record/navigation.ts';
@@ -16,7 +16,7 @@ export function openCounterexample(branches: Branches, commands: readonly RunCom
   const { world } = history;
   world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
   // The callback says whether the time budget is used up. This replay has no limit.
-  catchUp(history, end, () => false);
+  advanceToMoment(history, end);
   seek(history, fork);
   // This record lets undo remove the whole branch. `enabledSwitch` is null, because no rule or option was changed.
   const replay = {

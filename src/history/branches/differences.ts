@@ -164,7 +164,7 @@ function messagesOf(world: World): string[] {
   });
 }
 
-const endpointName = (server: ServerId): string => (server === 0 ? 'client' : `S${server}`);
+const endpointName = (server: ServerId): string => (server === CLIENT ? 'client' : `S${server}`);
 
 /** The violated safety properties, without duplicates. */
 const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(violations).map(({ check }) => check))];

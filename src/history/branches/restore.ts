@@ -1,5 +1,5 @@
 /** Rebuilds branches from their stored form by replaying them. */
-import { catchUp } from '../record/catch-up.ts';
+import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { thinSharedCheckpoints } from '../record/checkpoint.ts';
 import { forkHistory, dropCaches } from '../record/fork.ts';
 import { createHistory, type History, type HistoryOptions } from '../record/history.ts';
@@ -37,7 +37,7 @@ export function restoreBranches(
       continue;
     }
     const { id, name, parent, fork, commands } = branch;
-    if (!catchUp(history, branch.end, isOutOfTime)) shortenedIds.push(id);
+    if (!advanceToMoment(history, branch.end, isOutOfTime)) shortenedIds.push(id);
     if (id !== shownId) dropCaches(history);
     restoredById.set(id, {
       id,

@@ -4,7 +4,7 @@
  */
 import { forkHistory, dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
-import { isBefore, type Moment } from '../record/moment.ts';
+import { afterEvents, isBefore, type Moment } from '../record/moment.ts';
 import { seek } from '../record/navigation.ts';
 import { eventById, eventsFrom, worldAt } from '../record/replay.ts';
 import { messageOfCommand } from '../record/timeline-record.ts';
@@ -220,7 +220,7 @@ function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch 
 /** The manual clock advances only for commands, so undoing a command also reverts that time step. */
 function momentBeforeCommand(history: History, id: EventId): Moment {
   // With `now: 0`, the moment is directly after the previous event.
-  const { isClockManual, now } = worldAt(history, { events: id, now: 0 });
+  const { isClockManual, now } = worldAt(history, afterEvents(id));
   return { events: id, now: isClockManual ? now : eventById(history, id)!.at };
 }
 

@@ -6,12 +6,12 @@
 import { isDisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { commandDefinition } from '../../sim/index.ts';
 import { isReadModeId } from '../../sim/settings/read-modes.ts';
-import { catchUp } from '../record/catch-up.ts';
+import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
-import type { Moment } from '../record/moment.ts';
+import { afterEvents, type Moment } from '../record/moment.ts';
 import { endMoment, issueCommand, momentBefore, currentMoment, seekTime } from '../record/navigation.ts';
-import type { RunCommand } from '../../sim/state/types.ts';
+import { type Micros, type RunCommand } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
 import { MAX_BRANCHES } from './issue-command.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
@@ -35,7 +35,7 @@ export function replayWith(branches: Branches, id: WhatIfSwitch, isOutOfTime: ()
   const whatIf = forkWithSwitch(history, id);
   if (whatIf === null) return { ok: false, problem: 'alreadyEnabled' };
   const { fork, firstCommand, history: forkedHistory } = whatIf;
-  catchUp(forkedHistory, { events: Infinity, now: endMoment(history).now }, isOutOfTime);
+  advanceToMoment(forkedHistory, { events: Infinity, now: endMoment(history).now }, isOutOfTime);
   seekTime(forkedHistory, history.world.now);
   const replay = {
     enabledSwitch: id,
@@ -66,7 +66,7 @@ export function forkWithSwitch(
   const laterCommands = history.end.run.commands.slice(world.nextCommandIndex - (isOff ? 1 : 0));
   world.run = {
     ...world.run,
-    commands: [...world.run.commands, ...withoutSwitchCommands(id, laterCommands, isOff ? fork.now : -1)],
+    commands: [...world.run.commands, ...withoutSwitchCommands(id, laterCommands, isOff ? fork.now : null)],
   };
   return { fork, firstCommand, history: forkedHistory };
 }
@@ -78,7 +78,7 @@ export function forkWithSwitch(
 function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const { checkpoints, commandEvents, end } = history;
   const world = checkpoints[0]!;
-  const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
+  const start = afterEvents(Math.min(world.nodes.length, end.events));
   const switches = commandEvents.flatMap((event, position) => {
     const command = end.run.commands[position]!;
     const turnsOff = isReadModeId(id)
@@ -111,11 +111,14 @@ const selectsOtherReadMode = ({ args: { mode } }: RunCommand, id: WhatIfSwitch):
   isReadModeId(id) && isReadModeId(mode) && mode !== id;
 
 /**
- * Removes the commands that set this switch, and makes every read use the new read mode. A command's
- * `eventsAtTime` is adjusted for the removed commands and for the one added at `addedAt`.
- * `addedAt` is -1 if no command was added.
+ * Removes the commands that set this switch, and makes every read use the new read mode. A command's `eventsAtTime` is
+ * adjusted for the removed commands and for the one added at `addedAt`, if any.
  */
-function withoutSwitchCommands(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
+function withoutSwitchCommands(
+  id: WhatIfSwitch,
+  commands: readonly RunCommand[],
+  addedAt: Micros | null,
+): RunCommand[] {
   const keptCommands: RunCommand[] = [];
   let positionShift = 1;
   let currentTime = addedAt;

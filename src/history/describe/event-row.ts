@@ -13,7 +13,6 @@ import { sentChunkOutcomes } from './snapshots/snapshots.ts';
 
 /** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
-  // `marks` is a bit set of `EventMark` flags, which classify the event.
   const { id, at, kind, server, cause, previousAtServer: previousEventAtServer, envelope, marks } = event;
   const violationOutcomes = bySeverity(violations).map((violation): EventOutcome => ({ what: 'violates', violation }));
   const outcomes = [...violationOutcomes, ...outcomesOf(event)];

@@ -56,7 +56,7 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
     before,
     after,
     // The server's state just before it compacted its log in this event, if it did.
-    uncompacted: beforeCompaction,
+    beforeCompaction,
     envelope,
     command,
     // The last log index on disk, if a disk write finished in this event.
@@ -74,7 +74,6 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
         ),
     )
     .map((report): RuleReport => {
-      // A verdict says whether the rule took effect (`acted`) or rejected something (`refused`).
       const facts = RULE_READERS[report.rule]?.[report.verdict]?.(context, report.facts);
       return facts === undefined ? report : { ...report, facts: { ...report.facts, ...facts } };
     });

@@ -23,7 +23,7 @@ export interface EventRow {
   readonly cause: EventId;
   /** The previous event at the same server. */
   readonly previousEventAtServer: EventId;
-  /** The id of the event's message, or 0 if it has none. */
+  /** The id of the event's message, or `NO_MESSAGE`. */
   readonly message: MessageId;
   /** The categories of the event, such as a role change or a fault, as a bit set of `EventMark` values. */
   readonly marks: number;

@@ -25,6 +25,7 @@ import { originOf } from './causes/origin.ts';
 import { findFaultCausingLag } from './causes/snapshots.ts';
 import { explainStaleRead } from './lookup/reads.ts';
 import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './types.ts';
+import { isCampaigning } from './lookup/events.ts';
 
 /** Explains the query as of the present. If its subject does not exist, the explanation is empty. */
 export function explain(history: History, query: ExplanationQuery): Explanation {
@@ -74,26 +75,23 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
     case 'entry':
       return diagnoseCommit(history, query.server, query.index, query.term);
     // Why can't this leader send the entry to the followers that are missing it?
-    case 'unsent':
+    case 'unsentEntry':
       return diagnoseUnsentEntry(world, query.server, query.index);
     case 'leader':
       return diagnoseLeadership(world);
     // What is the pending membership change waiting for?
-    case 'change':
+    case 'membershipChange':
       return diagnoseMembershipChange(world);
     // Why don't this server's votes and replicas count?
     case 'voter':
       return diagnoseNonVoter(world, nodeOf(world, query.server));
     // Why does this server use a different configuration than the leader?
-    case 'members':
+    case 'configuration':
       return diagnoseConfiguration(world, nodeOf(world, query.server));
     case 'role': {
       const node = nodeOf(world, query.server);
       if (node.status !== 'up') return null;
-      // The pattern matches both `candidate` and `preCandidate`.
-      return /andidate$/.test(node.server.volatile.role.name)
-        ? diagnoseElection(world, node)
-        : diagnoseTransfer(world, node);
+      return isCampaigning(node.server) ? diagnoseElection(world, node) : diagnoseTransfer(world, node);
     }
     case 'client':
     case 'operation':

@@ -31,20 +31,19 @@ export type MissingVoteReason =
   | Exclude<
       MissingReplicaReason,
       | 'learner'
-      | 'mismatch'
+      | 'consistencyCheckFailed'
       | 'lostAcknowledgedEntries'
       | 'needsSnapshotFirst'
       | 'notSent'
       | 'noLongerStored'
-      | 'rejected'
+      | 'entryRejected'
       | 'awaitsNextHeartbeat'
       | 'heartbeatRoundNotStarted'
       | 'commitIndexNotSent'
       | 'commitIndexMessageLost'
       | 'commitIndexLostInCrash'
     >
-  // The server has already voted for another candidate.
-  | 'votedFor'
+  | 'votedForAnother'
   | 'logNotUpToDate'
   /** The vote is denied only because the election restriction (RV-3) has been replaced by a faulty version. */
   | 'electionRestrictionDisabled'
@@ -89,7 +88,7 @@ export type MissingReplicaReason =
   /** The last request or response was lost. A leader will send the request again. */
   | 'lost'
   /** The consistency check fails, and the leader is still lowering nextIndex. */
-  | 'mismatch'
+  | 'consistencyCheckFailed'
   /** The server lost entries that it had acknowledged, and a leader never resends those. */
   | 'lostAcknowledgedEntries'
   /** The leader has compacted entries that the server needs, and sends a snapshot first (SN-3). */
@@ -97,11 +96,8 @@ export type MissingReplicaReason =
   /** The server is in a newer term and rejects the leader's requests. */
   | 'newerTerm'
   | 'notSent'
-  /**
-   * The server rejected the entry or will reject it (`rejected`), or it stored the entry and no longer has it
-   * (`noLongerStored`).
-   */
-  | 'rejected'
+  /** The server rejected the entry or will reject it. */
+  | 'entryRejected'
   | 'noLongerStored'
   /** The next heartbeat will carry the new commitIndex. */
   | 'awaitsNextHeartbeat'

@@ -20,7 +20,7 @@ export type ExplanationQuery =
   /** Why this entry is in this log. */
   | { readonly about: 'entry'; readonly server: ServerId; readonly index: Index; readonly term: Term }
   /** Why this leader cannot send the entry to followers that are missing it. */
-  | { readonly about: 'unsent'; readonly server: ServerId; readonly index: Index }
+  | { readonly about: 'unsentEntry'; readonly server: ServerId; readonly index: Index }
   /** Why this server has its current role or status. */
   | { readonly about: 'role'; readonly server: ServerId }
   /** Why this message was sent. */
@@ -34,9 +34,9 @@ export type ExplanationQuery =
   /** Why this server's votes and replicas do not count. */
   | { readonly about: 'voter'; readonly server: ServerId }
   /** Why this server uses a different configuration than the leader (MC-2). */
-  | { readonly about: 'members'; readonly server: ServerId }
+  | { readonly about: 'configuration'; readonly server: ServerId }
   /** What a pending membership change is waiting for, or how the last change ended. */
-  | { readonly about: 'change' };
+  | { readonly about: 'membershipChange' };
 
 /** One step of a causal chain. */
 export interface CausalLink {
@@ -185,9 +185,15 @@ export type Diagnosis =
       /**
        * Why the server has not been informed. There is no leader, or the leader lacks the entry. The leader is itself
        * waiting for responses (`awaitingResponses`) or for an entry of its own term (`olderTerm`, CM-1). The leader
-       * cannot reach the server (`unreached`). '' means that the server is about to be informed.
+       * cannot reach the server (`leaderCannotReachServer`). '' means that the server is about to be informed.
        */
-      readonly obstacle: 'noLeader' | 'leaderLacksEntry' | 'awaitingResponses' | 'olderTerm' | 'unreached' | '';
+      readonly obstacle:
+        | 'noLeader'
+        | 'leaderLacksEntry'
+        | 'awaitingResponses'
+        | 'olderTerm'
+        | 'leaderCannotReachServer'
+        | '';
       readonly ownTermIndex: Index;
       readonly missing: readonly MissingReplica[];
     }
@@ -285,7 +291,7 @@ export type Diagnosis =
       readonly nextToTimeOut: ServerId;
       readonly at: Micros;
       /** Whether the clock is manual. */
-      readonly manual: boolean;
+      readonly isClockManual: boolean;
     };
 
 /** What a membership change is waiting for. */

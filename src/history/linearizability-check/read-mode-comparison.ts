@@ -8,7 +8,7 @@ import { clientHistory } from '../../sim/clients/client-history.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { isStale } from '../../sim/clients/stale-reads.ts';
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
-import { catchUp } from '../record/catch-up.ts';
+import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
 import { toArray } from '../../sim/util/append-only-list.ts';
@@ -31,7 +31,7 @@ export function compareReadModes(history: History, isOutOfTime: () => boolean): 
     // A fork that uses this read mode, or undefined if the history already uses it.
     const switchedHistory = forkWithSwitch(history, readMode)?.history;
     const replay = switchedHistory ?? forkUnchanged(history);
-    if (!catchUp(replay, { events: Infinity, now: replayEnd }, isOutOfTime)) return null;
+    if (!advanceToMoment(replay, { events: Infinity, now: replayEnd }, isOutOfTime)) return null;
     outcomes.push({ readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });
   }
   // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.

@@ -29,7 +29,6 @@ export function checkLinearizability(history: History): LinearizabilityResult {
       conflict: { ...linearizabilityConflict, missedValue: missedValueOf(world, linearizabilityConflict) },
     };
   }
-  // `undecidedFrom` is the event at which the checker ran out of budget for the key.
   for (const [key, { undecidedFrom }] of keys) if (undecidedFrom < world.events) return { kind: 'undecided', key };
   return { kind: 'linearizable' };
 }

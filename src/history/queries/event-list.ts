@@ -1,6 +1,6 @@
 /** Builds pages of the Events list on demand, filtered and up to the present. */
 import type { ServerId } from '../../raft/core/types.ts';
-import type { EventId, SimEvent } from '../../sim/state/types.ts';
+import { ANY_SERVER, type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
 import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
@@ -10,7 +10,7 @@ import { talliedEvents } from '../record/tally.ts';
 
 export interface EventQuery {
   readonly filter: EventFilter;
-  /** Limits the list to this server's events; 0 for all servers. */
+  /** Limits the list to this server's events, unless it is `ANY_SERVER`. */
   readonly server?: ServerId;
   /** Only rows older than this event. */
   readonly before?: EventId;
@@ -30,17 +30,17 @@ export interface EventPage {
 }
 
 export function listEvents(history: History, query: EventQuery): EventPage {
-  const { filter, server = 0, before = Infinity, after = -1, limit } = query;
+  const { filter, server = ANY_SERVER, before = Infinity, after = NO_EVENT, limit } = query;
   const matches = (event: SimEvent) => passesFilter(event, filter) && concernsServer(event, server);
   const segmentHasMatch = (segment: number) => countInSegment(history, filter, server, segment) > 0;
   const rows = listRowsNewestFirst(history, { before, after, limit }, segmentHasMatch, matches);
   return { rows, matchingCount: countEvents(history, filter, server), total: history.world.events };
 }
 
-/** Counts the events up to the present that pass `filter`. A `server` of 0 means all servers. */
+/** Counts the events up to the present that pass `filter`. */
 export function countEvents(history: History, filter: EventFilter, server: ServerId = 0): number {
   const { world, tallies, segmentSize } = history;
-  if (filter === 'all' && server === 0) return world.events;
+  if (filter === 'all' && server === ANY_SERVER) return world.events;
   const segment = segmentOf(history, world.events);
   let count = talliedEvents(tallies[segment]!, filter, server);
   const untalliedCount = world.events % segmentSize;

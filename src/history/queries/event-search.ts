@@ -9,7 +9,7 @@ import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedMarks } from '../record/tally.ts';
 
-/** Returns the first event at or after `from` with one of `marks`, or null. A `server` of 0 means any server. */
+/** Returns the first event at or after `from` with one of `marks`, or null. */
 export function findNextEvent(history: History, from: EventId, marks: number, server: ServerId = 0): SimEvent | null {
   const { segmentSize, tallies, end } = history;
   for (let id = Math.max(0, from); id < end.events;) {
@@ -24,7 +24,7 @@ export function findNextEvent(history: History, from: EventId, marks: number, se
   return null;
 }
 
-/** Returns the last event before `before` with one of `marks`, or null. A `server` of 0 means any server. */
+/** Returns the last event before `before` with one of `marks`, or null. */
 export function findLastEvent(history: History, before: EventId, marks: number, server: ServerId = 0): SimEvent | null {
   const { segmentSize, end } = history;
   for (let id = Math.min(before, end.events) - 1; id >= 0;) {

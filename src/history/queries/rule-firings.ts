@@ -1,13 +1,13 @@
 /** Counts and lists the events in which each Raft rule fired, up to the present. */
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { EventId, SimEvent } from '../../sim/state/types.ts';
+import { type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
 import { listRowsNewestFirst } from './event-list.ts';
 import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedFirings } from '../record/tally.ts';
 
-/** The number of times that a rule took effect (`acted`) and rejected something (`rejected`). */
+/** The number of times that a rule took effect and rejected something. */
 export interface RuleCount {
   readonly rule: RuleId;
   readonly tookEffect: number;
@@ -59,7 +59,7 @@ export function listRuleFirings(history: History, { rule, verdict, before, limit
     firedRules.some((report) => report.rule === rule && (verdict === 'both' || report.verdict === verdict));
   return listRowsNewestFirst(
     history,
-    { before, after: -1, limit },
+    { before, after: NO_EVENT, limit },
     (segment) => count(segment + 1) > count(segment),
     matches,
   );

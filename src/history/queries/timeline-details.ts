@@ -1,6 +1,6 @@
 /** Lists the individual messages and events of a time range, if there are few enough to draw. */
 import { isIgnoredVoteRequest } from '../../raft/roles/leader-stickiness.ts';
-import { clientStatusChange } from '../../sim/clients/knowledge.ts';
+import { clientStatusChange } from '../../sim/clients/client-status.ts';
 import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
 import { messagesInFlight } from '../../sim/network/network.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';

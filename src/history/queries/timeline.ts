@@ -11,7 +11,7 @@ import {
   type MessageKind,
   type Micros,
 } from '../../sim/state/types.ts';
-import type { ClientStatus } from '../../sim/clients/knowledge.ts';
+import type { ClientStatus } from '../../sim/clients/client-status.ts';
 import { commitsBetween, type TimelineCommit } from '../record/commit-record.ts';
 import type { History } from '../record/history.ts';
 import type { LeasePeriod } from '../record/lease-record.ts';

@@ -105,7 +105,6 @@ describe('a run that adds servers', () => {
 
   test('counts the events of added servers correctly', () => {
     for (const server of [1, 4, 7]) {
-      // 'key' selects the important events.
       for (const filter of ['all', 'key', 'rejected'] as const satisfies readonly EventFilter[]) {
         const listedIds: number[] = [];
         let page = listEvents(history, { filter, server, limit: 500 });

@@ -1,6 +1,6 @@
 /** Filters events by kind and by server. */
 import type { ServerId } from '../../raft/core/types.ts';
-import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { ANY_SERVER, CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 
 export type EventFilter = 'key' | 'all' | 'faults' | 'rejected';
@@ -27,7 +27,7 @@ export function passesFilter({ marks }: SimEvent, filter: EventFilter): boolean 
  * matches every event.
  */
 export function concernsServer(event: SimEvent, server: ServerId): boolean {
-  if (server === 0) return true;
+  if (server === ANY_SERVER) return true;
   const { envelope } = event;
   if (event.server !== CLIENT || envelope === null || !endsMessage(event)) return event.server === server;
   return envelope.from === server || envelope.to === server;

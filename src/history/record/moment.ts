@@ -13,3 +13,8 @@ export interface Moment {
 /** Whether `a` comes before `b` in the same history. */
 export const isBefore = (a: Moment, b: Moment): boolean =>
   a.events < b.events || (a.events === b.events && a.now < b.now);
+
+export const RUN_START: Moment = { events: 0, now: 0 };
+
+/** The earliest moment at which this many events have happened. Its time is left to whoever seeks to it. */
+export const afterEvents = (events: number): Moment => ({ events, now: 0 });

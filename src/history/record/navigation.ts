@@ -16,7 +16,7 @@ import type { CommandInput, CommandName } from '../../sim/index.ts';
 import { type EventId, KEY_EVENT_MARKS, EventMark, type Micros, type SimEvent } from '../../sim/state/types.ts';
 import { forkWorld } from '../../sim/state/world.ts';
 import { type History, recordEvent } from './history.ts';
-import type { Moment } from './moment.ts';
+import { afterEvents, type Moment, RUN_START } from './moment.ts';
 import { eventById, isAtOrPastEnd, nearestWorld, replayTo, worldAtTime } from './replay.ts';
 
 export interface AdvanceOptions {
@@ -115,7 +115,7 @@ export function seekTime(history: History, at: Micros): void {
 export function stepBack(history: History): boolean {
   const { events } = history.world;
   if (events === 0) return false;
-  seek(history, { events: events - 1, now: 0 });
+  seek(history, afterEvents(events - 1));
   return true;
 }
 
@@ -127,7 +127,7 @@ export function momentBefore(history: History, id: EventId): Moment {
 
 /** Returns the moment just after event `id`, or the start of the run for a negative id. */
 export function momentAfter(history: History, id: EventId): Moment {
-  if (id < 0) return { events: 0, now: 0 };
+  if (id < 0) return RUN_START;
   const event = eventById(history, id);
   return event === undefined ? endMoment(history) : { events: id + 1, now: event.at };
 }

@@ -4,32 +4,35 @@
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
-import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { ANY_SERVER, CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
 import { type EventFilter, FAULT_MARKS } from './event-filter.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
+import type { RuleVerdict } from '../../raft/core/reports.ts';
 
-/** The event list's filters: all events, key events, faults, and events in which a rule rejected something. */
 const FILTERS = ['all', 'key', 'faults', 'rejected'] as const satisfies readonly EventFilter[];
 
 /** Both arrays can grow from one boundary to the next, as servers are added and rules fire for the first time. */
 export interface Tally {
   /**
-   * One row for each server id, with row 0 for all servers. A row has the cumulative event count for each filter,
+   * One row for each server id, and the row `ANY_SERVER` for the whole cluster. A row has the cumulative event count for each filter,
    * followed by the bitwise OR of the marks in the segment that ends here.
    */
   readonly servers: number[];
-  /** Two counts for each rule, `acted` and `rejected`, in the order in which the rules first fired. */
+  /** For each rule, in the order in which they first fired: how often it took effect, and how often it rejected. */
   readonly rules: number[];
 }
 /** Each rule's position in the order in which the rules first fired. */
 export type RuleNumbers = Map<RuleId, number>;
 
 const ROW_WIDTH = FILTERS.length + 1;
+const KEY_COLUMN = FILTERS.indexOf('key');
+const FAULTS_COLUMN = FILTERS.indexOf('faults');
+const REJECTIONS_COLUMN = FILTERS.indexOf('rejected');
 const MARKS_COLUMN = FILTERS.length;
 
 export const emptyTally = (): Tally => ({ servers: [], rules: [] });
 
-/** Returns the tally for the segment after `previousTally`, which has the same counts but no marks yet. */
+/** Returns the tally for the next segment, which has the same counts but no marks yet. */
 export const continueTally = ({ servers, rules }: Tally): Tally => ({
   servers: servers.map((count, position) => (position % ROW_WIDTH === MARKS_COLUMN ? 0 : count)),
   rules: rules.slice(),
@@ -37,8 +40,8 @@ export const continueTally = ({ servers, rules }: Tally): Tally => ({
 
 export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbers: RuleNumbers): void {
   const { marks, firedRules, server, envelope } = event;
-  countEvent(servers, 0, marks);
-  // Row 0 counts every event. An event at no server counts for both ends of the message that it delivers or loses.
+  countEvent(servers, ANY_SERVER, marks);
+  // An event at no server counts for both ends of the message that it delivers or loses.
   if (server !== CLIENT) countEvent(servers, server, marks);
   else if (envelope !== null && endsMessage(event)) {
     if (envelope.from !== CLIENT) countEvent(servers, envelope.from, marks);
@@ -47,11 +50,14 @@ export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbe
   // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
   for (let i = 0; i < firedRules.length; i++) {
     const { rule, verdict } = firedRules[i]!;
-    const position = 2 * (ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule)) + (verdict === 'tookEffect' ? 0 : 1);
+    const position = countPosition(ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule), verdict);
     while (rules.length <= position) rules.push(0);
     rules[position]!++;
   }
 }
+
+const countPosition = (ruleNumber: number, verdict: RuleVerdict): number =>
+  2 * ruleNumber + (verdict === 'tookEffect' ? 0 : 1);
 
 function numberRule(ruleNumbers: RuleNumbers, rule: RuleId): number {
   ruleNumbers.set(rule, ruleNumbers.size);
@@ -63,21 +69,20 @@ function countEvent(counts: number[], server: ServerId, marks: number): void {
   while (counts.length < offset + ROW_WIDTH) counts.push(0);
   counts[offset]!++;
   if (marks === 0) return;
-  // The columns are in the order of `FILTERS`.
-  if ((marks & KEY_EVENT_MARKS) !== 0) counts[offset + 1]!++;
-  if ((marks & FAULT_MARKS) !== 0) counts[offset + 2]!++;
-  if ((marks & EventMark.ruleRejection) !== 0) counts[offset + 3]!++;
+  if ((marks & KEY_EVENT_MARKS) !== 0) counts[offset + KEY_COLUMN]!++;
+  if ((marks & FAULT_MARKS) !== 0) counts[offset + FAULTS_COLUMN]!++;
+  if ((marks & EventMark.ruleRejection) !== 0) counts[offset + REJECTIONS_COLUMN]!++;
   counts[offset + MARKS_COLUMN]! |= marks;
 }
 
-/** Returns the cumulative count of events that pass `filter`. A `server` of 0 means all servers. */
+/** Returns the cumulative count of events that pass `filter`. */
 export const talliedEvents = ({ servers }: Tally, filter: EventFilter, server: ServerId): number =>
   servers[ROW_WIDTH * server + FILTERS.indexOf(filter)] ?? 0;
 
-/** Returns the union of the marks in the segment that ends at this tally. A `server` of 0 means all servers. */
+/** Returns the union of the marks in the segment that ends at this tally. */
 export const talliedMarks = ({ servers }: Tally, server: ServerId): number =>
   servers[ROW_WIDTH * server + MARKS_COLUMN] ?? 0;
 
 /** Returns the cumulative count of this verdict for rule number `rule`. */
-export const talliedFirings = ({ rules }: Tally, rule: number, verdict: 'tookEffect' | 'rejected'): number =>
-  rules[2 * rule + (verdict === 'tookEffect' ? 0 : 1)] ?? 0;
+export const talliedFirings = ({ rules }: Tally, rule: number, verdict: RuleVerdict): number =>
+  rules[countPosition(rule, verdict)] ?? 0;

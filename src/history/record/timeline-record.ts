@@ -9,6 +9,7 @@ import { summarizeMessage } from '../../sim/network/message-kind.ts';
 import { partitionSides } from '../../sim/network/network.ts';
 import type { SimNode, ServerStatus } from '../../sim/state/node.ts';
 import {
+  CLIENT,
   type EventId,
   EventMark,
   type MessageSummary,
@@ -114,7 +115,7 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
   const { marks, at, id, kind, command, rejection } = event;
   if (world.nodes.length > timeline.tracks.length) addNewServers(timeline, world, event);
-  if (event.server !== 0 && (marks & (EventMark.roleChange | EventMark.termChange | EventMark.userAction)) !== 0)
+  if (event.server !== CLIENT && (marks & (EventMark.roleChange | EventMark.termChange | EventMark.userAction)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
   const compactedUpTo = compactedIndex(event);

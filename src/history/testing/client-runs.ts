@@ -1,6 +1,6 @@
 /** Random runs in which several clients read, write and retry while faults occur. */
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
-import { createRandomSource } from '../../sim/random-runs/random-source.ts';
+import { createRandomSource, oneIn } from '../../sim/random-runs/random-source.ts';
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
@@ -46,7 +46,7 @@ export function randomClientHistory(seed: number, watch?: (history: History) => 
     diskLatency: random(1) * 3 * MS,
   };
   const run = runWith(settings, seed % 7 === 0 ? 1 : 3 + 2 * random(1), seed);
-  const randomOptions = { sessions: random(2) > 0, monotonicReads: random(1) === 0, preVote: random(2) === 0 };
+  const randomOptions = { sessions: !oneIn(3, random), monotonicReads: oneIn(2, random), preVote: oneIn(3, random) };
   const options = { ...run.options, ...randomOptions, readMode, leases: usesLeases, stickiness: usesLeases };
   const history = createHistory({ ...run, options });
   for (let i = 0; i < 30; i++) {

@@ -4,6 +4,7 @@
  */
 import { appliedConfigurationIndex, lastConfigurationEntry } from '../../raft/core/log.ts';
 import type { Envelope, SimEvent, World } from '../../sim/index.ts';
+import { NOBODY } from '../../raft/core/types.ts';
 
 type Node = World['nodes'][number];
 type Log = Node['durable']['log'];
@@ -216,8 +217,8 @@ export function reasonHolds(world: World, reason: string, id: number, waitingId:
       return termOf(node) > term;
     case 'writing':
       return node.pendingWrites.length > 0;
-    case 'votedFor':
-      return termOf(node) === term && !hasVoted && node.server.persistent.votedFor !== 0;
+    case 'votedForAnother':
+      return termOf(node) === term && !hasVoted && node.server.persistent.votedFor !== NOBODY;
     case 'voteBlockedByCut':
       return hasVoted && !canReply;
     case 'voteLost':

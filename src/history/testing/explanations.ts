@@ -1,6 +1,7 @@
 /** Test helpers for causal chains. */
 import { type EventRow, type Explanation, type History, describeEvent, stepEvent } from '../index.ts';
 import type { SimEvent } from '../../sim/index.ts';
+import { CLIENT } from '../../sim/state/types.ts';
 
 /** Steps until an event has an outcome of the kind `what` and satisfies `matches`, and returns that event. */
 export function stepUntil(
@@ -18,7 +19,9 @@ export function stepUntil(
 
 /** Formats each link as its server, its main outcome and its link kind, such as `S1 crash: blockedMessage`. */
 export const summarizeCauses = ({ causes }: Explanation): string[] =>
-  causes.map(({ row, linkKind }) => `${row.server === 0 ? '' : `S${row.server} `}${mainOutcomeOf(row)}: ${linkKind}`);
+  causes.map(
+    ({ row, linkKind }) => `${row.server === CLIENT ? '' : `S${row.server} `}${mainOutcomeOf(row)}: ${linkKind}`,
+  );
 
 function mainOutcomeOf({ outcomes }: EventRow): string {
   const mainOutcome = outcomes.find((outcome) => outcome.what !== 'userCommand' || outcome.name !== 'deliver')!;

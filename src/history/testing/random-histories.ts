@@ -1,7 +1,7 @@
 /** Recorded runs with random commands. */
 import { healAllFaults } from '../../sim/random-runs/liveness.ts';
 import { maybeResumeClock, randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
-import { createRandomSource } from '../../sim/random-runs/random-source.ts';
+import { createRandomSource, oneIn } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import {
@@ -13,10 +13,11 @@ import {
 } from '../../sim/index.ts';
 
 import { runWith } from '../../sim/testing/fixtures.ts';
+import { ANY_SERVER } from '../../sim/state/types.ts';
+import { NOBODY } from '../../raft/core/types.ts';
 
 /** Returns a history with `commandCount` random commands, after which all faults are healed. */
 export function randomCommandHistory(seed: number, commandCount = 60, options: Partial<RunOptions> = {}): History {
-  // `random(max)` returns an integer from 0 to `max`, inclusive.
   const random = createRandomSource(seed);
   const run = runWith({ diskLatency: random(1) * 5 * MS }, 1 + random(4), seed);
   const settings = { ...run.options.settings, ...options.settings };
@@ -65,8 +66,8 @@ export function simulateLeaderChurn(
   const history = createHistory({
     ...run,
     options: { ...run.options, ...options, noop: false },
-    clock: random(1) === 0 ? 'manual' : 'auto',
-    initial: logs.slice(0, serverCount).map((log, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log })),
+    clock: oneIn(2, random) ? 'manual' : 'auto',
+    initial: logs.slice(0, serverCount).map((log, i) => ({ id: i + 1, currentTerm: 3, votedFor: NOBODY, log })),
   });
   advance(history, 0);
   for (let step = 0; step < steps; step++) {
@@ -81,13 +82,13 @@ export function simulateLeaderChurn(
       ['cutOneWay', { from: server, to: otherServer < server ? otherServer : otherServer + 1 }],
       ['partition', { sides: [[server]] }],
       ['healAll', {}],
-      ['write', { op: 'set', key: 'x', value: '1', target: 0 }],
+      ['write', { op: 'set', key: 'x', value: '1', target: ANY_SERVER }],
       ['drop', { message: messagesInFlight(world)[random(5)]?.id ?? 1 }],
     ];
     // Half of the steps issue no command.
     const chosenCommand = commands[random(2 * commands.length - 1)];
     if (chosenCommand !== undefined) issueCommand(history, chosenCommand[0], chosenCommand[1]);
-    if (!world.isClockManual) advance(history, world.now + random(random(1) === 0 ? 20 * MS : 200 * MS));
+    if (!world.isClockManual) advance(history, world.now + random(oneIn(2, random) ? 20 * MS : 200 * MS));
     for (let choicesLeft = world.isClockManual ? random(14) : 0; choicesLeft > 0; choicesLeft--) {
       // Picks one of the events that the manual clock is holding back.
       const choice = randomChoice(history.world);

@@ -67,10 +67,10 @@ test('explanations of membership changes under faults are well-formed and true',
       // These ask what a membership change is waiting for, why a server is not a voter, and why a server uses a
       // different configuration than the leader.
       const questions: ExplanationQuery[] = [
-        { about: 'change' },
+        { about: 'membershipChange' },
         ...nodes.flatMap(({ id: server }) => [
           { about: 'voter', server } as const,
-          { about: 'members', server } as const,
+          { about: 'configuration', server } as const,
         ]),
       ];
       for (const question of questions) {

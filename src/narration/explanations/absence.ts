@@ -107,11 +107,11 @@ function commitUnknown(
   strings: ExplanationMessages,
 ): DiagnosisText {
   const { server, index, term, leader, leaderTerm, obstacle: blocker, ownTermIndex } = diagnosis;
-  // Keyed by what keeps the server from learning of the commit: '' is nothing, `unreached` is a server that the leader
+  // Keyed by what keeps the server from learning of the commit: '' is nothing, `leaderCannotReachServer` is a server that the leader
   // can't reach.
   const sentencesByBlocker = {
     '': () => [strings.willInform(leader, server)],
-    unreached: () => [strings.cannotInform(leader, server)],
+    leaderCannotReachServer: () => [strings.cannotInform(leader, server)],
     awaitingResponses: () => [strings.awaitingAcknowledgments(leader)],
     noLeader: () => [strings.noLeaderToAnnounce],
     leaderLacksEntry: () => [strings.leaderMissingEntry(leader, leaderTerm)],
@@ -288,7 +288,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     slowVoteRound,
     nextToTimeOut,
     at,
-    manual: isManual,
+    isClockManual,
   } = diagnosis;
   // `maxConnected` is the largest number of running voters that one server reaches, including itself.
   const shortfall =
@@ -297,7 +297,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
       : upCount < needed
         ? strings.tooFewUp(upCount, needed, group)
         : strings.tooFewConnected(maxConnected, needed, group);
-  const timerSentences = isManual
+  const timerSentences = isClockManual
     ? [strings.manualClockTimerNote]
     : nextToTimeOut === 0
       ? []

@@ -235,7 +235,7 @@ describe('the explanation of an uncommitted entry', () => {
     ['writing', 13_000, 'the disk write finishes in 3 ms'],
     ['writing', Infinity, 'the disk write hasn’t finished'],
     ['lost', Infinity, 'the last message was lost, so S1 will retry'],
-    ['mismatch', Infinity, 'the consistency check failed, so S1 is moving nextIndex back'],
+    ['consistencyCheckFailed', Infinity, 'the consistency check failed, so S1 is moving nextIndex back'],
     [
       'lostAcknowledgedEntries',
       Infinity,
@@ -253,7 +253,7 @@ describe('the explanation of an uncommitted entry', () => {
   test.each<[MissingReplica['because'], string]>([
     ['notSent', 'the entry was never sent'],
     ['lost', 'the message with the entry was lost'],
-    ['rejected', 'the entry was sent but not accepted'],
+    ['entryRejected', 'the entry was sent but not accepted'],
     ['noLongerStored', 'had the entry, but it is no longer in the log'],
   ])('labels a server with the reason %s when there is no leader to resend the entry', (reason, text) => {
     const diagnosis = {
@@ -335,7 +335,7 @@ describe('the explanation of an uncommitted entry', () => {
     expect(
       diagnosisLines({
         ...commitUnknown,
-        obstacle: 'unreached',
+        obstacle: 'leaderCannotReachServer',
         missing: [{ server: 3, because: 'cut', at: Infinity }],
       }),
     ).toEqual(['S1 knows that the entry is committed but can’t inform S3.', 'S3: unreachable from S1']));
@@ -424,7 +424,7 @@ describe('the explanation of why there is no leader', () => {
       candidates: [],
       slowVoteRound: null,
     },
-    ...{ nextToTimeOut: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
+    ...{ nextToTimeOut: 0, at: Infinity, isClockManual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
   test.each<[number, number, string]>([
     [0, 0, 'No server can win an election, because none of the required voters is up.'],
@@ -461,7 +461,7 @@ describe('the explanation of why there is no leader', () => {
   });
 
   test('says that timers don’t expire by themselves under the manual clock', () =>
-    expect(diagnosisLines({ ...noLeader, manual: true })).toEqual([
+    expect(diagnosisLines({ ...noLeader, isClockManual: true })).toEqual([
       'With the manual clock, a timer expires only when you fire it.',
     ]));
 
@@ -479,7 +479,7 @@ describe('the explanation of why there is no leader', () => {
   const candidate: Candidacy = {
     ...{ server: 4, isPreVote: false, term: 5, votes: 2, needed: 3, mayWin: false },
     missing: [
-      { ...voteDefaults, server: 1, because: 'votedFor', votedFor: 2 },
+      { ...voteDefaults, server: 1, because: 'votedForAnother', votedFor: 2 },
       { ...voteDefaults, server: 5, because: 'cut' },
     ],
   };
@@ -564,7 +564,7 @@ describe('the explanation of why there is no leader', () => {
       ...{ server, isPreVote: false, term: 5, votes: 1, needed: 3, mayWin: false },
       missing: serverIds
         .filter((other) => other !== server)
-        .map((other) => ({ ...voteDefaults, server: other, because: 'votedFor' as const, votedFor: other })),
+        .map((other) => ({ ...voteDefaults, server: other, because: 'votedForAnother' as const, votedFor: other })),
     }));
     expect(diagnosisLines({ ...noLeader, candidates })).toEqual([
       'S1, S2 and S3 each have 1 of the 3 votes they need to win term 5.',

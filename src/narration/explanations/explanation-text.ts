@@ -47,7 +47,7 @@ function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeL
       return leader === NOBODY
         ? richText`the message with the entry was lost`
         : richText`the last message was lost, so ${serverRef(leader)} will retry`;
-    case 'mismatch':
+    case 'consistencyCheckFailed':
       return richText`the consistency check failed, so ${serverRef(leader)} is moving nextIndex back`;
     case 'lostAcknowledgedEntries':
       return richText`previously acknowledged entries are missing from the log, and ${serverRef(leader)} won’t resend them`;
@@ -57,7 +57,7 @@ function missingReplyLabel(reason: MissingReplicaReason, leader: ServerId, timeL
       return richText`in a higher term, so ${serverRef(leader)}’s requests are rejected`;
     case 'notSent':
       return leader === NOBODY ? richText`the entry was never sent` : richText`the entry has not been sent yet`;
-    case 'rejected':
+    case 'entryRejected':
       return richText`the entry was sent but not accepted`;
     case 'noLongerStored':
       return richText`had the entry, but it is no longer in the log`;
@@ -84,7 +84,7 @@ export const EXPLANATION_TEXT = {
         return richText`Why did this happen?`;
       case 'entry':
         return richText`What happened to entry ${question.index} in ${serverRef(question.server)}’s log?`;
-      case 'unsent':
+      case 'unsentEntry':
         return richText`Why can’t entry ${question.index} be sent?`;
       case 'role':
         return richText`Why is ${serverRef(question.server)} in its current state?`;
@@ -98,9 +98,9 @@ export const EXPLANATION_TEXT = {
         return richText`Why is there no leader?`;
       case 'voter':
         return richText`Why doesn’t ${serverRef(question.server)} count toward a majority?`;
-      case 'members':
+      case 'configuration':
         return richText`Why does ${serverRef(question.server)} use this configuration?`;
-      case 'change':
+      case 'membershipChange':
         return richText`Why hasn’t the membership change finished?`;
     }
   },
@@ -348,7 +348,7 @@ export const EXPLANATION_TEXT = {
         return richText`didn’t reply to ${serverRef(candidate)}`;
       case 'preVoteWasDenied':
         return richText`rejected ${serverRef(candidate)}’s request`;
-      case 'votedFor':
+      case 'votedForAnother':
         return votedFor === server
           ? richText`${isPlural ? 'each ' : ''}voted for itself`
           : richText`voted for ${serverRef(votedFor)}`;

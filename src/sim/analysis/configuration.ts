@@ -36,7 +36,7 @@ export function newestLeader({ nodes }: World): SimNode | null {
 
 type EntryPosition = Pick<Entry, 'index' | 'term'>;
 const configurationPositionOf = ({ server: { persistent } }: SimNode): EntryPosition =>
-  // `change` is the log's last configuration entry. If that was compacted, the snapshot (`base`) takes its place.
+  // If the log's last configuration entry was compacted, the snapshot takes its place.
   lastConfigurationEntry(persistent.log) ??
   (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
 const NO_CHANGE: EntryPosition = { index: 0, term: 0 };

@@ -13,7 +13,6 @@ export const commitRule: CheckHooks = {
   commitAdvanced: ({ ghostState, server, after, report }) => {
     const { log, currentTerm } = after.persistent;
     const { commitIndex } = after.volatile;
-    // `committedMatchIndex` is how far this server's log is already known to match the committed entries.
     for (
       let index = Math.max(ghostState.committedMatchIndex[server]!, log.base.index) + 1;
       index <= commitIndex;

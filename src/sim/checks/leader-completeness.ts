@@ -10,7 +10,6 @@ import type { CheckHooks } from './hooks.ts';
  */
 export const leaderCompleteness: CheckHooks = {
   elected: ({ ghostState, server, after, report }) => {
-    // `committedMatchIndex` is how far each server's log is already known to match the committed entries.
     const { currentTerm, log } = after.persistent;
     // Entries that the snapshot covers count as present.
     for (

@@ -25,5 +25,5 @@ export function randomChoice(world: World): TypedCommand | null {
 
 /** Returns a random integer from 0 to `limit` - 1. */
 function drawBelow({ run, events }: World, stream: number, limit: number): number {
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.manualClockChoice, stream, 0), events), limit - 1);
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.manualClockChoice, stream), events), limit - 1);
 }

@@ -63,7 +63,6 @@ export function toHistoryAction({ command, outcome, result, remark }: SimOperati
   const op = command['op'] as 'set' | 'get' | 'delete' | 'increment';
   if (op === 'set') return { op: 'put', value: String(command['value']) };
   if (outcome !== 'done') return { op };
-  // The remark `noValue` means that the key had no value.
   return op === 'get' && remark === 'noValue' ? { op, result: null } : { op, result };
 }
 

@@ -15,7 +15,7 @@ import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/f
 import { DEFAULT_SETTINGS } from '../settings/settings.ts';
 import { MS } from '../util/time.ts';
 import { MAX_ATTEMPTS } from './client.ts';
-import { clientStatusOf } from './knowledge.ts';
+import { clientStatusOf } from './client-status.ts';
 
 /** Returns the one client operation of a test, whether it has finished or is pending. */
 const onlyOperation = (world: World): SimOperation =>

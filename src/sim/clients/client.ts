@@ -4,7 +4,7 @@
  * because without a session it could be executed twice (§8). If the client can't tell what happened, the outcome is
  * `unknown`.
  */
-import type { Command, Index, RequestId, ServerId } from '../../raft/core/types.ts';
+import { type Command, type Index, NOBODY, type RequestId, type ServerId } from '../../raft/core/types.ts';
 import type { ClientResponse, Envelope } from '../state/envelope.ts';
 import { transmit } from '../network/network.ts';
 import { ScheduledKind, enqueue, removeWhere } from '../state/event-queue.ts';
@@ -23,7 +23,7 @@ const RETRY_PAUSE: Micros = 50_000;
 /** The client gives up after this many requests for one operation. */
 export const MAX_ATTEMPTS = 20;
 
-/** Starts an operation. If `target` is 0, the client picks a server, which may be down. `readMode` is null for a write. */
+/** Starts an operation. For `ANY_SERVER`, the client picks a server, which may be down. `readMode` is null for a write. */
 export function invokeOperation(
   world: World,
   client: SimClient,
@@ -166,7 +166,7 @@ function retryOrFinish(world: World, operation: SimOperation): void {
   const { readMode, needsSession, retries, attempts, contactedServer, target } = operation;
   const client = clientOf(world.clients, operation.client);
   // Forget a leader that didn't respond or has stepped down, because it may be isolated or paused (CL-1).
-  if (client.presumedLeader === contactedServer) client.presumedLeader = 0;
+  if (client.presumedLeader === contactedServer) client.presumedLeader = NOBODY;
   const mayRepeat = readMode !== null || needsSession || retries < clientSetting(world.settings, client, 'retries');
   if (!mayRepeat || attempts >= MAX_ATTEMPTS)
     return finishOperation(world, operation, needsSession ? 'gaveUp' : 'unknown');
@@ -198,7 +198,6 @@ export function retryOperation(world: World, operation: SimOperation): void {
 
 export function startRequestTimer(world: World, { client, request }: SimOperation): void {
   const timeout = clientSetting(world.settings, clientOf(world.clients, client), 'clientTimeout');
-  // `nextSeq` orders the events that are due at the same time.
   enqueue(world.queue, world.now + timeout, world.nextSeq++, ScheduledKind.clientTimeout, request, null);
 }
 
@@ -254,7 +253,7 @@ function tryAnotherServer(world: World, operation: SimOperation, rejectedBy: Ser
   const client = clientOf(world.clients, operation.client);
   client.presumedLeader = leaderHint === rejectedBy ? 0 : leaderHint;
   if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
-  if (client.presumedLeader !== 0) return sendRequest(world, operation, client.presumedLeader, 'redirected');
+  if (client.presumedLeader !== NOBODY) return sendRequest(world, operation, client.presumedLeader, 'redirected');
   if (world.isClockManual)
     return sendRequest(world, operation, anotherServer(world, client, rejectedBy), 'tryingAnotherServer');
   // Use a new request id, so that the timeout of the rejected request is ignored.

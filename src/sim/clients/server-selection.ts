@@ -7,10 +7,7 @@ import type { ReadModeId } from '../settings/read-modes.ts';
 
 /** Returns a random integer from 0 to `max`. Each client has its own random stream. */
 export const drawClientRandomInt = ({ run }: World, client: SimClient, max: number): number =>
-  scaleRandom(
-    drawRandom(run.seed, streamOf(RandomPurpose.clientChoice, client.id - 1, 0), client.randomDrawCount++),
-    max,
-  );
+  scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.clientChoice, client.id - 1), client.randomDrawCount++), max);
 
 /** Whether only a leader can serve the operation. `mode` is its read mode, or null for a write. */
 export const needsLeader = (mode: ReadModeId | null): boolean => mode !== 'any' && mode !== 'follower';

@@ -1,7 +1,7 @@
 /** Generates the operations that clients send automatically. The run stores only the rates, not each operation. */
 import type { Command } from '../../raft/core/types.ts';
 import type { ClientSettingId, SettingId } from '../settings/settings.ts';
-import { ScheduledKind, enqueue } from '../state/event-queue.ts';
+import { enqueue, NOT_QUEUED, ScheduledKind } from '../state/event-queue.ts';
 import type { EventId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
@@ -33,7 +33,7 @@ const rateOf = ({ settings }: World, client: SimClient): number =>
 export function scheduleNextOperation(world: World, client: SimClient, since: Micros): void {
   const rate = rateOf(world, client);
   // A queue entry runs only if its sequence number is `nextWorkloadSeq`, so this cancels any scheduled operation.
-  client.nextWorkloadSeq = -1;
+  client.nextWorkloadSeq = NOT_QUEUED;
   if (rate === 0 || world.isClockManual || client.awaitedOperationId !== 0) return;
   const meanInterval = Math.round(SECOND / rate);
   const interval = isOpenLoop(world, client)

@@ -8,11 +8,11 @@ import { cutClientFrom } from '../network/network.ts';
 import { isReadModeId } from '../settings/read-modes.ts';
 import type { CommandHandlers } from './handler.ts';
 import { rejectCommand, unknownServer } from './preconditions.ts';
+import { ANY_SERVER } from '../state/types.ts';
 
 export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   write: {
-    // A `target` of 0 lets the client choose the server.
-    check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
+    check: (world, { target }) => (target === ANY_SERVER ? null : unknownServer(world, target)),
     apply: (world, { op, key, value, target, client = FIRST_CLIENT }) => {
       // The last argument of `invokeOperation` is the read mode, which is null for a write.
       const command = op === 'set' ? { op, key, value } : { op, key };
@@ -20,7 +20,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
     },
   },
   read: {
-    check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
+    check: (world, { target }) => (target === ANY_SERVER ? null : unknownServer(world, target)),
     apply: (world, { key, mode: readMode, target, client = FIRST_CLIENT }) => {
       invokeOperation(
         world,

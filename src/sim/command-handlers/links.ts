@@ -3,7 +3,7 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { LINK_COMMANDS } from '../commands/links.ts';
 import { degradeLink, findDegradedLink } from '../network/degraded-links.ts';
 import { cutLink, openLink, restoreLink } from '../network/network.ts';
-import { isCut, type World } from '../state/world.ts';
+import { isCut, LINK_CUT, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { isFaulty, rejectCommand, unknownLink, unknownServer } from './preconditions.ts';
 
@@ -75,8 +75,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   healAll: {
     check: ({ cutLinks, degradedLinks, clients }) =>
-      // `cutLinks` has a 1 for each direction of a link that is cut.
-      cutLinks.includes(1) ||
+      cutLinks.includes(LINK_CUT) ||
       degradedLinks.length > 0 ||
       clients.all.some(({ disconnectedServers }) => disconnectedServers.length > 0)
         ? null

@@ -15,6 +15,7 @@ import { setEventServer } from '../state/event-draft.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
+import { ANY_SERVER } from '../state/types.ts';
 
 export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = {
   promote: {
@@ -97,9 +98,9 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
   },
 };
 
-/** Rejects unless `leader` is a running leader. 0 means the leader of the highest term. */
+/** Rejects unless `leader` is a running leader. `ANY_SERVER` means the leader of the highest term. */
 function noLeader(world: World, leader: ServerId): CommandRejection | null {
-  if (leader === 0) {
+  if (leader === ANY_SERVER) {
     const currentLeader = newestLeader(world);
     if (currentLeader !== null) return notRunning(world, currentLeader.id);
     if (findElectionDeadlock(world) !== null) return rejectCommand('electionDeadlock');

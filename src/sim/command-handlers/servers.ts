@@ -10,11 +10,12 @@ import { compactServerLog, stepServer } from '../engine/raft-driver.ts';
 import { setClockRate } from '../engine/server-clock.ts';
 import { dropTimers, freezeTimers, thawTimers } from '../engine/timers.ts';
 import { setEventServer } from '../state/event-draft.ts';
-import { ScheduledKind, enqueue, FROM_INBOX } from '../state/event-queue.ts';
+import { enqueue, FROM_INBOX, NOT_QUEUED, ScheduledKind } from '../state/event-queue.ts';
 import { EMPTY_STATE_MACHINE, stateMachineAt } from '../state/state-machine.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
+import { ALL_APPLIED_ENTRIES } from '../state/types.ts';
 
 export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   crash: {
@@ -31,7 +32,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.hasBooted = true;
       node.pendingWrites = [];
       // This invalidates the queue entry that would have completed the oldest write.
-      node.oldestWriteSeq = -1;
+      node.oldestWriteSeq = NOT_QUEUED;
       node.sendsAwaitingDisk = [];
       node.inbox = [];
       node.writeNotifications = [];
@@ -131,7 +132,6 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const { base: snapshotBase } = raftServer.persistent.log;
       const { lastApplied } = stateMachine;
       if (upTo > lastApplied) return rejectCommand('notApplied', { server, index: upTo, applied: lastApplied });
-      // An `upTo` of 0 means all applied entries.
       const lastIncludedIndex = upTo || lastApplied;
       return lastIncludedIndex > snapshotBase.index
         ? null
@@ -140,7 +140,11 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     apply: (world, { server, upTo }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);
-      compactServerLog(world, node, upTo === 0 ? node.stateMachine : stateMachineAt(node.server.persistent.log, upTo));
+      compactServerLog(
+        world,
+        node,
+        upTo === ALL_APPLIED_ENTRIES ? node.stateMachine : stateMachineAt(node.server.persistent.log, upTo),
+      );
     },
   },
   transfer: {

@@ -3,6 +3,7 @@ import { isReadModeId, READ_MODE_IDS, readModeOf } from '../settings/read-modes.
 import { serverNames } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 import { FIRST_CLIENT } from './params.ts';
+import { ANY_SERVER } from '../state/types.ts';
 
 /** Keys and values are short because they are drawn in a log cell. */
 const MAX_KEY_LENGTH = 8;
@@ -47,7 +48,7 @@ export const CLIENT_COMMANDS = [
       CLIENT_PARAM,
     ],
     sentence: (args) => {
-      const recipient = args.target === 0 ? 'the server that it believes is the leader' : `S${args.target}`;
+      const recipient = args.target === ANY_SERVER ? 'the server that it believes is the leader' : `S${args.target}`;
       return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${writeText(args)} to ${recipient}.`;
     },
     summary: () => 'Client write',
@@ -66,7 +67,7 @@ export const CLIENT_COMMANDS = [
       CLIENT_PARAM,
     ],
     sentence: ({ key, mode: readMode, target, client = FIRST_CLIENT }) =>
-      `C${client} reads ${key}${target === 0 ? '' : ` from S${target}`}${isReadModeId(readMode) ? ` in “${readModeOf(readMode).label}” mode` : ''}.`,
+      `C${client} reads ${key}${target === ANY_SERVER ? '' : ` from S${target}`}${isReadModeId(readMode) ? ` in “${readModeOf(readMode).label}” mode` : ''}.`,
     summary: () => 'Client read',
     shortSummary: ({ key }) => `get ${key}`,
   }),

@@ -1,6 +1,7 @@
 /** Commands that apply to one server: its process, timers, disk and clock. */
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
+import { ALL_APPLIED_ENTRIES } from '../state/types.ts';
 
 export const SERVER_COMMANDS = [
   defineCommand({
@@ -108,10 +109,13 @@ export const SERVER_COMMANDS = [
         default: 0,
       },
     ],
-    sentence: ({ server, upTo }) => `You make S${server} take a snapshot${upTo === 0 ? '' : ` up to index ${upTo}`}.`,
+    sentence: ({ server, upTo }) =>
+      `You make S${server} take a snapshot${upTo === ALL_APPLIED_ENTRIES ? '' : ` up to index ${upTo}`}.`,
     summary: ({ server }) => `S${server} takes a snapshot`,
     shortSummary: ({ server, upTo }) =>
-      upTo === 0 ? `S${server} takes a snapshot` : `S${server} compacts ${upTo === 1 ? 1 : `1–${upTo}`}`,
+      upTo === ALL_APPLIED_ENTRIES
+        ? `S${server} takes a snapshot`
+        : `S${server} compacts ${upTo === 1 ? 1 : `1–${upTo}`}`,
     shortLabel: 'Snapshot',
     isOffered: ({ server }) => server?.status === 'up' && server.lastApplied > server.snapshotIndex,
   }),

@@ -3,8 +3,7 @@ import type { SessionEvent } from '../../raft/clients/sessions.ts';
 import type { ServerId, WaitingRead } from '../../raft/core/types.ts';
 import { checkName, CHECKS } from '../checks/index.ts';
 import { type CommandParam, FIRST_CLIENT } from '../commands/params.ts';
-import type { MessageKind } from '../state/types.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER, type MessageKind } from '../state/types.ts';
 import { type ConditionDefinition, defineCondition } from './define.ts';
 
 const SERVER_PARAM = {
@@ -22,7 +21,7 @@ const INDEX_PARAM = {
   max: 1_000_000,
 } as const satisfies CommandParam;
 
-/** Returns a name such as "S3", or `anyServerText` if `server` is 0. */
+/** Returns a name such as "S3", or `anyServerText`. */
 export const serverOrAny = (server: ServerId, anyServerText: string): string =>
   server === ANY_SERVER ? anyServerText : `S${server}`;
 

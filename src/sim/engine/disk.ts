@@ -8,7 +8,7 @@ import type { Effect, ServerId, WriteId } from '../../raft/core/types.ts';
 import { recordAcknowledgment } from '../checks/monitor.ts';
 import { transmit } from '../network/network.ts';
 import type { DiskWrite, SimNode } from '../state/node.ts';
-import { ScheduledKind, enqueue } from '../state/event-queue.ts';
+import { enqueue, NOT_QUEUED, ScheduledKind } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import { CLIENT, type Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -41,14 +41,13 @@ function writeJitter({ run, settings }: World, { id }: SimNode, write: WriteId):
   if (settings.diskLatency === 0) return 0;
   const { writeJitter = 0 } = run.options;
   if (writeJitter === 0) return 0;
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.diskWriteJitter, id, 0), write), writeJitter);
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.diskWriteJitter, id), write), writeJitter);
 }
 
 /** Makes the oldest pending write durable and returns it. */
 export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   const write = node.pendingWrites.shift()!;
-  // `oldestWriteSeq` is the sequence number of the oldest write's entry in the event queue, or -1 if there is none.
-  node.oldestWriteSeq = -1;
+  node.oldestWriteSeq = NOT_QUEUED;
   makeDurable(world, node, write);
   if (node.pendingWrites.length > 0) scheduleOldest(world, node);
   return write;

@@ -1,7 +1,5 @@
 /**
- * Finishes an event: runs the safety checks and sets the marks that classify it.
- *
- * Marks are `EventMark` bit flags. `eventHash` is a running hash of all events so far.
+ * Finishes an event: runs the safety checks, sets the marks that classify it, and adds it to the hash of all events.
  */
 import type { RuleReport } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt, lastConfigurationEntry } from '../../raft/core/log.ts';
@@ -10,8 +8,8 @@ import { lacksMajority } from '../../raft/replication/reports.ts';
 import { checkRemainingChanges } from '../checks/monitor.ts';
 import { entryAtEvenIfCompacted } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
-import { mixBits } from '../util/random.ts';
-import { CLIENT, type EventKind, EventMark } from '../state/types.ts';
+import { GOLDEN_RATIO_MULTIPLIER, mixBits, MURMUR_MULTIPLIER } from '../util/random.ts';
+import { CLIENT, type EventKind, EventMark, NO_MESSAGE } from '../state/types.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
 /** Ends the event that `beginEvent` started. */
@@ -28,9 +26,12 @@ export function finishEvent(world: World, kind: EventKind): void {
     if (world.ghostState !== null) checkRemainingChanges(world, world.ghostState, node);
   }
   currentEvent.marks |= marksOf(world, currentEvent);
-  const messageId = currentEvent.envelope === null ? 0 : currentEvent.envelope.id;
+  const messageId = currentEvent.envelope === null ? NO_MESSAGE : currentEvent.envelope.id;
   world.eventHash = mixBits(
-    world.eventHash ^ world.now ^ Math.imul(server + 1, 0x9e3779b1) ^ Math.imul(messageId, 0x85ebca6b),
+    world.eventHash ^
+      world.now ^
+      Math.imul(server + 1, GOLDEN_RATIO_MULTIPLIER) ^
+      Math.imul(messageId, MURMUR_MULTIPLIER),
   );
   world.events++;
   world.eventsAtCurrentTime++;

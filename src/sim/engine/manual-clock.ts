@@ -6,7 +6,7 @@ import { startRequestTimer, retryAllNow } from '../clients/client.ts';
 import { ensureAllWorkloads } from '../clients/workload.ts';
 import { resumeWrites } from './disk.ts';
 import { holdAllMessages, sendAllHeld } from '../network/network.ts';
-import { ScheduledKind, removeWhere } from '../state/event-queue.ts';
+import { NOT_QUEUED, removeWhere, ScheduledKind } from '../state/event-queue.ts';
 import { restartTimer, timerOf, TIMERS } from './timers.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -30,7 +30,7 @@ export function switchToManualClock(world: World): void {
   holdAllMessages(world);
   removeWhere(world.queue, ({ kind }) => AUTOMATIC_KINDS.includes(kind));
   // The timers no longer have queue entries.
-  for (const node of world.nodes) for (const kind of TIMERS) timerOf(node, kind).queuedSeq = -1;
+  for (const node of world.nodes) for (const kind of TIMERS) timerOf(node, kind).queuedSeq = NOT_QUEUED;
   retryAllNow(world);
 }
 

@@ -28,7 +28,7 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
       ? step(node.server, input, world.options, leaseClock(world, node))
       : world.externalStep(node, input);
   node.server = server;
-  // If the log has a configuration entry (`change`), the quorum may change within this event, so check after each step.
+  // If the log has a configuration entry, the quorum may change within this event, so check after each step.
   if (world.ghostState !== null && lastConfigurationEntry(server.persistent.log) !== null)
     checkServer(world, world.ghostState, node);
   reportFiredRules(world, reports);

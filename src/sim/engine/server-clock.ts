@@ -4,6 +4,7 @@ import type { Settings } from '../settings/settings.ts';
 import { type SimNode, ACCURATE_CLOCK } from '../state/node.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
+import { PER_MILLE } from '../util/rates.ts';
 
 /** Returns the time on the server's clock. A paused server's clock is stopped, as in a suspended virtual machine. */
 export function serverTime(
@@ -30,8 +31,7 @@ export function setClockRate(world: World, node: SimNode, ratePercent: number): 
 
 /** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound (LL-1). */
 export const leaseDuration = ({ electionTimeoutMin, driftBound }: Settings): Micros =>
-  // `driftBound` is in thousandths.
-  Math.floor((electionTimeoutMin * 1000) / (1000 + driftBound));
+  Math.floor((electionTimeoutMin * PER_MILLE) / (PER_MILLE + driftBound));
 
 /** The clock that is passed to Raft, which needs one only for leases. */
 export const leaseClock = (world: World, node: SimNode): Clock | undefined =>

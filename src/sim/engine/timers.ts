@@ -8,7 +8,7 @@ import { activeRules } from '../../raft/core/rules.ts';
 import { ELECTION_TIMER_RULES } from '../../raft/roles/election-timer.ts';
 import type { SimNode, ServerTimer } from '../state/node.ts';
 import { realDuration } from './server-clock.ts';
-import { ScheduledKind, enqueue } from '../state/event-queue.ts';
+import { enqueue, NOT_QUEUED, ScheduledKind } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -92,20 +92,19 @@ export function dropTimers(node: SimNode): void {
  */
 export function isTimerDue(node: SimNode, kind: TimerKind, seq: number): boolean {
   const timer = timerOf(node, kind);
-  // `queuedSeq` identifies the timer's queue entry (-1 for none), and `seq` its latest deadline.
   return timer.queuedSeq === seq && timer.seq === seq && timer.deadline !== Infinity;
 }
 
 /** Call this after dequeuing an entry that is due. */
 export function markTimerDequeued(node: SimNode, kind: TimerKind): void {
-  timerOf(node, kind).queuedSeq = -1;
+  timerOf(node, kind).queuedSeq = NOT_QUEUED;
 }
 
 /** Call this after dequeuing an entry that is not due. */
 export function requeueTimer(world: World, node: SimNode, kind: TimerKind, seq: number): void {
   const timer = timerOf(node, kind);
   if (timer.queuedSeq !== seq) return;
-  timer.queuedSeq = -1;
+  timer.queuedSeq = NOT_QUEUED;
   if (timer.deadline !== Infinity) queueTimer(world, node, kind, timer);
 }
 
@@ -117,7 +116,7 @@ function startTimer(world: World, node: SimNode, kind: TimerKind, deadline: Micr
   }
   timer.deadline = deadline;
   timer.seq = world.nextSeq++;
-  if (!world.isClockManual && (timer.queuedSeq < 0 || deadline < timer.queuedTime))
+  if (!world.isClockManual && (timer.queuedSeq === NOT_QUEUED || deadline < timer.queuedTime))
     queueTimer(world, node, kind, timer);
 }
 
@@ -133,8 +132,7 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
 function electionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.settings;
   const counter = node.electionDrawCount++;
-  // The last argument of `streamOf` is the other end of a link. It is 0 for a server's own streams.
-  const randomBits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id, 0), counter);
+  const randomBits = drawRandom(world.run.seed, streamOf(RandomPurpose.electionTimeout, node.id), counter);
   const drawnTimeout = electionTimeoutMin + scaleRandom(randomBits, electionTimeoutMax - electionTimeoutMin);
   const timeout = activeRules(ELECTION_TIMER_RULES, world.options).electionTimeout(drawnTimeout, electionTimeoutMin);
   return timerJitter === 0 ? timeout : timeout + jitter(world, node, RandomPurpose.electionJitter, counter);
@@ -154,13 +152,10 @@ function minElectionTimeout(world: World, node: SimNode): Micros {
 }
 
 function jitter(world: World, node: SimNode, purpose: RandomPurpose, counter: number): Micros {
-  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, node.id, 0), counter), world.settings.timerJitter);
+  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, node.id), counter), world.settings.timerJitter);
 }
 
 /** Returns the random delay before a candidate sends RequestVote. All requests of one election get the same delay. */
 export function voteRequestDelay({ run }: World, { id, electionDrawCount }: SimNode, maxDelay: Micros): Micros {
-  return scaleRandom(
-    drawRandom(run.seed, streamOf(RandomPurpose.voteRequestDelay, id, 0), electionDrawCount),
-    maxDelay,
-  );
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.voteRequestDelay, id), electionDrawCount), maxDelay);
 }

@@ -1,7 +1,7 @@
 /** Generates log puzzles. Their logs come from a simulated run, so Raft can produce them. */
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
-import { createRandomSource, type RandomSource } from '../random-runs/random-source.ts';
+import { createRandomSource, oneIn, type RandomSource } from '../random-runs/random-source.ts';
 import { withCurrentTerms } from '../starting-logs/validity.ts';
 import { levelOf, type PuzzleLevel } from './levels.ts';
 import { playTerms } from './planned-run.ts';
@@ -29,7 +29,7 @@ export function planPuzzle(
   level: PuzzleLevel,
   random: RandomSource,
 ): { readonly plans: readonly TermPlan[]; readonly downServers: readonly ServerId[] } {
-  const isLastLeaderDown = random(2) === 0;
+  const isLastLeaderDown = oneIn(3, random);
   for (;;) {
     const plans = [planFirstTerm(random)];
     for (let term = 2; term <= MAX_TERM; term++) {

@@ -13,8 +13,9 @@ import {
   removeWhere,
 } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
-import { CLIENT, type MessageId, type Micros } from '../state/types.ts';
-import { linkIndex, type World } from '../state/world.ts';
+import { CLIENT, type MessageId, type Micros, NO_MESSAGE } from '../state/types.ts';
+import { LINK_CUT, LINK_OPEN, linkIndex, type World } from '../state/world.ts';
+import { PER_MILLE, PER_MILLE_PER_PERCENT } from '../util/rates.ts';
 
 /**
  * Sends a message. All random streams of a directed link share one counter, so changing one setting doesn't reshuffle
@@ -24,14 +25,17 @@ import { linkIndex, type World } from '../state/world.ts';
 export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], sendDelay = 0): void {
   const link = linkIndex(world, from, to);
   const counter = world.sentCountByLink[link]!++;
-  if (world.cutLinks[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
-    // The link is cut, so the message is lost immediately. The 0 means that it is not a duplicate.
-    const envelope = createEnvelope(world, from, to, world.now, 'lose', 0, body);
+  if (
+    world.cutLinks[link] === LINK_CUT ||
+    ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))
+  ) {
+    // The link is cut, so the message is lost immediately.
+    const envelope = createEnvelope(world, from, to, world.now, 'lose', NO_MESSAGE, body);
     enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.lossOnCutLink, world.events, envelope);
     return;
   }
   if (world.isClockManual) {
-    world.heldMessages.push(createEnvelope(world, from, to, Infinity, 'held', 0, body));
+    world.heldMessages.push(createEnvelope(world, from, to, Infinity, 'held', NO_MESSAGE, body));
     return;
   }
   const { duplication } = world.settings;
@@ -62,8 +66,8 @@ function isLost(world: World, from: ServerId, to: ServerId, counter: number): bo
   if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
   const degradedLink = findDegradedLink(world, from, to);
   return (
-    // A link's loss is a percentage, and `drawChance` takes thousandths.
-    degradedLink !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, degradedLink.loss * 10)
+    degradedLink !== undefined &&
+    drawChance(world, RandomPurpose.flakyLink, from, to, counter, degradedLink.loss * PER_MILLE_PER_PERCENT)
   );
 }
 
@@ -122,7 +126,7 @@ export function sendDuplicate(world: World, original: Envelope): void {
 
 /** Cuts one direction of a link. Each message in flight on it is lost immediately, in a separate event. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
-  world.cutLinks[linkIndex(world, from, to)] = 1;
+  world.cutLinks[linkIndex(world, from, to)] = LINK_CUT;
   stopMessages(world, (envelope) => envelope.from === from && envelope.to === to);
 }
 
@@ -140,7 +144,7 @@ function stopMessages(world: World, isStopped: (envelope: Envelope) => boolean):
 }
 
 export function openLink(world: World, from: ServerId, to: ServerId): void {
-  world.cutLinks[linkIndex(world, from, to)] = 0;
+  world.cutLinks[linkIndex(world, from, to)] = LINK_OPEN;
 }
 
 /** Makes one direction of a link fully healthy: not cut, flaky or slow. */
@@ -243,7 +247,7 @@ function drawChance(
   counter: number,
   perMille: number,
 ): boolean {
-  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), 999) < perMille;
+  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), PER_MILLE - 1) < perMille;
 }
 
 /**
@@ -253,7 +257,7 @@ function drawChance(
 export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const ids = world.nodes.map(({ id }) => id);
   const areConnected = (a: ServerId, b: ServerId) =>
-    world.cutLinks[linkIndex(world, a, b)] === 0 || world.cutLinks[linkIndex(world, b, a)] === 0;
+    world.cutLinks[linkIndex(world, a, b)] === LINK_OPEN || world.cutLinks[linkIndex(world, b, a)] === LINK_OPEN;
   const sides: ServerId[][] = [];
   for (const id of ids) {
     const connectedSides = sides.filter((side) => side.some((other) => areConnected(id, other)));

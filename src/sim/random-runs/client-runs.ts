@@ -24,7 +24,9 @@ import { ACCURATE_CLOCK } from '../state/node.ts';
 import { randomRun, type RandomRunResult, type RandomRunOptions } from './fault-runs.ts';
 import { healAllFaults, type LivenessFailure, TIME_TO_ELECT } from './liveness.ts';
 import { changeMembershipRandomly, executeWithRandomArgs } from './random-commands.ts';
-import { createRandomSource, pickRandom, type RandomSource } from './random-source.ts';
+import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
+import { ANY_SERVER } from '../state/types.ts';
+import { PER_MILLE_PER_PERCENT } from '../util/rates.ts';
 
 /** Whether a client retries a write with an unknown outcome: not at all, with a session, or without one ('blind'). */
 export const RETRY_POLICIES = ['none', 'sessions', 'blind'] as const;
@@ -52,11 +54,11 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
   const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const world = createWorld(randomClientRun(seed, random, modes, options));
   const breaksClocks = allowsClockFaults || !modes.includes('lease');
-  const changesMembers = random(3) === 0;
+  const changesMembers = oneIn(4, random);
   for (let step = 0; step < steps; step++) {
     // Wait for up to 4 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (12 + random(7))));
-    if (changesMembers && random(5) === 0) changeMembershipRandomly(world, random, breaksClocks);
+    if (changesMembers && oneIn(6, random)) changeMembershipRandomly(world, random, breaksClocks);
     else injectFault(world, random, modes, breaksClocks);
     readAtEveryLeader(world, random, modes);
     onStep?.(world);
@@ -76,7 +78,7 @@ export function injectFault(
   modes: readonly ReadModeId[],
   breaksClocks: boolean,
 ): void {
-  if (random(9) === 0) replaceLeader(world, random, pickRandom(modes, random), breaksClocks);
+  if (oneIn(10, random)) replaceLeader(world, random, pickRandom(modes, random), breaksClocks);
   else executeRandomFault(world, random, breaksClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
 }
 
@@ -113,7 +115,7 @@ export function randomClientRun(
     servers,
     enabledOptions,
     extraDisabledRules = [],
-    retryPolicy = random(2) === 0 ? 'none' : 'sessions',
+    retryPolicy = oneIn(3, random) ? 'none' : 'sessions',
   } = options;
   const run = randomRun(seed, random, servers, enabledOptions);
   const settings = toRunSettings({
@@ -153,28 +155,29 @@ const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'expi
 function executeRandomFault(world: World, random: RandomSource, faults: readonly CommandName[]): void {
   const server = 1 + random(world.nodes.length - 1);
   const leader = newestLeader(world)?.id ?? server;
-  switch (random(11)) {
-    case 0:
-    case 1:
+  switch (
+    pickWeighted({ heal: 2, isolateLeader: 1, restart: 1, transfer: 1, drift: 1, duplicate: 1, anyFault: 5 }, random)
+  ) {
+    case 'heal':
       return healClientFaults(world);
-    case 2:
+    case 'isolateLeader':
       executeCommand(world, 'partition', { sides: [[leader]] });
       return;
-    case 3:
+    case 'restart':
       return crashAndRestart(world, server);
-    case 4:
+    case 'transfer':
       executeCommand(world, 'transfer', { server: leader, to: server });
       return;
-    case 5:
+    case 'drift':
       // Stay within the drift bound that leases assume.
       executeCommand(world, 'drift', {
         server,
-        rate: ACCURATE_CLOCK.ratePercent + random(world.settings.driftBound / 10),
+        rate: ACCURATE_CLOCK.ratePercent + random(world.settings.driftBound / PER_MILLE_PER_PERCENT),
       });
       return;
-    case 6:
+    case 'duplicate':
       return duplicateRandomMessage(world, random);
-    default:
+    case 'anyFault':
       return executeWithRandomArgs(world, pickRandom(faults, random), random);
   }
 }
@@ -196,11 +199,11 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, bre
   advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
   executeCommand(world, 'partition', { sides: [[oldLeader.id]] });
   if (breaksClocks) executeCommand(world, 'drift', { server: oldLeader.id, rate: 10 + random(90) });
-  if (random(1) === 0)
+  if (oneIn(2, random))
     for (const node of world.nodes) if (node !== oldLeader && node !== rival) crashAndRestart(world, node.id);
   advanceUntil(world, () => (newestLeader(world) ?? oldLeader) !== oldLeader);
   const id = world.clients.nextOperationId;
-  executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
+  executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? ANY_SERVER });
   advanceUntil(world, () => world.clients.pendingOperations.every((operation) => operation.id !== id));
   executeCommand(world, 'read', { key: 'x', mode, target: oldLeader.id });
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: writeRate });

@@ -33,9 +33,9 @@ import {
 import { OPTION_IDS, PRESETS } from '../settings/options.ts';
 import { awaitReplication, checkLiveness, healAllFaults, type LivenessFailure } from './liveness.ts';
 import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
-import type { InitialServer } from '../state/types.ts';
+import { ANY_SERVER, type InitialServer } from '../state/types.ts';
 import { changeMembershipRandomly, executeWithRandomArgs, MAX_RANDOM_SERVERS, randomArgs } from './random-commands.ts';
-import { createRandomSource, pickRandom, type RandomSource } from './random-source.ts';
+import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
 
 export interface CombinedRunResult extends ClientRunResult {
   /** The first event in which a paused server acted, or null if there is none. */
@@ -47,18 +47,21 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
   const random = createRandomSource(seed);
   const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const run = randomClientRun(seed, random, modes, options);
-  const world = createWorld(random(2) === 0 ? run : { ...run, initial: randomStart(run, random) });
+  const world = createWorld(oneIn(3, random) ? run : { ...run, initial: randomStart(run, random) });
   // Leases assume that no clock stops or jumps (LL-2).
   const mayDisturbClocks = allowsClockFaults || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
     // Wait for up to 1 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (10 + random(9))));
-    const action = random(11);
-    if (action < 2 && enabledOptions === undefined) switchOption(world, random, modes);
-    else if (action === 2) changeSetting(world, random);
-    else if (action === 3) addSeveralServers(world, random);
-    else if (action === 4) changeMembershipRandomly(world, random, mayDisturbClocks);
-    else if (action === 5) commandPausedServer(world, random, mayDisturbClocks);
+    const action = pickWeighted(
+      { option: 2, setting: 1, newServers: 1, membership: 1, pausedServer: 1, fault: 6 },
+      random,
+    );
+    if (action === 'option' && enabledOptions === undefined) switchOption(world, random, modes);
+    else if (action === 'setting') changeSetting(world, random);
+    else if (action === 'newServers') addSeveralServers(world, random);
+    else if (action === 'membership') changeMembershipRandomly(world, random, mayDisturbClocks);
+    else if (action === 'pausedServer') commandPausedServer(world, random, mayDisturbClocks);
     else injectFault(world, random, modes, mayDisturbClocks);
     readAtEveryLeader(world, random, modes);
     onStep?.(world);
@@ -88,11 +91,11 @@ function randomStart({ seed, options: { servers } }: Run, random: RandomSource):
 const SWITCHABLE_OPTIONS = OPTION_IDS.filter((id) => id !== 'sessions');
 
 function switchOption(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
-  const action = random(7);
-  if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, random).id });
-  else if (action === 1) executeCommand(world, 'setReadMode', { mode: pickRandom(modes, random) });
+  const action = pickWeighted({ preset: 1, readMode: 1, configurationAtApply: 1, anyOption: 5 }, random);
+  if (action === 'preset') executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, random).id });
+  else if (action === 'readMode') executeCommand(world, 'setReadMode', { mode: pickRandom(modes, random) });
   else {
-    const option = action === 2 ? 'configurationAtApply' : pickRandom(SWITCHABLE_OPTIONS, random);
+    const option = action === 'configurationAtApply' ? 'configurationAtApply' : pickRandom(SWITCHABLE_OPTIONS, random);
     executeCommand(world, 'setOption', { option, state: world.options[option] === true ? 'off' : 'on' });
   }
 }
@@ -117,12 +120,13 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
   const newServers = Array.from({ length: 2 + random(1) }, (_, i) => world.nodes.length + 1 + i);
   if (leader === null || newServers.at(-1)! > maxServers) return;
   const { voters, learners } = pendingConfiguration(world, leader.id);
-  const remainingVoters = voters.filter(() => random(4) > 0);
+  const remainingVoters = voters.filter(() => !oneIn(5, random));
   const { rejection } = executeCommand(world, 'changeMembership', {
     voters: [...remainingVoters, ...newServers],
     learners,
   });
-  if (rejection === null && random(1) === 0) executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
+  if (rejection === null && oneIn(2, random))
+    executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
 }
 
 /**
@@ -135,15 +139,19 @@ const SERVER_COMMANDS = COMMANDS.filter(
 
 /** Pauses a server, usually the leader, and issues a random command that is directed at it. */
 function commandPausedServer(world: World, random: RandomSource, mayDisturbClocks: boolean): void {
-  const { id: server } = (random(3) > 0 ? newestLeader(world) : null) ?? pickRandom(world.nodes, random);
+  const { id: server } = (!oneIn(4, random) ? newestLeader(world) : null) ?? pickRandom(world.nodes, random);
   // `pause` also stops the server's clock, while `stall` keeps it running.
-  executeCommand(world, mayDisturbClocks && random(1) === 0 ? 'pause' : 'stall', { server });
+  executeCommand(world, mayDisturbClocks && oneIn(2, random) ? 'pause' : 'stall', { server });
   const command = pickRandom(SERVER_COMMANDS, random);
   const args = randomArgs(world, command, random);
-  // A membership change either names its leader or, with 0, goes to the current one.
-  executeCommand(world, command.id, 'leader' in args ? { ...args, leader: random(1) * server } : { ...args, server });
+  // A membership change either names its leader or goes to the current one.
+  executeCommand(
+    world,
+    command.id,
+    'leader' in args ? { ...args, leader: pickRandom([ANY_SERVER, server], random) } : { ...args, server },
+  );
   advanceTo(world, world.now + random(100_000));
-  if (random(3) > 0) executeCommand(world, 'resume', { server });
+  if (!oneIn(4, random)) executeCommand(world, 'resume', { server });
 }
 
 /**
@@ -165,13 +173,12 @@ function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
  */
 function catchUpOf(world: World): readonly ServerId[] | null {
   const role = newestLeader(world)?.server.volatile.role;
-  // `isLevel` is true once the new servers have caught up.
   return role?.name === 'leader' && catchUpBlockerOf(role) !== null ? role.extras.catchUp!.servers : null;
 }
 
 function recover(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: 0 });
-  // `true` says that the run may have changed the membership.
-  return checkLiveness(world, random, true);
+  const mayHaveChangedMembership = true;
+  return checkLiveness(world, random, mayHaveChangedMembership);
 }

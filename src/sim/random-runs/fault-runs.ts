@@ -24,7 +24,8 @@ import {
   FAULT_RUN_COMMANDS,
   maybeResumeClock,
 } from './random-commands.ts';
-import { createRandomSource, type RandomSource } from './random-source.ts';
+import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
+import { ANY_SERVER } from '../state/types.ts';
 
 export interface RandomRunResult {
   readonly run: Run;
@@ -68,11 +69,11 @@ export function simulateFaultRun(
     enabledOptions === undefined
       ? FAULT_RUN_COMMANDS
       : FAULT_RUN_COMMANDS.filter(({ id }) => id !== 'setOption' && id !== 'setReadMode');
-  const changesMembers = random(1) === 0;
+  const changesMembers = oneIn(2, random);
   for (let step = 0; step < steps; step++) {
     // Wait for up to 1 µs to 0.25 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << random(18)));
-    if (changesMembers && random(3) === 0) changeMembershipRandomly(world, random);
+    if (changesMembers && oneIn(4, random)) changeMembershipRandomly(world, random);
     else executeRandomStep(world, random, commands);
     maybeResumeClock(world, random, (name, args) => {
       executeCommand(world, name, args);
@@ -105,10 +106,10 @@ export function randomRun(
   const run = defaultRun(seed, servers);
   const settings = toRunSettings({
     jitter: random(1) * random(30_000),
-    loss: random(2) === 0 ? random(200) : 0,
-    duplication: random(2) === 0 ? random(200) : 0,
+    loss: oneIn(3, random) ? random(200) : 0,
+    duplication: oneIn(3, random) ? random(200) : 0,
     diskLatency: random(1) * random(20_000),
-    writeRate: random(3) === 0 ? random(50) : 0,
+    writeRate: oneIn(4, random) ? random(50) : 0,
     compactAfter: random(1) * random(10),
   });
   return {
@@ -130,32 +131,31 @@ function executeRandomStep(
 ): void {
   const server = 1 + random(world.nodes.length - 1);
   // Favor writes, so that there is data to lose, and timeouts, so that there are enough elections.
-  switch (random(11)) {
-    case 0:
-    case 1:
-    case 2:
+  switch (
+    pickWeighted({ write: 3, timeout: 2, restart: 1, manyWrites: 1, compact: 1, transfer: 1, anyCommand: 3 }, random)
+  ) {
+    case 'write':
       return executeWithRandomArgs(world, 'write', random);
-    case 3:
-    case 4:
+    case 'timeout':
       return executeWithRandomArgs(world, 'timeout', random);
-    case 5:
+    case 'restart':
       // Restart immediately, so that messages from before the crash are still in flight.
       executeCommand(world, 'crash', { server });
       executeCommand(world, 'restart', { server });
       return;
-    case 6: {
+    case 'manyWrites': {
       // Write more entries than fit in one AppendEntries, possibly at a deposed leader.
-      const target = random(1) * server;
+      const target = pickRandom([ANY_SERVER, server], random);
       for (let i = random(12); i >= 0; i--)
         executeCommand(world, 'write', { op: 'set', key: 'k', value: String(i), target });
       return;
     }
-    case 7:
+    case 'compact':
       return executeWithRandomArgs(world, 'compact', random);
-    case 8:
+    case 'transfer':
       executeCommand(world, 'transfer', { server: newestLeader(world)?.id ?? server, to: server });
       return;
-    default:
-      return executeWithRandomArgs(world, commands[random(commands.length - 1)]!.id, random);
+    case 'anyCommand':
+      return executeWithRandomArgs(world, pickRandom(commands, random).id, random);
   }
 }

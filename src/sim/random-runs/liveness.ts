@@ -17,7 +17,7 @@ import { preventsDisruptiveServers } from '../settings/options.ts';
 import { ACCURATE_CLOCK } from '../state/node.ts';
 import { nodeOf } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
-import type { RandomSource } from './random-source.ts';
+import { oneIn, type RandomSource } from './random-source.ts';
 import { dispensableServers, hasDisruptiveServer, isMembershipSettled, requiredServers } from './required-servers.ts';
 
 /** The progress that was missing after healing; '' if none was. */
@@ -76,7 +76,7 @@ export function checkLiveness(world: World, random: RandomSource, changesMembers
  * (MC-12), so it is shut down unless PreVote or leader stickiness protects the members from it.
  */
 function settleMembership(world: World, random: RandomSource): readonly ServerId[] {
-  const keepsRemovedServers = preventsDisruptiveServers(world.options) && random(1) === 0;
+  const keepsRemovedServers = preventsDisruptiveServers(world.options) && oneIn(2, random);
   const stopNonMembers = (): readonly ServerId[] => {
     const members = requiredServers(world);
     if (keepsRemovedServers) return members;
@@ -113,18 +113,17 @@ function finishMembershipChanges(world: World): void {
  *   CheckQuorum, a leader that hears too few servers keeps its followers from electing another (CQ-4).
  */
 function isolateMinority(world: World, random: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
-  // `random(n)` returns an integer from 0 to n, inclusive.
   const startOffset = random(members.length - 1);
   const rotatedMembers = members.map((_, i) => members[(startOffset + i) % members.length]!);
   const minority = dispensableServers(world, members, rotatedMembers.slice(0, random((members.length - 1) >> 1)));
   const { preVote, checkQuorum } = world.options;
-  const cutsOnlySomeLinks = random(1) === 0 && preVote === true && checkQuorum === true;
-  if (minority.length === 0 || random(1) === 0) return members;
+  const cutsOnlySomeLinks = oneIn(2, random) && preVote === true && checkQuorum === true;
+  if (minority.length === 0 || oneIn(2, random)) return members;
   if (!cutsOnlySomeLinks) executeCommand(world, 'partition', { sides: [minority] });
   for (const from of cutsOnlySomeLinks ? members : []) {
     for (const to of members) {
       const touchesMinority = from !== to && (minority.includes(from) || minority.includes(to));
-      if (touchesMinority && random(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
+      if (touchesMinority && oneIn(2, random)) executeCommand(world, 'cutOneWay', { from, to });
     }
   }
   return members.filter((id) => !minority.includes(id));

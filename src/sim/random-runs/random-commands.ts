@@ -16,7 +16,7 @@ import {
   randomChoice,
   type World,
 } from '../index.ts';
-import type { RandomSource } from './random-source.ts';
+import { oneIn, type RandomSource } from './random-source.ts';
 
 /** Random membership changes don't grow a cluster past this size. */
 export const MAX_RANDOM_SERVERS = 9;
@@ -45,7 +45,7 @@ export function executeWithRandomArgs(world: World, name: CommandName, random: R
 
 /** Sends the request to any leader, including an isolated one that has been replaced. */
 export function changeMembershipRandomly(world: World, random: RandomSource, mayForceTimeouts = true): void {
-  if (mayForceTimeouts && random(7) === 0) return removeEachOther(world, random);
+  if (mayForceTimeouts && oneIn(8, random)) return removeEachOther(world, random);
   const name = MEMBERSHIP_CHANGES[random(MEMBERSHIP_CHANGES.length - 1)]!;
   const args = randomArgs(world, commandDefinition(name), random);
   const leaders = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
@@ -79,7 +79,7 @@ export function maybeResumeClock(world: World, random: RandomSource, execute: Co
     const choice = randomChoice(world);
     if (choice !== null) execute(choice.name, choice.args);
   }
-  if (random(2) === 0) execute('setClock', { clock: 'auto' });
+  if (oneIn(3, random)) execute('setClock', { clock: 'auto' });
 }
 
 /** Valid arguments of any command or condition, made from the declaration of its parameters. */
@@ -106,7 +106,7 @@ export function randomArgs(
 /** Returns a random configuration, which may include one new server. */
 function randomMembers({ nodes }: World, random: RandomSource): CommandArgs {
   const existingIds = nodes.map(({ id }) => id);
-  const ids = random(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...existingIds, nodes.length + 1] : existingIds;
+  const ids = oneIn(3, random) && nodes.length < MAX_RANDOM_SERVERS ? [...existingIds, nodes.length + 1] : existingIds;
   const draws = ids.map((id) => ({ id, roll: random(5) }));
   const voters = draws.filter(({ roll }) => roll > 1).map(({ id }) => id);
   const learners = draws.filter(({ roll }) => roll === 1).map(({ id }) => id);
@@ -137,7 +137,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
     case 'text':
       return 'xyz'[random(2)]!;
     case 'servers': {
-      const subset = world.nodes.flatMap(({ id }) => (random(2) > 0 ? [id] : []));
+      const subset = world.nodes.flatMap(({ id }) => (!oneIn(3, random) ? [id] : []));
       return subset.length > 0 ? subset : [1];
     }
     case 'sides': {

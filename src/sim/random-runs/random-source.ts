@@ -4,10 +4,21 @@ import { drawRandom, scaleRandom } from '../util/random.ts';
 /** Uniform integers from 0 to `max`, the same for the same seed. */
 export type RandomSource = (max: number) => number;
 
-/** 0xd1ce is an arbitrary id for the random stream. */
-export function createRandomSource(seed: number): RandomSource {
+/** An arbitrary id that the simulator's own streams don't use. */
+const DEFAULT_STREAM = 0xd1ce;
+
+export function createRandomSource(seed: number, stream = DEFAULT_STREAM): RandomSource {
   let counter = 0;
-  return (max) => scaleRandom(drawRandom(seed, 0xd1ce, counter++), max);
+  return (max) => scaleRandom(drawRandom(seed, stream, counter++), max);
 }
 
 export const pickRandom = <T>(list: readonly T[], random: RandomSource): T => list[random(list.length - 1)]!;
+
+/** Returns true with a probability of 1 in `n`. */
+export const oneIn = (n: number, random: RandomSource): boolean => random(n - 1) === 0;
+
+/** Picks one of the keys of `weights`, each with a probability that is proportional to its whole-number weight. */
+export function pickWeighted<Key extends string>(weights: Readonly<Record<Key, number>>, random: RandomSource): Key {
+  const keys = Object.entries<number>(weights).flatMap(([key, weight]) => Array<Key>(weight).fill(key as Key));
+  return pickRandom(keys, random);
+}

@@ -33,7 +33,6 @@ export function requiredServers(world: World): readonly ServerId[] {
 
 function requestedConfigurations(leader: SimNode | null): readonly Configuration[] {
   const role = leader?.server.volatile.role;
-  // `changes` lists the configurations that the leader has been asked to change to.
   return role?.name === 'leader' ? role.extras.changes : [];
 }
 

@@ -1,14 +1,15 @@
 /** The state of the simulated clients. */
-import type { Index, RequestId, ServerId } from '../../raft/core/types.ts';
+import { type Index, NOBODY, type RequestId, type ServerId } from '../../raft/core/types.ts';
 import type { ClientSettingId, Settings } from '../settings/settings.ts';
 import { emptyList, type AppendOnlyList } from '../util/append-only-list.ts';
 import { type EventId, NO_EVENT } from './types.ts';
 import type { SimOperation } from './operation.ts';
 import { DEFAULT_READ_MODE, type ReadModeId } from '../settings/read-modes.ts';
+import { NOT_QUEUED } from './event-queue.ts';
 
 export interface SimClient {
   readonly id: number;
-  /** The server that the client believes is the leader; 0 if it has no guess. */
+  /** The server that the client believes is the leader; `NOBODY` if it has no guess. */
   presumedLeader: ServerId;
   /** The counter of the client's random stream. */
   randomDrawCount: number;
@@ -23,7 +24,7 @@ export interface SimClient {
   disconnectedServers: readonly ServerId[];
   /** This client's overrides of the global settings. */
   settingOverrides: Partial<Pick<Settings, ClientSettingId>>;
-  /** The sequence number of the queue entry for the client's next automatic operation; -1 if there is none. */
+  /** The sequence number of the queue entry for the client's next automatic operation, or `NOT_QUEUED`. */
   nextWorkloadSeq: number;
   /** The event that started the client's automatic operations. */
   workloadStartEventId: EventId;
@@ -58,14 +59,14 @@ export function createClients(readMode: ReadModeId = DEFAULT_READ_MODE): ClientP
 export function createClient(id: number): SimClient {
   return {
     id,
-    presumedLeader: 0,
+    presumedLeader: NOBODY,
     randomDrawCount: 0,
     clientId: 0,
     sequenceNum: 0,
     highestSeenIndex: 0,
     disconnectedServers: [],
     settingOverrides: {},
-    nextWorkloadSeq: -1,
+    nextWorkloadSeq: NOT_QUEUED,
     workloadStartEventId: NO_EVENT,
     awaitedOperationId: 0,
   };

@@ -14,7 +14,7 @@ export interface Envelope {
   /** The event that sent the message. */
   readonly sendEventId: EventId;
   readonly fate: MessageFate;
-  /** 0, or the id of the message that this one duplicates. */
+  /** The message that this one is a copy of, or `NO_MESSAGE`. */
   readonly duplicateOf: MessageId;
   readonly body: Message | ClientRequest | ClientResponse;
 }

@@ -165,3 +165,6 @@ function mergeSiblings(firstSibling: QueueEntry): QueueEntry | null {
   }
   return root;
 }
+
+/** In place of the sequence number of a queue entry, when nothing is scheduled. */
+export const NOT_QUEUED = -1;

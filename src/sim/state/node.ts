@@ -4,6 +4,7 @@ import type { Index, Persistent, Server, ServerId, WriteId } from '../../raft/co
 import type { ClientResponse, ClientRequest, Envelope } from './envelope.ts';
 import { EMPTY_STATE_MACHINE, type StateMachine } from './state-machine.ts';
 import { type EventId, type Micros, NO_EVENT } from './types.ts';
+import { NOT_QUEUED } from './event-queue.ts';
 
 export type ServerStatus = 'up' | 'paused' | 'down';
 
@@ -20,7 +21,7 @@ export interface SimNode {
   lastDurableWriteId: WriteId;
   /** The pending disk writes, oldest first. */
   pendingWrites: DiskWrite[];
-  /** The sequence number of the queue entry that completes the oldest write; -1 if there is none. */
+  /** The sequence number of the queue entry that completes the oldest write, or `NOT_QUEUED`. */
   oldestWriteSeq: number;
   /** Messages and client responses that are waiting for a disk write (PS-1, PS-3, RV-4). */
   sendsAwaitingDisk: HeldSend[];
@@ -66,7 +67,7 @@ export interface ServerTimer {
   /** The remaining time while the server is paused; otherwise Infinity. */
   remaining: Micros;
   /**
-   * The sequence number of the timer's queue entry, which may be due before a postponed deadline; -1 if there is none.
+   * The sequence number of the timer's queue entry, which may be due before a postponed deadline, or `NOT_QUEUED`.
    */
   queuedSeq: number;
   queuedTime: Micros;
@@ -109,7 +110,7 @@ export function createNode(server: Server): SimNode {
     durable: server.persistent,
     lastDurableWriteId: 0,
     pendingWrites: [],
-    oldestWriteSeq: -1,
+    oldestWriteSeq: NOT_QUEUED,
     sendsAwaitingDisk: [],
     inbox: [],
     writeNotifications: [],
@@ -131,11 +132,11 @@ export function createNode(server: Server): SimNode {
 function createTimer(): ServerTimer {
   return {
     deadline: Infinity,
-    seq: -1,
+    seq: NOT_QUEUED,
     setAt: 0,
     setEventId: NO_EVENT,
     remaining: Infinity,
-    queuedSeq: -1,
+    queuedSeq: NOT_QUEUED,
     queuedTime: Infinity,
   };
 }

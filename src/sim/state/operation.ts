@@ -32,7 +32,7 @@ export interface SimOperation {
   readonly command: Command;
   /** The read mode; null for a write. */
   readonly readMode: ReadModeId | null;
-  /** The server that the user chose; 0 if the client chooses. */
+  /** The server that the user chose; `ANY_SERVER` if the client chooses. */
   readonly target: ServerId;
   readonly invokedAt: Micros;
   readonly invokeEventId: EventId;

@@ -14,16 +14,20 @@ import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { Index, Options, Server, ServerId, Term, TimerKind } from '../../raft/core/types.ts';
 
 export type Micros = number;
-/** Events are numbered from 0 in the order in which they happen. -1 (`NO_EVENT`) means "none". */
+/** Events are numbered from 0 in the order in which they happen. */
 export type EventId = number;
 export const NO_EVENT: EventId = -1;
 /** Messages are numbered from 1 in the order in which they are sent, so "drop m7" means the same in every replay. */
 export type MessageId = number;
+export const NO_MESSAGE: MessageId = 0;
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT: ServerId = 0;
 
-/** As the `server` argument of a condition, this matches every server. */
+/** In place of a server's id: a filter matches every server, and a command lets the simulator choose the server. */
 export const ANY_SERVER: ServerId = 0;
+
+/** In place of the last index that a snapshot is to cover. */
+export const ALL_APPLIED_ENTRIES: Index = 0;
 
 export const SIMULATOR_VERSION = 1;
 

@@ -71,13 +71,16 @@ export function nodeOf(world: World, server: ServerId): SimNode {
   return world.nodes[server - 1]!;
 }
 
-/** Returns the index of a directed link in `cutLinks` and `sentCountByLink`. Server 0 means the clients. */
+export const LINK_OPEN = 0;
+export const LINK_CUT = 1;
+
+/** Returns the index of a directed link in `cutLinks` and `sentCountByLink`. Either end may be `CLIENT`. */
 export function linkIndex(world: World, from: ServerId, to: ServerId): number {
   return from * (world.nodes.length + 1) + to;
 }
 
 export const isCut = (world: World, from: ServerId, to: ServerId): boolean =>
-  world.cutLinks[linkIndex(world, from, to)] === 1;
+  world.cutLinks[linkIndex(world, from, to)] === LINK_CUT;
 
 export function forkWorld(world: World): World {
   return {

@@ -1,6 +1,7 @@
 /** Small runs and worlds that many tests need. */
 import { advanceTo, createWorld, defaultRun, executeCommand, type Run, type Settings, type World } from '../index.ts';
 import { MS } from '../util/time.ts';
+import { ANY_SERVER } from '../state/types.ts';
 
 export function runWith(settings: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);
@@ -22,7 +23,6 @@ export function followerOf(world: World): number {
   return world.nodes.find(({ server }) => server.volatile.role.name === 'follower')!.id;
 }
 
-export function write(world: World, key: string, value: string, target = 0): void {
-  // A `target` of 0 lets the client choose the server.
+export function write(world: World, key: string, value: string, target = ANY_SERVER): void {
   executeCommand(world, 'write', { op: 'set', key, value, target });
 }

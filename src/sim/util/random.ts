@@ -34,14 +34,20 @@ export function textHash(text: string): number {
 /** One more than the highest server id (51), rounded up to a power of two. */
 const ID_RANGE = 64;
 
-/** The stream of `purpose` on the directed link from `from` to `to`; a server's own streams have `to` 0. */
-export function streamOf(purpose: RandomPurpose, from: number, to: number): number {
+/** The stream of `purpose` on the directed link from `from` to `to`. Without `to`, it is the stream of `from` itself. */
+export function streamOf(purpose: RandomPurpose, from: number, to = 0): number {
   return (purpose * ID_RANGE + from) * ID_RANGE + to;
 }
 
+/** Large odd multipliers, which spread consecutive integers over all 32 bits before they are combined in a hash. */
+export const GOLDEN_RATIO_MULTIPLIER = 0x9e3779b1;
+export const MURMUR_MULTIPLIER = 0x85ebca6b;
+
 /** A uniform 32-bit unsigned integer. */
 export function drawRandom(seed: number, stream: number, counter: number): number {
-  return mixBits(mixBits(seed ^ Math.imul(stream, 0x9e3779b1)) ^ Math.imul(counter, 0x85ebca6b)) >>> 0;
+  return (
+    mixBits(mixBits(seed ^ Math.imul(stream, GOLDEN_RATIO_MULTIPLIER)) ^ Math.imul(counter, MURMUR_MULTIPLIER)) >>> 0
+  );
 }
 
 /** Maps `bits`, an unsigned 32-bit integer, uniformly to an integer from 0 to `max`. */

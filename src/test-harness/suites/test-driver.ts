@@ -9,6 +9,7 @@ import { type CommandFunction, nodeOf } from '../../sim/index.ts';
 import { createRandomSource, pickRandom, type RandomSource } from '../../sim/random-runs/random-source.ts';
 import { MS, SECOND } from '../../sim/util/time.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { PER_MILLE_PER_PERCENT } from '../../sim/util/rates.ts';
 
 export interface TestCase {
   readonly name: string;
@@ -23,7 +24,6 @@ export const ROUND_TRIP_MS = 25;
 const MAX_ELECTION_ATTEMPTS = 3;
 /** Long enough for a leader that replicates only with its heartbeats. */
 const REPLICATION_TIME_MS = 100;
-const PER_MILLE_PER_PERCENT = 10;
 
 export class TestDriver {
   readonly servers: readonly ServerId[];

@@ -206,7 +206,7 @@ const eventRows: readonly EventRow[] = [
     // A bit set of `EventMark` values.
     marks: 4,
     outcomes: [{ what: 'votes', candidate: 4, term: 4, isRepeat: false }],
-    // The rules that were evaluated in the event. 'acted' means that the rule allowed or did something.
+    // The rules that were evaluated in the event.
     firedRules: [{ rule: 'RV-3', verdict: 'tookEffect', facts: {} }],
   },
   {

@@ -207,7 +207,7 @@ function expectCommitDiagnosis(
     if (leader !== undefined && leaderHasEntry)
       expect(oracle.reasonHolds(world, reason, server, id), context).toBe(true);
     else if (reason === 'notSent') expect(appends, context).toEqual([]);
-    else if (['lost', 'rejected', 'noLongerStored'].includes(reason)) expect(appends, context).not.toEqual([]);
+    else if (['lost', 'entryRejected', 'noLongerStored'].includes(reason)) expect(appends, context).not.toEqual([]);
     // For these reasons, the server stores the entry but was never told of its commit, missed the message, or
     // restarted.
     if (!['commitIndexNotSent', 'commitIndexMessageLost', 'commitIndexLostInCrash'].includes(reason)) continue;
@@ -218,10 +218,10 @@ function expectCommitDiagnosis(
 
 function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
   // `nextToTimeOut` is 0 if no election timer is running or the clock is manual.
-  const { candidates, nextToTimeOut, manual, maxConnected, upCount, slowVoteRound } = diagnosis;
+  const { candidates, nextToTimeOut, isClockManual, maxConnected, upCount, slowVoteRound } = diagnosis;
   const { diskLatency, latency, jitter, electionTimeoutMin } = world.settings;
   // An election needs two disk writes and two message delays.
-  const isSlow = !manual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
+  const isSlow = !isClockManual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
   expect(slowVoteRound !== null).toBe(isSlow && candidates.length > 0);
   expect(upCount).toBe(world.nodes.filter(({ status }) => status === 'up').length);
   expect(maxConnected).toBe(
@@ -232,14 +232,14 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
         .map(({ id }) => serverReachability(view, id).responding.length),
     ),
   );
-  if (manual) expect(nextToTimeOut).toBe(0);
+  if (isClockManual) expect(nextToTimeOut).toBe(0);
   if (nextToTimeOut !== 0) expect(oracle.hearsLeader(world, nextToTimeOut)).toBe(false);
   for (const { server: candidate, missing } of candidates)
     for (const { server, because: reason, votedFor } of missing) {
       expect(oracle.reasonHolds(world, reason, server, candidate), `S${server} ${reason}, S${candidate} asks`).toBe(
         true,
       );
-      if (reason === 'votedFor') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
+      if (reason === 'votedForAnother') expect(votedFor).toBe(world.nodes[server - 1]!.server.persistent.votedFor);
     }
 }
 
@@ -290,7 +290,7 @@ test(
           expectVotes(leader.diagnosis, view, world);
           expectWinnableAgrees(view, leader.diagnosis);
           if (leader.diagnosis.leader !== 0) coveredKinds.add('leader without a quorum');
-          if (leader.diagnosis.manual) coveredKinds.add('manual clock');
+          if (leader.diagnosis.isClockManual) coveredKinds.add('manual clock');
           if (leader.diagnosis.slowVoteRound !== null) coveredKinds.add('slow');
           for (const { missing } of leader.diagnosis.candidates)
             for (const { because: reason } of missing) coveredKinds.add(reason);
@@ -313,7 +313,7 @@ test(
       });
     }
     // Make sure that the random runs covered every kind of diagnosis. An item with a kind also has its obstacle, which
-    // may be empty. `unreached` means that the leader cannot reach the server, and `slow` that a vote round can take
+    // may be empty. `slow` means that a vote round can take
     // longer than the minimum election timeout.
     for (const diagnosisKind of [
       'notCommitted olderTerm',

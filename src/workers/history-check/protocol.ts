@@ -4,7 +4,6 @@ import type { HistoryProblem } from '../../formats/history-file/types.ts';
 import type { LinearizabilityVerdict, RegisterValue } from '../../linearizability/types.ts';
 
 export interface HistoryCheckApi {
-  // `initialValue` is the value of every key before the first operation.
   checkHistory(params: { readonly bytes: Uint8Array; readonly initialValue: RegisterValue }): HistoryCheckOutcome;
   /** Returns another part of the history that was last checked. */
   getExcerpt(params: { readonly query: ExcerptQuery }): HistoryExcerpt;

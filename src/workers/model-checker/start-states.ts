@@ -1,5 +1,5 @@
 /** Turns the page's description of a start state into the world that the model checker searches. */
-import { catchUp, createHistory } from '../../history/index.ts';
+import { advanceToMoment, createHistory } from '../../history/index.ts';
 import { executeCommand, forkWorld, type World } from '../../sim/index.ts';
 import {
   problemForClaim,
@@ -39,7 +39,7 @@ function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
   const history = createHistory(run);
   // The model checker has no steps to choose from until every server has booted.
   // The callback says whether the time budget is used up. This replay has no limit.
-  catchUp(history, { ...moment, events: Math.max(moment.events, run.options.servers) }, () => false);
+  advanceToMoment(history, { ...moment, events: Math.max(moment.events, run.options.servers) });
   return { world: history.world, problem: null };
 }
 

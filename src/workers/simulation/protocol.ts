@@ -40,6 +40,7 @@ import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
 import type { MessageField } from './frame/message-fields.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
 import type { Scene, SceneQuery } from './scene/types.ts';
+import type { EventFilter } from '../../history/record/event-filter.ts';
 
 export interface SimulationApi
   extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi, PuzzleApi, SceneApi, RangeExportApi {}
@@ -111,11 +112,11 @@ export interface MoveApi {
     params: WithViewport & { readonly name: string; readonly commands: readonly RunCommand[]; readonly end: Moment },
   ): Frame;
   /**
-   * Hides everything after this moment from all replies, until the hold is moved or removed (null), or another run is
-   * opened. The hold covers every branch that shares the events right after it. A command at or before the hold starts a
-   * branch that is not held. A hold before the current moment also seeks there.
+   * Hides everything after this moment from all replies, until the limit is moved or removed (null), or another run is
+   * opened. The limit covers every branch that shares the events right after it. A command at or before the limit starts a
+   * branch without a limit. A limit before the current moment also seeks there.
    */
-  setHold(params: WithViewport & { readonly at: Moment | null }): Frame;
+  setPlaybackLimit(params: WithViewport & { readonly at: Moment | null }): Frame;
   /** From now on, frames report whether this condition has become true. Null stops watching. */
   watchCondition(params: WithViewport & { readonly condition: NameAndArgs | null }): Frame;
 }
@@ -137,7 +138,7 @@ export interface QueryApi {
   /** Compares the shown branch with another. Null if there is no such branch. */
   compareBranches(params: { readonly otherBranch: BranchId }): BranchComparisonResult | null;
   getStateHash(): number;
-  /** All branches in their stored form, regardless of a hold. The reply grows with the number of commands. */
+  /** All branches in their stored form, regardless of the playback limit. The reply grows with the number of commands. */
   exportBranches(): StoredBranches;
   /** The shown branch as a scenario file, with notes and questions. The reply grows with the number of commands. */
   exportScenario(params: { readonly title: string; readonly notes: readonly Omit<StoryStep, 'index'>[] }): string;
@@ -273,8 +274,7 @@ export interface FiringsQuery {
 }
 
 export interface EventsQuery {
-  /** 'key' selects the key events. */
-  readonly filter: 'key' | 'all' | 'faults' | 'rejected';
+  readonly filter: EventFilter;
   /** Only this server's events are included. 0 includes all servers. */
   readonly server: ServerId;
   /** Only events with a lower id are included. Infinity starts with the newest event. */
@@ -324,7 +324,7 @@ export interface MessageRecord extends MessageSummary {
   readonly sentAt: Micros;
   /** When the message was handled, queued or lost, or when it is due to arrive. Infinity while it is held. */
   readonly endAt: Micros;
-  /** The event in which the message was handled, queued or lost; -1 if there is none yet. */
+  /** The event in which the message was handled, queued or lost; `NO_EVENT` if there is none yet. */
   readonly endEventId: EventId;
 }
 

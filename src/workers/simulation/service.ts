@@ -32,7 +32,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       'replayWith',
       'addBranch',
       // Hides everything after a given moment, while a lesson question is open.
-      'setHold',
+      'setPlaybackLimit',
       'watchCondition',
     ]),
     ...lazyMethods(

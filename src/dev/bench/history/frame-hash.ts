@@ -12,12 +12,22 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
 export function hashKeyframe(frame: Frame): number {
   if (!frame.isFullState || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
   // `manual` is true under the manual clock.
-  const { now, events, eventsAtCurrentTime, manual, servers, timers, messages, omittedMessageCount, logs, network } =
-    frame;
+  const {
+    now,
+    events,
+    eventsAtCurrentTime,
+    isClockManual,
+    servers,
+    timers,
+    messages,
+    omittedMessageCount,
+    logs,
+    network,
+  } = frame;
   return hash(
     JSON.stringify(
       [
-        [now, events, eventsAtCurrentTime, manual, omittedMessageCount],
+        [now, events, eventsAtCurrentTime, isClockManual, omittedMessageCount],
         servers,
         timers,
         messages,

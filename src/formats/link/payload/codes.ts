@@ -5,26 +5,24 @@
  */
 import type { ArgValue } from '../../../sim/commands/params.ts';
 import type { CommandName } from '../../../sim/index.ts';
+import { ALL_APPLIED_ENTRIES, ANY_SERVER } from '../../../sim/state/types.ts';
 
 /** A command name, followed by the parameters whose values the link stores, in order. */
 export type CommandLayout = readonly [command: CommandName, ...params: readonly string[]];
 
-/**
- * The values of the arguments that a layout omits, by command. A `leader` of 0 means the current leader, a `target` of
- * 0 lets the client choose, and an `upTo` of 0 means all applied entries.
- */
+/** The values of the arguments that a layout omits, by command. */
 export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
-  addServer: { as: 'voter', leader: 0 },
-  changeMembership: { learners: [], leader: 0 },
-  compact: { upTo: 0 },
+  addServer: { as: 'voter', leader: ANY_SERVER },
+  changeMembership: { learners: [], leader: ANY_SERVER },
+  compact: { upTo: ALL_APPLIED_ENTRIES },
   delay: { by: 80_000 },
-  demote: { leader: 0 },
-  promote: { leader: 0 },
+  demote: { leader: ANY_SERVER },
+  promote: { leader: ANY_SERVER },
   read: { mode: 'usual', client: 1 },
-  removeServer: { leader: 0 },
-  replaceServer: { leader: 0 },
+  removeServer: { leader: ANY_SERVER },
+  replaceServer: { leader: ANY_SERVER },
   restart: { lose: 'none' },
-  write: { op: 'set', target: 0, client: 1 },
+  write: { op: 'set', target: ANY_SERVER, client: 1 },
 };
 
 /**

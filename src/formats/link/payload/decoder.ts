@@ -19,23 +19,42 @@ import type { SharedRun } from '../types.ts';
 import { isList, requireInteger } from './values.ts';
 import { linkMessages } from '../messages.ts';
 
-const FIELD_COUNT = 14;
+/** The fields of the payload, in the order in which `encodePayload` writes them. An empty field is 0. */
+const FIELDS = [
+  'simulatorVersion',
+  'seed',
+  'servers',
+  'clock',
+  'options',
+  'settings',
+  'initialServers',
+  'commands',
+  'moments',
+  'viewState',
+  'title',
+  'branches',
+  'story',
+  'slides',
+] as const;
+type FieldName = (typeof FIELDS)[number];
 
 /** Throws `InvalidLinkError` or `NewerLinkError`. */
 export function decodePayload(text: string): SharedRun {
   const raw = parseJson(text);
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
-  if (raw.length > FIELD_COUNT) throw new NewerLinkError(linkMessages.unknownFields);
-  const field = (position: number): unknown => raw[position] ?? 0;
-  if (field(12) === 0 && field(13) !== 0) throw new InvalidLinkError(linkMessages.invalidRun);
-  const version = requireInteger(field(0));
+  if (raw.length > FIELDS.length) throw new NewerLinkError(linkMessages.unknownFields);
+  const field = (name: FieldName): unknown => raw[FIELDS.indexOf(name)] ?? 0;
+  if (field('story') === 0 && field('slides') !== 0) throw new InvalidLinkError(linkMessages.invalidRun);
+  const version = requireInteger(field('simulatorVersion'));
   const run = readRun(field);
   // The end of the run is stored as an offset from the linked moment, in events and in time.
-  const [events, now, extraEvents, extraTime] = isList(field(8)) ? (field(8) as unknown[]).map(requireInteger) : [];
+  const [events, now, extraEvents, extraTime] = isList(field('moments'))
+    ? (field('moments') as unknown[]).map(requireInteger)
+    : [];
   const moment = requireMoment(events ?? 0, now ?? 0);
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
   if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.timeAfterEnd);
-  const branches = field(11) === 0 ? null : readBranches(field(11), run);
+  const branches = field('branches') === 0 ? null : readBranches(field('branches'), run);
   const shownRun =
     branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shownId) });
   return {
@@ -43,24 +62,24 @@ export function decodePayload(text: string): SharedRun {
     branches,
     moment,
     end,
-    viewState: decodeViewState(field(9)),
-    title: field(10) === 0 ? '' : cleanTitle(field(10)),
+    viewState: decodeViewState(field('viewState')),
+    title: field('title') === 0 ? '' : cleanTitle(field('title')),
     // The story is the run's notes and questions.
-    ...(field(12) !== 0 && { story: withDecodedSlides(decodeStory(field(12)), field(13)) }),
+    ...(field('story') !== 0 && { story: withDecodedSlides(decodeStory(field('story')), field('slides')) }),
   };
 }
 
 /** Parses the run as if this simulator version had created it. The caller handles a link from a newer version. */
-function readRun(field: (position: number) => unknown): Run {
-  const options = decodeDiff(field(4) || [], BASE_OPTIONS);
-  const settings = decodeDiff(field(5) || [], BASE_SETTINGS);
-  const commands = field(7) === 0 ? [] : decodeCommands(field(7), 0);
-  const initialServers = field(6) === 0 ? {} : { initial: readInitialServers(field(6)) };
+function readRun(field: (name: FieldName) => unknown): Run {
+  const options = decodeDiff(field('options') || [], BASE_OPTIONS);
+  const settings = decodeDiff(field('settings') || [], BASE_SETTINGS);
+  const commands = field('commands') === 0 ? [] : decodeCommands(field('commands'), 0);
+  const initialServers = field('initialServers') === 0 ? {} : { initial: readInitialServers(field('initialServers')) };
   const run = requireRun({
-    simulatorVersion: Math.min(requireInteger(field(0)), SIMULATOR_VERSION),
-    seed: field(1),
-    clock: field(3) === 1 ? 'manual' : 'auto',
-    options: { ...options, servers: field(2), settings },
+    simulatorVersion: Math.min(requireInteger(field('simulatorVersion')), SIMULATOR_VERSION),
+    seed: field('seed'),
+    clock: field('clock') === 1 ? 'manual' : 'auto',
+    options: { ...options, servers: field('servers'), settings },
     commands,
     ...initialServers,
   });

@@ -9,10 +9,9 @@ import { InvalidLinkError } from './errors.ts';
 import type { SharedRun, SharedStep } from '../types.ts';
 import { isList, requireInteger } from './values.ts';
 import { linkMessages } from '../messages.ts';
+import { RUN_START } from '../../../history/record/moment.ts';
 
 type Story = NonNullable<SharedRun['story']>;
-
-const START: Moment = { events: 0, now: 0 };
 
 /** A question is decided by the next step with a note or a question, at the end of the run, or by its own step. */
 const UNTIL_VALUES = ['', 'end', OWN_STEP];
@@ -25,7 +24,7 @@ export function encodeStory(story: Story): unknown {
   // A string is the name of a library scenario, whose notes and questions need not be stored.
   if (typeof story === 'string') return story;
   return story.map(({ moment, note, question }, i) => {
-    const previousMoment = story[i - 1]?.moment ?? START;
+    const previousMoment = story[i - 1]?.moment ?? RUN_START;
     const offsets = [moment.events - previousMoment.events, moment.now - previousMoment.now];
     if (question === null) return [...offsets, note];
     return [
@@ -46,7 +45,7 @@ export function decodeStory(raw: unknown): Story {
   if (typeof raw === 'string') return raw;
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const steps: SharedStep[] = [];
-  for (const step of raw) steps.push(decodeStep(step, steps.at(-1)?.moment ?? START));
+  for (const step of raw) steps.push(decodeStep(step, steps.at(-1)?.moment ?? RUN_START));
   return steps;
 }
 

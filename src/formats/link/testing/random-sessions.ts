@@ -15,9 +15,11 @@ import {
   stepEvent,
 } from '../../../history/index.ts';
 import { defaultRun, messagesInFlight, type Run } from '../../../sim/index.ts';
-import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
+import { createRandomSource, oneIn, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import type { LinkViewState, SharedRun } from '../types.ts';
+import { ANY_SERVER } from '../../../sim/state/types.ts';
+import { LINK_CUT } from '../../../sim/state/world.ts';
 
 /** Returns a run with `commandCount` random commands. Some are issued during playback, and most while paused. */
 export function randomUserHistory(seed: number, commandCount: number, run: Run = defaultRun(seed)): History {
@@ -27,7 +29,7 @@ export function randomUserHistory(seed: number, commandCount: number, run: Run =
   const issuedCount = () => history.world.run.commands.length;
   while (issuedCount() < commandCount) {
     // During playback a command falls between events. After stepping, it has the same time as an event.
-    if (random(2) > 0) advance(history, history.world.now + random(1 << (10 + random(11))));
+    if (!oneIn(3, random)) advance(history, history.world.now + random(1 << (10 + random(11))));
     for (let steps = random(3); steps > 0; steps--) stepEvent(history);
     issueRandomCommand(history, random);
   }
@@ -39,11 +41,10 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   const server = 1 + random(world.nodes.length - 1);
   const message = messagesInFlight(world)[random(4)]?.id;
   const crashedServer = world.nodes.find(({ status }) => status === 'down');
-  const hasCutLink = world.cutLinks.some((state) => state === 1);
+  const hasCutLink = world.cutLinks.includes(LINK_CUT);
   const value = String(1 + world.run.commands.length);
-  // `random(n)` includes n. A write with `target` 0 lets the client choose the server.
   const kind = random(9);
-  if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: 0 });
+  if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: ANY_SERVER });
   else if (kind === 3 && crashedServer) issueCommand(history, 'restart', { server: crashedServer.id });
   else if (kind === 3) issueCommand(history, 'crash', { server });
   else if (kind === 4 && hasCutLink) issueCommand(history, 'healAll', {});
@@ -82,7 +83,7 @@ export function randomBranchedRun(seed: number, commandCount: number, extraBranc
     seekTime(history, random(history.end.now));
     issueOnBranch(branches, 'crash', { server: 1 + random(4) });
     advance(shownHistory(branches), shownHistory(branches).world.now + random(SECOND));
-    issueOnBranch(branches, 'write', { op: 'set', key: 'x', value: String(fork), target: 0 });
+    issueOnBranch(branches, 'write', { op: 'set', key: 'x', value: String(fork), target: ANY_SERVER });
     advance(shownHistory(branches), shownHistory(branches).world.now + SECOND);
   }
   return { ...toSharedRun(shownHistory(branches)), branches: serializeBranches(branches) };

@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about how many times the state machine executed each write. */
 import * as v from 'valibot';
 import { toArray, type World } from '../../../sim/index.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
@@ -19,7 +20,6 @@ const writeSchema = lenientSchema(
 );
 const normalizeWrite = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
 
-// The expectation for how many times the state machine executes each write.
 export const executed = defineExpectation({
   id: 'executed',
   schema: v.pipe(

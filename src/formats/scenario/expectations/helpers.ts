@@ -4,6 +4,7 @@ import type { Configuration, Log, ServerId } from '../../../raft/index.ts';
 import type { History } from '../../../history/index.ts';
 import type { SimNode } from '../../../sim/index.ts';
 import { serverSchema, serverId, recordSchema } from '../values/schemas.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 /** Returns the schema for an object that maps server names to values. */
 export function perServerSchema<Value extends v.GenericSchema>(subject: string, description: string, value: Value) {
@@ -42,7 +43,7 @@ export const logTermsText = ({ entries, length }: Log): string =>
     .join(' ');
 
 export const quoteLogTerms = (terms: string): string => (terms === '' ? 'no entries' : `“${terms}”`);
-export const serverNameOrNone = (server: number): string => (server === 0 ? 'none' : `S${server}`);
+export const serverNameOrNone = (server: number): string => (server === NOBODY ? 'none' : `S${server}`);
 
 export const serverListText = (ids: readonly ServerId[]): string => ids.map(serverNameOrNone).join(' ') || 'none';
 /**

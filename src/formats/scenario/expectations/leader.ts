@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about which server is the leader now. */
 import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about which server led each term. */
 import * as v from 'valibot';
 import { allTerms } from '../../../sim/state/ghost.ts';
 import { serverSchema, recordSchema } from '../values/schemas.ts';

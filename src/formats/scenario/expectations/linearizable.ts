@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about whether the clients' history is linearizable. */
 import * as v from 'valibot';
 import { checkHistory } from '../../../linearizability/index.ts';
 import { clientHistory } from '../../../sim/clients/client-history.ts';

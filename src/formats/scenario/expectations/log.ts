@@ -20,7 +20,6 @@ export const log = defineExpectation({
   check: (history, expectedByServer) =>
     checkEachServer(history, expectedByServer, (node, expected, name) => {
       const actualLog = serverLog(node);
-      // `base` is the last entry that the snapshot covers. Its index is 0 if there is no snapshot.
       const { index } = actualLog.base;
       const subject = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;
       return describeMismatch(subject, quoteLogTerms(expected), quoteLogTerms(logTermsText(actualLog)));

@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about each server's role. */
 import { keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, checkEachServer } from './helpers.ts';

@@ -1,7 +1,4 @@
-/**
- * The `fires` and `rejects` expectations, which test what rules have done so far. A rule's verdict is `acted` if the
- * rule took effect, and `refused` if it rejected a request or blocked an action.
- */
+/** The `fires` and `rejects` expectations, which test what rules have done so far. */
 import * as v from 'valibot';
 import type { RuleCount } from '../../../history/index.ts';
 import { countRuleFirings } from '../../../history/queries/rule-firings.ts';

@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about the configuration that each server uses. */
 import { configurationOf } from '../../../raft/core/configuration.ts';
 import { configurationSchema } from '../values/servers.ts';
 import { defineExpectation } from './define.ts';

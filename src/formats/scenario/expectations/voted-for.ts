@@ -1,3 +1,4 @@
+/** Checks a scenario file's expectation about each server's vote. */
 import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

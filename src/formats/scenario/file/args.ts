@@ -113,7 +113,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
 }
 
 function describeParam(param: VerbParam): string {
-  // A `target` is an optional server. Its default value is 0.
+  // A `target` is an optional server. Its default value is `ANY_SERVER`.
   if (param.type === 'target') return `${param.label}: a server such as "S1". Default: ${param.meaningOfZero}.`;
   if (param.type === 'client') return `${param.label}, such as "C2". Default: C1.`;
   if (param.type === 'message') return `${param.label}: ${MESSAGE_FORMAT_HINT}.`;

@@ -18,6 +18,7 @@ import type { FileCluster, FileServer } from './types.ts';
 import { parseLogTerms } from '../values/log-terms.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
 import { toMicros, toMilliseconds, serverId, serverName } from '../values/schemas.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 export const DEFAULT_SERVERS = 5;
 const DEFAULT_SEED = 1;
@@ -123,12 +124,11 @@ function readSettings(settings: Readonly<Record<string, number>>): Record<string
 }
 
 function readServer(name: string, { currentTerm, votedFor, log = '' }: FileServer): InitialServer {
-  // In a run, a `votedFor` of 0 means that the server has not voted.
   const vote = votedFor === undefined || votedFor === null ? 0 : serverId(votedFor);
   return { id: serverId(name), currentTerm, votedFor: vote, log: parseLogTerms(log) };
 }
 
 function writeServer({ id, currentTerm, votedFor, log }: InitialServer): [string, FileServer] {
-  const vote = votedFor === 0 ? null : serverName(votedFor);
+  const vote = votedFor === NOBODY ? null : serverName(votedFor);
   return [serverName(id), { currentTerm, votedFor: vote, log: log.join(' ') }];
 }

@@ -1,5 +1,5 @@
 /** The state of a running scenario, and the limits that stop it from running forever. */
-import { catchUp, createHistory, type History, type HistoryOptions } from '../../../history/index.ts';
+import { advanceToMoment, createHistory, type History, type HistoryOptions } from '../../../history/index.ts';
 import { MANUAL_STEP_TIME, type Micros } from '../../../sim/index.ts';
 import { HOUR } from '../../../sim/util/time.ts';
 import type { Scenario } from '../types.ts';
@@ -51,7 +51,8 @@ export function advanceTo(state: ScenarioRunState, time: Micros, maxEventCount =
   const { world } = history;
   const eventLimit = Math.min(maxEvents, world.events + maxEventCount);
   const finishedInTime =
-    !isOutOfTime() && catchUp(history, { events: eventLimit, now: Math.min(time, MAX_SIMULATED_TIME) }, isOutOfTime);
+    !isOutOfTime() &&
+    advanceToMoment(history, { events: eventLimit, now: Math.min(time, MAX_SIMULATED_TIME) }, isOutOfTime);
   if (!finishedInTime) state.stopReason = tooLongMessage(history.world.events);
   else if (history.world.events >= maxEvents) state.stopReason = tooManyEventsMessage(maxEvents);
   else if (time > MAX_SIMULATED_TIME && history.world.now >= MAX_SIMULATED_TIME) {

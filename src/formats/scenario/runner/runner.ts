@@ -16,6 +16,9 @@ import { runAction } from './actions.ts';
 import { advanceUntilBooted, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './run-state.ts';
 import { waitForStep } from './waits.ts';
 
+/** In place of a step's index. */
+const END_OF_SCENARIO = -1;
+
 export interface ScenarioWithHistory {
   readonly result: ScenarioResult;
   /** Positioned at the end of the run. */
@@ -34,9 +37,8 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   const failures: ScenarioFailure[] = [];
   const fail = (step: number, problem: string, subpath: ScenarioFailure['path'] = []) => {
     if (problem === '') return;
-    // Step -1 means the end of the scenario.
-    const location = step < 0 ? 'At the end' : `Step ${step + 1}`;
-    const path = step < 0 ? subpath : ['steps', step, ...subpath];
+    const location = step === END_OF_SCENARIO ? 'At the end' : `Step ${step + 1}`;
+    const path = step === END_OF_SCENARIO ? subpath : ['steps', step, ...subpath];
     failures.push({ step, path, problem: `${location}: ${problem}`, event: history.world.events - 1 });
   };
   const checkExpectations = (step: number, expectations: readonly ScenarioExpectation[]) => {
@@ -66,7 +68,7 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   }
   if (state.stopReason === '') {
     advanceUntilBooted(state);
-    checkExpectations(-1, scenario.expect);
+    checkExpectations(END_OF_SCENARIO, scenario.expect);
   }
   return { result: { run: history.end.run, end: endMoment(history), story, markers, failures }, history };
 }

@@ -13,11 +13,12 @@ import { logTermsText } from '../expectations/helpers.ts';
 import type { ScenarioResult } from '../types.ts';
 import { toReleasedRun } from '../../released-run.ts';
 import { releasedReason } from '../../trace/released-rejections.ts';
+import { CLIENT } from '../../../sim/state/types.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 export function formatTranscript({ result, history }: { result: ScenarioResult; history: History }): string {
   const lines: string[] = [];
   const violations = toArray(history.world.violations);
-  // `story` lists the scenario's notes and questions, in order.
   const story = result.story.slice();
   const addNotesUpTo = (events: number) => {
     while (story.length > 0 && story[0]!.moment.events <= events) {
@@ -44,7 +45,7 @@ export function formatTranscript({ result, history }: { result: ScenarioResult; 
 }
 
 const formatTime = (time: number): string => (time / 1000).toFixed(3).padStart(9);
-const nodeName = (server: number): string => (server === 0 ? 'client' : `S${server}`);
+const nodeName = (server: number): string => (server === CLIENT ? 'client' : `S${server}`);
 
 function describeEvent(event: SimEvent): string {
   const { kind, server, timer, command, envelope, rejection, lossReason } = event;
@@ -125,7 +126,7 @@ function describeServerState({ persistent, volatile }: Server): string[] {
   return [
     `T${currentTerm}`,
     volatile.role.name,
-    `voted ${votedFor === 0 ? 'nobody' : nodeName(votedFor)}`,
+    `voted ${votedFor === NOBODY ? 'nobody' : nodeName(votedFor)}`,
     `log ${log.base.index === 0 ? '' : `after ${log.base.index}: `}${logTermsText(log) || 'empty'}`,
     `commit ${volatile.commitIndex}`,
     `applied ${volatile.lastApplied}`,

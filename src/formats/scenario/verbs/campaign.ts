@@ -1,3 +1,4 @@
+/** The step of a scenario file that runs one round of an election. */
 import { requestVotes, CANDIDACY_PARAMS, runCandidacy } from './candidacy.ts';
 import type { ScenarioVerb } from './define.ts';
 

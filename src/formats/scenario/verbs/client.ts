@@ -1,8 +1,10 @@
+/** The steps of a scenario file that deliver a client's write or read immediately. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import { CLIENT, commandDefinition, type CommandParam, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, finishDiskWrites, messagesBetween, whyUnavailable } from './messages.ts';
+import { ANY_SERVER } from '../../../sim/state/types.ts';
 
 export const client: ScenarioVerb = {
   id: 'client',
@@ -28,7 +30,7 @@ function withLeaderAsDefault(params: readonly CommandParam[]): CommandParam[] {
 
 function submitAndDeliver(context: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
   const target = (args['target'] as ServerId) || leaderOf(context.world);
-  if (target === 0)
+  if (target === ANY_SERVER)
     return `There is no leader to ${command === 'write' ? 'write to' : 'read from'}. Elect one first, or set “target”.`;
   const firstMessageId = context.world.nextMessageId;
   const problem = whyUnavailable(context.world, target) || context.issueCommand(command, { ...args, target });

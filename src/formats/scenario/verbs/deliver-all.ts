@@ -1,3 +1,4 @@
+/** The step of a scenario file that delivers every message in flight. */
 import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
 import { deliverMessage, finishDiskWrites, runUntilFailure } from './messages.ts';

@@ -1,3 +1,4 @@
+/** The step of a scenario file that drops a server's messages in flight. */
 import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
 import { runUntilFailure } from './messages.ts';

@@ -1,3 +1,4 @@
+/** The step of a scenario file that makes a server win an election. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { World } from '../../../sim/index.ts';
 import { requestVotes, CANDIDACY_PARAMS, runCandidacy, rejectsCandidates, roleOf, termOf } from './candidacy.ts';
@@ -10,7 +11,6 @@ import { listServerNames } from './messages.ts';
  */
 const MAX_TRIES = 3;
 
-/** A verb is a scenario step that expands to several commands. Its functions return an error message, or ''. */
 export const elect: ScenarioVerb = {
   id: 'elect',
   params: CANDIDACY_PARAMS,

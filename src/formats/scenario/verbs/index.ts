@@ -1,4 +1,4 @@
-/** The registry of all verbs. A verb is a scenario step that expands to several simulator commands. */
+/** The registry of all verbs: the steps of a scenario file that expand to several commands. */
 import { campaign } from './campaign.ts';
 import { client, clientRead } from './client.ts';
 import type { ScenarioVerb } from './define.ts';

@@ -1,6 +1,6 @@
 /**
  * Helpers that verbs use to deliver messages and complete disk writes. They return '' on success, and otherwise a
- * failure message. A verb is a scenario step that expands to simulator commands, such as `elect`.
+ * failure message.
  */
 import { formatList } from '../../../sim/util/english.ts';
 import { notRunning } from '../../../sim/command-handlers/preconditions.ts';

@@ -1,3 +1,4 @@
+/** The step of a scenario file that copies a leader's entries to one follower. */
 import { lastIndex } from '../../../raft/core/log.ts';
 import type { Index, Leader, ServerId, Term } from '../../../raft/core/types.ts';
 import { nodeOf, type World } from '../../../sim/index.ts';

@@ -1,9 +1,4 @@
-/**
- * CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout.
- *
- * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
- * `findViolation` returns facts only if a disabled rule made the server deviate from the published rule.
- */
+/** CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout. */
 import { recentRespondersOf } from '../../../raft/roles/check-quorum.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';

@@ -29,11 +29,6 @@ export function leaderContactTimeoutOutcomes({
 /** Reads the id of the leader that the server has stopped hearing from. */
 export const readSilentLeaderId: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
 
-/**
- * For each rule, `acted` and `refused` read the values that the rule's report omits when the rule took effect or
- * rejected something. `findViolation` returns the values that show that a server broke the rule. `rejectionDependsOn`
- * names the state that caused a rejection.
- */
 export const STICKINESS_READERS: RuleReaders = {
   'CQ-3': {
     tookEffect: readSilentLeaderId,

@@ -78,9 +78,6 @@ export function preVoteResponseOutcomes(
 
 const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
 
-// Each reader interprets the reports of one rule. `acted` and `refused` add the values that a report omits when the
-// rule took effect or rejected something. `findViolation` returns the values that show that a server broke the rule,
-// and `rejectionDependsOn` names the state that caused a rejection.
 export const PREVOTE_READERS: RuleReaders = {
   'PV-1': { tookEffect: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   'PV-2': {

@@ -1,9 +1,4 @@
-/**
- * Leadership transfer (diss. §3.10), at the leader and at the target.
- *
- * A rule reader adds facts to a rule's report. `acted` runs if the rule took effect, and `refused` if it rejected
- * something. `rejectionDependsOn` names the state that caused a rejection.
- */
+/** Leadership transfer (diss. §3.10), at the leader and at the target. */
 import { lastIndex } from '../../../raft/core/log.ts';
 import { NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';

@@ -1,9 +1,4 @@
-/**
- * Leader leases (diss. §6.4.1).
- *
- * A rule reader adds facts to a rule's report. `refused` runs if the rule rejected something, and `findViolation`
- * returns facts only if the server broke the rule.
- */
+/** Leader leases (diss. §6.4.1). */
 import { activeRules } from '../../../raft/core/rules.ts';
 import { hasSentTimeoutNow, LEASE_RULES } from '../../../raft/replication/heartbeat-rounds.ts';
 import { RECOVERY_RULES } from '../../../raft/persistence/recovery.ts';

@@ -86,19 +86,16 @@ function followerReplyOutcomes(event: SimEvent, before: Server, after: Server): 
     const position = finishedReads.findLastIndex((read) => read.request === request && read.follower === follower);
     if (position >= 0) finishedReads.splice(position, 1);
   }
-  return (
-    finishedReads
-      // `follower` is NOBODY for a read that came directly from a client.
-      .filter(({ follower }) => follower !== NOBODY)
-      .map(({ follower, waitsFor, readIndex }) => {
-        const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
-        return {
-          what: 'repliesToReadIndexRequest',
-          follower,
-          readIndex: didRuleTakeEffect(event, 'RI-3') ? savedIndex : null,
-        };
-      })
-  );
+  return finishedReads
+    .filter(({ follower }) => follower !== NOBODY)
+    .map(({ follower, waitsFor, readIndex }) => {
+      const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
+      return {
+        what: 'repliesToReadIndexRequest',
+        follower,
+        readIndex: didRuleTakeEffect(event, 'RI-3') ? savedIndex : null,
+      };
+    });
 }
 
 function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
@@ -106,10 +103,6 @@ function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
   return [{ request: envelope.body.request, follower: envelope.from, waitsFor: 'commit', readIndex: 0, round: 0 }];
 }
 
-/**
- * For each rule, `findViolation` returns the values that show that a server broke the rule, and `refused` reads the
- * values that the report of a rejection omits. `rejectionDependsOn` names the state that caused a rejection.
- */
 export const READ_READERS: RuleReaders = {
   'RI-1': {
     findViolation: (context) => {

@@ -15,10 +15,6 @@ export function clientRequestOutcomes(delivery: MessageDelivery, { client, comma
   return [{ what: 'appendsCommand', index: lastIndex(log), command: clientCommandText(command), term, client }];
 }
 
-/**
- * Supplies the values that each rule's text shows. `acted` returns them for an event in which the rule took effect, and
- * `rejectionDependsOn` names the server state that made the rule reject a request.
- */
 export const REQUEST_READERS: RuleReaders = {
   'LR-1': {
     tookEffect: newestEntryFacts,

@@ -18,7 +18,7 @@ export interface RuleContext {
   readonly before: Server;
   readonly after: Server;
   /** The server before the log compaction in this event; null if there was none. */
-  readonly uncompacted: Server | null;
+  readonly beforeCompaction: Server | null;
   readonly envelope: Envelope | null;
   readonly command: RunCommand | null;
   /** The last log index on disk if the event completed a disk write; otherwise 0. */
@@ -38,8 +38,8 @@ export const didRuleTakeEffect = (context: Pick<RuleContext, 'firedRules'>, rule
   reportOf(context, rule)?.verdict === 'tookEffect';
 
 /** Returns a log that still contains `index`. The event may have compacted an entry right after committing it. */
-export const logContainingIndex = ({ after, uncompacted }: RuleContext, index: Index): Log =>
-  (index < after.persistent.log.base.index && uncompacted !== null ? uncompacted : after).persistent.log;
+export const logContainingIndex = ({ after, beforeCompaction }: RuleContext, index: Index): Log =>
+  (index < after.persistent.log.base.index && beforeCompaction !== null ? beforeCompaction : after).persistent.log;
 
 export const leaderRoleIn = ({ volatile }: Server): Leader | null =>
   volatile.role.name === 'leader' ? volatile.role : null;

@@ -154,10 +154,6 @@ function ballotsIn(context: RuleContext): readonly number[] {
 
 const candidateReader = senderFactReader('candidateId');
 
-/**
- * For each rule, `acted` and `refused` recover the values behind its decision when it took effect or rejected
- * something. `findViolation` returns the values that show that a server broke the rule, and otherwise undefined.
- */
 export const ELECTION_READERS: RuleReaders = {
   'RV-1': {
     rejected: candidateReader,

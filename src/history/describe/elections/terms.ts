@@ -4,9 +4,6 @@ import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { reportOf, senderFactReader } from '../core/rule-context.ts';
 
-// Each reader interprets the reports of one rule. `acted` and `refused` add the values that a report omits when the
-// rule took effect or rejected something. `findViolation` returns the values that show that a server broke the rule,
-// and `rejectionDependsOn` names the state that caused a rejection.
 export const TERM_READERS: RuleReaders = {
   'TM-1': {
     tookEffect: ({ before, envelope }) => {

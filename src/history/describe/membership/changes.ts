@@ -59,7 +59,6 @@ function describeReport(event: SimEvent, report: RuleReport, before: Server, aft
         ];
       }
       const servers = newServersOf(before) ?? newServersOf(after) ?? [];
-      // The verdict is 'acted' if the new servers have caught up.
       return [
         { what: verdict === 'tookEffect' ? 'finishesCatchUp' : 'beginsCatchUpRound', servers, round, targetIndex },
       ];
@@ -106,15 +105,10 @@ function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, aft
   return [{ what: 'learnsConfiguration', index: isReverted ? 0 : index, configuration }];
 }
 
-/**
- * For each rule, `findViolation` returns the facts that show that a server broke the rule, and `refused` adds facts to
- * a rejection. `reportedAs` is the rule under which the server itself reports the decision.
- */
 export const MEMBERSHIP_READERS: RuleReaders = {
   'MC-1': {
     findViolation: onConfigurationChange(
       ({ index, oldConfiguration, newConfiguration }) =>
-        // `needsBoth` says whether the change requires joint consensus.
         MEMBERSHIP_CHANGE_RULES.needsJointConsensus(oldConfiguration.voters, newConfiguration.voters)
           ? { index }
           : undefined,
@@ -214,9 +208,11 @@ function onConfigurationChange(
 }
 
 /** Returns a log that still contains the entry and its predecessors, which the same event may have compacted. */
-const logContainingEntry = ({ uncompacted, after }: RuleContext, index: Index): Log =>
-  (uncompacted !== null && entryAt(uncompacted.persistent.log, index) !== undefined ? uncompacted : after).persistent
-    .log;
+const logContainingEntry = ({ beforeCompaction, after }: RuleContext, index: Index): Log =>
+  (beforeCompaction !== null && entryAt(beforeCompaction.persistent.log, index) !== undefined
+    ? beforeCompaction
+    : after
+  ).persistent.log;
 
 /** Returns commitIndex at the time of the report, ignoring what the same event committed later. */
 function commitIndexAt({ firedRules, before }: RuleContext, report: RuleReport): Index {

@@ -1,9 +1,4 @@
-/**
- * Persistence (Figure 2): what a server writes before it replies, and what it recovers after a crash.
- *
- * A rule reader adds facts to a rule's report. `acted` runs if the rule took effect, and `findViolation` returns facts
- * only if the server broke the rule.
- */
+/** Persistence (Figure 2): what a server writes before it replies, and what it recovers after a crash. */
 import { lastIndex } from '../../../raft/core/log.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';

@@ -125,11 +125,7 @@ export function replicaTally(context: RuleContext): QuorumTally | null {
     : { valuesByServer: matchIndexesIn(context), threshold: index, index };
 }
 
-/**
- * For each rule, `acted` and `refused` read the values that the rule's report omits when the rule took effect or
- * rejected something. `findViolation` returns the values that show that a server broke the rule. `from` and `to` are
- * the first and last index of the entries.
- */
+/** `from` and `to` are the first and last index of the entries. */
 export const COMMITMENT_READERS: RuleReaders = {
   'CM-1': {
     tookEffect: (context, { to = 0 }) => ({

@@ -1,10 +1,4 @@
-/**
- * AppendEntries at a follower (§5.3): the consistency check, and the changes to its log.
- *
- * A rule reader adds facts to a rule's report. `acted` runs if the rule took effect, and `refused` if it rejected
- * something. `findViolation` returns facts only if the server broke the rule. `rejectionDependsOn` names the state that
- * caused a rejection.
- */
+/** AppendEntries at a follower (§5.3): the consistency check, and the changes to its log. */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
 import type { ServerId } from '../../../raft/core/types.ts';

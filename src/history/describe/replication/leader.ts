@@ -1,8 +1,4 @@
-/**
- * Log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex.
- *
- * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
- */
+/** Log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex. */
 import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
@@ -21,7 +17,6 @@ export function heartbeatOutcomes({ after, options }: SimEvent): EventOutcome[] 
   const { role } = volatile;
   if (role.name !== 'leader') return [];
   const followers = replicationTargetsOf(after!, role, options).filter((server) => server !== id);
-  // `sentIndex` is the last entry that the leader has sent to each follower.
   const entryCounts = followers.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
   const heartbeat = {
     what: 'sendsHeartbeats',

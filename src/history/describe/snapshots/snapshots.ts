@@ -1,10 +1,4 @@
-/**
- * Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower.
- *
- * A rule reader adds facts to a rule's report: `acted` if the rule took effect, and `refused` if it rejected something.
- * `findViolation` returns facts only if a disabled rule made the server deviate from the published rule.
- * `../../../raft/catalog/snapshots.ts` describes the rules SN-1 to SN-10.
- */
+/** Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower. */
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';

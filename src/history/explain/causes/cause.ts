@@ -9,8 +9,15 @@ import type { History } from '../../record/history.ts';
 import { CLIENT, type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { cutThatDropped, isCommand } from '../lookup/faults.ts';
 import { arrivalOf } from '../lookup/operations.ts';
-import { entryCreationEvent, electionWinEvent, eventOf, lastEventWhere, termAfter } from '../lookup/events.ts';
-import { findMissingResponseCauses, findTimeoutCause } from './silence.ts';
+import {
+  electionWinEvent,
+  entryCreationEvent,
+  eventOf,
+  isCampaigning,
+  lastEventWhere,
+  termAfter,
+} from '../lookup/events.ts';
+import { findMissingResponseCauses, findTimeoutCause } from './timeouts.ts';
 import { snapshotTransferStart } from './snapshots.ts';
 import type { CausalLink, CausalLinkKind } from '../types.ts';
 
@@ -121,7 +128,7 @@ function causeOfRepeatedElection(history: History, event: SimEvent, nextEvent: S
 const MAX_HOPS = 64;
 
 /** Whether the server was already a candidate or a pre-candidate. The pattern matches the end of both role names. */
-const wasCampaigning = ({ before }: SimEvent): boolean => /andidate$/.test(before?.volatile.role.name ?? '');
+const wasCampaigning = ({ before }: SimEvent): boolean => before !== null && isCampaigning(before);
 
 /**
  * Heartbeat rounds all look alike (AE-6), so the cause is what this round carried, or otherwise the sender's election.

@@ -11,7 +11,7 @@ import type { SimOperation } from '../../../sim/state/operation.ts';
 import { describeEvent } from '../../describe/event-row.ts';
 import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { History } from '../../record/history.ts';
-import { type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER, type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { cutThatDropped, lastCommand, activeSeparation } from '../lookup/faults.ts';
 import {
   type ServerResponse,
@@ -143,7 +143,7 @@ const isTimeout = ({ kind, operation }: SimEvent): boolean =>
 function retryCauses(history: History, operation: SimOperation | null, before: EventId): Candidates {
   if (operation === null || operation.retries === 0) return [];
   // Searches all servers (0), back to the start of the operation.
-  const retry = lastEventWhere(history, before, EventMark.client, 0, ({ id, operation: other }) => {
+  const retry = lastEventWhere(history, before, EventMark.client, ANY_SERVER, ({ id, operation: other }) => {
     return (
       id <= operation.invokeEventId ||
       (other?.id === operation.id && other.pendingStep === 'retrying' && other.lastRequestEventId === id)

@@ -7,7 +7,7 @@ import { RULE_READERS } from '../../describe/facts.ts';
 import type { History } from '../../record/history.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { lastCommand, lastCrash } from '../lookup/faults.ts';
-import { findMissingResponseCauses } from './silence.ts';
+import { findMissingResponseCauses } from './timeouts.ts';
 import {
   becameLeader,
   entryCreationEvent,

@@ -6,7 +6,7 @@ import { messagesInFlight } from '../../../sim/network/network.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../describe/types.ts';
 import { eventOf } from '../lookup/events.ts';
-import { findTimeoutCause } from './silence.ts';
+import { findTimeoutCause } from './timeouts.ts';
 import type { Explanation } from '../types.ts';
 
 const MAX_EFFECTS = 8;

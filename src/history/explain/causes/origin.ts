@@ -10,7 +10,7 @@ import type { History } from '../../record/history.ts';
 import { eventsFrom, worldAt } from '../../record/replay.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import { messageInFlight } from '../../../sim/network/network.ts';
-import { type EventId, EventMark, type MessageId, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER, type EventId, EventMark, type MessageId, type SimEvent } from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { isCommand, stopsServer } from '../lookup/faults.ts';
 import { isAboutRequest, operationOf } from '../lookup/operations.ts';
@@ -18,6 +18,7 @@ import { electionWinEvent, eventOf, gainedEntry, holdsEntry, lastEventWhere } fr
 import { leaderOf } from '../lookup/leaders.ts';
 import { snapshotTransferStart, compactionOf } from './snapshots.ts';
 import type { ExplanationQuery } from '../types.ts';
+import { afterEvents } from '../../record/moment.ts';
 
 /** Returns null if there is no such event up to the present. */
 export function originOf(history: History, query: ExplanationQuery): SimEvent | null {
@@ -31,7 +32,7 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
         : originOfEntry(history, server, index, term);
     }
     // Why a leader can no longer send an entry to its followers.
-    case 'unsent':
+    case 'unsentEntry':
       return isCompacted(history, query.server, query.index)
         ? originOfCompacted(history, query.server, query.index)
         : null;
@@ -45,11 +46,11 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
     case 'leader':
       return originOfLeader(history);
     // What a membership change is waiting for, or how it ended.
-    case 'change':
+    case 'membershipChange':
       return originOfChange(history);
     // Why a server does not count toward a majority, or why it uses its configuration.
     case 'voter':
-    case 'members':
+    case 'configuration':
       return originOfConfiguration(history, query.server);
   }
 }
@@ -60,7 +61,7 @@ function originOfEntry(history: History, server: ServerId, index: Index, term: T
   const hasEntry = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
   let upperBound = world.events;
   if (hasEntry(world)) {
-    const hadAt = (events: number) => hasEntry(worldAt(history, { events, now: 0 }));
+    const hadAt = (events: number) => hasEntry(worldAt(history, afterEvents(events)));
     let lowerBound = roundDownTo(upperBound - 1, segmentSize);
     for (let step = segmentSize; lowerBound > 0 && hadAt(lowerBound); step *= 2) {
       upperBound = lowerBound;
@@ -97,9 +98,10 @@ function originOfCompacted(history: History, server: ServerId, index: Index): Si
     ];
     return body?.type === 'InstallSnapshotRequest' && from === server && baseBefore < index && baseAfter >= index;
   };
-  // Server 0 means any server.
   const installation =
-    activeTransfer === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installsSnapshot) : null;
+    activeTransfer === undefined
+      ? lastEventWhere(history, world.events, EventMark.commit, ANY_SERVER, installsSnapshot)
+      : null;
   const transferStart =
     activeTransfer === undefined
       ? installation && snapshotTransferStart(history, eventOf(history, installation.cause), installation.server)
@@ -113,8 +115,13 @@ const roundDownTo = (events: number, interval: number): number => Math.floor(eve
 function originOfChange(history: History): SimEvent | null {
   const isChange = ({ firedRules }: SimEvent) =>
     firedRules.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
-  // Server 0 means any server.
-  return lastEventWhere(history, history.world.events, EventMark.append | EventMark.ruleRejection, 0, isChange);
+  return lastEventWhere(
+    history,
+    history.world.events,
+    EventMark.append | EventMark.ruleRejection,
+    ANY_SERVER,
+    isChange,
+  );
 }
 
 /**
@@ -212,7 +219,6 @@ function originOfOperation(history: History, operation: SimOperation | undefined
   if (operation === undefined) return null;
   const { outcome, returnEventId, lastRequestEventId, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnEventId);
-  // Server 0 means any server.
   const latestRequestEvent = lastEventWhere(
     history,
     history.world.events,

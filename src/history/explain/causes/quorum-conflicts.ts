@@ -12,9 +12,10 @@ import { leaderAdvancesCommit, type QuorumDecision, quorumDecisionIn } from '../
 import type { History } from '../../record/history.ts';
 import { worldAt } from '../../record/replay.ts';
 import { itemAt, toArray } from '../../../sim/util/append-only-list.ts';
-import { type EventId, EventMark, type SimEvent, type Violation } from '../../../sim/state/types.ts';
+import { ANY_SERVER, type EventId, EventMark, type SimEvent, type Violation } from '../../../sim/state/types.ts';
 import { eventOf, lastEventWhere } from '../lookup/events.ts';
 import type { QuorumConflict, QuorumOverlap, OverlapFailure } from '../types.ts';
+import { afterEvents } from '../../record/moment.ts';
 
 export function findQuorumConflicts(history: History, event: SimEvent): readonly QuorumConflict[] {
   if ((event.marks & EventMark.violation) === 0) return [];
@@ -101,8 +102,7 @@ function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumD
     event.before!.volatile.commitIndex < entry.index &&
     event.after!.volatile.commitIndex >= entry.index &&
     hasEntry((event.beforeCompaction ?? event.after!).persistent, entry.index, entry.term);
-  // Server 0 means any server.
-  const event = lastEventWhere(history, lastEventId + 1, EventMark.commit, 0, commitsEntry);
+  const event = lastEventWhere(history, lastEventId + 1, EventMark.commit, ANY_SERVER, commitsEntry);
   return event && quorumDecisionIn(event);
 }
 
@@ -111,7 +111,7 @@ function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumD
  * receives the acknowledgment later or never.
  */
 function actualCommitOf(history: History, entry: Entry, event: EventId): QuorumDecision | null {
-  const { ghostState } = worldAt(history, { events: event + 1, now: 0 });
+  const { ghostState } = worldAt(history, afterEvents(event + 1));
   for (const {
     server,
     term,

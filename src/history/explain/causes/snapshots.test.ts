@@ -1,7 +1,7 @@
 /**
  * Tests the explanation of why a compacted entry cannot be sent, and of the snapshot that is sent instead (§7).
  *
- * The query `{ about: 'unsent' }` asks why a leader cannot send an entry. `summarizeCauses` formats each step of a
+ * The query `{ about: 'unsentEntry' }` asks why a leader cannot send an entry. `summarizeCauses` formats each step of a
  * causal chain as "server outcome: how the step led to the next one".
  */
 import { describe, expect, test } from 'vitest';
@@ -35,7 +35,7 @@ describe('explaining an unsent entry', () => {
   test('traces a compacted entry through the partition, the compaction, the healing and the transfer', () => {
     const { history, leader, follower } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
-    const explainUnsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
+    const explainUnsent = () => explain(history, { about: 'unsentEntry', server: leader, index: 3 });
     const compactedDiagnosis = { kind: 'compacted', server: leader, index: 3, lastIncludedIndex: 8, isLeader: true };
     // `missing` lists the followers that lack the entry. `at: Infinity` means that it is not on its way to them.
     expect(explainUnsent().diagnosis).toEqual({
@@ -74,7 +74,7 @@ describe('explaining an unsent entry', () => {
   test('has nothing to explain while the leader still has the entry', () => {
     const { history, leader } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
-    expect(explain(history, { about: 'unsent', server: leader, index: 9 })).toMatchObject({
+    expect(explain(history, { about: 'unsentEntry', server: leader, index: 9 })).toMatchObject({
       event: null,
       diagnosis: null,
     });
@@ -110,7 +110,7 @@ test('reports where a lagging follower’s log really ended, regardless of a new
   write(history, 1);
   issueCommand(history, 'healAll', {});
   stepUntil(history, 'installsSnapshot');
-  const { causes } = explain(history, { about: 'unsent', server: newLeader, index: 3 });
+  const { causes } = explain(history, { about: 'unsentEntry', server: newLeader, index: 3 });
   expect(causes.find(({ linkKind }) => linkKind === 'causedLag')!.laggingServer).toEqual({
     server: follower,
     lastIndex: 1,

@@ -35,7 +35,7 @@ describe('the diagnosis of a pending membership change', () => {
     issueCommand(history, 'changeMembership', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
     issueCommand(history, 'crash', { server: 5 });
     runFor(history, 400);
-    const { event } = explain(history, { about: 'change' });
+    const { event } = explain(history, { about: 'membershipChange' });
     expect(event!.outcomes[0]).toMatchObject({ what: 'abortsChange', servers: [5], stoppedResponding: true });
   });
 
@@ -43,7 +43,7 @@ describe('the diagnosis of a pending membership change', () => {
     const history = clusterWithLeader();
     issueCommand(history, 'addServer', { as: 'voter', leader: 0 });
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
-    expect(diagnose(history, { about: 'change' })).toMatchObject({ kind: 'changePending', wait });
+    expect(diagnose(history, { about: 'membershipChange' })).toMatchObject({ kind: 'changePending', wait });
     // An empty `disruption` means that the server starts no elections.
     expect(diagnose(history, voterQuery(4))).toMatchObject({
       kind: 'nonVoter',
@@ -53,7 +53,7 @@ describe('the diagnosis of a pending membership change', () => {
     });
     issueCommand(history, 'crash', { server: 4 });
     runFor(history, 400);
-    const { diagnosis, event } = explain(history, { about: 'change' });
+    const { diagnosis, event } = explain(history, { about: 'membershipChange' });
     expect(diagnosis).toBeNull();
     expect(event!.outcomes[0]).toMatchObject({ what: 'abortsChange', servers: [4], stoppedResponding: true });
   });
@@ -62,9 +62,9 @@ describe('the diagnosis of a pending membership change', () => {
     const history = clusterWithLeader();
     issueCommand(history, 'partition', { sides: [[1]] });
     issueCommand(history, 'removeServer', { server: 3, leader: 0 });
-    expect(diagnose(history, { about: 'change' })).toMatchObject({ wait: { rule: 'MC-3', index: 2 } });
+    expect(diagnose(history, { about: 'membershipChange' })).toMatchObject({ wait: { rule: 'MC-3', index: 2 } });
     issueCommand(history, 'removeServer', { server: 2, leader: 0 });
-    expect(diagnose(history, { about: 'change' })).toMatchObject({
+    expect(diagnose(history, { about: 'membershipChange' })).toMatchObject({
       wait: { rule: 'MC-4', index: 2, missing: [{ server: 2, because: 'cut' }] },
     });
   });
@@ -72,22 +72,22 @@ describe('the diagnosis of a pending membership change', () => {
   test('reports a leader that has not committed in its term, or that is transferring leadership', () => {
     const clusterWithoutNoop = clusterWithLeader({ noop: false });
     issueCommand(clusterWithoutNoop, 'removeServer', { server: 3, leader: 0 });
-    expect(diagnose(clusterWithoutNoop, { about: 'change' })).toMatchObject({
+    expect(diagnose(clusterWithoutNoop, { about: 'membershipChange' })).toMatchObject({
       wait: { rule: 'MC-5', index: 0, missing: [] },
     });
     const clusterInTransfer = clusterWithLeader();
     issueCommand(clusterInTransfer, 'cutOneWay', { from: 1, to: 2 });
     issueCommand(clusterInTransfer, 'transfer', { server: 1, to: 2 });
     issueCommand(clusterInTransfer, 'removeServer', { server: 3, leader: 0 });
-    expect(diagnose(clusterInTransfer, { about: 'change' })).toMatchObject({ wait: { rule: 'LT-1' } });
+    expect(diagnose(clusterInTransfer, { about: 'membershipChange' })).toMatchObject({ wait: { rule: 'LT-1' } });
   });
 
   test('reports joint consensus until the change completes', () => {
     const history = clusterWithLeader();
     issueCommand(history, 'changeMembership', { voters: [1], learners: [], leader: 0 });
-    expect(diagnose(history, { about: 'change' })).toMatchObject({ wait: { rule: 'JC-1', index: 2 } });
+    expect(diagnose(history, { about: 'membershipChange' })).toMatchObject({ wait: { rule: 'JC-1', index: 2 } });
     runFor(history, 200);
-    expect(diagnose(history, { about: 'change' })).toBeNull();
+    expect(diagnose(history, { about: 'membershipChange' })).toBeNull();
   });
 });
 
@@ -127,7 +127,7 @@ test('reports that a follower uses an older configuration while the new entry is
   const history = clusterWithLeader();
   issueCommand(history, 'removeServer', { server: 3, leader: 0 });
   expect(messagesInFlight(history.world).some(({ to }) => to === 2)).toBe(true);
-  expect(diagnose(history, { about: 'members', server: 2 })).toMatchObject({
+  expect(diagnose(history, { about: 'configuration', server: 2 })).toMatchObject({
     kind: 'configurationDiffers',
     ...{ entryIndex: 0, leader: 1, leaderEntryIndex: 2, because: 'behind' },
     ownConfiguration: { voters: [1, 2, 3] },
@@ -135,8 +135,8 @@ test('reports that a follower uses an older configuration while the new entry is
     missing: { server: 2, because: 'requestInFlight' },
   });
   runFor(history, 100);
-  expect(diagnose(history, { about: 'members', server: 2 })).toBeNull();
-  expect(diagnose(history, { about: 'members', server: 3 })).toMatchObject({ because: 'removed', missing: null });
+  expect(diagnose(history, { about: 'configuration', server: 2 })).toBeNull();
+  expect(diagnose(history, { about: 'configuration', server: 3 })).toMatchObject({ because: 'removed', missing: null });
 });
 
 test('MC-10: a removed candidate does not count its own vote', () => {

@@ -24,6 +24,7 @@ import { stillHearsLeader } from './missing-votes.ts';
 import { diagnoseMissingReplica } from './missing-acks.ts';
 import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 /** Returns what the requested or ongoing membership change is waiting for; null if there is no such change. */
 export function membershipChangeWait(world: World): MembershipChangeWait | null {
@@ -74,7 +75,7 @@ function waitWithoutLeader(world: World): MembershipChangeWait | null {
   const changes = world.nodes.flatMap(({ server }) => lastConfigurationEntry(server.persistent.log) ?? []);
   const newestChange = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
   if (newestChange === undefined || isCommitted(world, newestChange)) return null;
-  return { leader: 0, rule: 'noLeader', index: newestChange.index, round: 0, servers: [], missing: [] };
+  return { leader: NOBODY, rule: 'noLeader', index: newestChange.index, round: 0, servers: [], missing: [] };
 }
 
 export function diagnoseMembershipChange(world: World): Diagnosis | null {

@@ -190,6 +190,6 @@ function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { log } = leader.server.persistent;
   if (index < log.base.index) return indefiniteWait('needsSnapshotFirst');
   if (index <= lastIndex(followerLog) && logMatchesAt(followerLog, index, termAt(log, index))) return null;
-  // 'mismatch' is an ordinary failed consistency check. Otherwise, the follower has lost entries that it acknowledged.
-  return indefiniteWait(index > matchIndex[node.id]! ? 'mismatch' : 'lostAcknowledgedEntries');
+  // A follower that rejects an entry that it acknowledged earlier has lost it.
+  return indefiniteWait(index > matchIndex[node.id]! ? 'consistencyCheckFailed' : 'lostAcknowledgedEntries');
 }

@@ -53,7 +53,7 @@ const BLOCKING_REASONS: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReas
     'cut',
     'returnLinkCut',
     'newerTerm',
-    'votedFor',
+    'votedForAnother',
     'logNotUpToDate',
     'electionRestrictionDisabled',
   ] as const),
@@ -111,9 +111,8 @@ function whyCannotVote(
   if (voterState.currentTerm > term) return indefiniteWait('newerTerm');
   const stickyEnd = stickyUntil(world, candidate, node, term);
   if (stickyEnd !== null) return { because: 'leaderStickiness', at: stickyEnd };
-  // The reason 'votedFor' means that the server has already voted for another candidate.
   if (voterState.currentTerm === term && !rules.mayVoteFor(voterState.votedFor, candidate.id))
-    return indefiniteWait('votedFor');
+    return indefiniteWait('votedForAnother');
   const logEnds = [lastTerm(log), lastIndex(log), lastTerm(voterState.log), lastIndex(voterState.log)] as const;
   if (!rules.isAtLeastAsUpToDate(...logEnds))
     return indefiniteWait(

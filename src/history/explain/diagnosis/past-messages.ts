@@ -1,14 +1,13 @@
 /**
  * When no current leader is sending an entry or its commitIndex to a server, these functions explain what happened to
- * the earlier messages that carried it. `indefiniteWait` builds a reason that has no expected end time. The reason
- * `rejected` includes an entry that the server will reject.
+ * the earlier messages that carried it. `indefiniteWait` builds a reason that has no expected end time.
  */
 import type { Index, Term } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
 import { messageTerm } from '../../../sim/network/message-kind.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
-import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { indefiniteWait, nextArrivalTime, diskWriteWait } from './missing-acks.ts';
 import { entryCreationEvent, holdsEntry, lastEventWhere } from '../lookup/events.ts';
 import type { MissingReplica } from '../types.ts';
@@ -30,14 +29,14 @@ export function whyEntryNeverArrived(history: History, node: SimNode, index: Ind
     (envelope) => carriesEntry(envelope) && isAccepted(node, envelope),
   );
   if (arrival !== null) return { server, because: 'requestInFlight', at: arrival };
-  if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('rejected') };
+  if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('entryRejected') };
   const lastMessage = lastMessageTo(history, node, index, term, carriesEntry);
   if (lastMessage === null) return { server, ...indefiniteWait('notSent') };
   if (lastMessage.lossReason !== null) return { server, ...indefiniteWait('lost') };
   return {
     server,
     ...indefiniteWait(
-      lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'noLongerStored' : 'rejected',
+      lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'noLongerStored' : 'entryRejected',
     ),
   };
 }
@@ -92,8 +91,8 @@ function lastMessageTo(
   const { events } = history.world;
   const creationId = entryCreationEvent(history, index, term, events)?.id ?? 0;
   const endMarks = EventMark.messageLost | EventMark.append | EventMark.ruleRejection;
-  // Server 0 means any server. The search stops at the creation of the entry.
-  const matchingEvent = lastEventWhere(history, events, endMarks, 0, ({ id, envelope }) => {
+  // The search stops at the creation of the entry.
+  const matchingEvent = lastEventWhere(history, events, endMarks, ANY_SERVER, ({ id, envelope }) => {
     return id <= creationId || (envelope !== null && envelope.to === node.id && matches(envelope));
   });
   return matchingEvent !== null && matchingEvent.id > creationId ? matchingEvent : null;

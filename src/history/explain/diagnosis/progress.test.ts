@@ -320,7 +320,7 @@ describe('the diagnosis of an uncommitted entry', () => {
     deliver(history, [3, 4], [3, 5], [4, 3], [5, 3]);
     expect(diagnoseLastEntry(history, 1)).toMatchObject({
       ...{ obstacle: 'leaderLacksEntry', leader: 3 },
-      missing: [{ because: 'requestInFlight' }, ...[3, 4, 5].map((server) => ({ server, because: 'rejected' }))],
+      missing: [{ because: 'requestInFlight' }, ...[3, 4, 5].map((server) => ({ server, because: 'entryRejected' }))],
     });
   });
 
@@ -504,7 +504,8 @@ describe('the diagnosis of a missing leader', () => {
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
-    const { candidates, nextToTimeOut, at, manual } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
+    const { candidates, nextToTimeOut, at, isClockManual } = explain(history, { about: 'leader' })
+      .diagnosis as NoLeader;
     expect(candidates).toEqual([
       {
         server: 1,
@@ -514,7 +515,7 @@ describe('the diagnosis of a missing leader', () => {
         needed: 2,
         mayWin: false,
         missing: [
-          { server: 2, because: 'votedFor', at: Infinity, votedFor: 2, leader: 0 },
+          { server: 2, because: 'votedForAnother', at: Infinity, votedFor: 2, leader: 0 },
           { server: 3, because: 'logNotUpToDate', at: Infinity, votedFor: 0, leader: 0 },
         ],
       },
@@ -526,13 +527,13 @@ describe('the diagnosis of a missing leader', () => {
         needed: 2,
         mayWin: false,
         missing: [
-          { server: 1, because: 'votedFor', at: Infinity, votedFor: 1, leader: 0 },
+          { server: 1, because: 'votedForAnother', at: Infinity, votedFor: 1, leader: 0 },
           { server: 3, because: 'logNotUpToDate', at: Infinity, votedFor: 0, leader: 0 },
         ],
       },
     ]);
     // With the manual clock, no timer expires by itself.
-    expect([nextToTimeOut, at, manual]).toEqual([0, Infinity, true]);
+    expect([nextToTimeOut, at, isClockManual]).toEqual([0, Infinity, true]);
   });
 
   test('applies the faulty voting behavior of disabled rules', () => {

@@ -2,7 +2,7 @@
 import { type Entry, lastIndex, NOOP } from '../../../raft/core/log.ts';
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
-import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import { type Index, NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import {
   committedConflictIn,
   hasStored,
@@ -99,9 +99,8 @@ function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis
  */
 export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null {
   const leader = leaderStateOf(node);
-  // `transferee` is the target of the transfer.
-  const to = leader?.extras.transferee ?? 0;
-  if (leader === null || to === 0) return null;
+  const to = leader?.extras.transferee ?? NOBODY;
+  if (leader === null || to === NOBODY) return null;
   const lastLogIndex = lastIndex(node.server.persistent.log);
   const isUpToDate = leader.matchIndex[to] === lastLogIndex;
   return {
@@ -136,8 +135,7 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
     return { ...commonFields, obstacle: leader === null ? 'noLeader' : 'leaderLacksEntry', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
-    // 'unreached' means that the leader knows of the commit but cannot reach the server.
-    const obstacle = willInform(world, leader, node, entry) ? '' : 'unreached';
+    const obstacle = willInform(world, leader, node, entry) ? '' : 'leaderCannotReachServer';
     return { ...commonFields, obstacle, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
   const ownTermIndex = ownTermEntryIndex(world, leader, index);
@@ -153,8 +151,7 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
 function willInform(world: World, leader: SimNode, node: SimNode, entry: Entry): boolean {
   const { persistent, volatile } = leader.server;
   if (volatile.commitIndex < entry.index || !isInLog(world, persistent.log, entry)) return false;
-  // 'mismatch' means that the leader is still lowering nextIndex after a failed consistency check.
-  return ['requestInFlight', 'awaitsNextHeartbeat', 'mismatch', 'needsSnapshotFirst'].includes(
+  return ['requestInFlight', 'awaitsNextHeartbeat', 'consistencyCheckFailed', 'needsSnapshotFirst'].includes(
     whyCommitUnknown(world, leader, node, entry.index).because,
   );
 }
@@ -284,7 +281,7 @@ export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnos
     slowVoteRound: candidates.length === 0 ? null : slowVoteRound(world),
     nextToTimeOut: isClockManual ? 0 : (nextNode?.id ?? 0),
     at: isClockManual ? Infinity : (nextNode?.electionTimer.deadline ?? Infinity),
-    manual: isClockManual,
+    isClockManual,
   };
 }
 

@@ -3,9 +3,9 @@ import { allLeaders, allTerms, findCreatedEntry } from '../../../sim/state/ghost
 import { findLastEvent } from '../../queries/event-search.ts';
 import type { History } from '../../record/history.ts';
 import { eventById, segmentOf } from '../../record/replay.ts';
-import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER, type EventId, EventMark, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
 import { entryAt, lastIndex, type Log, termAt } from '../../../raft/core/log.ts';
-import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import { type Index, type Server, type ServerId, type Term } from '../../../raft/core/types.ts';
 
 /** A search gives up after this many segments without a match, because each segment may have to be replayed. */
 const MAX_SEGMENTS = 40;
@@ -14,10 +14,7 @@ export function eventOf(history: History, id: EventId): SimEvent | null {
   return id === NO_EVENT ? null : (eventById(history, id) ?? null);
 }
 
-/**
- * Returns the last event before `before` that has one of `marks` and satisfies `matches`. A `server` of 0 means any
- * server.
- */
+/** Returns the last event before `before` that has one of `marks` and satisfies `matches`. */
 export function lastEventWhere(
   history: History,
   before: EventId,
@@ -29,7 +26,7 @@ export function lastEventWhere(
   let segment = -1;
   let event = findLastEvent(history, before, marks, server);
   while (event !== null) {
-    if ((server === 0 || event.server === server) && matches(event)) return event;
+    if ((server === ANY_SERVER || event.server === server) && matches(event)) return event;
     event = findLastEvent(history, event.id, marks, server);
     if (event === null || segmentOf(history, event.id) === segment) continue;
     segment = segmentOf(history, event.id);
@@ -80,7 +77,7 @@ export function entryCreationEvent(history: History, index: Index, term: Term, b
     const creation = record.term === term ? findCreatedEntry(record, index) : undefined;
     if (creation !== undefined) return creation.event < before ? eventOf(history, creation.event) : null;
   }
-  return lastEventWhere(history, before, EventMark.append, 0, (event) => gainedEntry(event, index, term));
+  return lastEventWhere(history, before, EventMark.append, ANY_SERVER, (event) => gainedEntry(event, index, term));
 }
 
 /** Whether the event added the entry to the server's log. */
@@ -114,3 +111,6 @@ export function becameLeader({ before, after }: SimEvent): boolean {
 }
 
 export const termAfter = ({ after }: SimEvent): Term => after?.persistent.currentTerm ?? 0;
+
+export const isCampaigning = ({ volatile: { role } }: Server): boolean =>
+  role.name === 'candidate' || role.name === 'preCandidate';

@@ -3,12 +3,20 @@ import { processNextEventDueBy } from '../../../sim/event-loop.ts';
 import { endsMessage } from '../../../sim/network/message-end.ts';
 import { messageInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import { type EventId, EventMark, type LossReason, type MessageId, type SimEvent } from '../../../sim/state/types.ts';
+import {
+  type EventId,
+  EventMark,
+  type LossReason,
+  type MessageId,
+  NO_MESSAGE,
+  type SimEvent,
+} from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { partitionPoint } from '../../../sim/util/binary-search.ts';
 import type { History } from '../../record/history.ts';
 import { eventsFrom, worldAt } from '../../record/replay.ts';
 import { lastEventAtServer } from './events.ts';
+import { afterEvents } from '../../record/moment.ts';
 
 /**
  * `queued` means that the message has arrived at a paused server, which has not handled it yet. `discarded` means that
@@ -109,7 +117,7 @@ function canAnswer(request: Envelope, to: number, body: Body): boolean {
 export function findReply(history: History, handling: SimEvent): Envelope | 'awaitingDisk' | null {
   const request = handling.envelope!;
   if (REPLY_TYPES[request.body.type] === undefined) return null;
-  const world = worldAt(history, { events: handling.id, now: 0 });
+  const world = worldAt(history, afterEvents(handling.id));
   const heldBodies = (): Body[] =>
     nodeOf(world, request.to).sendsAwaitingDisk.flatMap(({ to, message, response }) => {
       const body = message ?? response!;
@@ -124,7 +132,7 @@ export function findReply(history: History, handling: SimEvent): Envelope | 'awa
     const reply = scheduledMessages(world).find(
       ({ sendEventId, duplicateOf, to, body }) =>
         sendEventId === eventId &&
-        duplicateOf === 0 &&
+        duplicateOf === NO_MESSAGE &&
         (heldReply ? body === heldReply : canAnswer(request, to, body) && !earlierBodies.has(body)),
     );
     if (reply) return reply;

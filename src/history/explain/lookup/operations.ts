@@ -8,6 +8,7 @@ import { toArray } from '../../../sim/util/append-only-list.ts';
 import { CLIENT, type EventId, type SimEvent } from '../../../sim/state/types.ts';
 import type { World } from '../../../sim/state/world.ts';
 import { eventOf, lastEventAtServer } from './events.ts';
+import { afterEvents } from '../../record/moment.ts';
 
 /** Returns the current state of the given operation, or of a client's latest operation. */
 export function operationOf(
@@ -77,5 +78,5 @@ export function operationSentIn(
 ): SimOperation | null {
   const recordedOperation = eventOf(history, id)?.operation ?? null;
   if (recordedOperation === null || matches(recordedOperation)) return recordedOperation;
-  return worldAt(history, { events: id + 1, now: 0 }).clients.pendingOperations.find(matches) ?? null;
+  return worldAt(history, afterEvents(id + 1)).clients.pendingOperations.find(matches) ?? null;
 }

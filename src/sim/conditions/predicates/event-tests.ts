@@ -2,11 +2,10 @@
 import { configurationAt } from '../../../raft/core/configuration.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import type { CommandName } from '../../commands/index.ts';
-import type { SimEvent } from '../../state/types.ts';
+import { ANY_SERVER, type SimEvent } from '../../state/types.ts';
 
-/** `serverFilter` is a server, or 0 for any server. */
 export const isEventAtServer = ({ server }: SimEvent, serverFilter: ServerId): boolean =>
-  serverFilter === 0 || serverFilter === server;
+  serverFilter === ANY_SERVER || serverFilter === server;
 
 /** Whether the event executes one of these commands. */
 export const executes = ({ command, rejection }: SimEvent, ...names: readonly CommandName[]): boolean =>

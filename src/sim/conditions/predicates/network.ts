@@ -4,12 +4,15 @@ import { messageKind } from '../../network/message-kind.ts';
 import { partitionSides } from '../../network/network.ts';
 import { executes, isEventAtServer } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
+import { CLIENT } from '../../state/types.ts';
+import { LINK_CUT } from '../../state/world.ts';
 
 export const NETWORK_PREDICATES = {
   /** Also holds at a paused server, where the message waits. */
   messageArrives: (_, event, { kind, server }) => {
     const { envelope, lossReason } = event;
-    if (envelope === null || lossReason !== null || event.server === 0 || !isEventAtServer(event, server)) return false;
+    if (envelope === null || lossReason !== null || event.server === CLIENT || !isEventAtServer(event, server))
+      return false;
     const arrivedKind = messageKind(envelope);
     // In a condition, `appendEntriesRejected` also covers a rejection for a stale term.
     return endsMessage(event) && (arrivedKind === 'oldTerm' ? 'appendEntriesRejected' : arrivedKind) === kind;
@@ -20,6 +23,5 @@ export const NETWORK_PREDICATES = {
   networkPartitions: (world, event) =>
     executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
   networkHeals: ({ cutLinks }, event) =>
-    // `cutLinks` has a 1 for each direction of a link that is cut.
-    executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cutLinks.includes(1),
+    executes(event, 'healAll', 'healLink', 'healOneWay', 'partition') && !cutLinks.includes(LINK_CUT),
 } satisfies Partial<ConditionPredicates>;

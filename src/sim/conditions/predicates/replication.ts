@@ -2,13 +2,13 @@
 import { lastIndex, lastTerm, sameConfiguration } from '../../../raft/core/log.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import { lacksOwnTermEntry } from '../../../raft/replication/reports.ts';
-import { EventMark } from '../../state/types.ts';
+import { ANY_SERVER, EventMark } from '../../state/types.ts';
 import { committedConfigurationChange, isEventAtServer, reaches } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
 /**
- * Each predicate takes the world, an event and the condition's arguments. Server 0 means any server. `reaches` is
- * whether the event raises a value to at least `index`.
+ * Each predicate takes the world, an event and the condition's arguments. `reaches` is whether the event raises a value
+ * to at least `index`.
  */
 export const REPLICATION_PREDICATES = {
   commits: (_, event, { server, index }) =>
@@ -41,7 +41,9 @@ export const REPLICATION_PREDICATES = {
     const change = committedConfigurationChange(event);
     if (change === null) return false;
     const votersBefore = settledVoters(change.before);
-    return settledVoters(change.after).some((id) => !votersBefore.includes(id) && (server === 0 || server === id));
+    return settledVoters(change.after).some(
+      (id) => !votersBefore.includes(id) && (server === ANY_SERVER || server === id),
+    );
   },
 } satisfies Partial<ConditionPredicates>;
 

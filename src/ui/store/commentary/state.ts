@@ -10,7 +10,6 @@ export interface CommentaryState {
 }
 
 export interface EventListState {
-  /** `key` shows the important events, such as elections. */
   readonly filter: 'key' | 'all' | 'faults' | 'rejected';
   /** Limits the list to one server's events; 0 for all servers. */
   readonly server: ServerId;

@@ -50,7 +50,7 @@ export function createRunControl({ store, player }: Dependencies) {
     /** Hides everything after this moment, or removes the limit if null. Resolves with false if the request fails. */
     async setPlaybackLimit(moment: Moment | null): Promise<boolean> {
       cancelPlay();
-      return (await player.pauseAndRequest({ type: 'setHold', at: moment }))?.ok === true;
+      return (await player.pauseAndRequest({ type: 'setPlaybackLimit', at: moment }))?.ok === true;
     },
     /**
      * Plays to a moment and pauses there. `playAndLinger` also lingers on the last event, and `slowReplay` does that at

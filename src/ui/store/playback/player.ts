@@ -161,9 +161,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   }
 
   /** Whether the frame has reached the lesson's target or its playback limit. */
-  function hasReachedStop({ events, now, heldAt }: Frame): boolean {
-    // `heldAt` is the playback limit, which hides the events after an open question.
-    return [heldAt, guidedPlayback?.stopAt].some((end) => hasReached(end, events, now));
+  function hasReachedStop({ events, now, playbackLimit }: Frame): boolean {
+    return [playbackLimit, guidedPlayback?.stopAt].some((end) => hasReached(end, events, now));
   }
   const stepSpeedFactor = (): number => (guidedPlayback?.isSlow === true ? SLOW_MANUAL_FACTOR : 1);
 
@@ -202,7 +201,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
 
   frames.onBeforeFrame((frame, isReplyToClock) => {
     clock.receiveFrame(frame, isReplyToClock);
-    manualStepMs = frame.manual ? manualStepDuration(frame) : 0;
+    manualStepMs = frame.isClockManual ? manualStepDuration(frame) : 0;
     if (frame.nextEventAt !== nextEventAt) {
       nextEventAt = frame.nextEventAt;
       gapStartTime = frame.now;
@@ -222,7 +221,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     // A lesson decides for itself where playback stops.
     if (!live.playing || guidedPlayback !== null) return;
     // Pause at a safety violation, and at the last recorded event under the manual clock.
-    if (frame.hasNewViolation || (frame.manual && isManualClockIdle(store.getState()))) pause();
+    if (frame.hasNewViolation || (frame.isClockManual && isManualClockIdle(store.getState()))) pause();
   });
 
   view.onViewportChange(clock.refresh);

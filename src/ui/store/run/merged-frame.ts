@@ -55,14 +55,13 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
     now: frame.now,
     nextEventAt: frame.nextEventAt,
     eventCount: frame.events,
-    isManualClock: frame.manual,
+    isManualClock: frame.isClockManual,
     eventsAtCurrentTime: frame.eventsAtCurrentTime,
     recordedEnd: sameMoment(previous.recordedEnd, frame.end) ? previous.recordedEnd : frame.end,
-    // `heldAt` is the frame's name for the last moment that a lesson lets the user reach.
     playbackLimit:
-      previous.playbackLimit && frame.heldAt && sameMoment(previous.playbackLimit, frame.heldAt)
+      previous.playbackLimit && frame.playbackLimit && sameMoment(previous.playbackLimit, frame.playbackLimit)
         ? previous.playbackLimit
-        : frame.heldAt,
+        : frame.playbackLimit,
     isConditionMet: frame.conditionMet,
     branch: frame.branch,
     branches: frame.branches ?? previous.branches,

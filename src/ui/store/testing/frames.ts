@@ -6,12 +6,12 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     now: 0,
     events: 0,
     // Whether the clock is manual.
-    manual: false,
+    isClockManual: false,
     nextEventAt: Infinity,
     eventsAtCurrentTime: 0,
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
     // The moment that a lesson keeps playback from passing.
-    heldAt: null,
+    playbackLimit: null,
     conditionMet: false,
     isFullState: false,
     historyVersion: 1,

@@ -74,12 +74,12 @@ export function buildFrame(
     hasNewViolation,
     now: world.now,
     events: world.events,
-    manual: world.isClockManual,
+    isClockManual: world.isClockManual,
     nextEventAt: visibleNextEventTime(history),
     eventsAtCurrentTime: world.eventsAtCurrentTime,
     end: endMoment(history),
     // A frozen history ends here, so that a lesson doesn't reveal what comes next.
-    heldAt: history.isFrozen ? endMoment(history) : null,
+    playbackLimit: history.isFrozen ? endMoment(history) : null,
     branches: newBranches(sent, branches),
     run: null,
     // Only a restore fills this in, with what could not be restored.

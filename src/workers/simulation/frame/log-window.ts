@@ -6,7 +6,7 @@ import { type Entry, lastIndex, type Log } from '../../../raft/index.ts';
 import { sameEntry } from '../../../raft/core/log.ts';
 import { entryAtEvenIfCompacted, type World } from '../../../sim/index.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
-import type { LogWindow, FrameViewport } from './types.ts';
+import { FOLLOW_LOG_END, type FrameViewport, type LogWindow } from './types.ts';
 
 /** `logs` is indexed by server id, and element 0 is unused. */
 export function logWindow(
@@ -16,8 +16,7 @@ export function logWindow(
   revision: number,
 ): LogWindow {
   const longestLogLength = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));
-  // A `logEnd` of 0 means that the window follows the end of the longest log.
-  const windowEnd = viewport.logEnd === 0 ? longestLogLength : Math.min(viewport.logEnd, longestLogLength);
+  const windowEnd = viewport.logEnd === FOLLOW_LOG_END ? longestLogLength : Math.min(viewport.logEnd, longestLogLength);
   const windowStart = Math.max(1, windowEnd - viewport.logColumns + 1);
   const entries: LogCell[] = [];
   const positions = new Map<Entry, number>();

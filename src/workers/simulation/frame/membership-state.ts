@@ -65,13 +65,11 @@ function changeStep(world: World): MembershipChangeStep | null {
   // If configurations take effect at apply time, the latest one can be in the log but not yet in effect.
   if (!sameConfiguration(activeConfiguration, lastConfiguration))
     return { decidingConfiguration: 'old', isJoint: isJoint(lastConfiguration) };
-  // `changes` lists the configurations that the leader has been asked to switch to, in order.
   const [nextConfiguration] = extras.changes;
   return nextConfiguration === undefined
     ? null
     : {
         decidingConfiguration: 'old',
-        // `needsBoth` says whether the change requires joint consensus.
         isJoint: activeRules(MEMBERSHIP_CHANGE_RULES, options).needsJointConsensus(
           activeConfiguration.voters,
           nextConfiguration.voters,

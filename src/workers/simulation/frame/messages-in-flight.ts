@@ -6,6 +6,7 @@ import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../sim/index.ts';
 import type { MessageInFlight, FrameViewport } from './types.ts';
+import { NO_MESSAGE } from '../../../sim/state/types.ts';
 
 export interface MessagesInFlight {
   readonly messages: readonly MessageInFlight[];
@@ -41,7 +42,7 @@ function messageState(world: World, envelope: Envelope): MessageInFlight {
     deliverAt,
     count: countOf(body),
     fate,
-    duplicate: duplicateOf !== 0,
+    duplicate: duplicateOf !== NO_MESSAGE,
     ...('client' in body && { client: body.client }),
     ...(body.type === 'ClientRequest' && REQUEST_KINDS[String(body.command['op'])]),
     ...(isForRead(world, envelope) && { isAwaitedByRead: true }),

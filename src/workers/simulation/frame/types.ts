@@ -10,7 +10,7 @@ import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../../raft/core/types.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment, Undoable, EventRow } from '../../../history/index.ts';
-import type { ClientStatus } from '../../../sim/clients/knowledge.ts';
+import type { ClientStatus } from '../../../sim/clients/client-status.ts';
 import type { CommandRejection } from '../../../sim/commands/rejections.ts';
 import type { OptionValues } from '../../../sim/settings/options.ts';
 import type { Settings } from '../../../sim/settings/settings.ts';
@@ -27,15 +27,18 @@ import type {
 } from '../../../sim/state/types.ts';
 import type { ReadModeId } from '../../../sim/index.ts';
 
+/** As `logEnd`, makes the window follow the end of the longest log. */
+export const FOLLOW_LOG_END: Index = 0;
+
 /** The part of the state that the page shows. It limits the size of a frame. */
 export interface FrameViewport {
-  /** The last log index to include, or 0 to follow the end of the longest log. */
+  /** The last log index to include, or `FOLLOW_LOG_END`. */
   readonly logEnd: Index;
   /** The number of log indices to include. */
   readonly logColumns: number;
-  /** Only this server's messages are included, which large clusters need. 0 includes all messages. */
+  /** Only this server's messages are included, which large clusters need. It may be `ANY_SERVER`. */
   readonly messageFilterServer: ServerId;
-  /** The server in the inspector, for which the frame has more detail, or 0 for none. */
+  /** The server in the inspector, for which the frame has more detail, or `NOBODY`. */
   readonly inspectedServer: ServerId;
   /** The maximum number of messages in flight to include. */
   readonly maxMessages: number;
@@ -47,15 +50,15 @@ export interface Frame {
   /** The number of events that have happened so far. */
   readonly events: number;
   /** Whether the clock is manual, so that the user chooses each event. */
-  readonly manual: boolean;
-  /** When the next event is due. Infinity if nothing is scheduled, or if a hold hides what comes next. */
+  readonly isClockManual: boolean;
+  /** When the next event is due. Infinity if nothing is scheduled, or if the playback limit hides what comes next. */
   readonly nextEventAt: Micros;
   /** The number of events that have happened at exactly `now`. */
   readonly eventsAtCurrentTime: number;
   /** The end of the recorded part of this branch. At the end, `end.events` equals `events`. */
   readonly end: Moment;
-  /** The moment at which the branch is held (see `setHold`), which then equals `end`. Null if it is not held. */
-  readonly heldAt: Moment | null;
+  /** The moment beyond which a lesson hides this branch, which then equals `end`; null if nothing is hidden. */
+  readonly playbackLimit: Moment | null;
   /** Whether the condition given to `watchCondition` has become true. */
   readonly conditionMet: boolean;
   /**

@@ -16,7 +16,7 @@ import { queryBoundedTimeline } from '../queries/timeline.ts';
 import { changeBranch, redoCommand, runCommand, undoCommand } from '../session/commands.ts';
 import { findEvent, runSearchSlice } from '../session/event-search.ts';
 import { advanceSession, seekSession, stepSession, stepSessionBack } from '../session/playback.ts';
-import { buildSessionFrame, createSession, currentHistory, withoutHold } from '../session/session.ts';
+import { buildSessionFrame, createSession, currentHistory, withoutPlaybackLimit } from '../session/session.ts';
 import { openHistoryAt } from '../session/stop-conditions.ts';
 import {
   MAX_EVENT_ROWS,
@@ -71,7 +71,6 @@ export function createCoreMethods(context: MethodContext) {
       return startSession(branches, run, restoreProblems);
     },
 
-    // `moveMethod` wraps a method that moves through the run or changes it, so that it replies with a frame.
     advance: moveMethod(context, (session, params) =>
       advanceSession(session, { ...params, isOutOfTime: startDeadline(params.budgetMs) }),
     ),
@@ -82,12 +81,13 @@ export function createCoreMethods(context: MethodContext) {
       const limits = { giveUpAt, isOutOfTime: startDeadline(budgetMs) };
       return runSearchSlice(session, isFirstSlice, () => findEvent(session, goal, direction === -1, limits));
     }),
-    // A hold hides the events after a lesson's question. `withoutHold` runs a change on the complete branches.
-    runCommand: moveMethod(context, (session, params) => withoutHold(session, () => runCommand(session, params))),
-    undo: moveMethod(context, (session) => withoutHold(session, () => undoCommand(session))),
-    redo: moveMethod(context, (session) => withoutHold(session, () => redoCommand(session))),
+    runCommand: moveMethod(context, (session, params) =>
+      withoutPlaybackLimit(session, () => runCommand(session, params)),
+    ),
+    undo: moveMethod(context, (session) => withoutPlaybackLimit(session, () => undoCommand(session))),
+    redo: moveMethod(context, (session) => withoutPlaybackLimit(session, () => redoCommand(session))),
     changeBranch: moveMethod(context, (session, { change }) =>
-      withoutHold(session, () => changeBranch(session, change)),
+      withoutPlaybackLimit(session, () => changeBranch(session, change)),
     ),
 
     getEvents: ({ query }) => listEvents(history(), { ...query, limit: Math.min(query.limit, MAX_EVENT_ROWS) }),
@@ -97,8 +97,8 @@ export function createCoreMethods(context: MethodContext) {
     },
     getTimeline: ({ query }) => queryBoundedTimeline(history(), query),
     exportBranches() {
-      const { hold, branches } = requireSession(context);
-      return serializeBranches(hold?.completeBranches ?? branches);
+      const { playbackLimit, branches } = requireSession(context);
+      return serializeBranches(playbackLimit?.completeBranches ?? branches);
     },
   } satisfies Partial<RpcMethods<SimulationApi>>;
 }

@@ -26,7 +26,7 @@ import { runCommand, TOO_MANY_BRANCHES } from '../session/commands.ts';
 import { eventDetail } from '../queries/event-detail.ts';
 import { messageDetail } from '../queries/message-detail.ts';
 import { runUntilEvent, runSearchSlice } from '../session/event-search.ts';
-import { setHold } from '../session/hold.ts';
+import { setPlaybackLimit } from '../session/playback-limit.ts';
 import { setConditionWatch } from '../session/condition-watch.ts';
 import {
   currentHistory,
@@ -34,16 +34,12 @@ import {
   moveFailure,
   type SimulationSession,
   bumpHistoryVersion,
-  withoutHold,
+  withoutPlaybackLimit,
 } from '../session/session.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import type { SimulationApi, SimulationParams } from '../protocol.ts';
 import { MAX_EVENT_ROWS, MAX_REPLAY_MS, type MethodContext, moveMethod, requireSession } from './context.ts';
 
-/**
- * A hold is the moment after which a lesson hides the run. In a method's result, `eventFilter` selects the events that
- * the frame reports, and 'key' means only the important ones.
- */
 export function createOnDemandMethods(context: MethodContext) {
   const { startDeadline } = context;
   const history = () => currentHistory(requireSession(context));
@@ -54,13 +50,19 @@ export function createOnDemandMethods(context: MethodContext) {
     ),
     takeRandomChoice: moveMethod(context, (session) => {
       const choice = randomChoice(currentHistory(session).world);
-      return choice === null ? moveFailure('noNextEvent') : withoutHold(session, () => runCommand(session, choice));
+      return choice === null
+        ? moveFailure('noNextEvent')
+        : withoutPlaybackLimit(session, () => runCommand(session, choice));
     }),
     replayWith: moveMethod(context, (session, { switchId }) =>
-      withoutHold(session, () => addWhatIfBranch(session, switchId, startDeadline(MAX_REPLAY_MS))),
+      withoutPlaybackLimit(session, () => addWhatIfBranch(session, switchId, startDeadline(MAX_REPLAY_MS))),
     ),
-    addBranch: moveMethod(context, (session, params) => withoutHold(session, () => addBranch(session, params))),
-    setHold: moveMethod(context, (session, { at }) => setHold(session, at, startDeadline(MAX_REPLAY_MS))),
+    addBranch: moveMethod(context, (session, params) =>
+      withoutPlaybackLimit(session, () => addBranch(session, params)),
+    ),
+    setPlaybackLimit: moveMethod(context, (session, { at }) =>
+      setPlaybackLimit(session, at, startDeadline(MAX_REPLAY_MS)),
+    ),
     watchCondition: moveMethod(context, (session, { condition }) => setConditionWatch(session, condition)),
 
     getEventDetail: ({ event }) => eventDetail(history(), event),

@@ -33,25 +33,33 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   const row = describeRecordedEvent(history, event);
   if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, firstLogIndex: 1, logBefore: [], logAfter: [] };
   const worldBefore = worldAt(history, momentBefore(history, id));
-  const worldAfterLastCommand = worldAt(history, momentAfter(history, id));
-  const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfterLastCommand, event.server)];
+  const worldAfter = worldAt(history, momentAfter(history, id));
+  const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfter, event.server)];
   const logs = [persistentStateOf(nodeBefore).log, persistentStateOf(nodeAfter).log] as const;
   const firstLogIndex = Math.max(1, Math.max(...logs.map(lastIndex)) - MAX_ENTRIES + 1);
   return {
     row,
     before: stateOf(worldBefore, nodeBefore),
-    after: stateOf(worldAfterLastCommand, nodeAfter),
+    after: stateOf(worldAfter, nodeAfter),
     timerBefore: timerLeft(worldBefore, nodeBefore),
-    timerAfter: timerLeft(worldAfterLastCommand, nodeAfter),
+    timerAfter: timerLeft(worldAfter, nodeAfter),
     firstLogIndex,
     logBefore: termsFrom(worldBefore, logs[0], firstLogIndex),
-    logAfter: termsFrom(worldAfterLastCommand, logs[1], firstLogIndex),
+    logAfter: termsFrom(worldAfter, logs[1], firstLogIndex),
   };
 }
 
-// The 0 is the revision number, which only frames use, to tell whether a server's state has changed.
+/** Only frames use a server's revision number, to tell whether its state has changed. */
+const UNUSED_REVISION = 0;
+
 const stateOf = (world: World, node: SimNode) =>
-  serverState(node, world.options, displayedConfiguration(world), 0, createKeyValueSampler([node], node.id)(node));
+  serverState(
+    node,
+    world.options,
+    displayedConfiguration(world),
+    UNUSED_REVISION,
+    createKeyValueSampler([node], node.id)(node),
+  );
 
 function timerLeft({ now }: World, { status, electionTimer: { remaining, deadline } }: SimNode): Micros {
   if (status === 'down') return Infinity;

@@ -10,7 +10,7 @@ import {
 import type { History } from '../../../history/record/history.ts';
 import { messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import { type MessageId, NO_EVENT } from '../../../sim/state/types.ts';
+import { type MessageId, NO_EVENT, NO_MESSAGE } from '../../../sim/state/types.ts';
 import type { MessageDetail, MessageRecord } from '../protocol.ts';
 import { messageFields } from '../frame/message-fields.ts';
 
@@ -45,7 +45,7 @@ function trackById(history: History, id: MessageId): TrackedMessage | null {
 
 /** Returns the message that the server itself sent, if this one is a copy. */
 function originalOf(history: History, envelope: Envelope): Envelope {
-  const original = envelope.duplicateOf === 0 ? null : trackById(history, envelope.duplicateOf);
+  const original = envelope.duplicateOf === NO_MESSAGE ? null : trackById(history, envelope.duplicateOf);
   return original === null ? envelope : originalOf(history, original.envelope);
 }
 
@@ -57,7 +57,7 @@ function toRecord({ world }: History, { envelope, status, endEvent }: TrackedMes
     type: body.type,
     term: messageTerm(envelope),
     entryCount: body.type === 'AppendEntriesRequest' ? body.entries.length : 0,
-    isDuplicate: duplicateOf !== 0,
+    isDuplicate: duplicateOf !== NO_MESSAGE,
     fields: messageFields(envelope),
     status,
     sentAt,

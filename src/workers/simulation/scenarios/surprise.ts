@@ -9,9 +9,15 @@ import {
   executeCommand,
   type World,
 } from '../../../sim/index.ts';
-import { drawRandom, scaleRandom } from '../../../sim/util/random.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { MS } from '../../../sim/util/time.ts';
+import {
+  createRandomSource,
+  pickRandom,
+  pickWeighted,
+  type RandomSource,
+} from '../../../sim/random-runs/random-source.ts';
+import { ANY_SERVER } from '../../../sim/state/types.ts';
 
 const CLUSTER_SIZES = [3, 5, 5, 7] as const;
 /** The time before the first command, which is enough to elect a leader. */
@@ -25,13 +31,9 @@ const RECOVERY_TIME = 900 * MS;
 /** Selects a random stream that is independent of the simulation's. */
 const STREAM = 0x5eed;
 
-/** Returns a uniformly distributed integer from 0 to `max`, inclusive. */
-type RandomInt = (max: number) => number;
-
 export function createSurpriseRun(seed: number): ScenarioResult {
-  let drawCount = 0;
-  const random: RandomInt = (max) => scaleRandom(drawRandom(seed, STREAM, drawCount++), max);
-  const world = createWorld(defaultRun(seed, CLUSTER_SIZES[random(CLUSTER_SIZES.length - 1)]));
+  const random = createRandomSource(seed, STREAM);
+  const world = createWorld(defaultRun(seed, pickRandom(CLUSTER_SIZES, random)));
   advanceTo(world, WARM_UP_TIME);
   for (let i = 0; i < COMMAND_COUNT; i++) {
     tryCommand(world, randomCommand(world, random));
@@ -42,30 +44,29 @@ export function createSurpriseRun(seed: number): ScenarioResult {
   return { run: world.run, end: { events: world.events, now: world.now }, story: [], markers: {}, failures: [] };
 }
 
-/** Picks a command that a user might try. Half of the commands are writes. */
-function randomCommand(world: World, random: RandomInt): CommandCall {
+/** Picks a command that a user might try. */
+function randomCommand(world: World, random: RandomSource): CommandCall {
   const leader = leaderOf(world);
   const randomServer = 1 + random(world.nodes.length - 1);
   const crashedServer = world.nodes.find(({ status }) => status === 'down')?.id;
-  switch (random(9)) {
-    case 0:
+  switch (pickWeighted({ crashLeader: 1, crashOrRestart: 1, partition: 1, heal: 1, timeout: 1, write: 5 }, random)) {
+    case 'crashLeader':
       return ['crash', { server: leader || randomServer }];
-    case 1:
+    case 'crashOrRestart':
       return crashedServer === undefined ? ['crash', { server: randomServer }] : ['restart', { server: crashedServer }];
-    case 2:
+    case 'partition':
       return ['partition', { sides: randomSides(world, random) }];
-    case 3:
+    case 'heal':
       return ['healAll', {}];
-    case 4:
+    case 'timeout':
       return ['timeout', { server: randomServer }];
-    default:
-      // A `target` of 0 lets the client choose the server.
-      return ['write', { op: 'set', key: 'xyz'[random(2)]!, value: String(1 + random(8)), target: 0 }];
+    case 'write':
+      return ['write', { op: 'set', key: 'xyz'[random(2)]!, value: String(1 + random(8)), target: ANY_SERVER }];
   }
 }
 
 /** Splits the servers into a random minority and the rest. */
-function randomSides({ nodes }: World, random: RandomInt): readonly (readonly ServerId[])[] {
+function randomSides({ nodes }: World, random: RandomSource): readonly (readonly ServerId[])[] {
   const ids = nodes.map(({ id }) => id);
   const offset = random(ids.length - 1);
   const rotatedIds = [...ids.slice(offset), ...ids.slice(0, offset)];

@@ -2,7 +2,7 @@
 import { forkWithSwitch } from '../../../history/branches/what-if.ts';
 import {
   type BranchId,
-  catchUp,
+  advanceToMoment,
   endMoment,
   eventById,
   eventsFrom,
@@ -63,7 +63,7 @@ export function followBranch(first: ComparedRun, branch: History, isOutOfTime: (
 /** Runs `other`, and stops it at the message that the first run has just received, or else at the same time. */
 function stopAtSameEvent(first: ComparedRun, other: History, isOutOfTime: () => boolean): ComparedRun {
   const { now, isClockManual } = first.history.world;
-  const isComplete = catchUp(
+  const isComplete = advanceToMoment(
     other,
     { events: Infinity, now: now + (isClockManual ? 0 : MAX_ARRIVAL_SHIFT) },
     isOutOfTime,

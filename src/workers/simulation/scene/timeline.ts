@@ -27,6 +27,7 @@ import type {
   TimedMessage,
   TimedOperation,
 } from './timeline-types.ts';
+import { RUN_START } from '../../../history/record/moment.ts';
 
 /** If there is more of any of these, or more than `MAX_RECENT_EVENTS`, the timeline starts later, so that it has no gaps. */
 const MAX_MESSAGES = 80;
@@ -61,7 +62,7 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
   const clients = focus.clients ?? [];
   const servers = (focus.servers ?? world.nodes.map(({ id }) => id)).filter((id) => id <= world.nodes.length);
   const from = Math.min(since.now, world.now);
-  const events = recentEvents(history, { events: 0, now: 0 }).toReversed();
+  const events = recentEvents(history, RUN_START).toReversed();
   const messages = timedMessages(history, focus, since);
   const leases = sceneLeases(history, events, from).filter(({ server }) => servers.includes(server));
 

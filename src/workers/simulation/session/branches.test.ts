@@ -121,7 +121,7 @@ describe('branches', () => {
 
   test('under the manual clock, each choice takes one millisecond, even in the past', async () => {
     await openRun({ clock: 'manual' });
-    expect(await command('timeout', { server: 1 })).toMatchObject({ now: 1000, manual: true });
+    expect(await command('timeout', { server: 1 })).toMatchObject({ now: 1000, isClockManual: true });
     await command('timeout', { server: 2 });
     await client.frame({ type: 'seek', to: { kind: 'time', at: 1000 }, view: TEST_VIEWPORT });
     const forkFrame = await command('timeout', { server: 3 });

@@ -1,7 +1,4 @@
-/**
- * The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. A result's
- * `eventFilter` says whether the reply lists all recent events or only the key events.
- */
+/** The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. */
 import {
   issueOnBranch,
   branchInfos,

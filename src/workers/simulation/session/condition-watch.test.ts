@@ -57,8 +57,8 @@ test('a new command in the past meets a condition, but replaying an earlier comm
 
 test('a condition can be met by a command that forks from a branch with a playback limit', async () => {
   const { events, now } = await seek(SECOND / 2);
-  // `setHold` sets the moment past which a lesson allows no playback.
-  await client.frame({ type: 'setHold', at: { events, now }, view: TEST_VIEWPORT });
+  // `setPlaybackLimit` sets the moment past which a lesson allows no playback.
+  await client.frame({ type: 'setPlaybackLimit', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
   expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ conditionMet: true });
 });

@@ -1,7 +1,6 @@
 /**
  * Watches for a condition without slowing down the simulator's loop. Before each frame, it replays the new events in a
- * separate world and tests each one. This module is loaded on demand. A result's `eventFilter` says whether the reply
- * lists all recent events or only the key events.
+ * separate world and tests each one. This module is loaded on demand.
  */
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { forkHistory } from '../../../history/record/fork.ts';
@@ -17,6 +16,7 @@ import {
   type SimulationSession,
   type ConditionWatch,
 } from './session.ts';
+import { afterEvents } from '../../../history/record/moment.ts';
 
 export function setConditionWatch(session: SimulationSession, raw: unknown): MoveResult {
   session.watch = null;
@@ -45,7 +45,7 @@ function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionW
       // Start over if the branch has changed, or if a failed search has truncated it.
       if (checkedHistory !== history || history.end.events < world.events) {
         const firstEvent = Math.min(startHistory.world.events, firstDivergentEvent(history, startHistory));
-        world = worldAt(history, { events: firstEvent, now: 0 });
+        world = worldAt(history, afterEvents(firstEvent));
         checkedHistory = history;
       }
       world.run = history.end.run;

@@ -1,8 +1,7 @@
 /**
  * Searches a run for an event, in slices of wall time. The recorded part is searched by its event marks, and beyond
  * that the run is simulated. A successful search stops at the event, and a failed search returns to where it began.
- * Event marks are category bits, such as a role change. A result's `eventFilter` selects the events that the frame
- * reports, and 'key' means only the important ones.
+ * Event marks are category bits, such as a role change.
  */
 import {
   advance,

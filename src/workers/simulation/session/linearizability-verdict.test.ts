@@ -43,10 +43,9 @@ test('playback stops at the first non-linearizable response each time it passes 
   expect(await play(client)).toMatchObject({ ...violationMoment, end: { now: END_TIME }, hasNewViolation: true });
 });
 
-// A hold hides everything after a moment of the run, as a lesson does while its question is open.
 test('a held branch does not reveal a violation after the hold', async () => {
   const client = await openClientAt(END_TIME);
-  expect((await client.frame({ type: 'setHold', at: momentBeforeViolation, view })).clientVerdict?.kind).toBe(
+  expect((await client.frame({ type: 'setPlaybackLimit', at: momentBeforeViolation, view })).clientVerdict?.kind).toBe(
     'linearizable',
   );
   const pendingOperations = [{ op: 'get', outcome: 'pending', value: null }];
@@ -59,7 +58,7 @@ test('a held branch does not reveal a violation after the hold', async () => {
   expect(await client.value({ type: 'getOperationBars', range, clients: [1] })).toMatchObject({
     bars: pendingOperations,
   });
-  await client.frame({ type: 'setHold', at: null, view });
+  await client.frame({ type: 'setPlaybackLimit', at: null, view });
   expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({
     nextViolation: violationMoment.events - 1,
   });

@@ -20,6 +20,7 @@ import type { SeekTarget } from '../protocol.ts';
 import { type MoveResult, currentHistory, moveFailure, type SimulationSession, requestFullState } from './session.ts';
 import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';
 import { currentVerdict } from './linearizability-verdict.ts';
+import { RUN_START } from '../../../history/record/moment.ts';
 
 export function advanceSession(session: SimulationSession, conditions: StopConditions): MoveResult {
   const history = currentHistory(session);
@@ -34,7 +35,6 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
     if (violation.events > recordedEventCount) truncateHistory(history, violation);
     else seek(history, violation);
   }
-  // Marks are `EventMark` bit flags. The result's `eventFilter` says which of the events passed are announced.
   const { stopOnMarks = 0 } = conditions;
   const lastEvent =
     stopOnMarks !== 0 && history.world.events > eventsBefore && eventById(history, history.world.events - 1);
@@ -76,7 +76,7 @@ function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time'
     case 'moment':
       return clampToEnd(to.moment, endMoment(history));
     case 'start':
-      return { events: 0, now: 0 };
+      return RUN_START;
     case 'end':
       return endMoment(history);
   }

@@ -18,9 +18,9 @@ import { createSentState, resetSentState, type SentState } from '../frame/sent-s
 import { takeChangedVerdict } from './linearizability-verdict.ts';
 
 export interface SimulationSession {
-  /** The branches that requests can see. While `hold` is set, the events that it hides are left out. */
+  /** The branches that requests can see. They leave out the events beyond the playback limit. */
   branches: Branches;
-  hold: BranchHold | null;
+  playbackLimit: PlaybackLimit | null;
   watch: ConditionWatch | null;
   /** The linearizability checker. It is null until a run has a client history to check. */
   checkLinearizability: ((history: History) => LinearizabilityResult) | null;
@@ -31,11 +31,11 @@ export interface SimulationSession {
   search: EventSearchStart | null;
 }
 
-/** Hides the events after a lesson's question. It is implemented in `hold.ts`, which is loaded on demand. */
-export interface BranchHold {
+/** Hides the events after a lesson's question. It is implemented in `playback-limit.ts`, which is loaded on demand. */
+export interface PlaybackLimit {
   /** The complete branches, including their hidden parts. */
   readonly completeBranches: Branches;
-  /** Makes the complete branches visible so that they can be changed. `hideLaterEvents` hides the held parts again. */
+  /** Makes the complete branches visible so that they can be changed. `hideLaterEvents` hides their later parts again. */
   revealAll(): void;
   hideLaterEvents(): void;
 }
@@ -78,7 +78,7 @@ export type StartDeadline = (budget: number) => () => boolean;
 export function createSession(branches: Branches, previous: SimulationSession | null = null): SimulationSession {
   return {
     branches,
-    hold: null,
+    playbackLimit: null,
     watch: null,
     checkLinearizability: previous?.checkLinearizability ?? null,
     sent: previous === null ? createSentState() : { ...resetSentState(previous.sent), branches: null },
@@ -89,11 +89,11 @@ export function createSession(branches: Branches, previous: SimulationSession | 
 
 export const currentHistory = ({ branches }: SimulationSession): History => shownHistory(branches);
 
-/** Runs `action` on the complete branches, and then applies the hold again. */
-export function withoutHold<T>({ hold }: SimulationSession, action: () => T): T {
-  hold?.revealAll();
+/** Runs `action` on the complete branches, and then applies the limit again. */
+export function withoutPlaybackLimit<T>({ playbackLimit }: SimulationSession, action: () => T): T {
+  playbackLimit?.revealAll();
   const result = action();
-  hold?.hideLaterEvents();
+  playbackLimit?.hideLaterEvents();
   return result;
 }
 

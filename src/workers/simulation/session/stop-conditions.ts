@@ -1,7 +1,7 @@
 /** Advances a history to a given time, unless a stop condition is met first. */
 import {
   advance,
-  catchUp,
+  advanceToMoment,
   createHistory,
   endMoment,
   type History,
@@ -74,7 +74,7 @@ function advanceBatch(history: History, until: Moment): boolean {
 }
 
 function advanceBatchUntil(history: History, until: Moment, shouldStop: (event: SimEvent) => boolean): boolean {
-  for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
+  for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
     if (nextEventTime(history.world) > until.now || history.world.events >= until.events)
       return advanceBatch(history, until);
     const { length: violationCount } = history.world.violations;
@@ -93,7 +93,7 @@ function sendsNonRoutineMessage({ world }: History, { sentMessageCount, firstSen
 }
 
 /**
- * Creates the history of `run`, replays it up to `position.known` (the end of what was recorded earlier) as far as the
+ * Creates the history of `run`, replays it up to `position.recordedEnd` as far as the
  * wall time allows, and seeks to `position`.
  */
 export function openHistoryAt(
@@ -103,7 +103,7 @@ export function openHistoryAt(
   options: HistoryOptions,
 ): History {
   const history = createHistory(run, options);
-  if (position.recordedEnd !== undefined) catchUp(history, position.recordedEnd, isOutOfTime);
+  if (position.recordedEnd !== undefined) advanceToMoment(history, position.recordedEnd, isOutOfTime);
   seekToOpenPosition(history, position, isOutOfTime);
   return history;
 }
@@ -120,7 +120,7 @@ export function seekToOpenPosition(
   const at = recordedEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));
   const end = endMoment(history);
   const needsSimulation = events === undefined ? end.now <= at : end.events < events;
-  if (needsSimulation) catchUp(history, { events: events ?? Infinity, now: at }, isOutOfTime);
+  if (needsSimulation) advanceToMoment(history, { events: events ?? Infinity, now: at }, isOutOfTime);
   if (events !== undefined) return seek(history, { events, now: at });
   const maxEventCount = eventsAtTime === undefined ? Infinity : eventsBefore(history, at) + eventsAtTime;
   seekTime(history, at);

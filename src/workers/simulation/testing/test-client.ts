@@ -1,7 +1,7 @@
 /** The real RPC client and the real simulation service, connected by a real message channel. */
 import { connectOverChannel } from '../../rpc/testing/channel.ts';
 import type { RpcValue } from '../../rpc/types.ts';
-import type { Frame, FrameViewport } from '../frame/types.ts';
+import { FOLLOW_LOG_END, type Frame, type FrameViewport } from '../frame/types.ts';
 import type {
   MoveApi,
   OpenRunApi,
@@ -12,13 +12,14 @@ import type {
   SimulationRequest,
 } from '../protocol.ts';
 import { createSimulationService } from '../service.ts';
+import { ANY_SERVER } from '../../../sim/state/types.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
-// A 0 means, in turn: show the newest log entries, don't filter messages by server, and inspect no server.
 export const TEST_VIEWPORT: FrameViewport = {
-  logEnd: 0,
+  logEnd: FOLLOW_LOG_END,
   logColumns: 40,
-  messageFilterServer: 0,
-  inspectedServer: 0,
+  messageFilterServer: ANY_SERVER,
+  inspectedServer: NOBODY,
   maxMessages: 100,
 };
 

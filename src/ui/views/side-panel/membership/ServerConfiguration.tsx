@@ -60,7 +60,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
         {(server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none') && (
           <WhyButton about="voter" server={server.id} />
         )}
-        {otherConfigurationLines.length > 0 && <WhyButton about="members" server={server.id} />}
+        {otherConfigurationLines.length > 0 && <WhyButton about="configuration" server={server.id} />}
       </div>
     </PanelSection>
   );
@@ -70,7 +70,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
  * A button that opens the answer to a question under Why?. `voter` asks why the server doesn't count toward a
  * majority, and `members` asks why it uses its configuration.
  */
-function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'members' }>) {
+function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'configuration' }>) {
   return <Button onClick={() => actions.askWhy({ ...question })}>{plainText(whyQuestionText(question))}</Button>;
 }
 

@@ -128,7 +128,7 @@ export const noLeaderExplanation: Explanation = {
   quorumConflicts: [],
   diagnosis: {
     // `at` is when the next election timer expires, and `manual` says whether the clock is manual.
-    ...{ kind: 'noLeader', needed: 3, nextToTimeOut: 5, at: 1300 * MS, manual: false },
+    ...{ kind: 'noLeader', needed: 3, nextToTimeOut: 5, at: 1300 * MS, isClockManual: false },
     ...{
       leader: 0,
       leaderTerm: 0,
@@ -156,7 +156,7 @@ export const voteDetail: EventDetail = {
   ...{ firstLogIndex: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
 };
 
-/** How often each rule allowed something (`acted`) and rejected something (`refused`). */
+/** How often each rule allowed something and rejected something. */
 export const sampleRuleCounts: readonly RuleCount[] = [
   { rule: 'RV-3', tookEffect: 4, rejected: 2 },
   { rule: 'EL-1', tookEffect: 1, rejected: 0 },

@@ -78,20 +78,18 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const busyLeader = useStore(selectLeaderWithPendingCommit);
   const questions = useMemo(() => {
     const [server, index] = unsentEntry.split(' ').map(Number);
-    // `about` selects the question. 'unsent' asks why a leader cannot send an entry, 'change' what a membership change
-    // is waiting for, 'voter' why a server does not count, and 'members' why its configuration differs.
     const queries: ExplanationQuery[] = [];
     if (isLeaderless) queries.push({ about: 'leader' });
-    if (unsentEntry !== '') queries.push({ about: 'unsent', server: server!, index: index! });
-    if (isMembershipChanging) queries.push({ about: 'change' });
+    if (unsentEntry !== '') queries.push({ about: 'unsentEntry', server: server!, index: index! });
+    if (isMembershipChanging) queries.push({ about: 'membershipChange' });
     if (nonVoter !== null) queries.push({ about: 'voter', server: nonVoter });
-    if (outOfSyncServer !== null) queries.push({ about: 'members', server: outOfSyncServer });
+    if (outOfSyncServer !== null) queries.push({ about: 'configuration', server: outOfSyncServer });
     if (waitingClient !== null) queries.push({ about: 'client', client: waitingClient });
     return queries;
   }, [isLeaderless, unsentEntry, isMembershipChanging, nonVoter, outOfSyncServer, waitingClient]);
   const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.isLeader;
   const links = questions
-    .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsent' && explainsUnsent))
+    .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsentEntry' && explainsUnsent))
     .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'operationPending'))
     .map((question) => <QuestionLink key={question.about} question={question} />);
   return (

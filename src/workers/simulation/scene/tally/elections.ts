@@ -3,7 +3,7 @@ import type { Focus } from '../../../../formats/focus.ts';
 import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '../../../../history/index.ts';
 import { configurationOf, isVoterIn } from '../../../../raft/core/configuration.ts';
-import { type ServerId, type Term, Vote } from '../../../../raft/core/types.ts';
+import { NOBODY, type ServerId, type Term, Vote } from '../../../../raft/core/types.ts';
 import { isElectionWin, voteDenialReasonOf } from '../../../../raft/elections/reports.ts';
 import { isIgnoredVoteRequest } from '../../../../raft/roles/leader-stickiness.ts';
 import { quorumDecisionIn } from '../../../../sim/analysis/quorum-decisions.ts';
@@ -90,7 +90,7 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
     if (voter === candidate) return missing(status === 'open' ? 'writing' : 'voteLost');
     if (!isVoterIn(configuration, voter)) return { hasAgreed: false };
     const votedFor = isPreVote ? 0 : voteIn(history, voter, term);
-    if (votedFor !== 0 && votedFor !== candidate) return missing('votedFor', votedFor);
+    if (votedFor !== NOBODY && votedFor !== candidate) return missing('votedFor', votedFor);
     return missing(obstacleBetween(world, candidate, voter) ?? cell?.note ?? 'awaitingReply');
   };
   const kind = isPreVote ? 'preVotes' : 'votes';

@@ -7,7 +7,7 @@ import { advance } from './navigation.ts';
 const EVENTS_PER_BATCH = 4096;
 
 /** Returns false if the time budget (`isOutOfTime`) ran out before `end` was reached. */
-export function catchUp(history: History, end: Moment, isOutOfTime: () => boolean): boolean {
+export function advanceToMoment(history: History, end: Moment, isOutOfTime = (): boolean => false): boolean {
   for (;;) {
     const maxEvents = Math.min(EVENTS_PER_BATCH, end.events - history.world.events);
     const { stopReason } = advance(history, end.now, { maxEvents });

@@ -19,7 +19,7 @@ const advanceTo = (to: number, changes = {}) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnNonRoutineMessage: false, view: TEST_VIEWPORT, ...changes });
 const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
-const setHold = (at: Moment | null) => client.frame({ type: 'setHold', at, view: TEST_VIEWPORT });
+const setPlaybackLimit = (at: Moment | null) => client.frame({ type: 'setPlaybackLimit', at, view: TEST_VIEWPORT });
 const step = () => client.request({ type: 'step', view: TEST_VIEWPORT });
 const findRoleChange = (direction: 1 | -1): FrameRequest => {
   const goal = { kind: 'marks', marks: EventMark.roleChange } as const;
@@ -45,14 +45,14 @@ async function openHeldRun() {
   const at = { events, now: (await seek({ kind: 'after', event: events - 1 })).now };
   expect(now).toBeGreaterThan(at.now);
   await seek({ kind: 'time', at: SECOND / 2 });
-  return { recordedFrame, at, frame: await setHold(at) };
+  return { recordedFrame, at, frame: await setPlaybackLimit(at) };
 }
 const momentOf = ({ events, now }: Frame): Moment => ({ events, now });
 
 describe('a held run', () => {
   test('ends at the hold for seeks and queries', async () => {
     const { at, frame } = await openHeldRun();
-    expect(frame).toMatchObject({ heldAt: at, end: at, now: SECOND / 2, isFullState: true });
+    expect(frame).toMatchObject({ playbackLimit: at, end: at, now: SECOND / 2, isFullState: true });
     expect(frame.branches).toMatchObject([{ id: 1, end: at }]);
     for (const to of [{ kind: 'end' }, { kind: 'time', at: 2 * SECOND }] as const) {
       await seek({ kind: 'start' });
@@ -88,38 +88,38 @@ describe('a held run', () => {
   test('continues from the current moment when the hold is removed, with its recorded part restored', async () => {
     const { at, recordedFrame: recorded } = await openHeldRun();
     await advanceTo(20 * SECOND);
-    const releasedFrame = await setHold(null);
-    expect(releasedFrame).toMatchObject({ ...at, heldAt: null, end: recorded.end });
+    const releasedFrame = await setPlaybackLimit(null);
+    expect(releasedFrame).toMatchObject({ ...at, playbackLimit: null, end: recorded.end });
     expect((await advanceTo(2 * SECOND)).events).toBeGreaterThan(at.events);
   });
 
   test('seeks back to a hold that is in the past, and lets the hold move later', async () => {
     const { at, recordedFrame: recorded } = await openHeldRun();
-    await setHold(null);
+    await setPlaybackLimit(null);
     await seek({ kind: 'end' });
-    expect(momentOf(await setHold(at))).toEqual(at);
+    expect(momentOf(await setPlaybackLimit(at))).toEqual(at);
     const laterHold = { events: recorded.end.events - 5, now: recorded.end.now };
-    const nextFrame = await setHold(laterHold);
+    const nextFrame = await setPlaybackLimit(laterHold);
     expect(nextFrame).toMatchObject({ ...at, end: { events: laterHold.events } });
     expect((await advanceTo(60 * SECOND)).events).toBe(laterHold.events);
   });
 
   test('is simulated up to a hold that is beyond its recorded part', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-    const frame = await setHold({ events: 300, now: 60 * SECOND });
+    const frame = await setPlaybackLimit({ events: 300, now: 60 * SECOND });
     expect(frame).toMatchObject({ now: 0, end: { events: 300 } });
     expect((await advanceTo(60 * SECOND)).events).toBe(300);
   });
 
   test('loses its hold when another run is opened, and rejects an invalid hold position', async () => {
     await openHeldRun();
-    expect(await client.frame({ type: 'openRun', run: defaultRun(2), at: 0 })).toMatchObject({ heldAt: null });
+    expect(await client.frame({ type: 'openRun', run: defaultRun(2), at: 0 })).toMatchObject({ playbackLimit: null });
     for (const at of [
       { events: -1, now: 0 },
       { events: 1.5, now: 0 },
       { events: 1, now: Infinity },
     ]) {
-      expect(await client.request({ type: 'setHold', at, view: TEST_VIEWPORT })).toMatchObject({
+      expect(await client.request({ type: 'setPlaybackLimit', at, view: TEST_VIEWPORT })).toMatchObject({
         error: { message: /moment/ },
       });
     }
@@ -136,15 +136,15 @@ describe('a held run', () => {
 describe('a command before or at the hold', () => {
   test('starts a branch that is not held, while the original branch stays held', async () => {
     const { at } = await openHeldRun();
-    expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, heldAt: null });
+    expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, playbackLimit: null });
     expect((await advanceTo(5 * SECOND)).now).toBe(5 * SECOND);
     const mainBranchFrame = await client.frame({
       type: 'changeBranch',
       change: { op: 'show', branch: 1 },
       view: TEST_VIEWPORT,
     });
-    expect(mainBranchFrame).toMatchObject({ ...at, heldAt: at });
-    const { branches } = await setHold(null);
+    expect(mainBranchFrame).toMatchObject({ ...at, playbackLimit: at });
+    const { branches } = await setPlaybackLimit(null);
     expect(branches).toMatchObject([{ id: 1 }, { id: 2, end: { now: 5 * SECOND } }]);
   });
 
@@ -152,23 +152,23 @@ describe('a command before or at the hold', () => {
     const { at, recordedFrame: recorded } = await openHeldRun();
     await advanceTo(20 * SECOND);
     const afterCommand = await command('crash', { server: 3 });
-    expect(afterCommand).toMatchObject({ branch: 2, heldAt: null, events: at.events + 1 });
+    expect(afterCommand).toMatchObject({ branch: 2, playbackLimit: null, events: at.events + 1 });
     await advanceTo(5 * SECOND);
     const comparison = await client.request({ type: 'compareBranches', otherBranch: 1 });
     // The other branch (b) appears to end at the hold.
     expect(comparison).toMatchObject({ value: { bEndsAt: at.now } });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(await setHold(null)).toMatchObject({ branch: 1, ...at, end: recorded.end });
+    expect(await setPlaybackLimit(null)).toMatchObject({ branch: 1, ...at, end: recorded.end });
   });
 
   test('does not reveal branches that fork after the hold, which can be neither listed nor shown', async () => {
     const { at } = await openHeldRun();
-    await setHold(null);
+    await setPlaybackLimit(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
     await advanceTo(4 * SECOND);
-    const frame = await setHold(at);
-    expect(frame).toMatchObject({ ...at, branch: 1, heldAt: at });
+    const frame = await setPlaybackLimit(at);
+    expect(frame).toMatchObject({ ...at, branch: 1, playbackLimit: at });
     expect(frame.branches).toHaveLength(1);
     const afterShow = await client.frame({
       type: 'changeBranch',
@@ -176,16 +176,16 @@ describe('a command before or at the hold', () => {
       view: TEST_VIEWPORT,
     });
     expect(afterShow).toMatchObject({ ...at, branch: 1 });
-    expect((await setHold(null)).branches).toHaveLength(2);
+    expect((await setPlaybackLimit(null)).branches).toHaveLength(2);
   });
 
   test('is the limit for redo, which does not move past the hold', async () => {
     const { at } = await openHeldRun();
-    await setHold(null);
+    await setPlaybackLimit(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    await setHold(at);
+    await setPlaybackLimit(at);
     expect(momentOf(await client.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
   });
 });
@@ -197,7 +197,7 @@ test('playback in small steps reaches a hold at the time of the next event, with
   await seek({ kind: 'before', event: 20 });
   const at = { events: 20, now: nextFrame.now };
   await seek({ kind: 'after', event: 10 });
-  await setHold(at);
+  await setPlaybackLimit(at);
   for (const stopOnNonRoutineMessage of [true, false]) {
     let frame = await seek({ kind: 'after', event: 10 });
     for (let i = 0; i < 100 && frame.now < at.now; i++)
@@ -208,7 +208,7 @@ test('playback in small steps reaches a hold at the time of the next event, with
 
 test('advancing stops at the given `stopAt` moment without a hold', async () => {
   const { at } = await openHeldRun();
-  await setHold(null);
+  await setPlaybackLimit(null);
   for (const options of [{}, { stopOnNonRoutineMessage: true }, { singleEvent: true }]) {
     let frame = await seek({ kind: 'start' });
     for (let i = 0; i < 400 && frame.now < at.now; i++)
@@ -315,7 +315,7 @@ test.each(Array.from({ length: scaledCaseCount(6) }, (_, i) => i + 1))(
     });
     const event = 10 + random(recorded.events - 20);
     const at = momentOf(await seek({ kind: 'after', event }));
-    await setHold(at);
+    await setPlaybackLimit(at);
     const referenceClient = openTestClient();
     await referenceClient.frame({ type: 'openRun', run, at: 0, recordedEnd: at });
     for (let i = 0; i < 60; i++) {
@@ -324,7 +324,7 @@ test.each(Array.from({ length: scaledCaseCount(6) }, (_, i) => i + 1))(
         const frame = reply.value;
         expect(frame.events).toBeLessThanOrEqual(at.events);
         expect(frame.now).toBeLessThanOrEqual(at.now);
-        expect([frame.heldAt, frame.end]).toEqual([at, at]);
+        expect([frame.playbackLimit, frame.end]).toEqual([at, at]);
         for (const row of frame.recentEvents) expect(row.id).toBeLessThan(at.events);
       } else expect(reply.error.kind).not.toBe('crashed');
       const currentFrame = await advanceTo(0);
@@ -339,7 +339,7 @@ test.each(Array.from({ length: scaledCaseCount(6) }, (_, i) => i + 1))(
         ...(await referenceClient.request(question)),
       });
     }
-    expect(await setHold(null)).toMatchObject({ end: recorded });
+    expect(await setPlaybackLimit(null)).toMatchObject({ end: recorded });
     referenceClient.close();
   },
 );

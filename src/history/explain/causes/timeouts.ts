@@ -1,8 +1,6 @@
 /**
  * Explains timeouts. A timeout is caused by a message that did not arrive, so it has no direct cause. These functions
  * search for a fault in the time since the server last heard from the server that it was waiting for.
- *
- * `lastEventWhere` searches backward through the events with the given marks. A server argument of 0 means any server.
  */
 import { membersOf } from '../../../raft/core/configuration.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
@@ -10,7 +8,7 @@ import { configurationStepOf } from '../../../raft/membership/changes.ts';
 import { isQuorumLoss, recentRespondersOf } from '../../../raft/roles/check-quorum.ts';
 import type { History } from '../../record/history.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
-import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER, type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
 import { cutsLink, isCommand, lastCommand, lastCut, reconnects, separates, stopsServer } from '../lookup/faults.ts';
 import { eventOf, lastEventWhere } from '../lookup/events.ts';
 import { activeDriftCommand, findLinkDegradationEvent } from '../lookup/degradations.ts';
@@ -27,13 +25,19 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
   const removal = removalOf(history, timeout, lastContact);
   if (removal !== null) return removal;
   const faults = { separation: NO_FAULT, messageFault: NO_FAULT, stepDown: NO_FAULT };
-  lastEventWhere(history, id, EventMark.userAction | EventMark.messageLost | EventMark.roleChange, 0, (event) => {
-    if (event.id <= lastContact) return true;
-    if (stopsServer(event, awaitedServer) || cutsLink(event, awaitedServer, server)) faults.separation = event;
-    else if (stopsMessage(event, awaitedServer, server)) faults.messageFault = event;
-    else if (event.server === awaitedServer && wasDeposed(event)) faults.stepDown = event;
-    return false;
-  });
+  lastEventWhere(
+    history,
+    id,
+    EventMark.userAction | EventMark.messageLost | EventMark.roleChange,
+    ANY_SERVER,
+    (event) => {
+      if (event.id <= lastContact) return true;
+      if (stopsServer(event, awaitedServer) || cutsLink(event, awaitedServer, server)) faults.separation = event;
+      else if (stopsMessage(event, awaitedServer, server)) faults.messageFault = event;
+      else if (event.server === awaitedServer && wasDeposed(event)) faults.stepDown = event;
+      return false;
+    },
+  );
   const { separation, messageFault, stepDown } = faults;
   // The link may have been cut before the last message arrived. Such a cut is found through a message that it dropped
   // later.
@@ -90,7 +94,7 @@ export function findMissingResponseCauses(history: History, event: SimEvent): re
   });
   if (faults.length > 0)
     return [...new Map(faults.map((fault) => [fault.id, fault])).values()].sort((a, b) => b.id - a.id);
-  const lossEvent = lastEventWhere(history, id, EventMark.messageLost, 0, ({ at, envelope }) => {
+  const lossEvent = lastEventWhere(history, id, EventMark.messageLost, ANY_SERVER, ({ at, envelope }) => {
     return (
       at < previousCheckAt || (envelope !== null && silentServers.includes(envelope.from) && envelope.to === server)
     );

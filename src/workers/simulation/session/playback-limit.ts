@@ -1,10 +1,10 @@
 /**
- * Holds a run at a moment, so that the user can't see the outcome of a lesson question before answering it. Each
- * affected branch is replaced by a copy that ends at the hold, so no request can reveal later events. This module is
+ * Limits playback to a moment, so that the user can't see the outcome of a lesson question before answering it. Each
+ * affected branch is replaced by a copy that ends at the limit, so no request can reveal later events. This module is
  * loaded on demand.
  */
 import { owningBranch, shownBranch } from '../../../history/branches/branch.ts';
-import { catchUp } from '../../../history/record/catch-up.ts';
+import { advanceToMoment } from '../../../history/record/advance-to-moment.ts';
 import { forkHistory } from '../../../history/record/fork.ts';
 import type { History } from '../../../history/record/history.ts';
 import { isBefore, type Moment } from '../../../history/record/moment.ts';
@@ -12,7 +12,7 @@ import { endMoment, currentMoment, seek } from '../../../history/record/navigati
 import { firstDivergentEvent } from '../../../history/record/divergence.ts';
 import {
   type MoveResult,
-  type BranchHold,
+  type PlaybackLimit,
   currentHistory,
   moveFailure,
   type SimulationSession,
@@ -21,17 +21,21 @@ import {
 import { latestReachableTime } from './stop-conditions.ts';
 
 /**
- * Sets or removes the hold. If the hold is beyond the recorded part of the branch, the branch is simulated up to it.
+ * Sets or removes the limit. If the limit is beyond the recorded part of the branch, the branch is simulated up to it.
  */
-export function setHold(session: SimulationSession, at: Moment | null, isOutOfTime: () => boolean): MoveResult {
+export function setPlaybackLimit(
+  session: SimulationSession,
+  at: Moment | null,
+  isOutOfTime: () => boolean,
+): MoveResult {
   if (at !== null && !isMoment(at)) return moveFailure('badRequest', INVALID_MOMENT);
   const endBefore = endMoment(currentHistory(session));
-  session.hold?.revealAll();
-  session.hold = null;
+  session.playbackLimit?.revealAll();
+  session.playbackLimit = null;
   if (at !== null) {
     simulateTo(currentHistory(session), at, isOutOfTime);
-    session.hold = createHold(session, at);
-    session.hold.hideLaterEvents();
+    session.playbackLimit = createPlaybackLimit(session, at);
+    session.playbackLimit.hideLaterEvents();
   }
   const endAfter = endMoment(currentHistory(session));
   // The set of visible events has changed.
@@ -50,7 +54,7 @@ function simulateTo(history: History, { events, now }: Moment, isOutOfTime: () =
   if (!isBefore(endMoment(history), at)) return;
   const currentPosition = currentMoment(history);
   seek(history, endMoment(history));
-  catchUp(history, at, isOutOfTime);
+  advanceToMoment(history, at, isOutOfTime);
   seek(history, currentPosition);
 }
 
@@ -66,12 +70,12 @@ function truncatedCopy(history: History, at: Moment): History {
   return visibleHistory;
 }
 
-function createHold(session: SimulationSession, at: Moment): BranchHold {
+function createPlaybackLimit(session: SimulationSession, at: Moment): PlaybackLimit {
   const { branches: allBranches } = session;
-  /** The visible part of every held branch. Those branches are identical up to the hold. */
+  /** The visible part of every branch that reaches the limit. Those branches are identical up to the limit. */
   const visibleHistory = truncatedCopy(currentHistory(session), at);
-  const holdMoment = endMoment(visibleHistory);
-  const isHeld = (history: History) => firstDivergentEvent(history, visibleHistory) > holdMoment.events;
+  const limit = endMoment(visibleHistory);
+  const reachesLimit = (history: History) => firstDivergentEvent(history, visibleHistory) > limit.events;
 
   return {
     completeBranches: allBranches,
@@ -83,17 +87,17 @@ function createHold(session: SimulationSession, at: Moment): BranchHold {
     hideLaterEvents() {
       const currentBranch = shownBranch(allBranches);
       const { history } = currentBranch;
-      if (isHeld(history)) {
+      if (reachesLimit(history)) {
         const currentPosition = currentMoment(history);
-        if (isBefore(holdMoment, currentBranch.fork))
-          allBranches.shownId = owningBranch(allBranches, currentBranch, holdMoment).id;
+        if (isBefore(limit, currentBranch.fork))
+          allBranches.shownId = owningBranch(allBranches, currentBranch, limit).id;
         seek(visibleHistory, currentPosition);
-        if (isBefore(holdMoment, currentPosition)) bumpHistoryVersion(session);
+        if (isBefore(limit, currentPosition)) bumpHistoryVersion(session);
       }
-      // Hide the branches that fork from a held branch after the hold.
+      // Hide the branches that fork from such a branch after the limit.
       const list = allBranches.list.flatMap((branch) => {
-        if (!isHeld(branch.history)) return [branch];
-        return isBefore(holdMoment, branch.fork) ? [] : [{ ...branch, history: visibleHistory }];
+        if (!reachesLimit(branch.history)) return [branch];
+        return isBefore(limit, branch.fork) ? [] : [{ ...branch, history: visibleHistory }];
       });
       session.branches = { ...allBranches, list };
     },
