@@ -91,8 +91,8 @@ function renderBody(page: MarkdownPage, manual: readonly MarkdownPage[]): string
   return html.replaceAll(/<code\b/g, '<code translate="no"');
 }
 
-/** Returns a complete HTML document without scripts. `policy` is its Content Security Policy. */
-export function renderPage(page: MarkdownPage, manual: readonly MarkdownPage[], policy: string): string {
+/** Returns a complete HTML document without scripts.  */
+export function renderPage(page: MarkdownPage, manual: readonly MarkdownPage[], contentSecurityPolicy: string): string {
   const items = manual.map(({ path, title }) => {
     const currentAttribute = path === page.path ? ' aria-current="page"' : '';
     return `<li><a href="${fileNameOf(path)}"${currentAttribute}>${path === HOME ? 'Overview' : escapeHtml(title)}</a></li>`;
@@ -101,7 +101,7 @@ export function renderPage(page: MarkdownPage, manual: readonly MarkdownPage[], 
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <link rel="icon" type="image/svg+xml" href="../favicon.svg">
 <link rel="stylesheet" href="${STYLE_SHEET}">

@@ -30,11 +30,10 @@ function showView(view: View): void {
   actions.setSingleView(view === 'logs' ? 'logs' : 'cluster');
 }
 
-// `whole` is a region that fills the main area.
 const regionsByView: Readonly<Record<View, FrameRegions>> = {
   cluster: { primary: <ClusterView />, logs: <EmbedLogs termsOnly /> },
-  logs: { whole: <EmbedLogs termsOnly={false} /> },
-  'space-time': { whole: <SpaceTime isEmbedded /> },
+  logs: { fullArea: <EmbedLogs termsOnly={false} /> },
+  'space-time': { fullArea: <SpaceTime isEmbedded /> },
 };
 
 const TERM_BULLET_SIZE = 34;

@@ -44,7 +44,7 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
     <Frame
       className={styles.slides}
       main={{
-        whole: (
+        fullArea: (
           <ScaledSlide>{(size) => <LessonSlide {...{ openLesson, size, controls, optionControls }} />}</ScaledSlide>
         ),
       }}

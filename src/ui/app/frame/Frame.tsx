@@ -9,10 +9,8 @@ import type { Shortcut } from '../keyboard/shortcuts.ts';
 import { NoticeBars, KeyboardModeLine, Notices } from './Notices.tsx';
 import { appText } from '../text.ts';
 
-/**
- * The stylesheet positions each region. `primary` usually holds the cluster view, and `whole` spans all views.
- */
-type Region = 'headline' | 'caption' | 'primary' | 'whole' | 'panel' | 'playback' | 'timeline' | 'logs';
+/** The stylesheet positions each region. `primary` usually holds the cluster view. */
+type Region = 'headline' | 'caption' | 'primary' | 'fullArea' | 'panel' | 'playback' | 'timeline' | 'logs';
 
 /** The content of each region. The order of the keys is the tab order. */
 export type FrameRegions = Readonly<Partial<Record<Region, ReactNode>>>;

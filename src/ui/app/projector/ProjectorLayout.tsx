@@ -51,7 +51,7 @@ export function ProjectorLayout() {
     >
       <Frame
         className={styles.presentation}
-        main={{ whole: <ScaledSlide>{(size) => <CurrentSlide size={size} />}</ScaledSlide> }}
+        main={{ fullArea: <ScaledSlide>{(size) => <CurrentSlide size={size} />}</ScaledSlide> }}
         shortcuts={useStore(selectProjectorShortcuts)}
         autoDismiss
       >

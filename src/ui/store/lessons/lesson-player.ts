@@ -148,14 +148,14 @@ export function createLessonPlayer({
       dispatch({ kind: 'taskDone' });
   }
 
-  /** Moves the run to match the lesson. If `arrived` is true, also starts the step's task. */
-  async function syncRun(arrived: boolean): Promise<void> {
+  /** Moves the run to match the lesson.  */
+  async function syncRun(startsTask: boolean): Promise<void> {
     const { lesson } = getState();
     const problem = await driveRun((target) => target);
     if (problem !== '') {
       close();
       notices.show('problem', lessonText.cannotOpen(problem));
-    } else if (arrived && lesson !== null && getState().lesson?.position === lesson.position) {
+    } else if (startsTask && lesson !== null && getState().lesson?.position === lesson.position) {
       afterArriving(lesson.lesson, lesson.position);
     }
   }
@@ -215,7 +215,7 @@ export function createLessonPlayer({
     return problem === '' ? '' : lessonText.cannotOpen(problem);
   }
 
-  /** If `step` is '', resumes where the user stopped. Resolves with '', or with an error message. */
+  /** If `stepId` is '', resumes where the user stopped. Resolves with '', or with an error message. */
   async function openAt(id: string, stepId: string, openMode: LessonOpenMode): Promise<string> {
     const lookup = await findLesson(id);
     if ('problem' in lookup) return lookup.problem;
@@ -321,12 +321,12 @@ export function createLessonPlayer({
 
   const actions = {
     /**
-     * Opens a lesson at the step with this id. If `step` is '', the lesson resumes where the user stopped. `plan` is the
-     * id of the lesson plan or topic to follow. By default, the current one continues if it contains the lesson.
+     * If `stepId` is '', the lesson resumes where the user stopped. `planId` names the lesson plan or topic to follow.
+     * By default, the current one continues if it contains the lesson.
      */
-    async openLesson(id: string, step = '', requestedPlan?: string): Promise<void> {
-      progress.setPlan(requestedPlan ?? (await getContinuingPlan(id)));
-      const problem = await openAt(id, step, 'pushHistoryEntry');
+    async openLesson(id: string, stepId = '', planId?: string): Promise<void> {
+      progress.setPlan(planId ?? (await getContinuingPlan(id)));
+      const problem = await openAt(id, stepId, 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
     },
     /** Opens a plan at the item with this index, ready for `startPresentation`. Resolves with whether it is open. */

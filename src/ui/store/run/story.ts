@@ -47,7 +47,7 @@ const keyOf = ({ at, name, args }: RunCommand): string => JSON.stringify([at, na
 
 let cachedInputs: readonly unknown[] = [];
 let cachedDivergence = NO_DIVERGENCE;
-/** `scenario.acts` are the scenario's own commands. Memoized, because selectors call this on every state change. */
+/** Memoized, because selectors call this on every state change. */
 function getDivergence({ scenario, run }: Pick<RunState, 'scenario' | 'run'>): Divergence {
   if (scenario === null || run === null) return NO_DIVERGENCE;
   if (cachedInputs[0] !== scenario.commands || cachedInputs[1] !== run.commands) {

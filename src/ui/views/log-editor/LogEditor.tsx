@@ -163,7 +163,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
           )}
           <LogTable
             firstIndex={firstIndex}
-            columns={Math.max(MIN_COLUMNS, ...logs.map(({ log }) => log.length - firstIndex + 1))}
+            entryColumnCount={Math.max(MIN_COLUMNS, ...logs.map(({ log }) => log.length - firstIndex + 1))}
           >
             {logs.map((serverLog, i) => (
               <ServerRow
@@ -259,15 +259,15 @@ async function start(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
   actions.setPage('run');
 }
 
-/** Renders the column headings above the rows. `columns` is the number of entry columns. */
+/** Renders the column headings above the rows.  */
 function LogTable(props: {
   readonly firstIndex: number;
-  readonly columns: number;
+  readonly entryColumnCount: number;
   readonly children: React.ReactNode;
 }) {
-  const indices = Array.from({ length: props.columns }, (_, i) => props.firstIndex + i);
+  const indices = Array.from({ length: props.entryColumnCount }, (_, i) => props.firstIndex + i);
   return (
-    <div className={styles.logFields} style={{ '--columns': props.columns } as React.CSSProperties}>
+    <div className={styles.logFields} style={{ '--columns': props.entryColumnCount } as React.CSSProperties}>
       <div className={styles.heads} aria-hidden="true">
         <span>{logEditorText.server}</span>
         <span>{logEditorText.terms}</span>
