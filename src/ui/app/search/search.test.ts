@@ -192,7 +192,7 @@ test.each(['RV-3', '5.4.2', 'figure 8'])('%s finds the scenarios that cover it',
 test('an action can be searched for together with its server', () => {
   expect(find('crash S3')).toMatchObject({ server: 3 });
   expect(topResultIds('crash S3')).toContain('action/crash');
-  expect(find('crash')).toMatchObject({ server: 0 });
+  expect(find('crash')).toMatchObject({ server: null });
 });
 
 test('an unknown word has no results, and similar words are suggested', () => {
