@@ -1,7 +1,6 @@
 /**
  * Shows why each rule that can be turned off is needed: a search that finds a violation, or the reason why no search
- * can. The ids are released names: `loyalty` means leader stickiness, `successor` means the target of a leadership
- * transfer, and `snapshotParts` is the number of chunks in a snapshot.
+ * can.
  */
 import { campaign, clientWrite } from './claims/claim.ts';
 import type { ScriptedStep } from './engine/scripted-steps.ts';
@@ -65,6 +64,7 @@ function notSearchable(kind: 'livenessOnly' | 'outsideModel', reason: string, ex
 
 const SINGLE_CHUNK_SNAPSHOTS: RuleStart = {
   description: `${NEW_CLUSTER} that sends each snapshot in one chunk`,
+  // Each snapshot is sent as one chunk.
   snapshotParts: 1,
 };
 const AVAILABILITY_COUNTEREXAMPLES = 'raft/testing/availability-counterexamples.ts';

@@ -46,7 +46,7 @@ export function describeEnding(context: EndingContext): Ending {
         view.leaderless !== null && view.exitLine === null && view.server !== leader?.server,
     )
     .filter(({ leaderless }) => leaderless.last > lastWin)
-    .sort((a, b) => b.leaderless.campaigns - a.leaderless.campaigns);
+    .sort((a, b) => b.leaderless.campaignCount - a.leaderless.campaignCount);
   const certainlyLeaderless = leaderlessServers.filter(({ leaderless }) => !leaderless.mayBeOver);
   const leaderView = [...views.values()].filter(({ server }) => server === leader?.server);
   const problems = findProblems(
@@ -138,7 +138,7 @@ function describeNoLeader(
   const { run, label, leaders, serversWithoutLogs } = context;
   const leaderlessServer =
     leaderlessServers.find(({ server }) => problems[0]?.servers.includes(server)) ?? leaderlessServers[0]!;
-  const hasRetried = leaderlessServer.leaderless.campaigns > 1;
+  const hasRetried = leaderlessServer.leaderless.campaignCount > 1;
   const summary = {
     cause: problems[0]?.cause ?? (hasRetried ? 'noVotes' : 'endsEarly'),
     headline: `${leaderlessText(leaderlessServers, label)} when ${plural(leaderlessServers.length, 'its log ends', 'their logs end')}`,
@@ -181,7 +181,10 @@ function describeUnknown(
     leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
     first !== undefined && `${unknown}.`,
     describeUnnamedLeader(context),
-    isQuiet && leaders.tenures.length === 0 && !leaderlessServer?.leaderless.campaigns && 'The log has no election.',
+    isQuiet &&
+      leaders.tenures.length === 0 &&
+      !leaderlessServer?.leaderless.campaignCount &&
+      'The log has no election.',
     isQuiet && run.format === 'hashicorp' && 'A follower in hashicorp/raft doesn’t log when it finds a leader.',
   ]);
   return { status: haveAllLeft ? 'noLeader' : 'unknown', leader: null, isHealthy: false, draft };

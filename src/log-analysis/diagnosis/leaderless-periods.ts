@@ -16,19 +16,19 @@ export function describeLeaderlessPeriod(
   { server, leaderless }: LeaderlessServer,
   label: Labeler,
 ): Statement {
-  const { first, last, formerLeader, campaigns, firstCampaign, lastCampaign, mayBeOver } = leaderless;
+  const { first, last, formerLeader, campaignCount, firstCampaign, lastCampaign, mayBeOver } = leaderless;
   const span = run.hasClock ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
   const actions = [
     formerLeader !== undefined && formerLeader !== server && `lost its leader (${label(formerLeader)})`,
-    campaigns > 0 && `campaigned ${formatTimes(campaigns)}${span >= 100 ? ` in ${formatSpan(span)}` : ''}`,
-    campaigns > 0 && mayBeOver && 'became a follower again',
+    campaignCount > 0 && `campaigned ${formatTimes(campaignCount)}${span >= 100 ? ` in ${formatSpan(span)}` : ''}`,
+    campaignCount > 0 && mayBeOver && 'became a follower again',
   ].filter((action) => action !== false);
   const sentences = actions.length > 0 ? [`${label(server)} ${actions.join(', then ')}.`] : [];
   if (!mayBeOver && run.wallClockStart !== null) {
     const start = formatDate(run.wallClockStart + run.times[first]!);
     sentences.push(`${actions.length > 0 ? 'Its' : `${label(server)}’s`} log shows no leader from ${start} on.`);
   }
-  return { text: sentences.join(' '), lines: [first, campaigns > 0 ? lastCampaign : last] };
+  return { text: sentences.join(' '), lines: [first, campaignCount > 0 ? lastCampaign : last] };
 }
 
 /** `logsReplies` says whether the log would have a line for each reply. */
@@ -38,7 +38,7 @@ export function describeVotes(
   logsReplies: boolean,
   label: Labeler,
 ): string[] {
-  if (leaderless.campaigns === 0) return [];
+  if (leaderless.campaignCount === 0) return [];
   const sentences: string[] = [];
   // A follower of hashicorp/raft doesn't log changes, so a request to a stranger shows that its configuration has changed.
   const peers = problems.flatMap((problem) => (problem.servers.includes(server) ? problem.peers : []));
@@ -46,7 +46,7 @@ export function describeVotes(
     sentences.push(`A win needs ${majorityOf(voters)} of ${voters.length} votes in the last logged configuration.`);
   const supporters = [...replies].flatMap(([voter, rejection]) => (rejection === null ? [voter] : []));
   if (supporters.length > 0) sentences.push(`${nameServers(supporters, label)} granted a vote or a pre-vote.`);
-  if (logsReplies && replies.size === 0 && leaderless.campaigns > 1)
+  if (logsReplies && replies.size === 0 && leaderless.campaignCount > 1)
     sentences.push('The log shows no reply to the requests for votes.');
   return sentences;
 }

@@ -40,7 +40,7 @@ export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], labe
     const loss = findLoss(run, tenure, tenures[position + 1]);
     if (loss === null) return;
     const reason = loss.slowLines.length > 0 ? 'slow' : loss.reason;
-    const server = (reason === 'higherTerm' && loss.campaigns > 0 ? deposerOf(run, loss) : null) ?? tenure.server;
+    const server = (reason === 'higherTerm' && loss.campaignCount > 0 ? deposerOf(run, loss) : null) ?? tenure.server;
     const key = `${reason} ${server} ${server === tenure.server}`;
     const group = groups.get(key) ?? { reason, server, count: 0, last: loss };
     groups.set(key, group);

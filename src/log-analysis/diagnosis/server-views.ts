@@ -15,7 +15,7 @@ export interface LeaderlessPeriod {
   /** The tenure during which it began. */
   readonly tenure: Tenure | undefined;
   formerLeader: ServerKey | undefined;
-  campaigns: number;
+  campaignCount: number;
   firstCampaign: number;
   lastCampaign: number;
   /** Set if the server may have found a leader, as a follower of hashicorp/raft does without logging it. */
@@ -137,7 +137,7 @@ class ServerTracker {
     const continuesCampaign =
       role === 'candidate' &&
       (before?.role === 'preCandidate' || (before?.role === role && term !== undefined && before.term === term));
-    const isKnown = (isCounted || continuesCampaign) && this.#extendLeaderlessPeriod(view, index).campaigns > 0;
+    const isKnown = (isCounted || continuesCampaign) && this.#extendLeaderlessPeriod(view, index).campaignCount > 0;
     if (!isKnown) this.#campaign(view, index);
   }
 
@@ -173,7 +173,7 @@ class ServerTracker {
         return this.#endLeaderlessPeriod(view);
       case 'leaderLost':
       case 'quorumLost':
-        if (event.type === 'quorumLost' && view.leaderless?.campaigns) this.#endLeaderlessPeriod(view);
+        if (event.type === 'quorumLost' && view.leaderless?.campaignCount) this.#endLeaderlessPeriod(view);
         this.#extendLeaderlessPeriod(view, index).formerLeader ??= formerLeaderIn(observation);
         // Consul and Nomad log the loss late, when the server may already follow another leader.
         view.leaderless!.mayBeOver =
@@ -252,7 +252,7 @@ class ServerTracker {
       if (
         view !== undefined &&
         view !== writer &&
-        view.leaderless?.campaigns === 0 &&
+        view.leaderless?.campaignCount === 0 &&
         view.complaints.has('cannotCampaign')
       )
         this.#endLeaderlessPeriod(view);
@@ -269,7 +269,7 @@ class ServerTracker {
         last: index,
         tenure,
         formerLeader: undefined,
-        campaigns: 0,
+        campaignCount: 0,
         firstCampaign: index,
         lastCampaign: index,
         mayBeOver: false,
@@ -282,9 +282,9 @@ class ServerTracker {
 
   #campaign(view: ServerView, index: number): LeaderlessPeriod {
     const leaderless = this.#extendLeaderlessPeriod(view, index);
-    if (leaderless.campaigns++ === 0) leaderless.firstCampaign = index;
+    if (leaderless.campaignCount++ === 0) leaderless.firstCampaign = index;
     leaderless.lastCampaign = index;
-    leaderless.mayBeOver = this.#leaders.isFiltered && leaderless.campaigns <= USUAL_CAMPAIGNS;
+    leaderless.mayBeOver = this.#leaders.isFiltered && leaderless.campaignCount <= USUAL_CAMPAIGNS;
     // A server that campaigns is a voter with a configuration.
     view.complaints.delete('cannotCampaign');
     return leaderless;
@@ -294,7 +294,7 @@ class ServerTracker {
     const { leaderless, missedHeartbeats } = view;
     const tenure = this.#tenure;
     const isSameTenure = leaderless?.tenure === tenure && tenure?.server === leader && (tenure.end ?? Infinity) > index;
-    if (leaderless !== null && leaderless.campaigns > 0 && leaderless.formerLeader === leader && isSameTenure)
+    if (leaderless !== null && leaderless.campaignCount > 0 && leaderless.formerLeader === leader && isSameTenure)
       view.missedHeartbeats = {
         count: (missedHeartbeats?.count ?? 0) + 1,
         leader,

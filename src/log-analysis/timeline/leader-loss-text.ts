@@ -62,7 +62,7 @@ export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler
   }
 }
 
-function describeHigherTerm(run: OrderedRun, { tenure, line, campaigns }: LeaderLoss, label: Labeler): string {
+function describeHigherTerm(run: OrderedRun, { tenure, line, campaignCount }: LeaderLoss, label: Labeler): string {
   const { event } = run.observations[line]!;
   const leader = label(tenure.server);
   if (event?.type !== 'higherTerm' || event.peer === null)
@@ -71,9 +71,9 @@ function describeHigherTerm(run: OrderedRun, { tenure, line, campaigns }: Leader
   const term = event.newTerm === null ? 'a higher term' : `term ${event.newTerm}`;
   if (event.message === 'leaderRequest')
     return `${leader} stepped down when it learned that ${peer} was leader in ${term}.`;
-  if (campaigns > 1)
-    return `${peer} came back with ${term} after ${campaigns} elections of its own, and deposed ${leader}.`;
-  if (campaigns === 1 || event.message === 'voteRequest')
+  if (campaignCount > 1)
+    return `${peer} came back with ${term} after ${campaignCount} elections of its own, and deposed ${leader}.`;
+  if (campaignCount === 1 || event.message === 'voteRequest')
     return `${peer} started an election, and ${leader} stepped down when it saw ${term}.`;
   return `${leader} stepped down because ${peer} replied with ${term}.`;
 }

@@ -54,7 +54,7 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
     reason,
     observation,
     line,
-    campaigns: 0,
+    campaignCount: 0,
     details: NO_LINES,
     slowLines: NO_LINES,
     ...details,
@@ -79,7 +79,7 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
         : ending.newTerm !== null && ending.newTerm === next?.term;
     if (!isElection || winnerCampaigns === undefined)
       return toLoss('higherTerm', observation, {
-        campaigns: campaigns?.count ?? 0,
+        campaignCount: campaigns?.count ?? 0,
         details: campaigns ? [campaigns.first] : NO_LINES,
         slowLines,
       });

@@ -52,7 +52,7 @@ export interface LeaderLoss {
   readonly observation: number;
   readonly line: number;
   /** The number of elections that the server with the higher term had started. */
-  readonly campaigns: number;
+  readonly campaignCount: number;
   /** Further lines about the reason, such as failed connections. */
   readonly details: readonly number[];
   /** The leader's reports of being slow at that time. */

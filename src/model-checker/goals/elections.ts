@@ -1,7 +1,4 @@
-/**
- * Search goals for elections: whether a server can win, and whether it can vote for a given candidate. A target's
- * `ghostObserver` tracks the ghost state that its goal needs, and `distinguishedServers` are excluded from symmetry reduction.
- */
+/** Search goals for elections: whether a server can win, and whether it can vote for a given candidate. */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';

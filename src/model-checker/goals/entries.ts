@@ -1,7 +1,4 @@
-/**
- * Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. A target's `ghostObserver`
- * tracks the ghost state that its goal needs, and `distinguishedServers` are excluded from symmetry reduction.
- */
+/** Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';

@@ -10,7 +10,6 @@ interface DisabledRuleDescription {
   readonly help: string;
 }
 
-/** Each key is the released id of a disabled rule. Some ids use former terms, so the `label` is what defines them. */
 const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = {
   forgetsVote: {
     label: 'A restarted server forgets its vote',
