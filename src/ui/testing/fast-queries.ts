@@ -1,5 +1,5 @@
 /**
- * Shortcuts for the two happy-dom functions in which a query by role spends most of its time. They give the same answers,
+ * Shortcuts for the happy-dom functions in which a query by role spends most of its time. They give the same answers,
  * and leave every unusual case to happy-dom.
  */
 
@@ -13,10 +13,32 @@ export function installFastQueries(): () => void {
     const requiredTag = requiredTagOf(selector);
     return (requiredTag === null || requiredTag === this.localName.toLowerCase()) && matches.call(this, selector);
   } as typeof matches;
+  const removals = [Element.prototype, Object.getPrototypeOf(document) as Document].map(installFastSelectorLists);
   return () => {
+    for (const remove of removals) remove();
     window.getComputedStyle = getComputedStyle;
     Element.prototype.matches = matches;
   };
+}
+
+/** Captures the tag or the attribute that a selector requires, as in `a[href]`, `*[role~="tab"]` or `details > summary`. */
+const SIMPLE_SELECTOR = /^(?:\w+ > )?(?:([a-z][a-z\d]*)|\*?\[([a-z-]+)[^\]]*\])(?:\[[^\]]*\]|:not\(\[[^\]]*\]\))*$/;
+
+/** happy-dom searches the whole tree once for each selector of a list. This filters one cached search instead. */
+function installFastSelectorLists(prototype: ParentNode): () => void {
+  const { querySelectorAll } = prototype;
+  prototype.querySelectorAll = function (this: ParentNode, selectorList: string) {
+    const selectors = selectorList.split(',').map((selector) => SIMPLE_SELECTOR.exec(selector.trim()));
+    if (selectors.length === 1 || selectors.includes(null)) return querySelectorAll.call(this, selectorList);
+    const tags = new Set(selectors.map((captures) => captures?.[1]));
+    const attributes = [...new Set(selectors.flatMap((captures) => captures?.[2] ?? []))];
+    const isCandidate = (element: Element) =>
+      tags.has(element.localName) || attributes.some((attribute) => element.hasAttribute(attribute));
+    return [...querySelectorAll.call(this, '*')].filter(
+      (element) => isCandidate(element) && element.matches(selectorList),
+    );
+  } as typeof querySelectorAll;
+  return () => void Object.assign(prototype, { querySelectorAll });
 }
 
 /** Captures the tag of a selector for one element, such as `input[type="text"]:not([list])`. */
@@ -37,7 +59,8 @@ function withFastVisibility(element: Element, style: CSSStyleDeclaration): CSSSt
     if (property === 'opacity' && !setsInline(element, property)) return '';
     return style.getPropertyValue(property);
   };
-  return new Proxy(style, {
+  // A proxy of `style` itself would read each property's descriptor, which also computes the whole style.
+  return new Proxy({} as CSSStyleDeclaration, {
     get(_, key): unknown {
       if (key === 'getPropertyValue') return getPropertyValue;
       if (key === 'display' || key === 'visibility' || key === 'opacity') return getPropertyValue(key);
