@@ -128,6 +128,7 @@ const isNamed = (value: number, text: string): boolean =>
 
 test('the text of every rule that fires mentions every value that the rule looked at', () => {
   const coveredVerdicts = new Set<string>();
+  const checkedCases = new Set<string>();
   const uncoveredRules = () =>
     // A rule with `byConstruction` follows from the structure of the code, so it need not fire.
     (Object.entries(RULES) as [RuleId, RuleEntry][]).filter(
@@ -141,10 +142,11 @@ test('the text of every rule that fires mentions every value that the rule looke
       ? [...rareFirings(), ...clientFirings()]
       : firings(seed, [1, 3, 5][seed % 3]!)) {
       const text = plainText(ruleSentence(report, row));
+      const description = `${report.rule} ${report.verdict} ${JSON.stringify(report.facts)}`;
+      if (checkedCases.has(description + text)) continue;
+      checkedCases.add(description + text);
       // `line` is the rule's general statement, which is the fallback if no template matches.
-      expect(text, `${report.rule} ${report.verdict} ${JSON.stringify(report.facts)}`).not.toBe(
-        RULES[report.rule].line,
-      );
+      expect(text, description).not.toBe(RULES[report.rule].line);
       expect(text).not.toMatch(/undefined|NaN|S0|Infinity|!/);
       for (const [name, value] of Object.entries(report.facts)) {
         // Without a lease, the time on the clock decides nothing.

@@ -10,7 +10,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import type { HistoryOptions } from '../../history/index.ts';
 import { SyncCompressionStream, SyncDecompressionStream } from './compression-streams.ts';
 import { inProcessWorkerClass } from './in-process-worker.ts';
-import { resetPageModules } from './page-modules.ts';
+import { importsSettled, resetPageModules } from './module-registry.ts';
 
 export interface AppOptions {
   /** Whether the user's system asks for reduced motion. */
@@ -172,7 +172,7 @@ async function flush(): Promise<void> {
     if (round === MAX_ROUNDS) throw new Error('The page never becomes idle.');
     hasActivity = false;
     await act(async () => {
-      await vi.dynamicImportSettled();
+      await importsSettled();
       vi.advanceTimersByTime(0);
       await drainPromises();
     });

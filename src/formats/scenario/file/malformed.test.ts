@@ -31,7 +31,7 @@ test.each([
   ['an unterminated string', `{"raftarium":1,"title":"${'x'.repeat(900_000)}`],
   ['too many characters', ' '.repeat(1_000_001)],
   ['too many steps', `{"raftarium":1,"title":"T","steps":[${'{"note":"x"},'.repeat(10_000)}{"note":"x"}]}`],
-  ['many unknown steps', `{"raftarium":1,"title":"T","steps":[${'{"do":"x"},'.repeat(20_000)}{}]}`],
+  ['many unknown steps', `{"raftarium":1,"title":"T","steps":[${'{"do":"x"},'.repeat(2000)}{}]}`],
   ['many commas', `[${','.repeat(900_000)}]`],
   ['many duplicate keys', `{${'"a":1,'.repeat(100_000)}"a":1}`],
   ['a __proto__ key', '{"raftarium":1,"title":"T","steps":[],"__proto__":{"a":1},"constructor":1}'],

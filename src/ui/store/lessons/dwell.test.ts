@@ -4,6 +4,7 @@ import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
 import { correctAnswerTo, correctObservationOption } from '../../../content/lessons/testing/answers.ts';
 import type { RpcReplyMessage } from '../../../workers/rpc/types.ts';
 import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
+import { importsSettled } from '../../testing/module-registry.ts';
 import { DWELL_MARKS } from '../playback/dwell.ts';
 import { isFrame } from '../run/connection.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
@@ -67,8 +68,7 @@ async function playUntilWaiting({ state, environment }: TestStore): Promise<void
   for (let frames = 0; frames < 2000; frames++) {
     if (WAITING_PHASES.has(state().lesson?.position.phase ?? '')) return;
     await environment.nextFrame(FRAME_MS);
-    // Let dynamic imports finish.
-    if (frames % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 0));
+    if (frames % 10 === 0) await importsSettled();
   }
   throw new Error(`The lesson is stuck at ${JSON.stringify(state().lesson?.position)}.`);
 }

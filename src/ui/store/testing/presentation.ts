@@ -1,13 +1,13 @@
 /** Helpers for testing a presentation in a full store. */
-import { vi } from 'vitest';
 import { slideAt, slidesOf } from '../../../content/lessons/slides.ts';
+import { importsSettled } from '../../testing/module-registry.ts';
 import { flushPromises } from './environment.ts';
 import { openTestLesson } from './lessons.ts';
 import { startTestStore, type TestStore } from './test-store.ts';
 
 /** Lets the store finish everything that needs no animation frame. */
 export async function settle(): Promise<void> {
-  await vi.dynamicImportSettled();
+  await importsSettled();
   await flushPromises();
 }
 
