@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { committedIndex, voteResult } from './decisions.ts';
-import { overridesDisabling } from './disabled-rules/index.ts';
 import { NO_OVERRIDES } from './core/rules.ts';
 import type { Configuration, ServerId } from './core/types.ts';
 import { nextConfiguration } from './membership/changes.ts';
+import { overridesDisabling } from './disabled-rules/overrides.ts';
 
 const IDS = [1, 2, 3, 4, 5, 6];
 const someServers = fc.subarray(IDS, { minLength: 1 });

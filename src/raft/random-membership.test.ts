@@ -6,10 +6,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaledCaseCount } from '../dev/testing/cases.ts';
-import { type DisabledRuleId, overridesDisabling } from './disabled-rules/index.ts';
+import type { DisabledRuleId } from './disabled-rules/index.ts';
 import { Cluster } from './testing/cluster.ts';
 import { tryElect } from './testing/safety-counterexamples.ts';
 import type { RandomStep } from './testing/random-run.ts';
+import { overridesDisabling } from './disabled-rules/overrides.ts';
 
 const SERVERS = 5;
 const steps = fc.array(fc.record({ action: fc.nat(10), operand: fc.nat(9999) }), { maxLength: 40, size: 'max' });

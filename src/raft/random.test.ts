@@ -3,11 +3,11 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configurationOf, membersIn } from './core/configuration.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from './core/log.ts';
-import { overridesDisabling } from './disabled-rules/index.ts';
 import { defaultOptions } from './options.ts';
 import type { Cluster } from './testing/cluster.ts';
 import { anyOptions, randomSteps, randomMembershipSteps, randomRun } from './testing/random-run.ts';
 import type { Server } from './core/types.ts';
+import { overridesDisabling } from './disabled-rules/overrides.ts';
 import { scaledCaseCount } from '../dev/testing/cases.ts';
 
 test('the five safety properties hold in any order of events', () => {

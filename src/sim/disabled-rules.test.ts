@@ -1,7 +1,7 @@
 /** Tests that disabled rules are part of the run and of the world's state, whether set at the start or by a command. */
 import { describe, expect, test } from 'vitest';
-import { overridesDisabling } from '../raft/disabled-rules/index.ts';
 import { NO_OVERRIDES } from '../raft/core/rules.ts';
+import { overridesDisabling } from '../raft/disabled-rules/overrides.ts';
 import {
   issueOnBranch,
   advance,

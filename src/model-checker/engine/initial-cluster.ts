@@ -9,7 +9,7 @@ import {
   type Term,
   truncate,
 } from '../../raft/index.ts';
-import { overridesDisabling } from '../../raft/disabled-rules/index.ts';
+import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
 import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/options.ts';
 import { type CommitGhostState, NO_GHOST_STATE } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';

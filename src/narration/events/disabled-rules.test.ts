@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NO_OVERRIDES } from '../../raft/core/rules.ts';
 import { RULES } from '../../raft/catalog/index.ts';
-import { DISABLED_RULE_IDS, DISABLED_RULES, overridesDisabling } from '../../raft/disabled-rules/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { step } from '../../raft/step.ts';
 import type { Log } from '../../raft/core/log.ts';
 import type { Options, Step } from '../../raft/core/types.ts';
@@ -12,6 +12,7 @@ import {
   writeAndReplicate,
 } from '../../raft/testing/safety-counterexamples.ts';
 import { termsOf } from '../../raft/testing/logs.ts';
+import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { createEventDraft } from '../../sim/state/event-draft.ts';

@@ -5,7 +5,6 @@
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { allVotersIn } from '../../raft/core/configuration.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
-import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import { type CommitProgress, commitProgressOf } from '../../sim/analysis/commit-progress.ts';
 import {
   type IsolationReason,
@@ -15,6 +14,7 @@ import {
   isolationReason as isolationReasonIn,
 } from '../../sim/analysis/reachability.ts';
 import {
+  isLogAsUpToDate,
   quorumStatusForServer,
   type ClusterView,
   isRuleDisabled,
@@ -59,7 +59,7 @@ export function leaderOf(view: StatusView): ServerView | undefined {
 export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView): boolean {
   const voters = serverReachability(view, id).responding.filter((otherId) => {
     const voter = view.servers[otherId]!;
-    return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
+    return isLogAsUpToDate({ lastTerm, lastIndex }, voter);
   });
   return (
     allVotersIn(configurationKnownTo(view, id).configuration).includes(id) &&

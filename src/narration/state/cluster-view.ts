@@ -11,9 +11,7 @@ import {
 } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../raft/membership/changes.ts';
-import { type DisabledRuleId, overridesDisabling } from '../../raft/disabled-rules/index.ts';
-import { QUORUM_RULES, type QuorumRules } from '../../raft/core/quorum.ts';
-import { activeRules } from '../../raft/core/rules.ts';
+import { type DisabledRuleId, quorumRulesDisabling } from '../../raft/disabled-rules/index.ts';
 import { type QuorumStatus, quorumStatusOf } from '../../sim/analysis/quorum-status.ts';
 import type { ClientVerdict } from '../../history/client-verdict.ts';
 import type { OptionValues } from '../../sim/settings/options.ts';
@@ -170,7 +168,7 @@ export const quorumOf = ({
   membership,
   disabledRules = [],
 }: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>): number =>
-  quorumRulesWith(disabledRules).quorumSize((membership?.current ?? allVoters(serverCount)).voters);
+  quorumRulesDisabling(disabledRules).quorumSize((membership?.current ?? allVoters(serverCount)).voters);
 
 /** Counts `agreeingServers` against the quorum of the configuration that server `id` uses. */
 export const quorumStatusForServer = (
@@ -179,7 +177,7 @@ export const quorumStatusForServer = (
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(
-    quorumRulesWith(view.disabledRules ?? []),
+    quorumRulesDisabling(view.disabledRules ?? []),
     configurationKnownTo(view, id).configuration,
     id,
     agreeingServers,
@@ -190,7 +188,7 @@ export const quorumStatusForCluster = (
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(
-    quorumRulesWith(disabledRules),
+    quorumRulesDisabling(disabledRules),
     membership?.current ?? allVoters(serverCount),
     NOBODY,
     agreeingServers,
@@ -214,5 +212,8 @@ export const isCut = (view: Pick<ClusterView, 'network'>, from: ServerId, to: Se
 export const sideOf = (view: ClusterView, id: ServerId): number =>
   view.network.sides.findIndex((side) => side.includes(id));
 
-const quorumRulesWith = (disabledRules: readonly DisabledRuleId[]): QuorumRules =>
-  activeRules(QUORUM_RULES, { ruleOverrides: overridesDisabling(disabledRules) });
+/** The election restriction (RV-3). Importing it from the handler would add the protocol to the first download. */
+export const isLogAsUpToDate = (candidate: LogEnd, voter: LogEnd): boolean =>
+  candidate.lastTerm > voter.lastTerm ||
+  (candidate.lastTerm === voter.lastTerm && candidate.lastIndex >= voter.lastIndex);
+type LogEnd = Pick<ServerView, 'lastTerm' | 'lastIndex'>;

@@ -3,9 +3,9 @@ import { allVotersIn } from '../../raft/core/configuration.ts';
 import { NOBODY } from '../../raft/core/ids.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type ServerId, Vote } from '../../raft/core/types.ts';
-import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import type { MessageKind } from '../../sim/state/types.ts';
 import {
+  isLogAsUpToDate,
   type ClusterView,
   configurationKnownTo,
   isCut,
@@ -63,11 +63,7 @@ export function unavailableVoters(
   );
   const down = undecided.filter(({ status }) => status === 'down').map((voter) => voter.id);
   const moreUpToDate = undecided
-    .filter(
-      (voter) =>
-        voter.status !== 'down' &&
-        !REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex),
-    )
+    .filter((voter) => voter.status !== 'down' && !isLogAsUpToDate({ lastTerm, lastIndex }, voter))
     .map((voter) => voter.id);
   const hasQuorumWithout = (excluded: readonly ServerId[]) =>
     hasQuorum(

@@ -26,11 +26,6 @@ export interface RuleReplacement {
   readonly functions: RuleGroup;
 }
 
-/* @__NO_SIDE_EFFECTS__ */
-export function replacing<Group extends RuleGroup>(group: Group, functions: Partial<Group>): RuleReplacement {
-  return { group, functions: functions as RuleGroup };
-}
-
 /** If two replacements are for the same function, the later one wins. */
 export function overridesOf(replacements: readonly RuleReplacement[]): RuleOverrides {
   if (replacements.length === 0) return NO_OVERRIDES;

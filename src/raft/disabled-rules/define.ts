@@ -1,6 +1,6 @@
 /** One way to disable a rule: a deliberate bug that replaces one of the protocol's functions with a faulty one. */
 import type { RuleId } from '../catalog/index.ts';
-import type { RuleReplacement } from '../core/rules.ts';
+import type { RuleGroups } from './overrides.ts';
 
 export interface DisabledRule {
   readonly rule: RuleId;
@@ -8,6 +8,11 @@ export interface DisabledRule {
   readonly referenceNumber: string;
   /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
   readonly requirementName: string;
-  /** Replaces exactly one function. */
-  readonly replacement: RuleReplacement;
+  readonly replacement: { [Group in keyof RuleGroups]: ReplacementIn<Group> }[keyof RuleGroups];
+}
+
+interface ReplacementIn<Group extends keyof RuleGroups> {
+  readonly group: Group;
+  /** Exactly one function. */
+  readonly functions: Partial<RuleGroups[Group]>;
 }

@@ -6,15 +6,17 @@ import {
   DISABLED_RULE_IDS,
   DISABLED_RULES,
   conflictingDisabledRule,
-  overridesDisabling,
+  quorumRulesDisabling,
 } from './index.ts';
 import { RULES } from '../catalog/index.ts';
 import { activeRules, NO_OVERRIDES } from '../core/rules.ts';
 import { REQUEST_VOTE_RULES } from '../elections/voter.ts';
 import { APPEND_ENTRIES_RULES } from '../replication/follower.ts';
+import { QUORUM_RULES } from '../core/quorum.ts';
+import { overridesDisabling, replacementOf } from './overrides.ts';
 
 test.each(DISABLED_RULE_IDS)('%s replaces one function, breaks an existing rule, and has a description', (id) => {
-  const { group, functions } = DISABLED_RULES[id].replacement;
+  const { group, functions } = replacementOf(id);
   const replacements = Object.entries(functions);
   expect(replacements).toHaveLength(1);
   const [name, faultyFunction] = replacements[0]!;
@@ -58,4 +60,8 @@ test('disabled rules are sorted in registry order', () => {
     false,
     false,
   ]);
+});
+
+test.each(DISABLED_RULE_IDS)('with %s, the page counts a quorum as the servers do', (id) => {
+  expect(quorumRulesDisabling([id])).toEqual(activeRules(QUORUM_RULES, { ruleOverrides: overridesDisabling([id]) }));
 });

@@ -3,13 +3,13 @@
  * this folder, and describe it in `narration/rules/disabled-rule-text.ts`. Menus, commands, links, scenario files and
  * tests pick it up from here.
  */
-import { overridesOf, type RuleOverrides } from '../core/rules.ts';
 import { DISABLED_AVAILABILITY_RULES } from './availability.ts';
 import { DISABLED_CLIENT_RULES } from './clients.ts';
 import type { DisabledRule } from './define.ts';
 import { DISABLED_FIGURE_2_RULES } from './figure-2.ts';
 import { DISABLED_MEMBERSHIP_RULES } from './membership.ts';
 import { DISABLED_SNAPSHOT_RULES } from './snapshots.ts';
+import { QUORUM_RULES, type QuorumRules } from '../core/quorum.ts';
 
 /** The order of this table is the canonical one (see `sortDisabledRules`). */
 export const DISABLED_RULES = {
@@ -31,12 +31,13 @@ export const isDisabledRuleId = (id: unknown): id is DisabledRuleId =>
 export const sortDisabledRules = (ids: readonly DisabledRuleId[]): readonly DisabledRuleId[] =>
   DISABLED_RULE_IDS.filter((id) => ids.includes(id));
 
-/**
- * Returns the value of `Options.ruleOverrides` that disables these rules. A disabled rule never throws. It only leads
- * to states that the safety checks detect.
- */
-export const overridesDisabling = (ids: readonly DisabledRuleId[]): RuleOverrides =>
-  overridesOf(ids.map((id) => DISABLED_RULES[id].replacement));
+/** Returns how servers count a quorum while these rules are disabled. */
+export function quorumRulesDisabling(ids: readonly DisabledRuleId[]): QuorumRules {
+  return ids.reduce<QuorumRules>((rules, id) => {
+    const { replacement } = DISABLED_RULES[id];
+    return replacement.group === 'quorum' ? { ...rules, ...replacement.functions } : rules;
+  }, QUORUM_RULES);
+}
 
 /**
  * Returns the disabled rule in `ids` that replaces the same function as `id`, if any. The two cannot be used together,

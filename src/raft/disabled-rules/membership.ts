@@ -1,9 +1,5 @@
 /** The rules for membership changes that can be disabled. Each key names the resulting bug. */
 import { union } from '../core/configuration.ts';
-import { QUORUM_RULES } from '../core/quorum.ts';
-import { replacing } from '../core/rules.ts';
-import { CATCH_UP_RULES } from '../membership/catch-up.ts';
-import { MEMBERSHIP_CHANGE_RULES } from '../membership/changes.ts';
 import type { DisabledRule } from './define.ts';
 
 export const DISABLED_MEMBERSHIP_RULES = {
@@ -11,50 +7,53 @@ export const DISABLED_MEMBERSHIP_RULES = {
     rule: 'MC-1',
     referenceNumber: 'M19',
     requirementName: 'requirement for overlapping majorities',
-    replacement: replacing(MEMBERSHIP_CHANGE_RULES, { needsJointConsensus: () => false }),
+    replacement: { group: 'membershipChange', functions: { needsJointConsensus: () => false } },
   },
   countsUnion: {
     rule: 'JC-1',
     referenceNumber: 'M20',
     requirementName: 'requirement for two separate majorities',
-    replacement: replacing(QUORUM_RULES, { quorumGroups: ({ voters, outgoing }) => [union(voters, outgoing)] }),
+    replacement: { group: 'quorum', functions: { quorumGroups: ({ voters, outgoing }) => [union(voters, outgoing)] } },
   },
   newMembersDecide: {
     rule: 'JC-3',
     referenceNumber: 'M21',
     requirementName: 'requirement for a majority of C_old',
-    replacement: replacing(QUORUM_RULES, { quorumGroups: ({ voters }) => [voters] }),
+    replacement: { group: 'quorum', functions: { quorumGroups: ({ voters }) => [voters] } },
   },
   overlapsChanges: {
     rule: 'MC-4',
     referenceNumber: 'M22',
     requirementName: 'one-change-at-a-time rule',
-    replacement: replacing(MEMBERSHIP_CHANGE_RULES, { isPreviousChangeCommitted: () => true }),
+    replacement: { group: 'membershipChange', functions: { isPreviousChangeCommitted: () => true } },
   },
   changesBeforeCommit: {
     rule: 'MC-5',
     referenceNumber: 'M23',
     requirementName: 'restriction on membership changes by new leaders',
-    replacement: replacing(MEMBERSHIP_CHANGE_RULES, { hasCommittedInCurrentTerm: () => true }),
+    replacement: { group: 'membershipChange', functions: { hasCommittedInCurrentTerm: () => true } },
   },
   countsRemovedLeader: {
     rule: 'MC-9',
     referenceNumber: 'M24',
     requirementName: 'rule against counting a removed leader toward a majority',
-    replacement: replacing(QUORUM_RULES, {
-      countedServers: (group, self) => (group.includes(self) ? group : [...group, self]),
-    }),
+    replacement: {
+      group: 'quorum',
+      functions: {
+        countedServers: (group, self) => (group.includes(self) ? group : [...group, self]),
+      },
+    },
   },
   stepsDownEarly: {
     rule: 'MC-8',
     referenceNumber: 'M39',
     requirementName: 'delay before a removed leader steps down',
-    replacement: replacing(MEMBERSHIP_CHANGE_RULES, { remainsLeaderAfterRemoval: () => false }),
+    replacement: { group: 'membershipChange', functions: { remainsLeaderAfterRemoval: () => false } },
   },
   skipsCatchUp: {
     rule: 'MC-7',
     referenceNumber: 'M40',
     requirementName: 'catch-up phase for new servers',
-    replacement: replacing(CATCH_UP_RULES, { mustCatchUp: () => false }),
+    replacement: { group: 'catchUp', functions: { mustCatchUp: () => false } },
   },
 } as const satisfies Record<string, DisabledRule>;

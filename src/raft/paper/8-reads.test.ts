@@ -5,11 +5,12 @@
  * Ids such as CL-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
-import { type DisabledRuleId, overridesDisabling } from '../disabled-rules/index.ts';
+import type { DisabledRuleId } from '../disabled-rules/index.ts';
 import { MAX_WAITING_READS } from '../clients/read-index.ts';
 import { Cluster, LEASE_DURATION } from '../testing/cluster.ts';
 import { crashAndRestart, tryElect, writeAndReplicate } from '../testing/safety-counterexamples.ts';
 import type { Options, ReadMode } from '../core/types.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 /** Returns a cluster in which S1 is the leader and all three servers have applied entry 1. */
 function createCluster(options: Partial<Options> = {}, ...disabledRules: DisabledRuleId[]) {

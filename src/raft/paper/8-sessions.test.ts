@@ -4,9 +4,10 @@
  * Ids such as CL-2 name rules in `../catalog`.
  */
 import { expect, test } from 'vitest';
-import { type DisabledRuleId, overridesDisabling } from '../disabled-rules/index.ts';
+import type { DisabledRuleId } from '../disabled-rules/index.ts';
 import { executeOnce, registerClient, serialOf, type Sessions } from '../clients/sessions.ts';
 import { Cluster } from '../testing/cluster.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 const MAX_SESSIONS = 2;
 

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { disabledRuleText } from '../../narration/rules/disabled-rule-text.ts';
-import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES, overridesDisabling } from '../disabled-rules/index.ts';
+import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../disabled-rules/index.ts';
 import { DISABLED_CLIENT_RULES } from '../disabled-rules/clients.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { SAFETY_COUNTEREXAMPLES, writeAndReplicate } from '../testing/safety-counterexamples.ts';
@@ -12,6 +12,7 @@ import { MEMBERSHIP_COUNTEREXAMPLES } from '../testing/membership-counterexample
 import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/availability-counterexamples.ts';
 import { activeRules } from '../core/rules.ts';
 import { ELECTION_TIMER_RULES } from '../roles/election-timer.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 const titleOf = (disabledRule: DisabledRuleId): string =>
   `${DISABLED_RULES[disabledRule].referenceNumber}: ${disabledRuleText(disabledRule).label}`;

@@ -12,8 +12,8 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '../testing/cluster.ts';
-import { overridesDisabling } from '../disabled-rules/index.ts';
 import type { Options } from '../core/types.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 /** Plays up to (c): S1 is the leader of term 4, and S1, S2 and S3 store entry 2 of term 2. S1 has no entry 3 yet. */
 function playThroughPanelC(options: Partial<Options> = {}): Cluster {

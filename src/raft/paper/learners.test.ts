@@ -15,7 +15,7 @@ import {
   sentMessagesOf,
   setsTimer,
 } from '../testing/servers.ts';
-import { overridesDisabling } from '../disabled-rules/index.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 

@@ -22,7 +22,7 @@ import {
   installSnapshotInput,
   setsTimer,
 } from '../testing/servers.ts';
-import { overridesDisabling } from '../disabled-rules/index.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const optionsWithDisabledRule = (rule: DisabledRuleId) => ({ ...options, ruleOverrides: overridesDisabling([rule]) });

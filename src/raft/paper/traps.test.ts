@@ -8,10 +8,10 @@
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
 import { requestVoteResponse, appendEntriesSuccess, appendEntriesRejection } from '../core/messages.ts';
-import { DISABLED_RULES } from '../disabled-rules/index.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {
+  replacing,
   votesOf,
   requestVoteInput,
   candidate,
@@ -28,9 +28,10 @@ import {
 } from '../testing/servers.ts';
 import { CLIENT_RESPONSE_RULES } from '../core/client-responses.ts';
 import { DURABILITY_RULES } from '../core/durability.ts';
-import { overridesOf, replacing, type RuleReplacement } from '../core/rules.ts';
+import { overridesOf, type RuleReplacement } from '../core/rules.ts';
 import { NO_WRITE } from '../core/types.ts';
 import { TERM_RULES } from '../roles/terms.ts';
+import { replacementOf } from '../disabled-rules/overrides.ts';
 
 const options = { ...defaultOptions(5), noop: false };
 const optionsWith = (...replacements: RuleReplacement[]) => ({ ...options, ruleOverrides: overridesOf(replacements) });
@@ -42,10 +43,7 @@ describe('elections', () => {
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, outdatedLogRequest, options), 'election')).toBe(false);
     expect(
-      setsTimer(
-        step(voter, outdatedLogRequest, optionsWith(DISABLED_RULES.deniedVoteResetsTimer.replacement)),
-        'election',
-      ),
+      setsTimer(step(voter, outdatedLogRequest, optionsWith(replacementOf('deniedVoteResetsTimer'))), 'election'),
     ).toBe(true);
   });
 
@@ -134,7 +132,7 @@ describe('elections', () => {
       return cluster;
     };
     expect([1, 3].map((id) => run().isLeader(id))).toEqual([false, false]);
-    expect([...run(DISABLED_RULES.halfIsEnough.replacement).safetyOracle.violations]).toContain('Election Safety');
+    expect([...run(replacementOf('halfIsEnough')).safetyOracle.violations]).toContain('Election Safety');
   });
 
   test('a vote from an earlier term does not count', () => {
@@ -173,7 +171,7 @@ describe('elections', () => {
       return cluster.allServers.some((server) => cluster.isLeader(server.id));
     };
     expect(run()).toBe(true);
-    expect(run(DISABLED_RULES.wantsLongerLog.replacement)).toBe(false);
+    expect(run(replacementOf('wantsLongerLog'))).toBe(false);
   });
 });
 
@@ -183,8 +181,7 @@ describe('AppendEntries', () => {
     const laggingFollower = follower({ term: 2, log: '1' });
     expect(step(laggingFollower, heartbeat, options).server.volatile.commitIndex).toBe(0);
     expect(
-      step(laggingFollower, heartbeat, optionsWith(DISABLED_RULES.skipsCheckOnHeartbeat.replacement)).server.volatile
-        .commitIndex,
+      step(laggingFollower, heartbeat, optionsWith(replacementOf('skipsCheckOnHeartbeat'))).server.volatile.commitIndex,
     ).toBe(3);
   });
 
@@ -195,7 +192,7 @@ describe('AppendEntries', () => {
       step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
     expect(reportedRules(run(options))).toContain('AE-8');
-    expect(termsOf(run(optionsWith(DISABLED_RULES.truncatesAlways.replacement)).server.persistent.log)).toBe('1');
+    expect(termsOf(run(optionsWith(replacementOf('truncatesAlways'))).server.persistent.log)).toBe('1');
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
@@ -203,8 +200,7 @@ describe('AppendEntries', () => {
     const heartbeat = appendEntriesInput({ from: 2, term: 2, leaderLog: '1', firstIndex: 2, leaderCommit: 3 });
     expect(step(staleFollower, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(
-      step(staleFollower, heartbeat, optionsWith(DISABLED_RULES.commitsToEndOfLog.replacement)).server.volatile
-        .commitIndex,
+      step(staleFollower, heartbeat, optionsWith(replacementOf('commitsToEndOfLog'))).server.volatile.commitIndex,
     ).toBe(3);
   });
 
@@ -271,7 +267,7 @@ describe('commitment', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
     const reply = messageFrom(3, appendEntriesSuccess({ term: 4, prevLogIndex: 1, matchIndex: 2 }));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(1);
-    expect(step(s1, reply, optionsWith(DISABLED_RULES.commitsByCount.replacement)).server.volatile.commitIndex).toBe(2);
+    expect(step(s1, reply, optionsWith(replacementOf('commitsByCount'))).server.volatile.commitIndex).toBe(2);
   });
 
   test('uncommitted entries from earlier terms do not block the commit of a current-term entry', () => {
@@ -299,7 +295,7 @@ describe('commitment', () => {
       return cluster.server(1).volatile.commitIndex;
     };
     expect(run()).toBe(0);
-    expect(run(DISABLED_RULES.countsUnwrittenCopy.replacement)).toBe(1);
+    expect(run(replacementOf('countsUnwrittenCopy'))).toBe(1);
   });
 
   test('entries are applied in order, without gaps', () => {

@@ -15,7 +15,7 @@ import {
   type RuleOverrides,
   type RuleReplacement,
 } from '../core/rules.ts';
-import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId, overridesDisabling } from '../disabled-rules/index.ts';
+import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../disabled-rules/index.ts';
 import { CANDIDATE_RULES } from '../elections/candidate.ts';
 import { TRANSFER_RULES } from '../elections/leadership-transfer.ts';
 import { NEW_LEADER_RULES } from '../elections/new-leader.ts';
@@ -38,6 +38,7 @@ import { COMPACTION_RULES } from '../snapshots/compaction.ts';
 import { INSTALL_SNAPSHOT_RULES } from '../snapshots/follower.ts';
 import { TIMEOUT_RULES } from '../timeouts.ts';
 import { releasedRuleId, type ReleasedRuleId } from '../disabled-rules/released-ids.ts';
+import { overridesDisabling } from '../disabled-rules/overrides.ts';
 
 const ruleAt = <Group extends RuleGroup, Name extends keyof Group & string>(group: Group, name: Name) => ({
   group,

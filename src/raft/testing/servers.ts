@@ -21,6 +21,7 @@ import {
   Vote,
 } from '../core/types.ts';
 import { logFromNotation, snapshotAt } from './logs.ts';
+import type { RuleGroup, RuleReplacement } from '../core/rules.ts';
 
 export interface TestServerSpec {
   readonly id?: ServerId;
@@ -153,3 +154,9 @@ export const reportedRules = (step: Step): string[] =>
   step.reports.map(({ rule, verdict }) => (verdict === 'tookEffect' ? rule : `${rule} rejected`));
 
 export const reportedFacts = (step: Step, rule: string) => step.reports.find((report) => report.rule === rule)?.facts;
+
+/** Replaces a function that no disabled rule replaces. */
+export const replacing = <Group extends RuleGroup>(group: Group, functions: Partial<Group>): RuleReplacement => ({
+  group,
+  functions: functions as RuleGroup,
+});

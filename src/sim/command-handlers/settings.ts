@@ -1,7 +1,8 @@
 /** Executes the commands that change settings, options and rules during a run. */
 import { NOBODY } from '../../raft/core/types.ts';
-import { conflictingDisabledRule, sortDisabledRules, overridesDisabling } from '../../raft/disabled-rules/index.ts';
+import { conflictingDisabledRule, sortDisabledRules } from '../../raft/disabled-rules/index.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
+import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
 import { applySettingToClients, ensureClient, ensureWorkload } from '../clients/workload.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
 import { disabledRuleName, type SETTING_COMMANDS } from '../commands/settings.ts';
