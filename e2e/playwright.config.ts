@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'playwright/test';
-import { CHROMIUM_ARGUMENTS, CHROMIUM_VARIABLE, ensureChromium } from '../src/dev/browser/chromium.mjs';
+import { CHROMIUM_VARIABLE, ensureChromium } from '../src/dev/browser/chromium.mjs';
+import { TEST_CHROMIUM_ARGUMENTS } from './support/chromium-arguments.ts';
 import { freePort } from './support/free-port.ts';
 
 // Playwright loads this file again in each worker. The main process picks the browser and the port, and workers inherit
@@ -15,12 +16,13 @@ const baseURL = `http://127.0.0.1:${port}`;
 export default defineConfig({
   outputDir: '../test-results',
   fullyParallel: true,
-  workers: availableParallelism(),
+  // A test often waits for a frame or a timer. The extra worker uses the core in the meantime.
+  workers: availableParallelism() + 1,
   forbidOnly: Boolean(process.env['CI']),
   // In CI, a flaky test doesn't block a change. The report lists it, and it still needs fixing.
   retries: process.env['CI'] ? 1 : 0,
   timeout: 60_000,
-  expect: { timeout: 15_000 },
+  expect: { timeout: 15_000, toPass: { intervals: [50, 100, 250] } },
   use: {
     baseURL,
     viewport: { width: 1440, height: 900 },
@@ -28,12 +30,13 @@ export default defineConfig({
     trace: 'off',
     // The service worker downloads every file of the build, so only the offline tests allow it.
     serviceWorkers: 'block',
-    launchOptions: { args: CHROMIUM_ARGUMENTS, executablePath: process.env[CHROMIUM_VARIABLE]! },
+    launchOptions: { args: TEST_CHROMIUM_ARGUMENTS, executablePath: process.env[CHROMIUM_VARIABLE]! },
   },
   projects: [
     { name: 'journeys', testDir: 'journeys' },
-    { name: 'extended', testDir: 'extended' },
+    // These tests run one at a time, so the other workers would be idle if they came last.
     { name: 'cross-browser', testDir: 'cross-browser' },
+    { name: 'extended', testDir: 'extended' },
   ],
   // The tests run against the production build, with its Content Security Policy.
   globalSetup: './support/serve-build.ts',

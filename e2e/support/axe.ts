@@ -1,12 +1,15 @@
-import axe from 'axe-core';
+import { readFileSync } from 'node:fs';
+import type axe from 'axe-core';
 import { expect, type Page } from 'playwright/test';
+
+const AXE_SOURCE = readFileSync(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
 /** The axe rules that depend on the theme. The other rules need to run in only one theme. */
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 
 /** Runs axe on the current page in the light and dark themes, and expects no violations. */
 export async function expectAccessible(page: Page): Promise<void> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE_SOURCE);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     const findings = await page.evaluate(

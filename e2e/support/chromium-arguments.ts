@@ -1,0 +1,39 @@
+/** Command-line arguments that keep Chromium from spending CPU time on things that no test looks at. */
+import { CHROMIUM_ARGUMENTS } from '../../src/dev/browser/chromium.mjs';
+
+/** Chromium reads only the last `--disable-features`, so this repeats the list in Playwright's `chromiumSwitches.ts`. */
+const FEATURES_THAT_PLAYWRIGHT_DISABLES = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'msEdgeUpdateLaunchServicesPreferredVersion',
+  'msForceBrowserSignIn',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+];
+
+/** Unlike the headless shell, the full browser opens a window for each test, and these start extra renderers for it. */
+const FEATURES_THAT_START_RENDERERS = [
+  'InitialWebUI',
+  'PreloadTopChromeWebUI',
+  'SpareRendererForSitePerProcess',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+  'WebUIReloadButton',
+];
+
+export const TEST_CHROMIUM_ARGUMENTS: string[] = [
+  ...CHROMIUM_ARGUMENTS,
+  `--disable-features=${[...FEATURES_THAT_PLAYWRIGHT_DISABLES, ...FEATURES_THAT_START_RENDERERS].join()}`,
+  '--disable-gpu',
+];
