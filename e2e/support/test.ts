@@ -1,4 +1,4 @@
-import { expect, test as base } from 'playwright/test';
+import { type BrowserContext, expect, test as base } from 'playwright/test';
 
 export { expect };
 
@@ -26,3 +26,19 @@ export const test = base.extend<{ pageErrors: string[] }>({
     { auto: true },
   ],
 });
+
+/**
+ * Returns a `test` whose tests continue on the page that the previous one left open. It suits sweeps, which move on by
+ * changing the hash, because loading the app takes longer than checking a screen.
+ */
+export function createTestWithSharedPage(): typeof test {
+  let sharedContext: BrowserContext | undefined;
+  test.afterAll(async () => {
+    await sharedContext?.close();
+    sharedContext = undefined;
+  });
+  return test.extend({
+    context: async ({ browser }, use) => use((sharedContext ??= await browser.newContext())),
+    page: async ({ context }, use) => use(context.pages()[0] ?? (await context.newPage())),
+  });
+}

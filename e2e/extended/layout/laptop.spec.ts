@@ -3,7 +3,7 @@ import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
-test('a laptop has three columns, and the timeline takes its height from the cluster and the logs only', async ({
+test('a laptop has three columns, the timeline takes no height from the side panel, and a partition can be drawn', async ({
   page,
 }) => {
   const cluster = new ClusterPage(page);
@@ -33,31 +33,30 @@ test('a laptop has three columns, and the timeline takes its height from the clu
   await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
   await page.keyboard.press('e');
   await expect(timelineButton).toHaveAttribute('aria-expanded', 'false');
-});
 
-test('a partition can be drawn as a box around one side, or as a line between the two sides', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  const [s1, s2, s5] = [await cluster.centerOf(1), await cluster.centerOf(2), await cluster.centerOf(5)];
-  const drag = async (from: { x: number; y: number }, to: { x: number; y: number }) => {
-    await cluster.button('Partition').click();
-    await page.mouse.move(from.x, from.y);
-    await page.mouse.down();
-    await page.mouse.move(to.x, to.y, { steps: 6 });
-    await page.mouse.up();
-  };
-  const expectPartitionAndHeal = async () => {
-    await expect(cluster.button('Undo partition')).toBeVisible();
-    await expect(page.getByText('Minority: 2 of 5')).toBeVisible();
-    // The tool has ended, so the next click selects a server.
-    await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'false');
-    await page.keyboard.press('h');
-    await expect(page.getByText('Minority: 2 of 5')).toHaveCount(0);
-  };
-  await drag({ x: s1.x - 60, y: s1.y - 50 }, { x: s2.x + 60, y: s2.y + 60 });
-  await expectPartitionAndHeal();
-  await drag({ x: (s1.x + s5.x) / 2, y: (s1.y + s5.y) / 2 - 40 }, { x: s2.x - 60, y: s2.y + 120 });
-  await expectPartitionAndHeal();
-  await drag({ x: s5.x - 100, y: s5.y }, { x: s5.x - 100, y: s5.y + 100 });
-  await expect(page.getByText(/^No partition was created\. Draw around/)).toBeVisible();
+  await test.step('a partition can be drawn as a box around one side, or as a line between the two sides', async () => {
+    await expect.poll(() => clusterView.boundingBox()).toEqual(clusterBox);
+    const [s1, s2, s5] = [await cluster.centerOf(1), await cluster.centerOf(2), await cluster.centerOf(5)];
+    const drag = async (from: { x: number; y: number }, to: { x: number; y: number }) => {
+      await cluster.button('Partition').click();
+      await page.mouse.move(from.x, from.y);
+      await page.mouse.down();
+      await page.mouse.move(to.x, to.y, { steps: 6 });
+      await page.mouse.up();
+    };
+    const expectPartitionAndHeal = async () => {
+      await expect(cluster.button('Undo partition')).toBeVisible();
+      await expect(page.getByText('Minority: 2 of 5')).toBeVisible();
+      // The tool has ended, so the next click selects a server.
+      await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'false');
+      await page.keyboard.press('h');
+      await expect(page.getByText('Minority: 2 of 5')).toHaveCount(0);
+    };
+    await drag({ x: s1.x - 60, y: s1.y - 50 }, { x: s2.x + 60, y: s2.y + 60 });
+    await expectPartitionAndHeal();
+    await drag({ x: (s1.x + s5.x) / 2, y: (s1.y + s5.y) / 2 - 40 }, { x: s2.x - 60, y: s2.y + 120 });
+    await expectPartitionAndHeal();
+    await drag({ x: s5.x - 100, y: s5.y }, { x: s5.x - 100, y: s5.y + 100 });
+    await expect(page.getByText(/^No partition was created\. Draw around/)).toBeVisible();
+  });
 });

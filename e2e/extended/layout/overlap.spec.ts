@@ -41,7 +41,8 @@ const findOverlaps = (page: Page) =>
   });
 
 async function expectLegible(page: Page, labels: number, situation: string): Promise<void> {
-  for (const size of sizes) {
+  // Resizing is slow, so start with the current size if it is the last one.
+  for (const size of page.viewportSize()!.width === sizes.at(-1)!.width ? sizes.toReversed() : sizes) {
     await page.setViewportSize(size);
     expect(await findOverlaps(page), `${situation}, ${size.width} x ${size.height}`).toEqual({
       labels,
@@ -136,13 +137,16 @@ const extensionScenarios = [
   { name: 'other-members', steps: 2, expectedText: /Cold.*1 of 3/, labels: 6 },
 ] as const;
 
-for (const { name, steps, expectedText, labels } of extensionScenarios)
-  test(`nothing overlaps text in ${name}`, async ({ page }) => {
+test('nothing overlaps text in the scenarios that use extensions of Raft', async ({ page }) => {
+  test.slow();
+  for (const { name, steps, expectedText, labels } of extensionScenarios) {
     await page.goto(`./#${name}`);
+    await expect(page.getByText(/^Before step 1 of \d+$/)).toBeVisible();
     for (let step = 1; step <= steps; step++) {
       await page.getByRole('button', { name: 'Next step' }).click();
       await expectStep(page, step);
     }
     await expect(page.getByRole('region', { name: 'Cluster' }).getByText(expectedText).first()).toBeVisible();
     await expectLegible(page, labels, name);
-  });
+  }
+});

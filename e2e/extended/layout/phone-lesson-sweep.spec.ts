@@ -8,11 +8,12 @@ import {
   findStateMentions,
   findUndrawn,
 } from '../../../src/ui/components/slide/testing/mentions.ts';
-import { expect, test } from '../../support/test.ts';
+import { createTestWithSharedPage, expect } from '../../support/test.ts';
 
 const WIDTH = 390;
 const HEIGHTS = [844, 664] as const;
 
+const test = createTestWithSharedPage();
 test.use({
   viewport: { width: WIDTH, height: HEIGHTS[0] },
   hasTouch: true,
@@ -42,7 +43,6 @@ for (const { id: topic } of SYLLABUS_TOPICS)
 /** Goes backward, because going forward plays an animation before each step. */
 async function sweepLesson(page: Page, { id, title, steps }: Lesson): Promise<string[]> {
   const problems: string[] = [];
-  // Only the first lesson loads the page. The others change its hash.
   await page.goto(`./#lesson/${id}/${steps.at(-1)!.id}`);
   await page.waitForFunction((text) => document.title.startsWith(text), title);
   for (const [i, { id: stepId, question, task }] of [...steps.entries()].toReversed()) {

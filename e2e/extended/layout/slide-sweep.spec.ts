@@ -1,11 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Page } from 'playwright/test';
 import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
-import { expect, test } from '../../support/test.ts';
+import { createTestWithSharedPage, expect } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
 
 const MIN_FONT_SIZE = 22;
 
+const test = createTestWithSharedPage();
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 
 /** Reads the lessons' ids and slides from their sources, because only Vite can import the scenarios that they contain. */
@@ -24,6 +26,12 @@ function lessonsOf(topic: string) {
     return id === undefined ? [] : [{ id, slides }];
   });
 }
+
+/** Checks in every frame, whereas a locator would pause for up to half a second between its attempts. */
+const waitForSlide = (page: Page, slide: string): Promise<unknown> =>
+  page.waitForFunction((selector) => document.querySelector(selector)?.checkVisibility(), `[data-slide="${slide}"]`, {
+    timeout: 15_000,
+  });
 
 for (const { id: topic } of SYLLABUS_TOPICS)
   test(`Previous reaches every slide in ${topic}, and none has clipped, overlapping, covered or small text`, async ({
@@ -48,7 +56,7 @@ for (const { id: topic } of SYLLABUS_TOPICS)
       }
       for (const [i, slide] of slides.toReversed().entries()) {
         if (i > 0) await page.keyboard.press('PageUp');
-        await page.waitForSelector(`[data-slide="${slide}"]`);
+        await waitForSlide(page, slide);
         for (const problem of await findTextProblems(page, MIN_FONT_SIZE)) problems.push(`${id}/${slide}: ${problem}`);
       }
       await page.keyboard.press('Escape');

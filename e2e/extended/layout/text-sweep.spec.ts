@@ -6,7 +6,7 @@ import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
 import { PAGE_PATHS } from '../../../src/formats/link/page-paths.ts';
 import { RULE_ID } from '../../../src/formats/prose.ts';
 import { findUntranslatableText } from '../../../src/ui/testing/untranslatable-text.ts';
-import { expect, test } from '../../support/test.ts';
+import { createTestWithSharedPage, expect, test } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
 
 const SIZES = [
@@ -70,25 +70,30 @@ const scenarios = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8'
     title: parse(readFileSync(join(libraryFolder, path), 'utf8')).title as string,
   }));
 
+const testWithSharedPage = createTestWithSharedPage();
+
 for (const folder of new Set(scenarios.map((scenario) => scenario.folder)))
-  test(`no scenario in ${folder} ends with clipped, overlapping, covered or tiny text`, async ({ page }) => {
-    test.slow();
-    const problems: string[] = [];
-    for (const { name, title } of scenarios.filter((scenario) => scenario.folder === folder)) {
-      await page.goto(`./#${name}`);
-      // The heading draws C_old with a subscript instead of the underscore.
-      await expect(
-        page.getByRole('heading', { level: 2 }).filter({ hasText: title.replaceAll('_', '') }),
-      ).toBeAttached();
-      // The notice about the opened link covers part of the page on purpose.
-      await page.getByRole('button', { name: /^Dismiss/ }).dispatchEvent('click');
-      await page.keyboard.press('End');
-      await expect(page.getByText(/^Step (\d+) of \1$/)).toBeAttached();
-      await expect(page.getByRole('heading', { name: 'Latest key event' })).toBeAttached();
-      problems.push(...(await problemsAtEverySize(page, `#${name}`)));
-    }
-    expect(problems).toEqual([]);
-  });
+  testWithSharedPage(
+    `no scenario in ${folder} ends with clipped, overlapping, covered or tiny text`,
+    async ({ page }) => {
+      test.slow();
+      const problems: string[] = [];
+      for (const { name, title } of scenarios.filter((scenario) => scenario.folder === folder)) {
+        await page.goto(`./#${name}`);
+        // The heading draws C_old with a subscript instead of the underscore.
+        await expect(
+          page.getByRole('heading', { level: 2 }).filter({ hasText: title.replaceAll('_', '') }),
+        ).toBeAttached();
+        // The notice about the opened link covers part of the page on purpose.
+        await page.getByRole('button', { name: /^Dismiss/ }).dispatchEvent('click');
+        await page.keyboard.press('End');
+        await expect(page.getByText(/^Step (\d+) of \1$/)).toBeAttached();
+        await expect(page.getByRole('heading', { name: 'Latest key event' })).toBeAttached();
+        problems.push(...(await problemsAtEverySize(page, `#${name}`)));
+      }
+      expect(problems).toEqual([]);
+    },
+  );
 
 test('the sweep finds clipped, overflowing, overlapping and tiny text, and accepts text that scrolls', async ({
   page,

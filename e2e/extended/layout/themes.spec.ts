@@ -93,6 +93,7 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
 });
 
 test('accessible in both themes: every dialog', async ({ page }) => {
+  test.slow();
   const cluster = new ClusterPage(page);
   const dialog = page.getByRole('dialog');
   await cluster.open();
@@ -101,6 +102,14 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     'Keyboard shortcuts': () => page.keyboard.press('?'),
     'New run': () => cluster.button('New run').click(),
     'Client write': () => cluster.button('Client write').click(),
+    'Client read': async () => {
+      await cluster.chooseServerAction(1, 'Read here');
+      // Show an error too.
+      await dialog.getByLabel('Key').fill('ä');
+      await cluster.button('Send').click();
+      await expect(dialog.getByLabel('Key')).toHaveAccessibleDescription(/^Read: Key can contain only/);
+      await dialog.getByRole('radio', { name: /^Local read \(leader\)/ }).check();
+    },
     'Go to time': () => page.keyboard.press('g'),
     'Key events': () => cluster.chooseFromPlaybackMenu('Choose key events…'),
     'Run until': async () => {
@@ -124,19 +133,29 @@ test('accessible in both themes: every dialog', async ({ page }) => {
       await expect(page.getByRole('dialog', { name })).toBeVisible();
       await expectAccessible(page);
     });
+
+  await test.step('Search, while it shows results', async () => {
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    await expect(dialog).toHaveCount(0);
+    await page.keyboard.press('/');
+    const search = page.getByRole('dialog', { name: 'Search', exact: true });
+    await expect(search.getByRole('option', { name: 'Majority' })).toBeVisible();
+    await page.keyboard.type('quorom');
+    await expect(search.getByRole('listbox').getByRole('option', { selected: true })).toContainText(
+      'Majorities and quorums',
+    );
+    await expectAccessible(page);
+  });
 });
 
-test('accessible in both themes: branches, their dialog, their comparison, and the manual clock', async ({ page }) => {
+test('accessible in both themes: the Branches dialog and the manual clock', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.stepForward(4);
-  await test.step('branches', async () => {
-    // An action in the past starts a branch.
-    await page.keyboard.press('ArrowLeft');
-    await cluster.server(3).dblclick();
-    await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
-    await expectAccessible(page);
-  });
+  // An action in the past starts a branch. `journeys/branches.spec.ts` runs axe on the branches and their comparison.
+  await page.keyboard.press('ArrowLeft');
+  await cluster.server(3).dblclick();
+  await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
   await test.step('the Branches dialog', async () => {
     await cluster.chooseFromPlaybackMenu('Branches…');
     const dialog = page.getByRole('dialog', { name: 'Branches' });
@@ -148,11 +167,6 @@ test('accessible in both themes: branches, their dialog, their comparison, and t
     await expectAccessible(page);
     await dialog.getByRole('button', { name: 'Close' }).click();
     await expect(dialog).toHaveCount(0);
-  });
-  await test.step('a comparison of two branches', async () => {
-    await page.getByRole('button', { name: 'Compare with branch 1' }).click();
-    await expect(page.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
-    await expectAccessible(page);
   });
   await test.step('the list of possible next events', async () => {
     await cluster.chooseFromPlaybackMenu(/^Manual clock/);

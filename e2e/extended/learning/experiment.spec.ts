@@ -44,11 +44,12 @@ class Experiment {
   }
 }
 
-test('hides the results until a prediction is made, and can be used by keyboard to run trials and open one', async ({
+test('hides the results until a prediction is made, runs trials by keyboard, fits a phone, and opens a trial', async ({
   page,
 }) => {
   const experiment = new Experiment(page);
   const { main } = experiment;
+  const desktopSize = page.viewportSize()!;
   await experiment.open();
 
   await test.step('shows no results before the prediction', async () => {
@@ -72,40 +73,18 @@ test('hides the results until a prediction is made, and can be used by keyboard 
     await expectAccessible(page);
   });
 
-  await test.step('opens a trial at its crash, and comes back', async () => {
-    await main.getByRole('button', { name: /^Open the p99 trial for 150–155 ms/ }).focus();
-    await page.keyboard.press('Enter');
-    await expect(main).toBeHidden();
-    await expect(page.getByText(/^Election timeouts of 150–155 ms, trial \d+$/)).toBeVisible();
-    await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeVisible();
-    await new ClusterPage(page).stepForward(1);
-    await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeHidden();
+  await test.step('the results fit a phone screen', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expectAccessible(page);
+    const overflows = await main.evaluate((element) => element.scrollWidth > element.clientWidth);
+    expect(overflows).toBe(false);
+    await main.getByText('Limitations').scrollIntoViewIfNeeded();
+    await expect(main.getByText('Limitations')).toBeInViewport();
 
-    await page.getByRole('button', { name: 'Back to the experiment' }).click();
-    await expect(main.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
-    await main.getByRole('button', { name: 'Start over' }).click();
-    await expect(main.getByRole('heading', { name: 'First, make a prediction' })).toBeFocused();
-    await page.keyboard.press('Escape');
-    await expect(main).toBeHidden();
+    await page.setViewportSize(desktopSize);
   });
-});
-
-test('the page fits a phone screen, and clicking a point on a curve opens its trial', async ({ page }) => {
-  const desktopSize = page.viewportSize()!;
-  await page.setViewportSize({ width: 390, height: 844 });
-  const experiment = new Experiment(page);
-  const { main } = experiment;
-  await experiment.open();
-  await experiment.predict('150–175 milliseconds', '150–151 milliseconds');
-  await experiment.waitForResults();
-  await expectAccessible(page);
-  const overflows = await main.evaluate((element) => element.scrollWidth > element.clientWidth);
-  expect(overflows).toBe(false);
-  await main.getByText('Limitations').scrollIntoViewIfNeeded();
-  await expect(main.getByText('Limitations')).toBeInViewport();
 
   await test.step('a point of a curve opens its trial', async () => {
-    await page.setViewportSize(desktopSize);
     const plot = main.getByRole('img', { name: /^Percentage of trials/ });
     await plot.scrollIntoViewIfNeeded();
     // Wait until the chart has grown to the wider window.
@@ -122,5 +101,23 @@ test('the page fits a phone screen, and clicking a point on a curve opens its tr
     await page.mouse.down();
     await page.mouse.up();
     await expect(page.getByText(/^Election timeouts of 150–151 ms, trial \d+$/)).toBeVisible();
+    await page.getByRole('button', { name: 'Back to the experiment' }).click();
+  });
+
+  await test.step('opens a trial at its crash, and comes back', async () => {
+    await main.getByRole('button', { name: /^Open the p99 trial for 150–155 ms/ }).focus();
+    await page.keyboard.press('Enter');
+    await expect(main).toBeHidden();
+    await expect(page.getByText(/^Election timeouts of 150–155 ms, trial \d+$/)).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeVisible();
+    await new ClusterPage(page).stepForward(1);
+    await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeHidden();
+
+    await page.getByRole('button', { name: 'Back to the experiment' }).last().click();
+    await expect(main.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
+    await main.getByRole('button', { name: 'Start over' }).click();
+    await expect(main.getByRole('heading', { name: 'First, make a prediction' })).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(main).toBeHidden();
   });
 });

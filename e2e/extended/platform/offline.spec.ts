@@ -47,23 +47,6 @@ async function visitAndCache(page: Page, baseUrl = host.url): Promise<void> {
   });
 }
 
-test('the manual opens from Help when the server is down, and is accessible', async ({ page, context }) => {
-  await visitAndCache(page);
-  await host.close();
-  await new ClusterPage(page).goToPage('Help');
-  const [manual] = await Promise.all([
-    context.waitForEvent('page'),
-    page.getByRole('link', { name: /^Manual/ }).click(),
-  ]);
-  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Raftarium');
-  await expect(manual.getByRole('img')).not.toHaveJSProperty('naturalWidth', 0);
-  await manual.getByRole('navigation').getByRole('link', { name: 'Architecture' }).click();
-  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Architecture');
-  await expectAccessible(manual);
-  await manual.setViewportSize({ width: 390, height: 844 });
-  expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-});
-
 test('everything works when the server is closed after the first visit', async ({ page, context }) => {
   await visitAndCache(page);
   await host.close();
@@ -102,6 +85,22 @@ test('everything works when the server is closed after the first visit', async (
       return results.filter(Boolean);
     });
     expect(missingPaths).toEqual([]);
+  });
+
+  await test.step('the manual opens from Help, and is accessible', async () => {
+    await cluster.goToPage('Help');
+    const [manual] = await Promise.all([
+      context.waitForEvent('page'),
+      page.getByRole('link', { name: /^Manual/ }).click(),
+    ]);
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Raftarium');
+    await expect(manual.getByRole('img')).not.toHaveJSProperty('naturalWidth', 0);
+    await manual.getByRole('navigation').getByRole('link', { name: 'Architecture' }).click();
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Architecture');
+    await expectAccessible(manual);
+    await manual.setViewportSize({ width: 390, height: 844 });
+    expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    await manual.close();
   });
 
   await test.step('a sample log opens', async () => {

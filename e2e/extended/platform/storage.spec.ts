@@ -46,7 +46,9 @@ test('unreadable stored data is reported and kept, and the page still works', as
   await expect(cluster.headline).toHaveText(/is the leader of term 1/);
 });
 
-test('an invalid link shows an error, and the default run plays', async ({ page }) => {
+test('an invalid link shows an error and the default run, and links typed later are followed or rejected', async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
   await page.goto('./#<b>figure</b>');
   const notices = page.getByRole('list', { name: 'Notifications' });
@@ -54,18 +56,16 @@ test('an invalid link shows an error, and the default run plays', async ({ page 
   await notices.getByRole('button', { name: /^Dismiss/ }).click();
   await expect(notices.getByRole('listitem')).toHaveCount(0);
   await expect(cluster.server(5)).toBeVisible();
-});
 
-test('a link typed while the page is open is followed, and an invalid one shows an error', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await page.goto('./#cluster?seed=9&servers=3');
-  await expect(cluster.server(4)).toBeHidden();
-  await expect(cluster.server(3)).toBeVisible();
-  await page.goto('./#nonsense');
-  await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('Your current run is unchanged.');
-  await cluster.button('Undo new run').click();
-  await expect(cluster.server(5)).toBeVisible();
+  await test.step('links that are typed while the page is open', async () => {
+    await page.goto('./#cluster?seed=9&servers=3');
+    await expect(cluster.server(4)).toBeHidden();
+    await expect(cluster.server(3)).toBeVisible();
+    await page.goto('./#nonsense');
+    await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('Your current run is unchanged.');
+    await cluster.button('Undo new run').click();
+    await expect(cluster.server(5)).toBeVisible();
+  });
 });
 
 test('a crashed worker restarts automatically, and after a second crash the user is asked', async ({ page }) => {

@@ -50,6 +50,11 @@ class PagePair {
     });
   }
 
+  /** Closes the page that `open` created, which would otherwise keep running during later tests. */
+  close(): Promise<void> {
+    return this.pages[0].close();
+  }
+
   private async inBoth(action: (page: Page) => Promise<unknown>, text: string | RegExp): Promise<void> {
     await Promise.all(
       this.pages.map(async (page) => {
@@ -92,6 +97,7 @@ test('a translated Playground, lesson and presentation show what untranslated on
   );
   await pair.step('a later slide', (page) => new Presentation(page).advanceTo('asking'), 'Reveal');
   await pair.step('the reveal', (page) => new Presentation(page).advanceTo('explaining'), 'Next');
+  await pair.close();
 });
 
 test('translated Practice, Teach and Your Raft pages show what untranslated ones show', async ({ page, browser }) => {
@@ -116,6 +122,7 @@ test('translated Practice, Teach and Your Raft pages show what untranslated ones
     'No violation found',
   );
   await pair.step('the file', click('button', 'Show log file'), 'RAFT {');
+  await pair.close();
 });
 
 testWithRelay('a student’s translated poll page follows the poll', async ({ page, browser, relay }) => {
@@ -139,4 +146,6 @@ testWithRelay('a student’s translated poll page follows the poll', async ({ pa
   await phones.step('the closed round', wait, 'This round is closed. You answered B.');
   await new Presentation(page).advanceTo('explaining');
   await phones.step('the reveal', wait, /correct/i);
+  await phones.close();
+  await phone.close();
 });

@@ -17,18 +17,6 @@ async function runTo(cluster: ClusterPage, seconds: number): Promise<void> {
   await expect(cluster.clock).toHaveText(`${seconds.toFixed(3)} s`);
 }
 
-test('the read dialog is accessible while it shows an error', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await cluster.chooseServerAction(1, 'Read here');
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Key').fill('ä');
-  await cluster.button('Send').click();
-  await expect(dialog.getByLabel('Key')).toHaveAccessibleDescription(/^Read: Key can contain only/);
-  await dialog.getByRole('radio', { name: /^Local read \(leader\)/ }).check();
-  await expectAccessible(page);
-});
-
 test('clients can be added, configured and disconnected; faults prompt for an amount and can be healed', async ({
   page,
 }) => {

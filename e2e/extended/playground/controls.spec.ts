@@ -2,7 +2,7 @@ import { ClusterPage } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('menus take the focus while they are open and restore it when they close', async ({ page }) => {
+test('menus, tabs, radio buttons and tooltips follow the standard keyboard conventions', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
 
@@ -71,11 +71,6 @@ test('menus take the focus while they are open and restore it when they close', 
     await expect(popup).toHaveCount(0);
     await expect(message).toBeFocused();
   });
-});
-
-test('radio buttons, tabs and tooltips follow the standard keyboard conventions', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
 
   await test.step('the tabs are a single tab stop, and arrow keys switch between them', async () => {
     await cluster.tab('Events').focus();

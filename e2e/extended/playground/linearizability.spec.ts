@@ -51,29 +51,7 @@ test('a stale read shows its two conflicting operations, and a replay with ReadI
   await expect(staleRead).toBeAttached();
 });
 
-test('the six read modes are compared side by side, and each can be replayed', async ({ page }) => {
-  const cluster = await openStaleRead(page);
-  await cluster.button('Compare read modes').click();
-  const rows = page.getByRole('dialog').getByRole('row');
-  const [staleRow, linearizableRow] = [/returns 1 \(stale\).*not linearizable/, /returns 2 after \d+ ms linearizable/];
-  await expect(rows).toHaveText([
-    /C1 reads x at/,
-    staleRow,
-    staleRow,
-    linearizableRow,
-    linearizableRow,
-    linearizableRow,
-    linearizableRow,
-  ]);
-  await expect(rows.nth(2)).toContainText('This run');
-  await expectAccessible(page);
-  await cluster.button('Replay with read mode: Lease read').press('Enter');
-  await expect(page.getByRole('heading', { name: 'The client history is linearizable' })).toBeInViewport();
-  await cluster.button('Compare read modes').click();
-  await expect(rows.nth(5)).toHaveText(/^Lease.*This run$/);
-});
-
-test('a time range can be checked separately, and the downloaded history gets the same verdict', async ({ page }) => {
+test('a stale read is checked for a time range, as a downloaded history, and with each read mode', async ({ page }) => {
   const cluster = await openStaleRead(page);
   await cluster.button('Check a time range…').click();
   const dialog = page.getByRole('dialog');
@@ -105,5 +83,31 @@ test('a time range can be checked separately, and the downloaded history gets th
   const historyFile = readHistory(await readFile(await download.path(), 'utf8'));
   expect(historyFile.ok && checkHistory(historyFile.operations)).toMatchObject({
     conflict: { kind: 'staleRead', key: 'x' },
+  });
+
+  await test.step('the six read modes are compared side by side, and each can be replayed', async () => {
+    await page.keyboard.press('Escape');
+    await expect(dialog).toHaveCount(0);
+    await cluster.button('Compare read modes').click();
+    const rows = page.getByRole('dialog').getByRole('row');
+    const [staleRow, linearizableRow] = [
+      /returns 1 \(stale\).*not linearizable/,
+      /returns 2 after \d+ ms linearizable/,
+    ];
+    await expect(rows).toHaveText([
+      /C1 reads x at/,
+      staleRow,
+      staleRow,
+      linearizableRow,
+      linearizableRow,
+      linearizableRow,
+      linearizableRow,
+    ]);
+    await expect(rows.nth(2)).toContainText('This run');
+    await expectAccessible(page);
+    await cluster.button('Replay with read mode: Lease read').press('Enter');
+    await expect(page.getByRole('heading', { name: 'The client history is linearizable' })).toBeInViewport();
+    await cluster.button('Compare read modes').click();
+    await expect(rows.nth(5)).toHaveText(/^Lease.*This run$/);
   });
 });

@@ -2,7 +2,9 @@ import { ClusterPage } from '../../support/cluster.ts';
 import { Keyboard } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('a selected server shows its actions, and a partition can be healed in the cluster view', async ({ page }) => {
+test('a selected server shows its actions, a partition can be healed, and the write dialog leads to the write rate', async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   const toolbar = page.getByRole('toolbar', { name: 'Actions for S3' });
@@ -35,6 +37,31 @@ test('a selected server shows its actions, and a partition can be healed in the 
     await healButton.click();
     await expect(healButton).toBeHidden();
     await expect(page.getByText('Minority: 2 of 5')).toHaveCount(0);
+  });
+
+  await test.step('the write dialog links to the write rate setting, and clicking elsewhere releases the focus', async () => {
+    await page.keyboard.press('w');
+    await page
+      .getByRole('dialog', { name: 'Client write' })
+      .getByRole('button', { name: /^Send writes automatically/ })
+      .click();
+    const writeRate = page.getByRole('textbox', { name: 'Client write rate, exact value' });
+    await expect(writeRate).toBeInViewport({ ratio: 1 });
+    await expect(writeRate).toBeFocused();
+    await page.keyboard.type('10');
+    await page.keyboard.press('Enter');
+    const latency = page.getByRole('textbox', { name: 'Latency, exact value', exact: true });
+    await latency.fill('6');
+    await page.keyboard.press('Enter');
+    // The next dialog returns the focus to the page, not to the field, so shortcuts keep working.
+    await page.getByRole('region', { name: 'Cluster' }).click({ position: { x: 6, y: 200 } });
+    await page.keyboard.press('g');
+    await expect(page.getByRole('dialog', { name: 'Go to time' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(latency).not.toBeFocused();
+    await page.keyboard.press('Shift+W');
+    await expect(writeRate).toHaveValue('10');
   });
 });
 
@@ -124,33 +151,4 @@ test('a teacher can write a question, share it without its answer, and present i
     await page.getByRole('button', { name: 'Reveal the answer' }).click();
     await expect(page.locator('[data-slide$="/answer"]')).toContainText('No timer has run out.');
   });
-});
-
-test('the write dialog links to the write rate setting, and clicking elsewhere releases the focus', async ({
-  page,
-}) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await page.keyboard.press('w');
-  await page
-    .getByRole('dialog', { name: 'Client write' })
-    .getByRole('button', { name: /^Send writes automatically/ })
-    .click();
-  const writeRate = page.getByRole('textbox', { name: 'Client write rate, exact value' });
-  await expect(writeRate).toBeInViewport({ ratio: 1 });
-  await expect(writeRate).toBeFocused();
-  await page.keyboard.type('10');
-  await page.keyboard.press('Enter');
-  const latency = page.getByRole('textbox', { name: 'Latency, exact value', exact: true });
-  await latency.fill('6');
-  await page.keyboard.press('Enter');
-  // The next dialog returns the focus to the page, not to the field, so shortcuts keep working.
-  await page.getByRole('region', { name: 'Cluster' }).click({ position: { x: 6, y: 200 } });
-  await page.keyboard.press('g');
-  await expect(page.getByRole('dialog', { name: 'Go to time' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(latency).not.toBeFocused();
-  await page.keyboard.press('Shift+W');
-  await expect(writeRate).toHaveValue('10');
 });

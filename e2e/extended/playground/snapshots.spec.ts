@@ -5,7 +5,9 @@ import { expect, test } from '../../support/test.ts';
 /** A link to the moment when S1 has ten entries, the first eight of them in a snapshot, and S3 has none. */
 const COMPACTED_LOG_LINK = './#install-snapshot?at=0.060.1&view=logs';
 
-test('a compacted log can be read entry by entry with a keyboard and a screen reader', async ({ page }) => {
+test('a compacted log can be read entry by entry with a keyboard and a screen reader, and compacted further', async ({
+  page,
+}) => {
   await page.goto(COMPACTED_LOG_LINK);
   const grid = page.getByRole('grid', { name: 'Logs of all servers' });
   const row = grid.getByRole('row', { name: /^S1, / });
@@ -22,20 +24,21 @@ test('a compacted log can be read entry by entry with a keyboard and a screen re
   await expectAccessible(page);
   await expect(panel.getByRole('group', { name: 'Why?' })).toContainText('S1 can no longer send entry 3');
 
+  const desktopSize = page.viewportSize()!;
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(grid.getByText('snapshot 1–8', { exact: true })).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
-});
 
-test('after a snapshot is taken, the next key press triggers no other action', async ({ page }) => {
-  await page.goto(COMPACTED_LOG_LINK);
-  const leader = page.getByRole('button', { name: /^S1, leader/ });
-  await leader.click();
-  const more = new ClusterPage(page).selectionAction('More');
-  await more.click();
-  await page.getByRole('menuitem', { name: /^Take a snapshot/ }).click();
-  await expect(page.getByRole('menu')).toBeHidden();
-  await expect(more).toBeFocused();
-  await page.keyboard.press('Space');
-  await expect(leader).toHaveAccessibleName(/^S1, leader/);
+  await test.step('after a snapshot is taken, the next key press triggers no other action', async () => {
+    await page.setViewportSize(desktopSize);
+    const leader = page.getByRole('button', { name: /^S1, leader/ });
+    await leader.click();
+    const more = new ClusterPage(page).selectionAction('More');
+    await more.click();
+    await page.getByRole('menuitem', { name: /^Take a snapshot/ }).click();
+    await expect(page.getByRole('menu')).toBeHidden();
+    await expect(more).toBeFocused();
+    await page.keyboard.press('Space');
+    await expect(leader).toHaveAccessibleName(/^S1, leader/);
+  });
 });

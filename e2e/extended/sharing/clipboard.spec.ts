@@ -1,4 +1,5 @@
 import type { Page } from 'playwright/test';
+import { expectAccessible } from '../../support/axe.ts';
 import { ClusterPage } from '../../support/cluster.ts';
 import { showExports } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
@@ -33,9 +34,11 @@ test('links can be copied without the Clipboard API', async ({ page, context }) 
 
 test.describe('on a phone', () => {
   test.use({ isMobile: true, hasTouch: true, viewport: { width: 390, height: 844 } });
-  test('explains how to copy by hand if copying fails', async ({ page }) => {
+  test('the dialog fills the screen, and explains how to copy by hand if copying fails', async ({ page }) => {
     await page.addInitScript(() => void (document.execCommand = () => false));
     const dialog = await openShare(page);
+    expect(await dialog.boundingBox()).toEqual({ x: 0, y: 0, width: 390, height: 844 });
+    await expectAccessible(page);
     await dialog.getByRole('button', { name: 'Copy link' }).click();
     await expect(dialog.getByText('Touch and hold the text to copy it.')).toBeVisible();
   });

@@ -55,6 +55,13 @@ class ShareDialog {
 
 const readDownload = async (download: Download): Promise<Buffer> => readFile(await download.path());
 
+/** Reads the header, because decoding a large image takes seconds. */
+function sizeOfPng(bytes: Buffer): { width: number; height: number } {
+  expect(bytes.toString('latin1', 1, 4)).toBe('PNG');
+  const widthOffset = bytes.indexOf('IHDR') + 'IHDR'.length;
+  return { width: bytes.readUInt32BE(widthOffset), height: bytes.readUInt32BE(widthOffset + 4) };
+}
+
 /** Decodes a QR code from a screenshot, as a phone's camera would. */
 async function scanQrCode(code: Locator): Promise<string | undefined> {
   const { data, width, height } = PNG.sync.read(await code.screenshot({ scale: 'device' }));
@@ -63,11 +70,14 @@ async function scanQrCode(code: Locator): Promise<string | undefined> {
 
 const qrCodeIn = (dialog: Locator) => dialog.getByRole('img', { name: 'QR code for the link' });
 
-test('the link can be copied, encodes the chosen starting point, and shows the same state to the recipient', async ({
+test('the link can be copied, encodes the chosen starting point and shows the same state, and the run can be printed', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.addInitScript(() => {
+    window.print = () => undefined;
+  });
   const share = await openShare(page);
   const link = await share.link.inputValue();
 
@@ -113,6 +123,31 @@ test('the link can be copied, encodes the chosen starting point, and shows the s
     await expect(share.dialog).toBeHidden();
     expect(await new ClusterPage(page).serverStates()).toBe(before);
   });
+
+  await test.step('only the handout is printed, from the dialog or from the browser’s menu', async () => {
+    await share.open();
+    const handout = page.getByRole('article', { includeHidden: true });
+    // Retry, because the printing code loads only when the page is idle.
+    await expect(async () => {
+      await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+      await expect(handout).toHaveCount(1, { timeout: 500 });
+    }).toPass();
+    await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
+    await expect(handout).toHaveCount(0);
+
+    await showExports(page);
+    await share.button('Print a handout').click();
+    await expect(handout).toBeAttached();
+    await expect(handout).toBeHidden();
+    await page.emulateMedia({ media: 'print' });
+    await expect(handout.getByRole('heading', { level: 1 })).toHaveText('Raft, 5 servers');
+    await expect(handout.getByText('Logs at', { exact: false })).toBeVisible();
+    // The user's actions become the steps of the handout.
+    await expect(handout.getByText('S3 crashes.')).toBeVisible();
+    await expect(page.getByRole('main', { includeHidden: true })).toBeHidden();
+    await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
+    await expect(handout).not.toBeAttached();
+  });
 });
 
 test('if the clipboard is blocked, the link is selected in its field', async ({ page }) => {
@@ -121,7 +156,8 @@ test('if the clipboard is blocked, the link is selected in its field', async ({ 
       value: { writeText: () => Promise.reject(new DOMException('no', 'NotAllowedError')) },
     });
   });
-  const share = await openShare(page);
+  await new ClusterPage(page).open();
+  const share = await new ShareDialog(page).open();
   await share.button('Copy link').click();
   await expect(share.dialog.getByText('Press Ctrl + C to copy.')).toBeVisible();
   const selectedText = await share.link.evaluate((field: HTMLInputElement) =>
@@ -130,9 +166,7 @@ test('if the clipboard is blocked, the link is selected in its field', async ({ 
   expect(selectedText).toBe(await share.link.inputValue());
 });
 
-test('the QR code encodes the link in both themes, and its squares are a whole number of pixels wide', async ({
-  page,
-}) => {
+test('the QR code encodes the link in both themes with whole pixels, and follows the base URL', async ({ page }) => {
   const share = await openShare(page);
   const link = await share.link.inputValue();
   const squareSizeOf = (code: Locator) =>
@@ -171,41 +205,43 @@ test('the QR code encodes the link in both themes, and its squares are a whole n
     await page.keyboard.press('a');
     await expect(qrCodeIn(fullScreen)).toBeVisible();
   });
-});
 
-test('the base URL is validated, used everywhere and remembered', async ({ page }) => {
-  const share = await openShare(page);
-  await expect(share.dialog.getByText(/^Other devices cannot open links to 127\.0\.0\.1\./)).toBeVisible();
-  await showExports(page);
-
-  for (const [invalidUrl, expectedError] of [
-    ['nonsense', 'must start with http'],
-    ['https://me:secret@example.org/', 'username and password'],
-    ['https://example.org/?x=1', '? or #'],
-  ] as const) {
-    await share.setBaseUrl(invalidUrl);
-    await expect(share.dialog.getByRole('alert')).toContainText(expectedError);
-    await expect(share.baseUrl).toBeFocused();
+  await test.step('the base URL is validated, used everywhere and remembered', async () => {
     await page.keyboard.press('Escape');
-  }
-  await expectAccessible(page);
-  await share.setBaseUrl('nonsense');
-  await expectAccessible(page);
-  await page.keyboard.press('Escape');
-  await expect(share.baseUrl).toHaveValue(/127\.0\.0\.1/);
+    await expect(fullScreen).toBeHidden();
+    await share.open();
+    await expect(share.dialog.getByText(/^Other devices cannot open links to 127\.0\.0\.1\./)).toBeVisible();
+    await showExports(page);
 
-  await share.setBaseUrl('https://example.org/raft/');
-  await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
-    /src="https:\/\/example\.org\/raft\/\?embed#[^]*title="Raft: 5 servers"/,
-  );
-  await share.dialog.getByRole('tab', { name: /^Link/ }).click();
-  await expect(share.link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
-  await expect(share.dialog.getByText(/cannot open/)).toBeHidden();
-  expect(await scanQrCode(qrCodeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
+    for (const [invalidUrl, expectedError] of [
+      ['nonsense', 'must start with http'],
+      ['https://me:secret@example.org/', 'username and password'],
+      ['https://example.org/?x=1', '? or #'],
+    ] as const) {
+      await share.setBaseUrl(invalidUrl);
+      await expect(share.dialog.getByRole('alert')).toContainText(expectedError);
+      await expect(share.baseUrl).toBeFocused();
+      await page.keyboard.press('Escape');
+    }
+    await expectAccessible(page);
+    await share.setBaseUrl('nonsense');
+    await expectAccessible(page);
+    await page.keyboard.press('Escape');
+    await expect(share.baseUrl).toHaveValue(/127\.0\.0\.1/);
 
-  await page.reload();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await expect((await new ShareDialog(page).open()).link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
+    await share.setBaseUrl('https://example.org/raft/');
+    await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
+      /src="https:\/\/example\.org\/raft\/\?embed#[^]*title="Raft: 5 servers"/,
+    );
+    await share.dialog.getByRole('tab', { name: /^Link/ }).click();
+    await expect(share.link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
+    await expect(share.dialog.getByText(/cannot open/)).toBeHidden();
+    expect(await scanQrCode(qrCodeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
+
+    await page.reload();
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+    await expect((await new ShareDialog(page).open()).link).toHaveValue(/^https:\/\/example\.org\/raft\/#/);
+  });
 });
 
 test('the SVG export is self-contained, the PNG has twice its size, and exporting one view gives a smaller image', async ({
@@ -218,11 +254,11 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
   await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(/example/);
   const svg = await share.save('SVG');
   expect(svg.name).toMatch(/^raftarium-.*-\d+\.\d{3}s\.svg$/);
-  const text = svg.bytes.toString();
-  expect(text).not.toContain('foreignObject');
-  expect(text).not.toMatch(/var\(--/);
+  const svgText = svg.bytes.toString();
+  expect(svgText).not.toContain('foreignObject');
+  expect(svgText).not.toMatch(/var\(--/);
   // The SVG fetches nothing. Its only external URL is the link to the run.
-  const urls = [...text.matchAll(/(?:href="|src="|url\(['"]?)([^"')]{1,40})/g)].map(([, url]) => url!);
+  const urls = [...svgText.matchAll(/(?:href="|src="|url\(['"]?)([^"')]{1,40})/g)].map(([, url]) => url!);
   expect(urls.filter((url) => !/^(#|data:font\/woff2|https:\/\/example\.org\/#)/.test(url))).toEqual([]);
 
   const viewer = await context.newPage();
@@ -236,12 +272,29 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
       }),
     `data:image/svg+xml;base64,${svg.bytes.toString('base64')}`,
   );
-  const { width, height } = PNG.sync.read((await share.save('PNG')).bytes);
+  const { width, height } = sizeOfPng((await share.save('PNG')).bytes);
   expect([width / 2, height / 2]).toEqual(size);
   await share.dialog.getByRole('radio', { name: 'Logs' }).check();
-  expect(PNG.sync.read((await share.save('PNG')).bytes).width).toBeLessThan(width / 2);
-  for (const id of [1, 2, 3, 4, 5]) expect(text).toContain(`>S${id}</text>`);
-  expect(text).toContain('>Leader</text>');
+  expect(sizeOfPng((await share.save('PNG')).bytes).width).toBeLessThan(width / 2);
+  for (const id of [1, 2, 3, 4, 5]) expect(svgText).toContain(`>S${id}</text>`);
+  expect(svgText).toContain('>Leader</text>');
+
+  await test.step('the SVG does not depend on installed fonts or on browser-only features', async () => {
+    expect(svgText).not.toMatch(/ (class|style|vector-effect|paint-order|pathLength)="/);
+
+    await viewer.setContent(svgText);
+    const texts = await viewer.locator('text').evaluateAll(async (elements) => {
+      await document.fonts.ready;
+      return (elements as SVGTextElement[]).map((text) => {
+        const expectedWidth = Number(text.getAttribute('textLength'));
+        text.removeAttribute('textLength');
+        return { text: text.textContent, expectedWidth, actualWidth: text.getComputedTextLength() };
+      });
+    });
+    expect(texts.length).toBeGreaterThan(30);
+    expect(texts.filter(({ expectedWidth, actualWidth }) => Math.abs(expectedWidth - actualWidth) > 1)).toEqual([]);
+    for (const part of ['cluster', 'timeline', 'logs']) await expect(viewer.locator(`#${part}`)).toBeVisible();
+  });
 
   await test.step('the run can also be downloaded as a scenario, a CSV table and a trace', async () => {
     const scenario = await share.save('Scenario file');
@@ -253,41 +306,4 @@ test('the SVG export is self-contained, the PNG has twice its size, and exportin
     const lines = trace.map((line) => JSON.parse(line) as { readonly n?: number });
     expect(lines.slice(1).map(({ n }) => n)).toEqual(lines.slice(1).map((_, n) => n));
   });
-});
-
-test('only the handout is printed, from the dialog or from the browser’s menu', async ({ page }) => {
-  await page.addInitScript(() => {
-    window.print = () => undefined;
-  });
-  const share = await openShare(page);
-  const handout = page.getByRole('article', { includeHidden: true });
-  // Retry, because the printing code loads only when the page is idle.
-  await expect(async () => {
-    await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-    await expect(handout).toHaveCount(1, { timeout: 500 });
-  }).toPass();
-  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
-  await expect(handout).toHaveCount(0);
-
-  await showExports(page);
-  await share.button('Print a handout').click();
-  await expect(handout).toBeAttached();
-  await expect(handout).toBeHidden();
-  await page.emulateMedia({ media: 'print' });
-  await expect(handout.getByRole('heading', { level: 1 })).toHaveText('Raft, 5 servers');
-  await expect(handout.getByText('Logs at', { exact: false })).toBeVisible();
-  // The user's actions become the steps of the handout.
-  await expect(handout.getByText('S3 crashes.')).toBeVisible();
-  await expect(page.getByRole('main', { includeHidden: true })).toBeHidden();
-  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
-  await expect(handout).not.toBeAttached();
-});
-
-test('on a phone the dialog fills the screen', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./');
-  await page.getByRole('button', { name: 'Pause' }).click();
-  const share = await new ShareDialog(page).open();
-  expect(await share.dialog.boundingBox()).toEqual({ x: 0, y: 0, width: 390, height: 844 });
-  await expectAccessible(page);
 });
