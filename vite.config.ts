@@ -91,8 +91,6 @@ export default defineConfig(({ mode }) => {
       isolate: false,
       // Otherwise each use of React or TypeScript goes through a proxy.
       deps: { interopDefault: false },
-      // Simulations create many short-lived objects, and a larger young generation collects them less often.
-      execArgv: ['--max-semi-space-size=64'],
       restoreMocks: true,
       maxWorkers: availableParallelism(),
       // No test asserts on speed, so the timeout is long enough for a slow machine.
