@@ -112,9 +112,11 @@ describe('glossary terms', () => {
   test('every name and alias leads to exactly one term', () => {
     const names = TOPICS.flatMap(({ name, aliases }) => [name, ...aliases]).map((name) => name.toLowerCase());
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
-    expect(TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => find(name).topic !== topic))).toEqual(
-      [],
-    );
+    // The term doesn't depend on the entries, and ranking them for every name would be slow.
+    const findTerm = createSearch([], GLOSSARY);
+    expect(
+      TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => findTerm(name).topic !== topic)),
+    ).toEqual([]);
   });
 
   test('every link has a target', () => {
