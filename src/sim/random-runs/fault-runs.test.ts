@@ -59,6 +59,7 @@ const RARELY_CAUGHT_RULES: readonly DisabledRuleId[] = [
  */
 const FIRST_SEED: Partial<Record<DisabledRuleId, number>> = {
   forgetsVote: 394,
+  ignoresTermOfReplies: 19,
   countsLateVotes: 76,
   installsOlder: 151,
   dropsLogForSnapshot: 2119,
