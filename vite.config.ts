@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { checkChunkFiles, compileHintFor, PAGE_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
+import { CSS_MODULES } from './src/dev/build/css-modules.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
@@ -31,6 +32,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
   plugins: [checkChunkFiles, contentSecurityPolicy, firstScreen, manual(), serviceWorker(), sitePackage],
+  css: { modules: CSS_MODULES },
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,

@@ -4,6 +4,7 @@
  */
 import { build, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
+import { CSS_MODULES } from './css-modules.ts';
 
 const PLACEHOLDER = '<!-- first screen -->';
 
@@ -31,6 +32,7 @@ async function renderFirstScreen(): Promise<string> {
     logLevel: 'warn',
     // Rendering loads nothing on demand, so most of the app needn't be bundled.
     plugins: [{ name: 'skip-lazy-code', enforce: 'pre', resolveDynamicImport: () => false }],
+    css: { modules: CSS_MODULES },
     ssr: { noExternal: true },
     build: { ssr: 'src/dev/build/first-screen-markup.tsx', write: false, copyPublicDir: false },
   });
