@@ -42,8 +42,11 @@ export async function gradeCommand(args: ParsedArguments, taskName: string, term
   const hasSubmissionLinks = submissions.some(
     ({ content }) => content.kind === 'link' && content.link.startsWith('#submission/'),
   );
-  if (task.kind === 'run' && csvName === undefined && !hasSubmissionLinks)
-    return checkRuns(byFile, task, taskName, terminal);
+  if (task.kind === 'run' && csvName === undefined && !hasSubmissionLinks) {
+    const exitCode = await checkRuns(byFile, task, taskName, terminal);
+    noteStudentsWithoutLinks(submissions, byFile, terminal);
+    return exitCode;
+  }
 
   // A mistyped argument is not a student, and must not replace the saved grades.
   for (const { source, content } of submissions) {
@@ -99,6 +102,20 @@ async function checkRuns(
   }
   terminal.progress('');
   return exitCode;
+}
+
+/** A row of a list that has no link gets no result from `checkRuns`, so the student would otherwise go unnoticed. */
+function noteStudentsWithoutLinks(
+  submissions: readonly FoundSubmission[],
+  checkedRuns: readonly FoundSubmission[],
+  terminal: Terminal,
+): void {
+  const checkedSources = new Set(checkedRuns.map(({ source }) => source));
+  const skipped = submissions.filter(
+    ({ content, source }) => content.kind === 'missing' && !checkedSources.has(source),
+  );
+  for (const { name, source } of skipped) terminal.err(`Note: ${source} has no link for ${name || 'this student'}.`);
+  if (skipped.length > 0) terminal.err('Note: Pass --csv to get a result for every student.');
 }
 
 /** Grades one submission within the limits of the command line. `label` starts the progress text. */

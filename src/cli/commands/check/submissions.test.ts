@@ -184,3 +184,12 @@ test('does not print "ok" for a run that has no expectations', async () => {
   expect(code).toBe(0);
   expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['no', 'no', 'ok']);
 });
+
+test('without --csv, a note names each student whose row has no link', async () => {
+  const list = files.writeFile('with-gap.csv', `name,link\nStudent 1,${submission.link}\nStudent 2,sorry\n`);
+  const result = await callCli('check', list, '--expect', task);
+  expect(result).toMatchObject({
+    code: 0,
+    err: expect.stringMatching(/^Note: \S*with-gap.csv:3 has no link for Student 2\./),
+  });
+});
