@@ -5,7 +5,7 @@ import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { ClusterView } from '../../views/cluster/ClusterView.tsx';
-import { useStepText } from '../../views/headline/use-step-text.ts';
+import { useStepText } from '../../components/headline/use-step-text.ts';
 import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
 import { overrideShortcut, filterShortcuts, type Shortcut } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';

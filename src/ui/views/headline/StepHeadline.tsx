@@ -1,6 +1,6 @@
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { useStore } from '../../store/index.ts';
-import { useStepText } from './use-step-text.ts';
+import { useStepText } from '../../components/headline/use-step-text.ts';
 
 /** The cluster's status, followed by what the latest event did. */
 export function StepHeadline() {

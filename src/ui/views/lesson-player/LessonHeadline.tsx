@@ -5,7 +5,7 @@ import { selectShowsVerdicts } from '../../components/question/lesson-selectors.
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { useStepText } from '../headline/use-step-text.ts';
+import { useStepText } from '../../components/headline/use-step-text.ts';
 import { lessonHeadline } from './headlines.ts';
 import styles from './LessonHeadline.module.css';
 import { selectRunNotice, selectShownSlide } from './shown-slide.ts';
