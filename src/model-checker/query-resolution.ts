@@ -2,7 +2,7 @@
  * Fills in the details that a query leaves open, and adds notes about the starting state that help to interpret the
  * result.
  */
-import { ANY_SERVER } from '../sim/state/types.ts';
+import { ANY_SERVER } from '../sim/util/wildcards.ts';
 import { isUpToDate, isLeading } from './engine/predicates.ts';
 import { configurationOf, isMajority } from '../raft/core/configuration.ts';
 import type { Index, ServerId, Term } from '../raft/index.ts';

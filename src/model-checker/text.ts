@@ -1,6 +1,6 @@
 /** Describes queries and their results in English. */
 import { serverOrAny } from '../sim/conditions/definitions.ts';
-import { ANY_SERVER } from '../sim/state/types.ts';
+import { ANY_SERVER } from '../sim/util/wildcards.ts';
 import { getClaim } from './claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';

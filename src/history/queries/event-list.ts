@@ -1,6 +1,7 @@
 /** Builds pages of the Events list on demand, filtered and up to the present. */
 import type { ServerId } from '../../raft/core/types.ts';
-import { ANY_SERVER, type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
+import { type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import type { EventRow } from '../describe/types.ts';
 import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';

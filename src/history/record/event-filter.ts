@@ -1,6 +1,7 @@
 /** Filters events by kind and by server. */
 import type { ServerId } from '../../raft/core/types.ts';
-import { ANY_SERVER, CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
+import { CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 
 export type EventFilter = 'key' | 'all' | 'faults' | 'rejected';

@@ -4,7 +4,8 @@
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
-import { ANY_SERVER, CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
+import { CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import { type EventFilter, FAULT_MARKS } from './event-filter.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 import type { RuleVerdict } from '../../raft/core/reports.ts';

@@ -13,7 +13,7 @@ import {
 } from '../../sim/index.ts';
 
 import { runWith } from '../../sim/testing/fixtures.ts';
-import { ANY_SERVER } from '../../sim/state/types.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import { NOBODY } from '../../raft/core/types.ts';
 
 /** Returns a history with `commandCount` random commands, after which all faults are healed. */

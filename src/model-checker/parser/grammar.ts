@@ -6,7 +6,7 @@
 import { READ_MODES } from '../../sim/settings/read-modes.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import { CHECKS, type CommandArgs } from '../../sim/index.ts';
-import { ANY_SERVER } from '../../sim/state/types.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import type { EntryQuery, QueryGoal } from '../types.ts';
 import { LEGACY_READ_MODE_PHRASES } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';

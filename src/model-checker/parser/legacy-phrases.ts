@@ -3,7 +3,7 @@ import { serverOrAny } from '../../sim/conditions/definitions.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
-import { ANY_SERVER } from '../../sim/state/types.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 
 export type ConditionPhrases = readonly [label: string, sentence: string];
 

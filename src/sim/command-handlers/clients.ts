@@ -8,7 +8,7 @@ import { cutClientFrom } from '../network/network.ts';
 import { isReadModeId } from '../settings/read-modes.ts';
 import type { CommandHandlers } from './handler.ts';
 import { rejectCommand, unknownServer } from './preconditions.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   write: {

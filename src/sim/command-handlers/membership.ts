@@ -15,7 +15,7 @@ import { setEventServer } from '../state/event-draft.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = {
   promote: {

@@ -15,7 +15,7 @@ import { EMPTY_STATE_MACHINE, stateMachineAt } from '../state/state-machine.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
-import { ALL_APPLIED_ENTRIES } from '../state/types.ts';
+import { ALL_APPLIED_ENTRIES } from '../util/wildcards.ts';
 
 export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   crash: {

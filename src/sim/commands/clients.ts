@@ -3,7 +3,7 @@ import { isReadModeId, READ_MODE_IDS, readModeOf } from '../settings/read-modes.
 import { serverNames } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 import { FIRST_CLIENT } from './params.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 /** Keys and values are short because they are drawn in a log cell. */
 const MAX_KEY_LENGTH = 8;

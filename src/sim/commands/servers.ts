@@ -1,7 +1,7 @@
 /** Commands that apply to one server: its process, timers, disk and clock. */
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
-import { ALL_APPLIED_ENTRIES } from '../state/types.ts';
+import { ALL_APPLIED_ENTRIES } from '../util/wildcards.ts';
 
 export const SERVER_COMMANDS = [
   defineCommand({

@@ -3,7 +3,8 @@ import type { SessionEvent } from '../../raft/clients/sessions.ts';
 import type { ServerId, WaitingRead } from '../../raft/core/types.ts';
 import { checkName, CHECKS } from '../checks/index.ts';
 import { type CommandParam, FIRST_CLIENT } from '../commands/params.ts';
-import { ANY_SERVER, type MessageKind } from '../state/types.ts';
+import type { MessageKind } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 import { type ConditionDefinition, defineCondition } from './define.ts';
 
 const SERVER_PARAM = {

@@ -25,7 +25,7 @@ import { randomRun, type RandomRunResult, type RandomRunOptions } from './fault-
 import { healAllFaults, type LivenessFailure, TIME_TO_ELECT } from './liveness.ts';
 import { changeMembershipRandomly, executeWithRandomArgs } from './random-commands.ts';
 import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 import { PER_MILLE_PER_PERCENT } from '../util/rates.ts';
 
 /** Whether a client retries a write with an unknown outcome: not at all, with a session, or without one ('blind'). */

@@ -33,7 +33,8 @@ import {
 import { OPTION_IDS, PRESETS } from '../settings/options.ts';
 import { awaitReplication, checkLiveness, healAllFaults, type LivenessFailure } from './liveness.ts';
 import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
-import { ANY_SERVER, type InitialServer } from '../state/types.ts';
+import type { InitialServer } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 import { changeMembershipRandomly, executeWithRandomArgs, MAX_RANDOM_SERVERS, randomArgs } from './random-commands.ts';
 import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
 

@@ -25,7 +25,7 @@ import {
   maybeResumeClock,
 } from './random-commands.ts';
 import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 export interface RandomRunResult {
   readonly run: Run;

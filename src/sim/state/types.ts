@@ -23,12 +23,6 @@ export const NO_MESSAGE: MessageId = 0;
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT: ServerId = 0;
 
-/** In place of a server's id: a filter matches every server, and a command lets the simulator choose the server. */
-export const ANY_SERVER: ServerId = 0;
-
-/** In place of the last index that a snapshot is to cover. */
-export const ALL_APPLIED_ENTRIES: Index = 0;
-
 export const SIMULATOR_VERSION = 1;
 
 /** A run's initial setup and its commands. The simulator derives everything else from these deterministically. */

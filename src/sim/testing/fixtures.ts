@@ -1,7 +1,7 @@
 /** Small runs and worlds that many tests need. */
 import { advanceTo, createWorld, defaultRun, executeCommand, type Run, type Settings, type World } from '../index.ts';
 import { MS } from '../util/time.ts';
-import { ANY_SERVER } from '../state/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 export function runWith(settings: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);

@@ -5,7 +5,7 @@
  */
 import type { ArgValue } from '../../../sim/commands/params.ts';
 import type { CommandName } from '../../../sim/index.ts';
-import { ALL_APPLIED_ENTRIES, ANY_SERVER } from '../../../sim/state/types.ts';
+import { ALL_APPLIED_ENTRIES, ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
 /** A command name, followed by the parameters whose values the link stores, in order. */
 export type CommandLayout = readonly [command: CommandName, ...params: readonly string[]];

@@ -4,7 +4,7 @@ import { CLIENT, commandDefinition, type CommandParam, type World } from '../../
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, finishDiskWrites, messagesBetween, whyUnavailable } from './messages.ts';
-import { ANY_SERVER } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
 export const client: ScenarioVerb = {
   id: 'client',

@@ -11,7 +11,8 @@ import type { SimOperation } from '../../../sim/state/operation.ts';
 import { describeEvent } from '../../describe/event-row.ts';
 import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { History } from '../../record/history.ts';
-import { ANY_SERVER, type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
+import { type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { cutThatDropped, lastCommand, activeSeparation } from '../lookup/faults.ts';
 import {
   type ServerResponse,

@@ -12,7 +12,8 @@ import { leaderAdvancesCommit, type QuorumDecision, quorumDecisionIn } from '../
 import type { History } from '../../record/history.ts';
 import { worldAt } from '../../record/replay.ts';
 import { itemAt, toArray } from '../../../sim/util/append-only-list.ts';
-import { ANY_SERVER, type EventId, EventMark, type SimEvent, type Violation } from '../../../sim/state/types.ts';
+import { type EventId, EventMark, type SimEvent, type Violation } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { eventOf, lastEventWhere } from '../lookup/events.ts';
 import type { QuorumConflict, QuorumOverlap, OverlapFailure } from '../types.ts';
 import { afterEvents } from '../../record/moment.ts';

@@ -3,7 +3,8 @@ import { allLeaders, allTerms, findCreatedEntry } from '../../../sim/state/ghost
 import { findLastEvent } from '../../queries/event-search.ts';
 import type { History } from '../../record/history.ts';
 import { eventById, segmentOf } from '../../record/replay.ts';
-import { ANY_SERVER, type EventId, EventMark, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
+import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { entryAt, lastIndex, type Log, termAt } from '../../../raft/core/log.ts';
 import { type Index, type Server, type ServerId, type Term } from '../../../raft/core/types.ts';
 

@@ -2,7 +2,8 @@
 import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
 import { FIRST_CLIENT } from '../../commands/params.ts';
-import { ANY_SERVER, EventMark } from '../../state/types.ts';
+import { EventMark } from '../../state/types.ts';
+import { ANY_SERVER } from '../../util/wildcards.ts';
 import { isEventAtServer } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 

@@ -2,7 +2,8 @@
 import { configurationAt } from '../../../raft/core/configuration.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import type { CommandName } from '../../commands/index.ts';
-import { ANY_SERVER, type SimEvent } from '../../state/types.ts';
+import type { SimEvent } from '../../state/types.ts';
+import { ANY_SERVER } from '../../util/wildcards.ts';
 
 export const isEventAtServer = ({ server }: SimEvent, serverFilter: ServerId): boolean =>
   serverFilter === ANY_SERVER || serverFilter === server;

@@ -2,7 +2,8 @@
 import { lastIndex, lastTerm, sameConfiguration } from '../../../raft/core/log.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import { lacksOwnTermEntry } from '../../../raft/replication/reports.ts';
-import { ANY_SERVER, EventMark } from '../../state/types.ts';
+import { EventMark } from '../../state/types.ts';
+import { ANY_SERVER } from '../../util/wildcards.ts';
 import { committedConfigurationChange, isEventAtServer, reaches } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 

@@ -17,7 +17,7 @@ import {
   pickWeighted,
   type RandomSource,
 } from '../../../sim/random-runs/random-source.ts';
-import { ANY_SERVER } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
 const CLUSTER_SIZES = [3, 5, 5, 7] as const;
 /** The time before the first command, which is enough to elect a leader. */

@@ -12,7 +12,7 @@ import type {
   SimulationRequest,
 } from '../protocol.ts';
 import { createSimulationService } from '../service.ts';
-import { ANY_SERVER } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 
 export const TEST_VIEWPORT: FrameViewport = {

@@ -1,4 +1,5 @@
-import { CLIENT, ANY_SERVER } from '../../../../sim/state/types.ts';
+import { CLIENT } from '../../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../../sim/util/wildcards.ts';
 import type { Lesson } from '../../types.ts';
 
 export const leadershipTransfer: Lesson = {

@@ -1,4 +1,4 @@
-import { ANY_SERVER } from '../../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../../sim/util/wildcards.ts';
 import type { Lesson } from '../../types.ts';
 import equalTimeouts from './equal-timeouts.json?raw';
 import randomTimeoutsBreakATieScenario from './random-timeouts-break-a-tie.json?raw';

@@ -1,4 +1,4 @@
-import { ANY_SERVER } from '../../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../../sim/util/wildcards.ts';
 import { TOUR_ID } from '../../next-lesson.ts';
 import type { Lesson } from '../../types.ts';
 import tourRun from './tour.json?raw';
