@@ -43,7 +43,7 @@ const leaseReadScript = (stepBeforeElection: ScriptStep, ...stepsBeforeRead: Scr
 ];
 /**
  * Forces S3's election during the lease, after running the given commands on its voters S4 and S5. `stall` pauses a
- * server but not its clock, and `silence` makes its minimum election timeout expire.
+ * server but not its clock.
  */
 const forcedElection = (
   ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'expireMinTimeout')[]

@@ -82,9 +82,7 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
   );
 }
 
-/**
- * Whether a command can end leader stickiness early. `silence` expires a follower's minimum election timeout, and
- */
+/** Whether a command can end leader stickiness early. */
 const endsStickiness = ({ name, args }: RunCommand): boolean =>
   name === 'timeout' ||
   name === 'expireMinTimeout' ||

@@ -10,7 +10,7 @@ const setOption = (id: OptionId, state: 'on' | 'off'): ScriptStep => ['setOption
 describe('switching leases back on', () => {
   /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */
   function historyAtElection(): History {
-    // `way` is the read mode. A number waits that many milliseconds, and `writeX` takes a value, a server and a client.
+    // A number waits that many milliseconds, and `writeX` takes a value, a server and a client.
     const history = scriptedHistory([['setReadMode', { mode: 'lease' }], writeX('1', 1), 200, ['cut', { a: 1, b: 2 }]]);
     while (history.world.nodes[1]!.server.volatile.role.name === 'follower') advance(history, history.world.now + 1000);
     return history;

@@ -74,7 +74,6 @@ describe('the methods that are loaded on demand', () => {
     await advanceTo(SECOND);
     const counts = await client.value({ type: 'getRuleCounts' });
     const voteRuleCount = counts.find(({ rule }) => rule === 'RV-3')!;
-    // `acted` counts the firings in which the rule did not reject anything.
     expect(voteRuleCount.tookEffect).toBeGreaterThan(0);
     const query = { rule: 'RV-3', verdict: 'tookEffect', before: Infinity, limit: 1000 } as const;
     const rows = await client.value({ type: 'getRuleFirings', query });

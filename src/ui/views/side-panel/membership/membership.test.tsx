@@ -90,8 +90,7 @@ describe('the membership section', () => {
 });
 
 describe('catch-up rounds (MC-7)', () => {
-  // The verdict is `acted` once the new server has caught up, and `refused` while it hasn't. `upTo` is the round's last
-  // index.
+  // The rule takes effect once the new server has caught up. `upTo` is the round's last index.
   const row = (at: number, verdict: 'tookEffect' | 'rejected', facts: Record<string, number>): EventRow => ({
     ...{
       id: at,

@@ -15,10 +15,7 @@ interface Groups {
 
 /** The number of timers of one kind at which they start to share a row. */
 const MIN_GROUPED_TIMERS = 4;
-/**
- * The commands that make a timer expire. On a leader, the election timer's command is `checkQuorum`. `silence` expires
- * a follower's leader contact timer.
- */
+/** The commands that make a timer expire. On a leader, the election timer's command is `checkQuorum`. */
 const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'expireMinTimeout'] as const;
 export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 
