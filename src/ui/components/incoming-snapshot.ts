@@ -10,9 +10,7 @@ export interface IncomingSnapshot {
   readonly totalChunks: number;
 }
 
-/**
- * Returns the snapshot that a leader is sending to server `id`, or null if there is none that remains to be installed.
- */
+/** Returns the snapshot that a leader is sending to server `id`, or null if none remains to be installed. */
 export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: ServerId): IncomingSnapshot | null {
   const { incomingSnapshot: partialSnapshot = null, commitIndex = 0 } = servers[id] ?? {};
   const [newestTransfer] = servers

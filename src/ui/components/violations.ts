@@ -1,6 +1,4 @@
-/**
- * Helpers for jumping to the first violation. A safety violation takes precedence over a linearizability violation.
- */
+/** Helpers for jumping to the first violation. A safety violation takes precedence over a linearizability one. */
 import { actions, mainViolation, type State, useStore } from '../store/index.ts';
 
 export const selectHasViolation = ({ violations, clientVerdict }: State): boolean =>

@@ -1,6 +1,6 @@
 import type { ExplanationQuery, Selection } from '../store/index.ts';
 
-/** Returns the query for Why?, or null if the selection has no explanation. */
+/** Returns the query for the "Why?" panel, or null if the selection has no explanation. */
 export function whyQueryFor(selection: Selection): ExplanationQuery | null {
   switch (selection.kind) {
     case 'none':

@@ -31,8 +31,8 @@ export const startsWithTimelineOpen = (size: WindowSize): boolean =>
   size.height >= MIN_HEIGHT_FOR_OPEN_TIMELINE && layoutOf(size) !== 'phone';
 
 /** The combined height of the app bar, the headline and the playback controls, and on a phone the bottom navigation. */
-const BARS_HEIGHT = 196;
-const PHONE_BARS_HEIGHT = 224;
+const FIXED_BARS_HEIGHT = 196;
+const PHONE_FIXED_BARS_HEIGHT = 224;
 /** The timeline grows only after the cluster view has this height. */
 const COMFORTABLE_CLUSTER_HEIGHT = 420;
 const MIN_TIMELINE_HEIGHT = 166;
@@ -45,7 +45,7 @@ export function availableTimelineHeight(size: WindowSize): number {
   if (layout === 'short') return SHORT_TIMELINE_HEIGHT;
   if (layout === 'phone') return MIN_TIMELINE_HEIGHT;
   const otherHeight = { wide: 0, medium: STACKED_LOGS_HEIGHT, tablet: halfSheetHeight(size, false) }[layout];
-  const spareHeight = size.height - BARS_HEIGHT - COMFORTABLE_CLUSTER_HEIGHT - otherHeight;
+  const spareHeight = size.height - FIXED_BARS_HEIGHT - COMFORTABLE_CLUSTER_HEIGHT - otherHeight;
   return Math.max(MIN_TIMELINE_HEIGHT, Math.min(MAX_TIMELINE_HEIGHT, spareHeight));
 }
 
@@ -72,9 +72,9 @@ export type LogsPlacement = 'beside' | 'below' | 'instead';
 export const STACKED_LOGS_HEIGHT = 196;
 const MIN_CLUSTER_HEIGHT = 280;
 const MIN_PHONE_CLUSTER_HEIGHT = 185;
-const MIN_SHORT_WIDTH_FOR_LOGS = 840;
+const MIN_WIDTH_FOR_LOGS_IN_SHORT_LAYOUT = 840;
 
-/** `occupiedHeight` is the combined height of the timeline, the bottom sheet and a task's bar, as far as they are showing. */
+/** `occupiedHeight` is the combined height of the timeline, the bottom sheet and an assignment's bar, where shown. */
 export function logsPlacementOf(size: WindowSize, occupiedHeight: number): LogsPlacement {
   const sharedHeight = size.height - occupiedHeight - STACKED_LOGS_HEIGHT;
   switch (layoutOf(size)) {
@@ -82,10 +82,10 @@ export function logsPlacementOf(size: WindowSize, occupiedHeight: number): LogsP
     case 'tablet':
       return 'beside';
     case 'medium':
-      return sharedHeight - BARS_HEIGHT >= MIN_CLUSTER_HEIGHT ? 'below' : 'beside';
+      return sharedHeight - FIXED_BARS_HEIGHT >= MIN_CLUSTER_HEIGHT ? 'below' : 'beside';
     case 'short':
-      return size.width >= MIN_SHORT_WIDTH_FOR_LOGS ? 'beside' : 'instead';
+      return size.width >= MIN_WIDTH_FOR_LOGS_IN_SHORT_LAYOUT ? 'beside' : 'instead';
     case 'phone':
-      return sharedHeight - PHONE_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHT ? 'below' : 'instead';
+      return sharedHeight - PHONE_FIXED_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHT ? 'below' : 'instead';
   }
 }

@@ -21,9 +21,6 @@ export const byLabelPriority = <M extends LabelCandidate>(messages: readonly M[]
 export const labelPriorityOf = ({ kind }: { readonly kind: string }): number =>
   PRIORITY_BY_KIND[kind] ?? LOWEST_PRIORITY;
 
-/**
- * 'snapshotChunkReply' acknowledges a snapshot chunk.
- */
 const PRIORITY_BY_KIND: Readonly<Record<string, number>> = {
   requestVote: 0,
   voteGranted: 0,
@@ -47,8 +44,8 @@ const PRIORITY_BY_KIND: Readonly<Record<string, number>> = {
 };
 
 /**
- * Messages in one group share a label: a server's messages of one kind, and all successful AppendEntries replies
- *, which would otherwise repeat one word around the leader.
+ * Messages in one group share a label: a server's messages of one kind, and all successful AppendEntries replies, which
+ * would otherwise repeat one word around the leader.
  */
 export const labelGroupOf = ({ from, kind }: { readonly from: number; readonly kind: string }): string =>
   kind === 'appendEntriesSuccess' ? kind : `${from} ${kind}`;
@@ -62,15 +59,15 @@ export function chooseLabeledMessages(
     readonly deliverAt: number;
   }[],
 ): ReadonlySet<number> {
-  const seenKeys = new Set<string>();
-  const firstOfEachKind = messages.filter((message) => {
+  const seenGroups = new Set<string>();
+  const firstOfEachGroup = messages.filter((message) => {
     const key = labelGroupOf(message);
-    if (seenKeys.has(key)) return false;
-    seenKeys.add(key);
+    if (seenGroups.has(key)) return false;
+    seenGroups.add(key);
     return true;
   });
   return new Set(
-    byLabelPriority(firstOfEachKind)
+    byLabelPriority(firstOfEachGroup)
       .slice(0, MAX_LABELS)
       .map(({ id }) => id),
   );

@@ -37,10 +37,7 @@ export const insetBox = ({ left, right, top, bottom }: Box, margin: number): Box
   bottom: bottom - margin,
 });
 
-/**
- * Finds the point on the segment from `a` to `b` that is nearest to `p`, and returns its position as a fraction from 0
- * to 1.
- */
+/** Returns how far along the segment from `a` to `b` its nearest point to `p` is, as a fraction from 0 to 1. */
 export function nearestFraction(p: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const squaredLength = dx * dx + dy * dy;

@@ -30,7 +30,7 @@ const MIN_ROW_HEIGHT = 26;
 const MIN_TIGHT_ROW_HEIGHT = 22;
 const TIGHT_HEIGHT = 240;
 /** This is more height than any timeline needs. */
-const AMPLE_HEIGHT = 300;
+const DEFAULT_AVAILABLE_HEIGHT = 300;
 /**
  * These heights refer to a presentation's 540 px layout, before it is scaled up. The smallest row keeps term numbers
  * legible with nine servers.
@@ -43,7 +43,7 @@ const MIN_PROJECTOR_ROW_HEIGHT = 21;
 export function rowLayout(
   serverCount: number,
   screen: ScreenClass,
-  availableHeight = AMPLE_HEIGHT,
+  availableHeight = DEFAULT_AVAILABLE_HEIGHT,
   clientCount = 0,
 ): RowLayout {
   const withoutClients = serverRows(serverCount, screen, availableHeight);
@@ -127,13 +127,13 @@ function serverRows(serverCount: number, screen: ScreenClass, availableHeight: n
 function fitRows(
   screen: ScreenClass,
   count: number,
-  maxRow: number,
-  minRow: number,
+  maxRowHeight: number,
+  minRowHeight: number,
   margins: Pick<RowLayout, 'headerHeight' | 'axisHeight' | 'gutterWidth'>,
-  budget: number,
+  availableHeight: number,
 ): ServerRowSizes {
-  const room = budget - margins.headerHeight - margins.axisHeight;
-  const rowHeight = Math.max(minRow, Math.min(maxRow, Math.floor(room / count)));
+  const room = availableHeight - margins.headerHeight - margins.axisHeight;
+  const rowHeight = Math.max(minRowHeight, Math.min(maxRowHeight, Math.floor(room / count)));
   const visibleRowCount = Math.min(count, Math.floor(Math.max(room, rowHeight) / rowHeight));
   return {
     screen,
@@ -163,9 +163,7 @@ interface RowServer {
   readonly isPinned: boolean;
 }
 
-/**
- * Returns the servers that have a visible row, from top to bottom. `scrollOffset` is the number of rows scrolled off the top.
- */
+/** Returns the servers that have a visible row, from top to bottom. `scrollOffset` counts the rows scrolled past. */
 export function chooseVisibleRows(
   servers: readonly RowServer[],
   visibleRowCount: number,

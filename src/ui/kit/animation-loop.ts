@@ -5,7 +5,7 @@
 type FrameCallback = (now: DOMHighResTimeStamp) => boolean;
 
 const callbacks = new Set<FrameCallback>();
-let preparations: ((now: DOMHighResTimeStamp) => void)[] = [];
+let beforeDrawCallbacks: ((now: DOMHighResTimeStamp) => void)[] = [];
 let frameRequestId = 0;
 
 /**
@@ -20,7 +20,7 @@ export function onAnimationFrame(callback: FrameCallback): () => void {
 
 /** Calls back once, in the next frame and before every registered callback, so that all of them draw the same moment. */
 export function beforeNextDrawing(prepare: (now: DOMHighResTimeStamp) => void): void {
-  preparations.push(prepare);
+  beforeDrawCallbacks.push(prepare);
   frameRequestId ||= requestAnimationFrame(tick);
 }
 
@@ -31,9 +31,9 @@ export function wakeAnimationLoop(): void {
 
 function tick(now: DOMHighResTimeStamp): void {
   frameRequestId = 0;
-  const duePreparations = preparations;
-  preparations = [];
-  for (const prepare of duePreparations) prepare(now);
+  const dueCallbacks = beforeDrawCallbacks;
+  beforeDrawCallbacks = [];
+  for (const prepare of dueCallbacks) prepare(now);
   let needsNextFrame = false;
   for (const callback of callbacks) needsNextFrame = callback(now) || needsNextFrame;
   if (needsNextFrame) wakeAnimationLoop();

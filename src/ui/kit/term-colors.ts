@@ -1,7 +1,7 @@
 /** Terms cycle through eight colors. Rims around a term's bullet distinguish terms that share a color. */
 
 const COLOR_COUNT = 8;
-/** The order in which a term tries the colors. Its second choice is halfway around, because the next terms are often shown too. */
+/** If a term's color is taken, it tries the opposite one in the cycle, because the next terms are often shown too. */
 const SLOT_OFFSETS = [0, 4, 5, 6, 7, 1, 2, 3];
 
 /** Returns the color slot for `data-term`, from 1 to 8. Term 0 has slot 0, which has no color. */
@@ -10,16 +10,16 @@ export function termColorSlot(term: number): number {
 }
 
 /**
- * Like `termColorSlot`, but avoids the colors of the earlier terms in `lastingTerms`, as long as another color is free.
+ * Like `termColorSlot`, but avoids the colors of the earlier terms in `reservedColorTerms`, if another color is free.
  * Later terms have no influence, so a term keeps its color from one slide to the next.
- * @param lastingTerms The terms that had a leader or are in a log, in ascending order.
+ * @param reservedColorTerms The terms that had a leader or are in a log, in ascending order.
  */
-export function distinctTermColorSlot(term: number, lastingTerms: readonly number[]): number {
+export function distinctTermColorSlot(term: number, reservedColorTerms: readonly number[]): number {
   const usedSlots = new Set<number>();
   const slotOf = (someTerm: number) =>
     SLOT_OFFSETS.map((offset) => termColorSlot(someTerm + offset)).find((slot) => !usedSlots.has(slot)) ??
     termColorSlot(someTerm);
-  for (const lastingTerm of lastingTerms) if (lastingTerm < term) usedSlots.add(slotOf(lastingTerm));
+  for (const reservingTerm of reservedColorTerms) if (reservingTerm < term) usedSlots.add(slotOf(reservingTerm));
   return slotOf(term);
 }
 
@@ -30,8 +30,8 @@ export function termRimCount(term: number): 0 | 1 | 2 {
 }
 
 /**
- * Returns the term whose color a message gets. A PreVote request or grant carries a proposed term that hasn't started
- * (PV-1, PV-3), so it gets the previous term's color.
+ * Returns the term whose color a message gets. A PreVote request or grant carries a proposed term that hasn't started,
+ * so it gets the previous term's color.
  */
 export function colorTermOfMessage(kind: string, term: number): number {
   return kind === 'preVoteRequest' || kind === 'preVoteGranted' ? Math.max(0, term - 1) : term;

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { CommandFunction } from '../../../sim/index.ts';
 import { isMac } from '../../hooks/use-copy.ts';
-import { hasPassiveFocus } from '../../kit/controls/index.ts';
+import { wasFocusedWithoutKeyboard } from '../../kit/controls/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { chordOf, isCharacterKey } from './chord.ts';
 import { shortcuts, shortcutsOnEveryPage, type Shortcut, type ShortcutContext } from './shortcuts.ts';
@@ -156,12 +156,10 @@ function areShortcutsActive(event: KeyboardEvent, chord: string, state: State): 
 /** Controls that keep the arrow keys after a click, because users expect to continue there with the keyboard. */
 const ARROW_CONTROLS = '[role=slider], [role=separator], [role=grid], input';
 
-/**
- * Whether a playback key should skip the focused control, because that control got the focus passively, as by a click.
- */
+/** Whether a playback key should skip the focused control, because the user did not reach that control by keyboard. */
 function bypassesControl(event: KeyboardEvent, chord: string): boolean {
   const target = targetOf(event);
-  if (!hasPassiveFocus(target)) return false;
+  if (!wasFocusedWithoutKeyboard(target)) return false;
   if (chord === 'Space') return true;
   // Clickers send arrow keys too, so during a presentation no control keeps them.
   const keepsArrows = !useStore.getState().presenting && target.closest(ARROW_CONTROLS) !== null;

@@ -1,5 +1,5 @@
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
-import { LastingTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
+import { ReservedColorTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
@@ -34,7 +34,7 @@ export function LessonLayout() {
   );
   const [lastingTerms, setLastingTerms] = useState(NO_TERMS);
   const withPictureColors = (text: ReactNode) => (
-    <LastingTermsContext value={slide === null ? NO_TERMS : lastingTerms}>{text}</LastingTermsContext>
+    <ReservedColorTermsContext value={slide === null ? NO_TERMS : lastingTerms}>{text}</ReservedColorTermsContext>
   );
   return (
     <PlaygroundFrame

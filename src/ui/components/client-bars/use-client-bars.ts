@@ -26,9 +26,7 @@ function refreshInterval(): number {
   return playing ? refreshIntervalAt(speed) : 0;
 }
 
-/**
- * Returns the bars in the time window that is on the screen. They are refreshed a few times per second.
- */
+/** Returns the bars of the client operations that are on the screen. They are refreshed a few times per second. */
 export function useClientBars(
   clients: readonly number[],
   getWindowStart: () => Micros,

@@ -2,24 +2,23 @@
 import { useEffect, useMemo } from 'react';
 import { chooseVisibleClients } from '../../geometry/timeline/client-bars.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
-import { actions, type State, useStore } from '../../store/index.ts';
+import { actions, type State, useStore, NO_EVENT } from '../../store/index.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
 
 const NO_BARS: readonly OperationBar[] = [];
+const NO_CLIENT = 0;
 
-/**
- * Selects the operations that make the history non-linearizable. The list is empty while a lesson question is open.
- */
+/** Selects the operations that make the history non-linearizable. There are none while a lesson question is open. */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
   state.clientVerdict.kind === 'notLinearizable' && selectShowsVerdicts(state)
     ? state.clientVerdict.conflict.operations
     : NO_BARS;
 
 export const selectSelectedClient = ({ selection }: State): number =>
-  selection.kind === 'client' ? selection.client : 0;
+  selection.kind === 'client' ? selection.client : NO_CLIENT;
 
-/** Selects the event that ended the last conflicting operation, or -1 if there is no conflict. */
-const selectConflictEvent = (state: State): number => selectConflictingOperations(state).at(-1)?.event ?? -1;
+/** Selects the event that ended the last conflicting operation, or `NO_EVENT` if there is no conflict. */
+const selectConflictEvent = (state: State): number => selectConflictingOperations(state).at(-1)?.event ?? NO_EVENT;
 
 export function useVisibleClients(rowCount: number): readonly number[] {
   const clientCount = useStore((state) => state.clientVerdict.clientCount);
@@ -27,14 +26,14 @@ export function useVisibleClients(rowCount: number): readonly number[] {
   const conflictingOperations = useStore(selectConflictingOperations);
   const conflictEvent = useStore(selectConflictEvent);
   useEffect(() => {
-    if (selectedClient > 0) actions.pinClient(selectedClient, selectConflictEvent(useStore.getState()));
+    if (selectedClient !== NO_CLIENT) actions.pinClient(selectedClient, selectConflictEvent(useStore.getState()));
   }, [selectedClient]);
   // The client that was selected last has priority for a row, until a new conflict appears.
   const pinnedClient = useStore((state) => state.pinnedClient);
   return useMemo(() => {
     const conflictingClients = conflictingOperations.map(({ client }) => client).reverse();
-    return conflictEvent === -1 || conflictEvent === pinnedClient.conflictEvent
+    return conflictEvent === NO_EVENT || conflictEvent === pinnedClient.conflictEvent
       ? chooseVisibleClients(clientCount, rowCount, pinnedClient.client, conflictingClients)
-      : chooseVisibleClients(clientCount, rowCount, 0, [...conflictingClients, pinnedClient.client]);
+      : chooseVisibleClients(clientCount, rowCount, NO_CLIENT, [...conflictingClients, pinnedClient.client]);
   }, [clientCount, rowCount, pinnedClient, conflictEvent, conflictingOperations]);
 }

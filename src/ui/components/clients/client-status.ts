@@ -11,7 +11,7 @@ type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result
 
 /**
  * Selects the client's most recently updated operation, or undefined if the client has no operations yet. A late
- * response to one of the welcome's writes doesn't replace an operation of the user.
+ * response to one of the writes of the opening demo doesn't replace an operation of the user.
  */
 export function selectLatestOperation(
   { clientOperations, run }: Pick<State, 'clientOperations'> & Partial<Pick<State, 'run'>>,
@@ -27,17 +27,12 @@ export function selectLatestOperation(
   );
 }
 
-/**
- * Whether clients are called C1, C2 and so on. A single client that only writes and has no session is just called
- * "Client".
- */
+/** Whether clients are called C1, C2 and so on. A single client that only writes, without a session, is "Client". */
 export const selectClientsAreNumbered = ({ network, clientVerdict }: State): boolean =>
   // The verdict's client count is 0 unless the history is checked for linearizability.
   clientVerdict.clientCount > 0 || network.clients.length > 1 || network.options.sessions;
 
-/**
- * Selects the first linearizability violation. Returns undefined if there is none, or if a lesson is hiding verdicts.
- */
+/** Selects the first linearizability violation, or undefined if there is none or a lesson is hiding the answer. */
 export const selectLinearizabilityConflict = (state: State): LinearizabilityConflict | undefined =>
   state.clientVerdict.kind === 'notLinearizable' && selectShowsVerdicts(state)
     ? state.clientVerdict.conflict

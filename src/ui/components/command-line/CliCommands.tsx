@@ -35,8 +35,8 @@ export function CliCommands({ commands }: { readonly commands: readonly CliComma
 function startOfCommand(source: CliSource, args: string): string {
   if (source.kind === 'site') return npxCommand(source.packageUrl);
   if (source.kind === 'unreachable') return 'raftarium';
-  // This command runs in the lab’s folder, outside the clone.
+  // This command runs in the folder of the user’s own Raft code, outside the clone.
   if (args.startsWith('record ')) return 'npm --prefix path/to/clone run raftarium --';
-  // Unlike the other script, `npm start` also works if PowerShell removes the `--`.
+  // Unlike `npm run raftarium`, `npm start` also works if PowerShell removes the `--`.
   return args === '--classroom' ? 'npm start --' : 'npm run raftarium --';
 }

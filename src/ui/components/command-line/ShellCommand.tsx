@@ -3,7 +3,7 @@ import { isMac, manualCopyHint, useCopy } from '../../hooks/use-copy.ts';
 import { Button } from '../../kit/controls/index.ts';
 import styles from './command-line.module.css';
 
-/** Splitting puts the options at the odd positions. */
+/** Splitting a command at this pattern puts its options at the odd positions. */
 const OPTION = /(?<= )(-\S+)/;
 
 interface ShellCommandProps {

@@ -3,7 +3,7 @@ import { PACKAGE_POINTER_FILE, type PackagePointer } from '../../../formats/site
 /** Where a visitor of this page gets the `raftarium` command. */
 export type CliSource =
   | { readonly kind: 'site'; readonly packageUrl: string }
-  /** The development server and the single file have no package. */
+  /** The development server and the single-file build offer no package to download. */
   | { readonly kind: 'clone' }
   | { readonly kind: 'unreachable' };
 

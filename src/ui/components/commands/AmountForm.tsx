@@ -13,10 +13,7 @@ interface Props {
 
 const PERCENT_SUFFIX = / in percent$/;
 
-/**
- * A form for the one number that a command still needs. If the command is rejected, the reason appears next to the
- * field.
- */
+/** A form for the one number that a command still needs. If the command is rejected, the form shows the reason. */
 export function AmountForm({ command, args, onDone }: Props) {
   const param = findMissingParameter(command, args);
   if (param?.type !== 'duration' && param?.type !== 'integer') return null;

@@ -22,9 +22,7 @@ export const commandsForServer = (server: ServerState): readonly CatalogCommand[
 export const commandsForMessage = (message: Pick<MessageInFlight, 'fate'>): readonly CatalogCommand[] =>
   catalog.commands.filter(({ subject, id }) => subject === 'message' && isOfferedForMessage(id, message));
 
-/**
- * Returns the parameter that the user must still provide, or undefined if the command can run with the given arguments.
- */
+/** Returns the parameter that the user must still provide, or undefined if the given arguments are enough. */
 export const findMissingParameter = (
   { params, isFault }: CatalogCommand,
   providedArgs: CommandArgs,
@@ -61,10 +59,7 @@ interface LinkCommand {
   readonly label: string;
 }
 
-/**
- * Returns the commands that currently apply to a link, in registry order. A one-way command appears once for each
- * direction.
- */
+/** Returns the commands that currently apply to a link. A one-way command appears once for each direction. */
 export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkCommand[] {
   return catalog.commands
     .filter(({ subject }) => subject === 'link')

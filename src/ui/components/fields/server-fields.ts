@@ -1,4 +1,4 @@
-/** Defines each server field once: its name, its value as text, and where Details and the pictures show it. */
+/** Defines each server field: its name, its value as text, and where the Details panel and the pictures show it. */
 import type { FocusField } from '../../../formats/focus.ts';
 import { pluralize, serverSet, shortServerSet } from '../../../narration/index.ts';
 import type { KeyValues, ServerState } from '../../../workers/simulation/frame/types.ts';
@@ -20,21 +20,21 @@ export interface FieldContext {
   readonly nameVoters?: (voters: readonly ServerId[]) => string;
 }
 
-/** A bar stands after the entry, and a triangle points at it. */
+/** How a picture marks a log index: with a bar after the entry, or with a triangle that points at it. */
 export type PointerShape = 'bar' | 'filledTriangle' | 'hollowTriangle';
 
 interface ServerField {
   readonly title: string;
-  /** The group of Figure 2. A crash loses `volatile` state, and the leader keeps `onLeader` state for the server. */
+  /** As in the paper's Figure 2. A crash loses `volatile` state. The leader keeps `onLeader` state for each peer. */
   readonly storage: 'persistent' | 'volatile' | 'onLeader';
   /** Returns the full text of the value, followed by shorter forms for when it doesn't fit. */
   readonly texts: (server: ServerState, context: FieldContext) => readonly string[];
   /** A `variableRow` is added to the field's `storage` group. A `custom` field has its own component in Details. */
   readonly inDetails: 'variableRow' | 'custom';
-  /** A pointer needs a value that is a log index. It becomes a column if the rows are too low for its label. */
+  /** A pointer needs a value that is a log index. It becomes a column if the rows are too short for its label. */
   readonly inLogsPicture: PointerShape | 'column' | 'partOfLog';
   readonly inClusterPicture: 'always' | 'unlessEmpty';
-  /** Which of the two shows the field if a picture has both the cluster and the logs. */
+  /** The view that shows the field if a picture has both the cluster and the logs. */
   readonly preferredView: 'cluster' | 'logs';
 }
 
@@ -151,7 +151,7 @@ function leaderIndexTexts(variable: 'nextIndex' | 'matchIndex'): ServerField['te
   };
 }
 
-/** During a membership change, the list of voters gets the name that the tally uses for it. */
+/** During a membership change, the list of voters gets the name that the quorum tally uses for it. */
 function configurationTexts({ id }: ServerState, { membership, nameVoters = shortServerSet }: FieldContext): string[] {
   const name = configurationName(membership, id);
   const { voters = [], outgoing = [] } =

@@ -48,7 +48,7 @@ export function splitTextIntoWords(svg: SVGSVGElement, font: PdfFont): void {
 }
 
 function wordsOf(element: SVGTextElement): readonly Word[] {
-  const { anchor, scale } = releaseTextWidth(element);
+  const { anchor, scale } = removeTextLength(element);
   const words: Word[] = [];
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   let offset = 0;
@@ -73,7 +73,7 @@ function wordsOf(element: SVGTextElement): readonly Word[] {
  * Removes the element's `textLength`, and returns the horizontal scaling that has the same effect. WebKit ignores
  * `textLength` in the positions of characters, so a line would otherwise run into the text after it.
  */
-function releaseTextWidth(element: SVGTextElement): { readonly anchor: number; readonly scale: number } {
+function removeTextLength(element: SVGTextElement): { readonly anchor: number; readonly scale: number } {
   const fixedWidth = Number(element.getAttribute('textLength'));
   element.removeAttribute('textLength');
   const naturalWidth = element.getComputedTextLength();

@@ -23,13 +23,13 @@ const IDLE: ExportState = { progress: null, message: '', hasFailed: false };
 /** `start` takes a function that saves a file and resolves with the file's name. */
 export function useExportJob() {
   const [state, setState] = useState(IDLE);
-  const running = useRef<AbortController>(null);
-  useEffect(() => () => running.current?.abort(), []);
+  const abortController = useRef<AbortController>(null);
+  useEffect(() => () => abortController.current?.abort(), []);
 
   async function start(save: (job: ExportJob) => Promise<string>): Promise<void> {
-    running.current?.abort();
-    running.current = new AbortController();
-    const { signal } = running.current;
+    abortController.current?.abort();
+    abortController.current = new AbortController();
+    const { signal } = abortController.current;
     const update = (changes: Partial<ExportState>) => {
       if (!signal.aborted) setState({ ...IDLE, ...changes });
     };
@@ -46,7 +46,7 @@ export function useExportJob() {
   }
 
   function cancel(): void {
-    running.current?.abort();
+    abortController.current?.abort();
     setState({ ...IDLE, message: fileExportText.canceled });
   }
 

@@ -32,14 +32,14 @@ function TopicForm({ topics }: { readonly topics: readonly QuizSection[] }) {
     questions: questions.map(({ variant }) => variant),
   }));
   const count = categories.flatMap(({ questions }) => questions).length;
-  const hasAll = chosen.length === topics.length;
+  const areAllChosen = chosen.length === topics.length;
   const toggle = (topic: QuizSection) => setChosen(topics.filter((each) => chosen.includes(each) !== (each === topic)));
   return (
     <>
       <fieldset className={styles.topics}>
         <legend className="visually-hidden">{giftText.topics}</legend>
         <label>
-          <input type="checkbox" checked={hasAll} onChange={() => setChosen(hasAll ? [] : topics)} />
+          <input type="checkbox" checked={areAllChosen} onChange={() => setChosen(areAllChosen ? [] : topics)} />
           <b>{giftText.allTopics}</b>
         </label>
         {topics.map((topic) => (

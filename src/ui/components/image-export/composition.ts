@@ -1,7 +1,4 @@
-/**
- * Composes an exported image from a caption with the headline, the chosen views, and a footer with the link and the
- * time.
- */
+/** Composes an exported image: the headline at the top, the chosen views, and a footer with the link and the time. */
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { paintElement } from './dom-painter.ts';
 import { arrangeRegions, type ExportScope, findRegion, regionsOf } from './regions.ts';

@@ -40,9 +40,7 @@ export function paintElement(element: HTMLElement, parent: SVGElement, context: 
 /** Unpositioned nodes are painted above a negative z-index and below positioned elements. */
 const UNPOSITIONED_LEVEL = -0.5;
 
-/**
- * Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need.
- */
+/** Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need. */
 function inPaintOrder(element: HTMLElement): readonly Node[] {
   const stackLevel = (node: Node): number => {
     if (!(node instanceof Element)) return UNPOSITIONED_LEVEL;

@@ -1,6 +1,4 @@
-/**
- * Copies the page's inline SVG into an exported image, with its computed styles and the patterns that it references.
- */
+/** Copies the page's inline SVG into an exported image, with its computed styles and the patterns that it uses. */
 import { convertStrokeToPlainUnits } from './strokes.ts';
 import {
   applyStyle,
@@ -25,10 +23,7 @@ export function copyInlineSvg(svg: SVGSVGElement, parent: SVGElement, context: E
   if (group.childElementCount > 0) parent.append(group);
 }
 
-/**
- * Returns the transform from the element's coordinates to the image's, applying `viewBox` as a browser does (SVG 2,
- * §8.2).
- */
+/** Returns the transform from the element's coordinates to the image's, including its `viewBox` (SVG 2, §8.2). */
 function viewBoxTransform(svg: SVGSVGElement, { left, top }: ExportContext): string {
   const { x, y, width, height } = svg.getBoundingClientRect();
   const translation = `translate(${roundCoordinate(x - left)} ${roundCoordinate(y - top)})`;
@@ -61,9 +56,7 @@ function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle,
   parent.append(clone);
 }
 
-/**
- * Moves an element's stroke to a separate element that is drawn underneath, because few programs support `paint-order`.
- */
+/** Moves an element's stroke to a separate element underneath it, because few programs support `paint-order`. */
 function splitOffStroke(clone: SVGElement): SVGElement {
   const strokeElement = clone.cloneNode(true) as SVGElement;
   strokeElement.setAttribute('fill', 'none');

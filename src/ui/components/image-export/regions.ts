@@ -7,15 +7,15 @@ export type ExportRegion = (typeof EXPORTABLE_VIEWS)[number];
 /** One view, or all views that are on the screen. */
 export type ExportScope = ExportRegion | 'all';
 
-export function findRegion(part: ExportRegion): HTMLElement | null {
-  const element = document.querySelector<HTMLElement>(`[data-picture=${part}]`);
+export function findRegion(region: ExportRegion): HTMLElement | null {
+  const element = document.querySelector<HTMLElement>(`[data-picture=${region}]`);
   return element && element.getBoundingClientRect().height > 0 ? element : null;
 }
 
 /** Returns each view that is currently on the screen, plus 'all' if there are several. */
 export function availableExportScopes(): readonly ExportScope[] {
-  const parts = EXPORTABLE_VIEWS.filter((part) => findRegion(part) !== null);
-  return parts.length > 1 ? [...parts, 'all'] : parts;
+  const regions = EXPORTABLE_VIEWS.filter((region) => findRegion(region) !== null);
+  return regions.length > 1 ? [...regions, 'all'] : regions;
 }
 
 /** Returns the visible regions that make up a scope. */
@@ -47,8 +47,8 @@ const GAP = 12;
 export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placement)[] {
   const cluster = boxes.find(({ region }) => region === 'cluster');
   const logs = boxes.find(({ region }) => region === 'logs');
-  const pair = cluster && logs && logs.left >= cluster.left + cluster.width - 1 ? [cluster, logs] : [];
-  const rows = [pair, ...boxes.filter((box) => !pair.includes(box)).map((box) => [box])].filter(
+  const sideBySide = cluster && logs && logs.left >= cluster.left + cluster.width - 1 ? [cluster, logs] : [];
+  const rows = [sideBySide, ...boxes.filter((box) => !sideBySide.includes(box)).map((box) => [box])].filter(
     (row) => row.length > 0,
   );
   const imageWidth = Math.max(...rows.map(totalWidth));

@@ -35,9 +35,7 @@ export interface ExportContext {
   lastId: number;
 }
 
-/**
- * The inherited properties of shapes, with their initial values. `fill` has none here, so that it is always written.
- */
+/** The inherited properties of shapes, with their initial values. `fill` is '', so that it is always written. */
 const INHERITED_DEFAULTS: Readonly<Record<string, string>> = {
   fill: '',
   'fill-opacity': '1',
@@ -56,10 +54,7 @@ const TEXT_PROPERTIES: Readonly<Record<string, string>> = { 'text-anchor': 'star
 export type SvgStyle = Readonly<Record<string, string>>;
 export const DEFAULT_SVG_STYLE: SvgStyle = INHERITED_DEFAULTS;
 
-/**
- * Writes the properties that differ from the inherited style, and returns the style that the element's children
- * inherit.
- */
+/** Writes the properties that differ from the inherited style, and returns the style that the children inherit. */
 export function applyStyle(element: SVGElement, style: CSSStyleDeclaration, inheritedStyle: SvgStyle): SvgStyle {
   const childStyle: Record<string, string> = {};
   for (const name in INHERITED_DEFAULTS) {
@@ -95,16 +90,12 @@ export function fixTextWidth(text: SVGElement, width: number): void {
   text.setAttribute('lengthAdjust', 'spacingAndGlyphs');
 }
 
-/**
- * Arial is the first fallback because it has about the same width, which matters in programs that ignore `textLength`.
- */
+/** Arial is the first fallback because its width is similar, which matters in programs that ignore `textLength`. */
 export const UI_FONT_STACK = "'Atkinson Hyperlegible Next', Arial, Helvetica, sans-serif";
 export const MONO_FONT_STACK = "'Atkinson Hyperlegible Mono', ui-monospace, monospace";
 const isMono = (style: CSSStyleDeclaration) => style.fontFamily.includes('Mono');
 
-/**
- * Converts a computed CSS value to an attribute value. For example, '5px, 4px' becomes '5, 4', and colors become hex.
- */
+/** Converts a computed CSS value to an attribute value: '5px, 4px' becomes '5, 4', and colors become hex. */
 function toAttributeValue(value: string): string {
   return toHexColor(value)
     .replace(/(\d)px/g, '$1')

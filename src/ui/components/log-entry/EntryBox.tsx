@@ -13,7 +13,7 @@ interface EntryBoxProps extends ComponentProps<'span'> {
   /** Follows the term. For a snapshot, this is its label. */
   readonly command?: string;
   readonly isConfiguration?: boolean;
-  /** Adds a stop sign. */
+  /** Adds a cross in a circle. */
   readonly willBeOverwritten?: boolean | undefined;
   /** The size in pixels. If a class changes the size, the shape is stretched. */
   readonly width?: number;

@@ -22,7 +22,7 @@ export interface SmallLogRow {
 interface Props extends Pick<ComponentProps<'table'>, 'className' | 'aria-labelledby'> {
   readonly indexes: readonly Index[];
   readonly rows: readonly SmallLogRow[];
-  /** Replaces the title of the indexes. */
+  /** Replaces the word "Index" in the top left corner. */
   readonly corner?: ReactNode;
   /** Adds a last column with this title, for the rows' notes. */
   readonly noteTitle?: string;

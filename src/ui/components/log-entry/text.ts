@@ -1,6 +1,6 @@
 import { entryState, type LogEntryData } from '../../geometry/logs/cells.ts';
 
-/** The names of an entry's states, and of its stop sign. */
+/** The names of an entry's states, and of the mark on an entry that will be overwritten. */
 export const ENTRY_LABELS = {
   committed: 'Committed',
   uncommitted: 'Not committed',

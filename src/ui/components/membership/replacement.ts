@@ -1,13 +1,11 @@
-/** The progress of the most recently requested server replacement (MC-14). */
+/** The progress of the most recently requested server replacement, which adds a server and then removes the old one. */
 import type { State } from '../../store/index.ts';
 
 export interface ServerReplacement {
   readonly oldServer: number;
   readonly newServer: number;
   readonly step: ReplacementStep;
-  /**
-   * Whether no leader is carrying out the remaining steps, because the leader that got the request crashed or gave up.
-   */
+  /** Set if no leader carries out the remaining steps, because the one that got the request crashed or gave up. */
   readonly isAbandoned: boolean;
 }
 /** The current step: the new server catches up, then it joins, and then the old server is removed. */
@@ -56,8 +54,8 @@ function findLastReplacementRequest({
 }
 
 /**
- * Returns the running servers that were removed but don't know it (MC-12). They get no more heartbeats, and their own
- * logs still list them as voters, so they may start elections.
+ * Returns the running servers that were removed but don't know it (dissertation §4.2.3). They get no more heartbeats,
+ * and their own logs still list them as voters, so they may start elections.
  */
 export const unawareRemovedServers = ({
   servers,

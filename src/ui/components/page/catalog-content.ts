@@ -1,6 +1,6 @@
 import { actions, type ScenarioLibrary, type Syllabus } from '../../store/index.ts';
 
-/** Everything that Learn, Teach and the search list. */
+/** The lessons and scenarios that the Learn page, the Teach page and the search show. */
 export interface CatalogContent {
   readonly syllabus: Syllabus;
   readonly library: ScenarioLibrary;

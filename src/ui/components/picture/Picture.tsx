@@ -5,7 +5,7 @@ import { stacksViews } from '../../geometry/picture/picture-size.ts';
 import { ArgumentPicture } from './argument/ArgumentPicture.tsx';
 import { ClusterPicture } from './cluster/ClusterPicture.tsx';
 import { LogsPicture } from './logs/LogsPicture.tsx';
-import { LastingTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
+import { ReservedColorTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
 import styles from './Picture.module.css';
 import { SplitPicture } from './split/SplitPicture.tsx';
 import { StatePicture } from './state/StatePicture.tsx';
@@ -24,7 +24,7 @@ const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
   timeline: TimelinePicture,
 };
 
-/** The views that are quorum tallies share one tally. */
+/** Returns the components to draw. The set removes duplicates, because several views can share one `TallyPicture`. */
 const viewsOf = ({ focus }: Scene) => [
   ...(focus.argument ? [ArgumentPicture] : []),
   ...new Set(focus.views.map((view) => VIEWS[view])),
@@ -47,24 +47,24 @@ export function Picture(props: PictureViewProps) {
   );
 }
 
-/** Below another view in a low box, the timeline gets this share of the height. */
+/** Below another view in a short box, the timeline gets this share of the height. */
 const TIMELINE_SHARE = 0.37;
-const MAX_LOW_HEIGHT = 560;
+const MAX_SHORT_HEIGHT = 560;
 
 function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
   const views = viewsOf(scene);
   const isStacked = stacksViews(width);
-  const hasLowTimeline = isStacked && height <= MAX_LOW_HEIGHT && views[1] === TimelinePicture;
-  const shares = hasLowTimeline ? [1 - TIMELINE_SHARE, TIMELINE_SHARE] : views.map(() => 1 / views.length);
+  const hasShortTimeline = isStacked && height <= MAX_SHORT_HEIGHT && views[1] === TimelinePicture;
+  const shares = hasShortTimeline ? [1 - TIMELINE_SHARE, TIMELINE_SHARE] : views.map(() => 1 / views.length);
   return views.map((View, i) => {
     const [start, share] = [i * shares[0]!, shares[i]!];
     const box = isStacked ? { width, height: share * height } : { width: share * width, height };
     const view = scene.focus.views.find((name) => VIEWS[name] === View);
     return (
       <g key={i} transform={`translate(${isStacked ? `0 ${start * height}` : `${start * width} 0`})`}>
-        <LastingTermsContext value={scene.lastingTerms}>
+        <ReservedColorTermsContext value={scene.lastingTerms}>
           <View scene={view ? sceneForView(scene, view) : scene} {...box} hidesVerdicts={hidesVerdicts} />
-        </LastingTermsContext>
+        </ReservedColorTermsContext>
       </g>
     );
   });

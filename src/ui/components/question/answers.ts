@@ -1,7 +1,4 @@
-/**
- * Pure functions that parse and format lesson answers, and find the items on the screen that can be chosen as an
- * answer.
- */
+/** Parses and formats lesson answers, and finds the items on the screen that can be chosen as an answer. */
 import { chosenOptionText } from '../../../content/lessons/poll-choices.ts';
 import { correctOptions, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
@@ -12,7 +9,7 @@ import { questionText } from './text.ts';
 export type AnswerMessageRef = Extract<LessonAnswer, { kind: 'message' }>['message'];
 type RpcTypeByKind = Readonly<Record<MessageInFlight['kind'], AnswerMessageRef['type']>>;
 
-/** `stored`, `mismatch` and `oldTerm` are success, a failed consistency check, and a rejection for a stale term. */
+/** `oldTerm` is the rejection of a request that has a stale term. */
 const RPC_TYPE_BY_KIND: RpcTypeByKind = {
   requestVote: 'RequestVote',
   voteGranted: 'RequestVoteResponse',

@@ -4,7 +4,7 @@ import { configurationText, serverSet } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { State } from '../../store/index.ts';
 
-type Members = State['membership'];
+type Membership = State['membership'];
 
 /** The two sides of a membership change. */
 interface VoterChange {
@@ -28,11 +28,11 @@ export function paperNameOf(
 export const NO_CONFIGURATION_TEXT = 'none yet';
 
 /** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the set of voters. */
-export function configurationName(members: Members, id: number): string {
-  const ownConfiguration = members.configurationsInUse[members.configurationByServer[id] ?? -1]?.configuration;
+export function configurationName(membership: Membership, id: number): string {
+  const ownConfiguration = membership.configurationsInUse[membership.configurationByServer[id] ?? -1]?.configuration;
   if (ownConfiguration === undefined) return '';
   if (ownConfiguration.voters.length === 0) return NO_CONFIGURATION_TEXT;
-  const joint = findJointConfiguration(members);
+  const joint = findJointConfiguration(membership);
   return paperNameOf(ownConfiguration, joint && changeOf(joint)) ?? serverSet(ownConfiguration.voters);
 }
 
@@ -44,7 +44,7 @@ function findJointConfiguration({
   current: currentConfiguration,
   configurationByServer,
   configurationsInUse: knownConfigurations,
-}: Members): Configuration | undefined {
+}: Membership): Configuration | undefined {
   return knownConfigurations.find(
     ({ configuration }, position) =>
       configuration.outgoing.length > 0 &&

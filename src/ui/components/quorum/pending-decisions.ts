@@ -5,14 +5,17 @@
 import { isJoint, leaderOf, configurationKnownTo, leaderCommitProgress } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import type { ServerState, State } from '../../store/index.ts';
 
 /** A decision that is still open, and therefore has no deciding event. */
 export type PendingDecision = Omit<QuorumDecision, 'event'>;
 
+const VOTE_GRANTED = 1;
+
 type QuorumState = Pick<State, 'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 
-/** Returns a candidate's election, with the servers that have granted their votes (EL-3) or pre-votes (PV-4). */
+/** Returns a candidate's election, with the servers that have granted their votes or pre-votes. */
 export const pendingElection = (
   state: Pick<State, 'membership' | 'serverCount'>,
   { id, currentTerm, votes }: ServerState,
@@ -22,13 +25,11 @@ export const pendingElection = (
   term: currentTerm,
   index: 0,
   configuration: configurationKnownTo(state, id).configuration,
-  // `votes` is indexed by server id: 0 for no reply, 1 for granted, 2 for denied.
-  agreeingServers: votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])),
+  // `votes` is indexed by server id.
+  agreeingServers: votes.flatMap((vote, voter) => (vote === VOTE_GRANTED ? [voter] : [])),
 });
 
-/**
- * Returns the commit of an entry, with the servers that store the entry according to the leader's matchIndex (CM-1).
- */
+/** Returns the commit of an entry, with the servers that store the entry according to the leader's matchIndex. */
 export const pendingCommit = (
   state: Pick<State, 'membership' | 'serverCount'>,
   { id, currentTerm, matchIndex }: ServerState,
@@ -56,7 +57,7 @@ export function nextPendingCommit(state: QuorumState, leader: ServerState): Pend
 
 /** Returns the pending decision of the leader or candidate with the highest term, or null if there is neither. */
 export function nextDecision(state: QuorumState): PendingDecision | null {
-  const leader = state.servers[leaderOf(state)?.id ?? 0];
+  const leader = state.servers[leaderOf(state)?.id ?? NO_SERVER];
   const candidates = state.servers.filter((server) => server?.status === 'up' && server.role === 'candidate');
   const [proposer] = [...(leader ? [leader] : []), ...candidates].sort((a, b) => b.currentTerm - a.currentTerm);
   if (proposer === undefined) return null;

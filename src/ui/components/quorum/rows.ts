@@ -10,9 +10,7 @@ const quorumRowText = {
   needs: (quorumSize: number) => `needs ${quorumSize}`,
 } as const;
 
-/**
- * Returns one row, or during joint consensus a row each for C_old and C_new, which need separate majorities (JC-1).
- */
+/** Returns one row, or during joint consensus a row each for C_old and C_new, which need separate majorities. */
 export const quorumGridRows = (
   configuration: Configuration,
   agreed: readonly number[],

@@ -45,7 +45,7 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
   );
 }
 
-/** The disabled rules that remove a check entirely. Other ways to disable a rule only weaken it. */
+/** These switches remove the whole check that a rule makes. The other switches only weaken their rule. */
 const REMOVED_CHECKS: readonly DisabledRuleId[] = [
   'votesTwice',
   'votesForAnyLog',

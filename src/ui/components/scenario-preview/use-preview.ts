@@ -13,7 +13,7 @@ export interface PreviewRequest {
   readonly labels: readonly string[];
 }
 
-/** Requests a preview of the run that the lesson spends the most steps in, at one of the points where it stops. */
+/** Requests a preview of the run that has the most steps of the lesson, at the start of one of those steps. */
 export function lessonPreviewRequest(lesson: Lesson): PreviewRequest {
   const stepsInRun = (run: string) => lesson.steps.filter((_, i) => runNameOfStep(lesson, i) === run);
   const mainRun = greatest(Object.keys(lesson.runs), (run) => stepsInRun(run).length)!;

@@ -1,7 +1,13 @@
 import { type ComponentProps, type ComponentType, type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useEndedMessage, wasDelivered } from '../../hooks/use-ended-message.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { hasPassiveFocus, icons, moveRovingFocus, recoverFocus, useTooltip } from '../../kit/controls/index.ts';
+import {
+  wasFocusedWithoutKeyboard,
+  icons,
+  moveRovingFocus,
+  recoverFocus,
+  useTooltip,
+} from '../../kit/controls/index.ts';
 import type { ViewportPoint } from '../../kit/controls/use-point-anchor.ts';
 import { useStore, whyCommandsBlocked } from '../../store/index.ts';
 import { ActionMenu } from './ActionMenu.tsx';
@@ -100,7 +106,7 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
 function onRowKeyDown(event: KeyboardEvent<HTMLElement>): void {
   if (moveRovingFocus(event, 'button', 'horizontal') || event.key !== 'Escape') return;
   const selectedInClusterView = document.querySelector<HTMLElement>('[data-target][data-selected]');
-  if (!selectedInClusterView || hasPassiveFocus(event.target as Element)) return;
+  if (!selectedInClusterView || wasFocusedWithoutKeyboard(event.target as Element)) return;
   event.preventDefault();
   event.stopPropagation();
   selectedInClusterView.focus();

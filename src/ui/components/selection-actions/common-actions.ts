@@ -24,16 +24,16 @@ export const canOpenPages = (context: ActionContext): boolean => isFullApp(conte
 /** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
 export function commandAction(command: CatalogCommand, args: CommandArgs, serverCount: number): SelectionAction {
   const { id, label, shortcut } = command;
-  const missing = findMissingParameter(command, args);
+  const missingParameter = findMissingParameter(command, args);
   const action = { id, label, help: COMMAND_HELP[id], shortcut };
-  if (!missing) return { ...action, effect: commandEffect(id, args) };
-  if (missing.type !== 'server') return { ...action, effect: { kind: 'amount', command, args } };
+  if (!missingParameter) return { ...action, effect: commandEffect(id, args) };
+  if (missingParameter.type !== 'server') return { ...action, effect: { kind: 'amount', command, args } };
   const choices = allServers(serverCount)
     .filter((server) => !Object.values(args).includes(server))
     .map((server) => ({
       id: String(server),
       label: actionText.targetName({ kind: 'server', server }),
-      effect: commandEffect(id, { ...args, [missing.name]: server }),
+      effect: commandEffect(id, { ...args, [missingParameter.name]: server }),
     }));
   return { ...action, effect: { kind: 'choice', title: actionText.chooseServer(label), choices } };
 }

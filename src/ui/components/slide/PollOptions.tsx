@@ -19,14 +19,16 @@ interface Props {
 
 /** The options of a poll, with bars for its last two rounds. The earlier round is hollow, and the later one is solid. */
 export function PollOptions({ choices, rounds, layout: { optionTextSize, labelWidth }, isRevealed, controls }: Props) {
-  const series = rounds.map((counts, i) => ({ counts, total: sum(counts), name: slideText.round(i + 1) })).slice(-2);
-  const highestShare = max(series, ({ counts, total }) => max(counts)! / total) ?? 1;
-  const isHollow = (i: number) => (series.length === 2 && i === 0) || undefined;
+  const shownRounds = rounds
+    .map((counts, i) => ({ counts, total: sum(counts), name: slideText.round(i + 1) }))
+    .slice(-2);
+  const highestShare = max(shownRounds, ({ counts, total }) => max(counts)! / total) ?? 1;
+  const isEarlierRound = (i: number) => (shownRounds.length === 2 && i === 0) || undefined;
   return (
     <>
       <p className={styles.legend}>
-        {series.map(({ name, total }, i) => (
-          <span key={name} data-hollow={isHollow(i)}>
+        {shownRounds.map(({ name, total }, i) => (
+          <span key={name} data-hollow={isEarlierRound(i)}>
             <i />
             {isRevealed ? `${name}: ${questionText.answerCount(total)}` : name}{' '}
           </span>
@@ -51,7 +53,7 @@ export function PollOptions({ choices, rounds, layout: { optionTextSize, labelWi
               <b className={styles.letter}>{questionText.optionLetter(option)}</b> <OptionLabel choice={choice} />{' '}
               <span className={styles.bars}>
                 {controls?.renderCountField?.(option) ??
-                  series.map(({ counts, total, name }, i) => {
+                  shownRounds.map(({ counts, total, name }, i) => {
                     const count = counts[option] ?? 0;
                     const percent = `${Math.round((100 * count) / total)}%`;
                     return (
@@ -59,7 +61,7 @@ export function PollOptions({ choices, rounds, layout: { optionTextSize, labelWi
                         key={name}
                         role="img"
                         aria-label={`${name}: ${questionText.answerCount(count)}, ${percent}`}
-                        data-hollow={isHollow(i)}
+                        data-hollow={isEarlierRound(i)}
                       >
                         {count > 0 && <i style={{ '--share': count / total / highestShare } as CSSProperties} />}
                         {percent}

@@ -9,11 +9,11 @@ import { slideText } from './text.ts';
 
 /** The ways to answer on the slide itself. */
 export interface OptionControls {
-  /** Makes each option a button that counts a hand. */
+  /** Makes each option a button that counts a raised hand in the class. */
   readonly onCountHand?: ((option: number) => void) | undefined;
   /** Makes each option a button, for a reader who answers without a class. */
   readonly onChoose?: ((option: number) => void) | undefined;
-  /** That reader's answer. */
+  /** The option that was chosen through `onChoose`. */
   readonly chosenOption?: number | undefined;
   /** Renders a field for typing an option's count. */
   readonly renderCountField?: ((option: number) => ReactNode) | undefined;

@@ -82,7 +82,7 @@ export interface FooterLayout {
 const LINE_HEIGHT = 1.3;
 const OPTION_LINE_HEIGHT = 1.14;
 const FOOTER_PADDING = 26;
-const SPARE_PADDING = 10;
+const REMOVABLE_PADDING = 10;
 const GAP_ABOVE_OPTIONS = 10;
 const GAP = 8;
 /** The width of an option's letter, check mark, padding and border. */
@@ -90,7 +90,7 @@ const OPTION_FRAME_WIDTH = 98;
 const OPTION_FRAME_HEIGHT = 10;
 const MIN_OPTION_HEIGHT = 50;
 
-const MAX_LINES_IN_A_ROW = 4;
+const MAX_LINES_PER_OPTION_IN_ROW = 4;
 const MIN_FOOTER_HEIGHT = 108;
 const MAX_FOOTER_SHARE = 0.6;
 const MAX_PICTURE_WIDTH = 1440;
@@ -121,7 +121,7 @@ export function layOutFooter({ paragraphs, options, isSplit = false }: FooterCon
       fontSize,
       options: optionsLayout,
       isTight,
-      height: Math.ceil(height) - (isTight ? SPARE_PADDING : 0),
+      height: Math.ceil(height) - (isTight ? REMOVABLE_PADDING : 0),
     };
   };
   const attempts = [
@@ -138,13 +138,13 @@ export const isListOfTerms = (text: string): boolean => /^\d+( \d+)+$/.test(text
 
 /** Puts the options in one row with as few lines as possible, or below each other if that takes too many. */
 function layOutOptions(texts: readonly string[], width: number, maxFontSize: number, form: SlideForm): OptionsLayout {
-  // A period is about as wide as the extra space after a term.
+  // To measure a list of terms, a period stands in for the extra space that is drawn after each term.
   const options = texts.map((text) => (isListOfTerms(text) ? text.replaceAll(' ', '. ') : text));
   const heightOf = (lineCount: number, fontSize: number) =>
     Math.max(MIN_OPTION_HEIGHT, OPTION_FRAME_HEIGHT + lineCount * fontSize * OPTION_LINE_HEIGHT);
   const smallSize = Math.min(maxFontSize, MIN_TEXT_SIZE);
   const room = width - GAP * (options.length - 1);
-  for (let lineCount = 1; lineCount <= (form === 'narrow' ? 1 : MAX_LINES_IN_A_ROW); lineCount++)
+  for (let lineCount = 1; lineCount <= (form === 'narrow' ? 1 : MAX_LINES_PER_OPTION_IN_ROW); lineCount++)
     for (const fontSize of lineCount === 1 ? [maxFontSize, smallSize] : [smallSize]) {
       const widths = options.map((text) => OPTION_FRAME_WIDTH + narrowestWidth(text, lineCount, fontSize));
       if (sum(widths) > room) continue;
@@ -166,8 +166,8 @@ function narrowestWidth(text: string, lineCount: number, fontSize: number): numb
 }
 
 /**
- * Returns the size to draw the picture at. If the space is too low, the picture is drawn larger and then scaled down. If
- * the space is too large, the picture is centered in it.
+ * Returns the size to draw the picture at. If the space is too short, the picture is drawn larger and then scaled down.
+ * If the space is too large, the picture is centered in it.
  */
 export function pictureSizeFor(
   size: ElementSize,

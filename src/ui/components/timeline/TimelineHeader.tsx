@@ -25,7 +25,7 @@ import {
   type TimelineTile,
 } from './tiles.ts';
 import { findCommand } from '../commands/available-commands.ts';
-import { transferGaps } from './transfer-gaps.ts';
+import { leaderlessTimesAfterTransfers } from './transfer-gaps.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
@@ -77,7 +77,12 @@ export const TimelineHeader = memo(function TimelineHeader({
       const side = labelSides.get(item.key) ?? 'none';
       const span = headerLabelSpan(item, side);
       // The label appears once the playhead has passed the mark, and the playhead's flag has passed the label.
-      return { ...item, side, span, labelShownAt: originTime + Math.max(item.x, span.to + FLAG_OVERHANG) / scale };
+      return {
+        ...item,
+        side,
+        span,
+        labelShownAt: originTime + Math.max(item.x, span.to + PLAYHEAD_FLAG_OVERHANG) / scale,
+      };
     });
     const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
     const isFree = (x: number) =>
@@ -114,7 +119,7 @@ export const TimelineHeader = memo(function TimelineHeader({
 });
 
 /** The playhead's flag extends this many pixels to the left of the playhead. */
-const FLAG_OVERHANG = 26;
+const PLAYHEAD_FLAG_OVERHANG = 26;
 
 /** Half the size of a mark that is drawn small because its neighbors are close. */
 const SMALL_MARK_RADIUS = 3.5;
@@ -178,7 +183,7 @@ interface HeaderItem {
  */
 function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
   const marks = headerMarksOf(tiles);
-  const leaderlessTimes = transferGaps(marks, (server) => lifelineSegmentsOf(tiles, server));
+  const leaderlessTimes = leaderlessTimesAfterTransfers(marks, (server) => lifelineSegmentsOf(tiles, server));
   const crowdedXs = findCrowdedMarks(
     marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
   );
@@ -196,10 +201,7 @@ function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly H
   });
 }
 
-/**
- * Returns the label for a command that added servers. The added servers are the ones whose tracks start at the
- * command's time.
- */
+/** Returns the label for a command that added servers, which are those whose history starts at the command's time. */
 function addedServersLabel({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
   if (kind !== 'command' || name !== 'addServer') return undefined;
   const tracks = tiles.find(({ from, to }) => at >= from && at < to)?.timeline.tracks ?? [];
@@ -228,10 +230,7 @@ const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderI
     return [{ at, label, priority: PRIORITIES.configuration, shape, isSmall: false }];
   });
 
-/**
- * Draws a line under the labels for the time span of each configuration. The line is double during joint consensus
- * (JC-1).
- */
+/** Draws a line under the labels for the time span of each configuration. The line is double during joint consensus. */
 function ConfigurationSpans({
   tiles,
   originTime,

@@ -10,9 +10,7 @@ import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
-/**
- * Selects the ids of the leaders and candidates as a string, so that the result is equal while the ids are unchanged.
- */
+/** Selects the ids of the leaders and candidates as one string, so that equal lists compare as equal. */
 const selectPinnedIds = (state: State) =>
   state.servers
     .filter((server) => server && server.status === 'up' && server.role !== 'follower')
@@ -54,7 +52,7 @@ export function scrollRows(rowCount: number, { hiddenCount }: ServerRows): void 
   actions.scrollServerRows(rowCount, hiddenCount);
 }
 
-/** Names a side of a partition by its position. Returns '' for -1. */
+/** Names a side of a partition A, B and so on by its index. Returns '' for -1, which stands for no side. */
 export const letterOfSide = (side: number): string => (side < 0 ? '' : String.fromCharCode(65 + (side % 26)));
 
 /** Keeps its space while it is hidden, so that the row's header doesn't move. */

@@ -10,7 +10,7 @@ import type { RoleBar, layOutRow, ScaledTimeRange } from '../../geometry/timelin
 import { dropOverlappingMarks, type RowMark, type StrokePath } from '../../geometry/timeline/strokes.ts';
 import styles from './shapes.module.css';
 
-/** The thickness of a server's lifeline in each state, in pixels. */
+/** The thickness of a server's lifeline (its horizontal line through time) in each state, in pixels. */
 export interface LifelineHeights {
   readonly follower: number;
   /** This also applies to pre-candidates. */
@@ -67,9 +67,9 @@ export function RowMarks(props: {
   };
   return (
     <>
-      {row.faultMarks.map((sign, i) => (
-        <g key={i} transform={`translate(${x + besideBullets(sign.x)} ${y})`}>
-          <FaultMark kind={sign.kind} radius={radius} glyphSize={glyphSize} />
+      {row.faultMarks.map((faultMark, i) => (
+        <g key={i} transform={`translate(${x + besideBullets(faultMark.x)} ${y})`}>
+          <FaultMark kind={faultMark.kind} radius={radius} glyphSize={glyphSize} />
         </g>
       ))}
       {bullets.map((bullet, i) => (

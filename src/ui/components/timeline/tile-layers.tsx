@@ -33,10 +33,7 @@ interface TileProps {
   readonly rowHeight: number;
 }
 
-/**
- * Returns the y of the middle of a server's row, measured from the top of the first row. Returns undefined if the row
- * is hidden.
- */
+/** Returns the y of the middle of a server's row, from the top of the first row, or undefined if the row is hidden. */
 export function timelineRowY(serverIds: readonly number[], rowHeight: number, server: number): number | undefined {
   const position = serverIds.indexOf(server);
   return position < 0 ? undefined : (position + 0.5) * rowHeight;
@@ -55,7 +52,7 @@ export const bulletRadius = (rowHeight: number): number => (rowHeight < 21 ? 9.5
 /** Lays out a tile's messages, lifelines and snapshot marks. */
 function useTileLayout({ tile, scale, serverIds, rowHeight }: TileProps) {
   return useMemo(() => {
-    const stopAtPartition = createBlockedMessageEndY(
+    const blockedMessageEndY = createBlockedMessageEndY(
       partitionBandsOf(tile.timeline.partitions, serverIds, rowHeight),
       rowHeight,
     );
@@ -65,7 +62,7 @@ function useTileLayout({ tile, scale, serverIds, rowHeight }: TileProps) {
         tile.timeline.messages,
         timeRange,
         (server) => timelineRowY(serverIds, rowHeight, server),
-        stopAtPartition,
+        blockedMessageEndY,
       ),
       rows: serverIds.map((id) => layOutRow(lifelineSegmentsInTile(tile, id), timeRange)),
       snapshots: snapshotsOf(tile).flatMap(({ server, at }) => {

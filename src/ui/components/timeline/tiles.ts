@@ -29,7 +29,7 @@ interface CachedTile extends TimelineTile {
 }
 
 /** After a zoom, the old tiles are stretched until the new ones arrive, but by no more than this factor. */
-const MAX_STRETCH = 4;
+const MAX_TILE_STRETCH = 4;
 const MAX_CACHED_TILES = 48;
 
 /**
@@ -37,7 +37,7 @@ const MAX_CACHED_TILES = 48;
  * thousands of ticks.
  */
 export const drawableTiles = (tiles: readonly TimelineTile[], length: Micros): readonly TimelineTile[] =>
-  tiles.filter(({ from, to }) => to - from <= MAX_STRETCH * length);
+  tiles.filter(({ from, to }) => to - from <= MAX_TILE_STRETCH * length);
 
 export class TileCache {
   private readonly cachedTiles = new Map<string, CachedTile>();
@@ -45,10 +45,7 @@ export class TileCache {
   private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>;
   private readonly drawsPassingMessages: boolean;
 
-  /**
-   * Set `drawsPassingMessages` if a message is drawn by every tile that it passes through, not only by the tile in which it was
-   * sent.
-   */
+  /** Set `drawsPassingMessages` if every tile that a message passes through draws it, not only the first one. */
   constructor(
     fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>,
     { drawsPassingMessages = false } = {},
@@ -140,13 +137,13 @@ export const areSameTiles = (tiles: readonly TimelineTile[], previous: readonly 
 /** Whether two versions of a tile differ only in the lines of messages, as they do after a heartbeat. */
 export function differOnlyInMessageLines(a: TimelineTile, b: TimelineTile): boolean {
   return (
-    !a.timeline.messages.some(leavesMark) &&
-    !b.timeline.messages.some(leavesMark) &&
+    !a.timeline.messages.some(drawsMarkOnRow) &&
+    !b.timeline.messages.some(drawsMarkOnRow) &&
     deepEqual({ ...a.timeline, messages: null }, { ...b.timeline, messages: null })
   );
 }
 
-const leavesMark = ({ kind, end, ignored }: TimelineMessage): boolean =>
+const drawsMarkOnRow = ({ kind, end, ignored }: TimelineMessage): boolean =>
   kind === 'preVoteRequest' || ignored === true || (end !== 'arrived' && end !== 'inFlight');
 
 /** Returns the segments of a server's lifeline within a tile. */
@@ -159,10 +156,7 @@ export const lifelineSegmentsOf = (tiles: readonly TimelineTile[], server: numbe
 const marksWithin = ({ from, to, timeline }: TimelineTile): readonly TimelineMark[] =>
   timeline.marks.filter(({ at }) => at >= from && at < to);
 
-/**
- * Returns the marks for the header. Automatic snapshots are left out, because there are many and they appear on the
- * rows.
- */
+/** Returns the marks for the header, without automatic snapshots, which are numerous and appear on the rows. */
 export const headerMarksOf = (tiles: readonly TimelineTile[]): readonly TimelineMark[] =>
   tiles.flatMap((tile) => marksWithin(tile).filter(({ kind }) => kind !== 'snapshot'));
 

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
 import type { TimelineMark } from '../../store/index.ts';
-import { transferGaps } from './transfer-gaps.ts';
+import { leaderlessTimesAfterTransfers } from './transfer-gaps.ts';
 
-// Each event's id equals its time in milliseconds. `transferGaps` maps the id of an election to the gap before it.
+// Each event's id equals its time in milliseconds. `leaderlessTimesAfterTransfers` maps the id of an election to the
+// gap before it.
 const position = (at: number) => ({ at: at * MS, event: at });
 const transfer: TimelineMark = {
   ...position(100),
@@ -26,14 +27,14 @@ const roleSegmentsOf = () => [
 ];
 
 test('measures the time from the old leader stepping down to the target being elected', () => {
-  expect([...transferGaps([transfer, elected(117, 2)], roleSegmentsOf)]).toEqual([[117, 7 * MS]]);
+  expect([...leaderlessTimesAfterTransfers([transfer, elected(117, 2)], roleSegmentsOf)]).toEqual([[117, 7 * MS]]);
 });
 
 test('reports no gap if the target is elected before the old leader steps down', () => {
-  expect([...transferGaps([transfer, elected(108, 2)], roleSegmentsOf)]).toEqual([[108, 0]]);
+  expect([...leaderlessTimesAfterTransfers([transfer, elected(108, 2)], roleSegmentsOf)]).toEqual([[108, 0]]);
 });
 
 test('ignores an election that another server won, or that came before the transfer', () => {
-  expect(transferGaps([transfer, elected(300, 3)], roleSegmentsOf).size).toBe(0);
-  expect(transferGaps([elected(50, 2), transfer], roleSegmentsOf).size).toBe(0);
+  expect(leaderlessTimesAfterTransfers([transfer, elected(300, 3)], roleSegmentsOf).size).toBe(0);
+  expect(leaderlessTimesAfterTransfers([elected(50, 2), transfer], roleSegmentsOf).size).toBe(0);
 });

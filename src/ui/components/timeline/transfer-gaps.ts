@@ -11,7 +11,7 @@ const MAX_TRANSFER_TIME = SECOND;
  * Maps each event in which a transfer's target became leader to the preceding time without a leader. `marks` must be
  * sorted by time.
  */
-export function transferGaps(
+export function leaderlessTimesAfterTransfers(
   marks: readonly TimelineMark[],
   getLifelineSegments: (server: number) => readonly RoleSegment[],
 ): ReadonlyMap<EventId, Micros> {

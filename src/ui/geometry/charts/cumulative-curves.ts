@@ -67,19 +67,19 @@ export function spreadLabels(
 ): readonly number[] {
   // Each label's offset from the first label if all labels were packed tightly together.
   const offsets = [0, ...cumsum(pairs(widths, (a, b) => (a + b) / 2))];
-  const groups: { sum: number; count: number }[] = [];
+  const touchingGroups: { sum: number; count: number }[] = [];
   for (const [i, position] of positions.entries()) {
-    groups.push({ sum: position - offsets[i]!, count: 1 });
-    for (let last = groups.length - 1; last > 0; last--) {
-      const [a, b] = [groups[last - 1]!, groups[last]!];
+    touchingGroups.push({ sum: position - offsets[i]!, count: 1 });
+    for (let last = touchingGroups.length - 1; last > 0; last--) {
+      const [a, b] = [touchingGroups[last - 1]!, touchingGroups[last]!];
       if (a.sum / a.count <= b.sum / b.count) break;
-      groups.splice(last - 1, 2, { sum: a.sum + b.sum, count: a.count + b.count });
+      touchingGroups.splice(last - 1, 2, { sum: a.sum + b.sum, count: a.count + b.count });
     }
   }
   const packedWidth = offsets.at(-1) ?? 0;
   const minStart = from + (widths[0] ?? 0) / 2;
   const maxStart = to - (widths.at(-1) ?? 0) / 2 - packedWidth;
-  const at = groups.flatMap(({ sum, count }) => Array.from({ length: count }, () => sum / count));
+  const at = touchingGroups.flatMap(({ sum, count }) => Array.from({ length: count }, () => sum / count));
   return at.map((position, i) => Math.max(minStart, Math.min(maxStart, position)) + offsets[i]!);
 }
 

@@ -34,14 +34,14 @@ export interface HistoryChartLayout {
 }
 
 const LANE_HEIGHT = 34;
-/** The room above a lane for the numbers of its linearization points. */
+/** The room above a lane (one line of bars) for the numbers of its linearization points. */
 const ORDER_NUMBER_HEIGHT = 14;
 const LABEL_INSET = 5;
 const MARGIN = 20;
 /** The least distance between two events at different times. */
 const MIN_EVENT_GAP = 18;
 const LABEL_PADDING = 20;
-const MAX_STRETCH = 6;
+const MAX_HORIZONTAL_SCALE = 6;
 
 /** The chart is at least `minWidth` wide, and as much wider as its labels need. */
 export function layOutHistory(operations: readonly ChartOperation[], minWidth: number): HistoryChartLayout {
@@ -106,7 +106,7 @@ function placeOnAxis(
 
   const neededWidth = Math.max(x, max(operations, minEndX) ?? 1);
   const availableWidth = minWidth - 2 * MARGIN - BAR_ARROW_WIDTH;
-  const stretch = Math.min(MAX_STRETCH, Math.max(1, availableWidth / neededWidth));
+  const stretch = Math.min(MAX_HORIZONTAL_SCALE, Math.max(1, availableWidth / neededWidth));
   const toPixels = (position: number): number => MARGIN + position * stretch;
   const order = operations.filter(({ orderNumber }) => orderNumber > 0).sort((a, b) => a.orderNumber - b.orderNumber);
   const points = linearizationPointsOf(

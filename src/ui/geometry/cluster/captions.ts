@@ -31,12 +31,12 @@ export interface CaptionSurroundings {
 interface Caption {
   readonly width: number;
   readonly height: number;
-  /** The positions of the servers that the caption describes. It stays on their side of the band. */
+  /** The positions of the servers that the caption describes. It stays on their side of a partition. */
   readonly members: readonly Point[];
 }
 
 /** The distance between candidate positions, and the margin to the frame, in pixels. */
-const STEP = 8;
+const SEARCH_STEP = 8;
 /** The distance to keep from a link, which lets a message glyph pass. */
 const LINK_CLEARANCE = 18;
 /** The penalties for lines in the way, expressed as extra distance in pixels. */
@@ -57,8 +57,8 @@ export function placeCaption(caption: Caption, surroundings: CaptionSurroundings
   if (members.length === 0) return null;
   const centroid = { x: mean(members, ({ x }) => x)!, y: mean(members, ({ y }) => y)! };
   const centers = cross(
-    range(frame.left + STEP + width / 2, frame.right - STEP - width / 2 + 1, STEP),
-    range(frame.top + STEP / 2 + height / 2, frame.bottom - STEP / 2 - height / 2 + 1, STEP),
+    range(frame.left + SEARCH_STEP + width / 2, frame.right - SEARCH_STEP - width / 2 + 1, SEARCH_STEP),
+    range(frame.top + SEARCH_STEP / 2 + height / 2, frame.bottom - SEARCH_STEP / 2 - height / 2 + 1, SEARCH_STEP),
     (x, y) => ({ x, y }),
   );
   const isFree = (box: Box) =>

@@ -16,10 +16,10 @@ const NAME_BOX_WIDTH = 40;
 const LABELED_WIDTH = 172;
 const MIN_LABELED_WIDTH = 120;
 const MAX_ROW_HEIGHT = 48;
-const TWO_LINE_HEIGHT = 40;
+const MIN_HEIGHT_FOR_TWO_LINES = 40;
 const BOTTOM_ROW_HEIGHT = 28;
 const MAX_LABELED_ROWS = 2;
-/** In a narrower view, a list at the side would leave the ring no room for labels. */
+/** In a narrower view, a list at the side would leave no room for labels around the ring of servers. */
 const MIN_WIDTH_FOR_SIDE_LIST = 740;
 
 /** The largest space above and below a short list. */
@@ -31,8 +31,10 @@ export const layOutClientList = (count: number, frame: Box): ClientListLayout =>
 
 function layOutAtBottom(count: number, frame: Box): ClientListLayout {
   const availableWidth = frame.right - frame.left - 2 * MARGIN;
-  const rowsOf = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(availableWidth / cell)));
-  const rows = rowsOf(rowsOf(MIN_LABELED_WIDTH) <= MAX_LABELED_ROWS ? MIN_LABELED_WIDTH : MIN_CELL_SIZE.width);
+  const rowCountForCellWidth = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(availableWidth / cell)));
+  const rows = rowCountForCellWidth(
+    rowCountForCellWidth(MIN_LABELED_WIDTH) <= MAX_LABELED_ROWS ? MIN_LABELED_WIDTH : MIN_CELL_SIZE.width,
+  );
   const columns = Math.ceil(count / rows);
   // Center a single client, because lines from the corner would run through the nearest server.
   const indent = count === 1 ? Math.floor((availableWidth - NAME_BOX_WIDTH) / 2) : 0;
@@ -77,7 +79,7 @@ function layOutAtRight(count: number, frame: Box): ClientListLayout {
 }
 
 function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
-  const statusLineCount = width < MIN_LABELED_WIDTH ? 0 : height < TWO_LINE_HEIGHT ? 1 : 2;
+  const statusLineCount = width < MIN_LABELED_WIDTH ? 0 : height < MIN_HEIGHT_FOR_TWO_LINES ? 1 : 2;
   const inset = Math.max(2, (height - 30) / 2);
   const nameBox = {
     left,

@@ -1,4 +1,4 @@
-/** Places one or two clients in the corners that the ring leaves free, so that no server moves when a client appears. */
+/** Places one or two clients in the corners around the ring of servers, so that no server moves for a new client. */
 import { cross } from 'd3';
 import { boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 
@@ -20,7 +20,7 @@ interface ClientSurroundings {
   /** The distance to keep from a server's center. */
   readonly serverClearanceRadius: number;
   readonly frame: Box;
-  /** The boxes of tools. */
+  /** The boxes of the buttons that float over the cluster view. */
   readonly obstacles: readonly Box[];
 }
 
@@ -39,11 +39,11 @@ const SIZES: readonly Size[] = [
 const MAX_CORNER_CLIENTS = 2;
 const MARGIN = 6;
 /** A view that is at least this tall can afford a gap between its clients and the headline. */
-const ROOMY_HEIGHT = 340;
+const MIN_HEIGHT_FOR_TOP_GAP = 340;
 /** The distance to keep from a link, where messages travel. */
 const LINK_CLEARANCE = 10;
 
-/** A numbered client needs room for its status. An unnumbered one shows one line of it if it can. */
+/** A `numbered` client (C1, C2) needs room for its status. `withStatus` shows one line of the status if it fits. */
 export type ClientForm = 'numbered' | 'withStatus' | 'nameOnly';
 const STATUS_LINE_COUNTS: Readonly<Record<ClientForm, readonly number[]>> = {
   numbered: [2, 1],
@@ -71,7 +71,7 @@ export function placeClientsInCorners(
 
 /** The upper corners are the largest, because S1 is alone at the top. A name by itself also fits in the lower ones. */
 function cornerPlacements(id: number, { width, height, statusLineCount }: Size, frame: Box): ClientPlacement[] {
-  const upperTop = frame.top + (frame.bottom - frame.top >= ROOMY_HEIGHT ? 2 * MARGIN : MARGIN / 2);
+  const upperTop = frame.top + (frame.bottom - frame.top >= MIN_HEIGHT_FOR_TOP_GAP ? 2 * MARGIN : MARGIN / 2);
   const tops = statusLineCount === 0 ? [frame.bottom - MARGIN - height, upperTop] : [upperTop];
   return cross(tops, [frame.left + MARGIN, frame.right - MARGIN - width], (top, left) => {
     const inset = Math.max(0, (width - NAME_SIZE.width) / 2);

@@ -22,7 +22,7 @@ export interface DetourInput {
 
 /** A straight route within this many radii of a server would touch its timer ring. */
 const MIN_CLEARANCE_RADII = 1.4;
-/** The curve heights to try, as fractions of the distance, flattest first. */
+/** How far the route may bulge to either side, as fractions of its length, flattest first. */
 const CURVE_HEIGHTS = range(0.025, 0.41, 0.025).flatMap((fraction) => [fraction, -fraction]);
 /**
  * Penalties, expressed as extra curve height: for each pixel too close to a server, for each segment on a box, and for

@@ -1,6 +1,4 @@
-/**
- * Hit testing for the cluster view. Hit areas are larger than the shapes, because many targets are small or moving.
- */
+/** Hit testing for the cluster view. Hit areas are larger than the shapes, because many targets are small or moving. */
 import { minIndex } from 'd3';
 import { distance, distanceToBox, distanceToSegment, type Box, type Point } from '../plane.ts';
 

@@ -27,19 +27,17 @@ const MESSAGE_LANE_WIDTH = 24;
 /** The minimum distances from any other link and from the edge of the view. */
 const GAP = 6;
 const EDGE_MARGIN = 10;
-/**
- * Positions along the link to try. The middle comes first, so that the label doesn't seem to belong to either server.
- */
-const FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
+/** Positions along the link. The middle comes first, so that the label doesn't seem to belong to a server. */
+const CANDIDATE_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /** Returns null if there is no free position. */
 export function placeLinkLabel(input: LinkLabelInput): Box | null {
   const { a, b, width, height, center, frame, serverPositions, serverClearanceRadius, occupiedBoxes, links } = input;
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const [nx, ny] = [(b.y - a.y) / length, (a.x - b.x) / length];
-  const outwardSign = nx * (a.x - center.x) + ny * (a.y - center.y) < 0 ? -1 : 1;
+  const [normalX, normalY] = [(b.y - a.y) / length, (a.x - b.x) / length];
+  const outwardSign = normalX * (a.x - center.x) + normalY * (a.y - center.y) < 0 ? -1 : 1;
   // How far the box extends from its center toward the link.
-  const halfExtent = (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
+  const halfExtent = (Math.abs(normalX) * width + Math.abs(normalY) * height) / 2;
   const insetFrame = {
     left: frame.left + EDGE_MARGIN,
     right: frame.right - EDGE_MARGIN,
@@ -52,9 +50,9 @@ export function placeLinkLabel(input: LinkLabelInput): Box | null {
     serverPositions.every((serverPosition) => distanceToBox(serverPosition, box) >= serverClearanceRadius) &&
     links.every((link) => !segmentIntersectsBox(link.a, link.b, box, GAP));
   for (const side of [outwardSign, -outwardSign]) {
-    for (const fraction of FRACTIONS) {
-      const x = a.x + (b.x - a.x) * fraction + side * nx * (halfExtent + MESSAGE_LANE_WIDTH);
-      const y = a.y + (b.y - a.y) * fraction + side * ny * (halfExtent + MESSAGE_LANE_WIDTH);
+    for (const fraction of CANDIDATE_FRACTIONS) {
+      const x = a.x + (b.x - a.x) * fraction + side * normalX * (halfExtent + MESSAGE_LANE_WIDTH);
+      const y = a.y + (b.y - a.y) * fraction + side * normalY * (halfExtent + MESSAGE_LANE_WIDTH);
       const box = { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
       if (isFree(box)) return box;
     }

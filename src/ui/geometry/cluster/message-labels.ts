@@ -1,6 +1,4 @@
-/**
- * Places the label of a moving message next to its glyph, so that it overlaps as little as possible along the route.
- */
+/** Places the label of a moving message next to its glyph, where it overlaps the least along the route. */
 import { least, range } from 'd3';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../plane.ts';
 import { pointOnRoute, type MessageRoute } from './routes.ts';
@@ -12,9 +10,7 @@ interface LabelOffset {
   readonly anchor: 'start' | 'middle' | 'end';
 }
 export interface MessageLabelPlacement extends LabelOffset {
-  /**
-   * The label follows the glyph only between these distances along the route. Beyond them, it would cover a server.
-   */
+  /** The label follows the glyph only between these distances along the route. Beyond them, it would cover a server. */
   readonly minDistance: number;
   readonly maxDistance: number;
 }
@@ -25,8 +21,8 @@ interface MovingLabelPlacement extends MessageLabelPlacement {
 
 const LABEL_HEIGHT = 14;
 const MAX_FLAT_SLOPE = 0.34;
-/** The distance between collision checks along the route, in pixels. */
-const STEP = 4;
+/** In pixels along the route. */
+const COLLISION_CHECK_SPACING = 4;
 /** The points along the route at which two candidate positions are compared. */
 const SAMPLED_FRACTIONS = [0.15, 0.35, 0.5, 0.65, 0.85];
 export const messageLabelCandidates = {
@@ -74,12 +70,12 @@ export function placeMessageLabel(
   };
   const halfLength = route.length / 2;
   let startDistance = 0;
-  while (startDistance < halfLength && !isClearAt(startDistance)) startDistance += STEP;
+  while (startDistance < halfLength && !isClearAt(startDistance)) startDistance += COLLISION_CHECK_SPACING;
   let endDistance = route.length;
-  while (endDistance > halfLength && !isClearAt(endDistance)) endDistance -= STEP;
+  while (endDistance > halfLength && !isClearAt(endDistance)) endDistance -= COLLISION_CHECK_SPACING;
   [startDistance, endDistance] = [Math.min(startDistance, halfLength), Math.max(endDistance, halfLength)];
-  const isFree = range(startDistance, endDistance + STEP, STEP).every((routeDistance) =>
-    isClearAt(Math.min(routeDistance, endDistance), boxes),
+  const isFree = range(startDistance, endDistance + COLLISION_CHECK_SPACING, COLLISION_CHECK_SPACING).every(
+    (routeDistance) => isClearAt(Math.min(routeDistance, endDistance), boxes),
   );
   return { ...spot, minDistance: startDistance, maxDistance: endDistance, isFree };
 }

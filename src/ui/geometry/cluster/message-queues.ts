@@ -1,6 +1,4 @@
-/**
- * Lines up held messages along their routes without overlap. If there are too many, some are collapsed into a count.
- */
+/** Lines up the messages that are held in the network. If a route has too many, some are collapsed into a count. */
 import { group } from 'd3';
 
 export interface WaitingMessage {

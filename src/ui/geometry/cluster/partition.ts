@@ -1,6 +1,6 @@
 /**
- * A partition is drawn as a band if a straight line separates its two sides, and otherwise as a stop sign on each cut
- * link.
+ * A partition is drawn as a band (a hatched strip from `a` to `b`) if a straight line separates its two sides, and
+ * otherwise as a stop sign on each cut link.
  */
 import { cross, greatest, least, range } from 'd3';
 import {
@@ -61,9 +61,9 @@ export function separatingBand(
  */
 export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, margin = 0): number | null {
   const length = distance(band.a, band.b);
-  const [da, db] = [sideOfLine(band.a, band.b, a) / length, sideOfLine(band.a, band.b, b) / length];
-  if (da * db >= 0) return null;
-  return Math.max(0, (Math.abs(da) - margin) / (Math.abs(da) + Math.abs(db)));
+  const [distanceOfA, distanceOfB] = [sideOfLine(band.a, band.b, a) / length, sideOfLine(band.a, band.b, b) / length];
+  if (distanceOfA * distanceOfB >= 0) return null;
+  return Math.max(0, (Math.abs(distanceOfA) - margin) / (Math.abs(distanceOfA) + Math.abs(distanceOfB)));
 }
 
 /** Shortens a band at both ends until they are clear of the obstacles. It keeps at least its middle third. */
@@ -151,10 +151,8 @@ export interface LinkSegment {
   readonly to: Point;
 }
 export const STOP_SIGN_RADIUS = 9;
-/** A link is searched for a stop sign's position in this many steps. */
-const SIGN_STEPS = 20;
-/** More free space than this doesn't make a position better. */
-const AMPLE_CLEARANCE = 60;
+const STOP_SIGN_SEARCH_STEPS = 20;
+const MAX_USEFUL_CLEARANCE = 60;
 const OFF_CENTER_COST = 6;
 
 /**
@@ -171,11 +169,13 @@ export function placeStopSigns(
   return links.map(({ from, to }) => {
     const length = distance(from, to);
     const margin = Math.min(0.45, (serverClearanceRadius + STOP_SIGN_RADIUS + 4) / length);
-    const fractions = range(SIGN_STEPS + 1).map((step) => margin + ((1 - 2 * margin) * step) / SIGN_STEPS);
+    const fractions = range(STOP_SIGN_SEARCH_STEPS + 1).map(
+      (step) => margin + ((1 - 2 * margin) * step) / STOP_SIGN_SEARCH_STEPS,
+    );
     const best = greatest(fractions, (fraction) => {
       const p = pointBetween(from, to, fraction);
       const freeDistance = Math.min(
-        AMPLE_CLEARANCE,
+        MAX_USEFUL_CLEARANCE,
         ...serverPositions.map((server) => distance(server, p) - serverClearanceRadius),
         ...placedSigns.map((placedSign) => distance(placedSign, p) - STOP_SIGN_RADIUS),
         ...boxes.map((box) => distanceToBox(p, box)),

@@ -11,18 +11,13 @@ const MAX_ARCS = 9;
 const BAR_OVERHANG = 7;
 
 interface QuorumRing {
-  /**
-   * The arcs for the servers that replied, clockwise from the top. The arcs in `remainingArcs`, for the other servers, follow
-   * them.
-   */
+  /** Clockwise from the top. The arcs for the servers that have not replied follow. */
   readonly repliedArcs: { readonly path: string; readonly arcCount: number };
   readonly remainingArcs: { readonly path: string; readonly arcCount: number };
   readonly majorityBar: string;
 }
 
-/**
- * Returns a ring centered on (0, 0) for `total` servers, of which `repliedCount` have replied and `majority` are needed.
- */
+/** Returns a ring around (0, 0) for `total` servers, of which `repliedCount` have replied and `majority` must. */
 export function quorumRingPaths(radius: number, repliedCount: number, total: number, majority: number): QuorumRing {
   const anglePerServer = (2 * Math.PI) / total;
   const gap = total === 1 ? 0 : GAP / radius;

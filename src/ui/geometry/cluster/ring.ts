@@ -13,18 +13,17 @@ export const MAX_RING_ASPECT = 1.9;
 /** The space that a server icon needs around its center, in radii. This fits a candidate's timer ring. */
 export const SERVER_CLEARANCE_RADII = 1.7;
 const DENSE_CLEARANCE_RADII = 1.45;
-/** The maximum ratio of the ellipse's height to its width. */
-const MAX_UPRIGHT_ASPECT = 1.15;
+const MAX_HEIGHT_TO_WIDTH_RATIO = 1.15;
 
 /** The grid starts below a hint and the Tools button. A ring leaves that corner free anyway. */
 const GRID_TOP = 52;
 /** The largest horizontal radius of a ring with labels, as a fraction of the frame's width. The rest is for labels. */
-const MAX_RX_FRACTION = 0.343;
-/** A ring grows wider than `NORMAL_RX` only if whole labels still fit on both sides of it. */
-const NORMAL_RX = 216;
+const MAX_RADIUS_X_FRACTION = 0.343;
+/** A ring grows wider than `NORMAL_RADIUS_X` only if whole labels still fit on both sides of it. */
+const NORMAL_RADIUS_X = 216;
 const SIDE_LABEL_WIDTH = 160;
-/** The gap above and below the ring. It grows with the height above `GAPLESS_HEIGHT`, up to `MAX_GAP`. */
-const GAPLESS_HEIGHT = 190;
+/** The gap above and below the ring. It grows with the height above `HEIGHT_WITH_MIN_GAP`, up to `MAX_GAP`. */
+const HEIGHT_WITH_MIN_GAP = 190;
 const GAP_PER_PIXEL = 0.06;
 const MAX_GAP = 24;
 
@@ -33,6 +32,7 @@ export interface RingLayout {
   /** The radius of a server's icon. */
   readonly serverRadius: number;
   readonly center: Point;
+  /** The ellipse's horizontal and vertical radii. */
   readonly rx: number;
   readonly ry: number;
   /** The servers' positions, indexed by id. Index 0 is unused. */
@@ -52,15 +52,18 @@ export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
   const lowestServerDepth =
     serverCount < 2 ? 1 : mode === 'denseRing' ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const gap = Math.min(MAX_GAP, Math.max(1, (height - GAPLESS_HEIGHT) * GAP_PER_PIXEL));
-  // A crown reaches higher than any icon reaches down, so the top gets more of the space.
+  const gap = Math.min(MAX_GAP, Math.max(1, (height - HEIGHT_WITH_MIN_GAP) * GAP_PER_PIXEL));
+  // The leader's crown icon reaches higher than any icon reaches down, so the top gets more of the space.
   const topGap = 1.4 * gap;
   const usableHeight = height - 2 * (clearance + gap);
-  const labeledRx = Math.min(width * MAX_RX_FRACTION, Math.max(NORMAL_RX, width / 2 - clearance - SIDE_LABEL_WIDTH));
+  const labeledRx = Math.min(
+    width * MAX_RADIUS_X_FRACTION,
+    Math.max(NORMAL_RADIUS_X, width / 2 - clearance - SIDE_LABEL_WIDTH),
+  );
   const maxRx = Math.max(serverRadius, mode === 'ring' ? labeledRx : width / 2 - clearance - 12);
   const ry = Math.max(serverRadius, usableHeight / (1 + lowestServerDepth));
   const rx = Math.min(maxRx, MAX_RING_ASPECT * ry);
-  const limitedRy = Math.min(ry, MAX_UPRIGHT_ASPECT * rx);
+  const limitedRy = Math.min(ry, MAX_HEIGHT_TO_WIDTH_RATIO * rx);
   const spareHeight = usableHeight - limitedRy * (1 + lowestServerDepth);
   const center = {
     x: frame.left + width / 2,
@@ -82,9 +85,9 @@ const MAX_RADIUS = 40;
 function chooseServerRadius(serverCount: number, width: number, height: number): number {
   if (serverCount > MAX_LABELED_SERVERS) return Math.min(22, Math.max(11, (width + height) / (serverCount * 2.6)));
   // Icons shrink with a small view, have their normal size in a laptop's, and grow again in a much larger one.
-  const roomyRadius = Math.min(MAX_RADIUS, Math.max(NORMAL_RADIUS, Math.min(width / 24, height / 16)));
+  const maxRadiusForView = Math.min(MAX_RADIUS, Math.max(NORMAL_RADIUS, Math.min(width / 24, height / 16)));
   const sizeFactor = serverCount <= 5 ? 1 : serverCount <= 7 ? 0.86 : 0.74;
-  return Math.max(MIN_RADIUS, Math.round(sizeFactor * Math.min(roomyRadius, width / 17, height / 11)));
+  return Math.max(MIN_RADIUS, Math.round(sizeFactor * Math.min(maxRadiusForView, width / 17, height / 11)));
 }
 
 /** Returns the angles that divide the ellipse into arcs of equal length. */

@@ -7,10 +7,7 @@ export interface MessageRoute {
   readonly length: number;
   /** The direction in radians, where 0 points to the right. */
   readonly angle: number;
-  /**
-   * If set, the route is a parabola that is `height` pixels to the right of the straight line at the midpoint of
-   * `span`.
-   */
+  /** Makes the route a parabola, which is `height` pixels to the right of the straight line halfway along `span`. */
   readonly curve?: { readonly height: number; readonly span: number };
 }
 
@@ -79,7 +76,7 @@ function arcLengthTo({ curve }: MessageRoute, routeDistance: number): number {
   return (curve.span * (integral(startSlope) - integral(endSlope))) / (4 * startSlope);
 }
 
-/** The lengths of a dashed trail's dashes and gaps, in pixels. */
+/** The dashes and gaps of the trail, which is the line behind a moving message, in pixels. */
 export const TRAIL_DASH = 5;
 export const TRAIL_GAP = 3;
 const LONGER_THAN_ANY_ROUTE = 99_999;
@@ -106,9 +103,7 @@ export function routeProgress(sentAt: number, deliverAt: number, now: number): n
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));
 }
 
-/**
- * Returns the fraction of a timer that is left: 1 when it is reset, 0 when it expires, and NaN if it isn't running.
- */
+/** Returns the fraction of a timer that is left: 1 when it is reset, 0 when it expires, and NaN if it is stopped. */
 export function timerFractionLeft(setAt: number, deadline: number, now: number): number {
   return Math.min(1, Math.max(0, (deadline - now) / (deadline - setAt)));
 }

@@ -58,8 +58,8 @@ interface LabelPlacementInput {
 export const LABEL_LINE_HEIGHT = 19;
 /** The share of a slot's unused height that goes above its text, which keeps the text close to the server. */
 export const SPARE_SHARE_ABOVE = { below: 0, beside: 0.5, above: 1 } as const;
-/** The candidate widths. The smallest fits "Candidate". */
-const WIDTHS = [164, 140, 128, 118, 108, 94, 78];
+/** The smallest fits "Candidate". */
+const CANDIDATE_WIDTHS = [164, 140, 128, 118, 108, 94, 78];
 /** A narrower slot has no room for a status line. */
 const MIN_STATUS_WIDTH = 94;
 const NO_SLOT: LabelSlot = { left: 0, top: 0, right: 0, bottom: 0, anchor: 'start', side: 'beside', lineCount: 0 };
@@ -94,10 +94,10 @@ interface SlotSize {
   readonly cost: number;
 }
 
-const SIZES: readonly SlotSize[] = cross(WIDTHS, [3, 2, 1] as const, (nominalWidth, lineCount) => ({
+const SIZES: readonly SlotSize[] = cross(CANDIDATE_WIDTHS, [3, 2, 1] as const, (nominalWidth, lineCount) => ({
   nominalWidth,
   lineCount,
-  cost: COST.missingLine * (3 - lineCount) + COST.missingPixel * (WIDTHS[0]! - nominalWidth),
+  cost: COST.missingLine * (3 - lineCount) + COST.missingPixel * (CANDIDATE_WIDTHS[0]! - nominalWidth),
 })).filter(({ nominalWidth, lineCount }) => lineCount === 1 || nominalWidth >= MIN_STATUS_WIDTH);
 
 interface Candidate {
@@ -113,7 +113,7 @@ export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
   const slots = input.positions.map(() => NO_SLOT);
   const finders = input.ids.map((id) => ({ id, findSlot: createSlotFinder(id, input) }));
   // All labels grow together, so that a large one doesn't crowd out its neighbor.
-  for (const maxWidth of WIDTHS.toReversed())
+  for (const maxWidth of CANDIDATE_WIDTHS.toReversed())
     for (const { id, findSlot } of finders) {
       const takenSlots = slots.filter(({ lineCount }, other) => other !== id && lineCount > 0);
       slots[id] = findSlot(maxWidth, takenSlots) ?? slots[id]!;
@@ -185,7 +185,7 @@ function isFree(slot: LabelSlot, input: LabelPlacementInput): boolean {
   );
 }
 
-/** A slot below a server can be closer than any other, because no icon reaches as far down as a crown reaches up. */
+/** A slot below a server can be the closest, because no icon extends as far down as the leader's crown extends up. */
 const MIN_DISTANCE_RADII = 1.55;
 
 /** Whether a reader would associate the slot with its server, because no other server is clearly closer to the text. */

@@ -12,8 +12,8 @@ export interface StationaryGlyph {
   readonly routeDistance: number;
 }
 
-/** The moves to try, in pixels, shortest first. */
-const SLIDES = [0, ...range(3, 73, 3).flatMap((slide) => [-slide, slide])];
+/** In pixels along the route, shortest first. */
+const CANDIDATE_SHIFTS = [0, ...range(3, 73, 3).flatMap((shift) => [-shift, shift])];
 /** A glyph never slides forward past this fraction of its route, or this close to its end, where it would seem to arrive. */
 const MAX_FRACTION = 0.7;
 const MIN_DISTANCE_LEFT = 24;
@@ -38,7 +38,7 @@ export function placeStationaryGlyphs(
       const { id, lane, route, routeDistance } = glyph;
       const forwardLimit = Math.min(MAX_FRACTION * route.length, route.length - MIN_DISTANCE_LEFT);
       const others = [...placed];
-      const to = SLIDES.map((slide) => routeDistance + slide).find((to) => {
+      const to = CANDIDATE_SHIFTS.map((shift) => routeDistance + shift).find((to) => {
         if (to < 0 || to > Math.max(routeDistance, forwardLimit)) return false;
         const at = pointOnRoute(route, to);
         return (

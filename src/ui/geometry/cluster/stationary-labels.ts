@@ -1,7 +1,4 @@
-/**
- * Places the labels of messages that aren't moving. Each label goes in a free position next to its glyph, or is
- * omitted.
- */
+/** Places the labels of messages that aren't moving. Each goes in a free position next to its glyph, or is omitted. */
 import { boxContains, boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 import { routeSegments, pointOnRoute, type MessageRoute } from './routes.ts';
 import { messageLabelBox, messageLabelCandidates, type MessageLabelPlacement } from './message-labels.ts';

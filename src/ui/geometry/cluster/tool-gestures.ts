@@ -30,9 +30,7 @@ export interface DrawnPartition {
 /** A stroke counts as straight if it deviates by no more than this fraction of its length. */
 const MAX_BEND = 0.15;
 
-/**
- * Recognizes three gestures: a loop around some servers, a diagonal drag that spans a box, and a line between servers.
- */
+/** Recognizes a loop around some servers, a diagonal drag that spans a box, and a line between servers. */
 export function partitionFromGesture(
   stroke: readonly Point[],
   { positions, serverRadius, frame }: ServerGeometry,

@@ -53,7 +53,7 @@ export const shortConfiguration = (text: string): string =>
     .replaceAll(/\{[S\d, ]+\}/g, (set) => shortServerSet(set.match(/\d+/g)!.map(Number)));
 
 /**
- * Returns the ways to write an entry's command, longest first. A long write is named instead of being cut off, and a
+ * Returns the ways to write an entry's command, longest first. A write such as "x=1" shortens to "set x", and a
  * duplicate has an asterisk.
  */
 export function commandTexts({ command, kind, jointPhase, duplicateOfIndex }: EntryContent): readonly string[] {

@@ -44,28 +44,30 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
   const termWidth = String(Math.max(0, ...entries.map(({ term }) => term))).length * DIGIT_WIDTH;
   const widthFor = (command: string) =>
     Math.floor(scale * (textWidth(command.replace('_', ''), COMMAND_FONT_SIZE) + (isStacked ? 3 : termWidth + 11)));
-  const termCell = Math.ceil(scale * (termWidth + limits.termPadding));
-  const commandCell = Math.min(
+  const termCellWidth = Math.ceil(scale * (termWidth + limits.termPadding));
+  const commandCellWidth = Math.min(
     Math.floor(scale * limits.max),
-    Math.max(termCell, widthFor('no-op'), ...entries.map((entry) => widthFor(requiredText(entry)))),
+    Math.max(termCellWidth, widthFor('no-op'), ...entries.map((entry) => widthFor(requiredText(entry)))),
   );
-  const firstVisibleIndex = (cell: number) => longestLogLength - countFittingColumns(availableWidth, cell) + 1;
+  const firstVisibleIndex = (width: number) => longestLogLength - countFittingColumns(availableWidth, width) + 1;
   const importantIndex = hasSnapshot ? 1 : firstConflictIndex(window);
   const termsOnly = {
     always: false,
-    preferred: importantIndex < firstVisibleIndex(commandCell) && importantIndex >= firstVisibleIndex(termCell),
-    ifAllFit: firstVisibleIndex(commandCell) > 1,
+    preferred:
+      importantIndex < firstVisibleIndex(commandCellWidth) && importantIndex >= firstVisibleIndex(termCellWidth),
+    ifAllFit: firstVisibleIndex(commandCellWidth) > 1,
     never: true,
   }[commands];
 
-  const minCell = termsOnly ? termCell : commandCell;
+  const minCellWidth = termsOnly ? termCellWidth : commandCellWidth;
   const usedColumns = Math.max(1, longestLogLength);
-  const canReserve = reservedWidth > 0 && countFittingColumns(availableWidth - reservedWidth, minCell) >= usedColumns;
+  const canReserve =
+    reservedWidth > 0 && countFittingColumns(availableWidth - reservedWidth, minCellWidth) >= usedColumns;
   const usableWidth = availableWidth - (canReserve ? reservedWidth : 0);
   // An empty column after the last entry shows where the next one goes.
-  const stretchedColumns = Math.min(countFittingColumns(usableWidth, minCell), usedColumns + (canReserve ? 0 : 1));
+  const stretchedColumns = Math.min(countFittingColumns(usableWidth, minCellWidth), usedColumns + (canReserve ? 0 : 1));
   const cellWidth = Math.min(
-    Math.max(Math.floor(scale * limits.comfortable), minCell),
+    Math.max(Math.floor(scale * limits.comfortable), minCellWidth),
     Math.floor((usableWidth + CELL_GAP) / stretchedColumns) - CELL_GAP,
   );
   return {
@@ -77,17 +79,14 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
   };
 }
 
-/** The text that a cell makes room for. Configurations and `register` are rare, so they don't widen all cells in full. */
+/** The text that a cell makes room for. Configurations and `register` are rare, so only their shorter form must fit. */
 const requiredText = (entry: LogEntryData): string =>
   commandTexts(entry)[entry.command === 'register' || (entry.kind === 'configuration' && !entry.jointPhase) ? 1 : 0]!;
 
-const countFittingColumns = (availableWidth: number, cell: number): number =>
-  Math.max(1, Math.floor((availableWidth + CELL_GAP) / (cell + CELL_GAP)));
+const countFittingColumns = (availableWidth: number, width: number): number =>
+  Math.max(1, Math.floor((availableWidth + CELL_GAP) / (width + CELL_GAP)));
 
-/**
- * Returns the lowest index in the window at which two logs have entries with different terms, or Infinity if there is
- * none.
- */
+/** Returns the lowest index in the window at which two logs have different terms, or Infinity if there is none. */
 export function firstConflictIndex({ first, last, entries, rows }: LogWindowData): Index {
   for (let index = first; index <= last; index++) {
     // Each row is one server's log, as positions in `entries`.

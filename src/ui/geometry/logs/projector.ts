@@ -5,7 +5,7 @@ import { type LogRowLayout, centeredRow } from './rows.ts';
 
 const ROW_HEIGHT = { min: 26, max: 52 };
 const CELL_SHARE_OF_ROW = 0.76;
-/** The text grows with higher cells, so that five servers have terms of about 48 px on a 1080p projector. */
+/** The text grows with taller cells, so that five servers have terms of about 48 px on a 1080p projector. */
 const UNSCALED_CELL_HEIGHT = 24;
 
 /** Rows that don't fit at their minimum height scroll. */

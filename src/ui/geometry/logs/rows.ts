@@ -1,4 +1,4 @@
-/** The row layout of the log table. Rows share the available height, and a lower row has room for fewer marks. */
+/** The row layout of the log table. Rows share the available height, and a shorter row has room for fewer marks. */
 
 export interface LogRowLayout {
   readonly rowHeight: number;
@@ -13,25 +13,27 @@ export interface LogRowLayout {
 const ROW_HEIGHT = { min: 22, scrolling: 28, max: 76 };
 /** Each form applies from `minRowHeight` up. */
 const ROW_FORMS = [
-  { minRowHeight: 54, cellTop: 6, freeHeight: 20, maxCellHeight: 48, isStacked: true },
-  { minRowHeight: 40, cellTop: 3, freeHeight: 17, maxCellHeight: 32, isStacked: false },
-  { minRowHeight: 32, cellTop: 2, freeHeight: 8, maxCellHeight: 28, isStacked: false },
-  { minRowHeight: 0, cellTop: 2, freeHeight: 4, maxCellHeight: 26, isStacked: false },
+  { minRowHeight: 54, cellTop: 6, heightAroundCells: 20, maxCellHeight: 48, isStacked: true },
+  { minRowHeight: 40, cellTop: 3, heightAroundCells: 17, maxCellHeight: 32, isStacked: false },
+  { minRowHeight: 32, cellTop: 2, heightAroundCells: 8, maxCellHeight: 28, isStacked: false },
+  { minRowHeight: 0, cellTop: 2, heightAroundCells: 4, maxCellHeight: 26, isStacked: false },
 ];
 
 export function logRows(availableHeight: number, serverCount: number): LogRowLayout {
   const sharedHeight = Math.floor(availableHeight / Math.max(1, serverCount));
   // Rows that scroll anyway don't need to be cramped.
   const rowHeight = sharedHeight < ROW_HEIGHT.min ? ROW_HEIGHT.scrolling : Math.min(ROW_HEIGHT.max, sharedHeight);
-  const { cellTop, freeHeight, maxCellHeight, isStacked } = ROW_FORMS.find((form) => rowHeight >= form.minRowHeight)!;
-  return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - freeHeight), isStacked };
+  const { cellTop, heightAroundCells, maxCellHeight, isStacked } = ROW_FORMS.find(
+    (form) => rowHeight >= form.minRowHeight,
+  )!;
+  return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - heightAroundCells), isStacked };
 }
 
 /** Returns the free height below a row's cells, where its marks go. */
 export const spaceBelowCells = ({ rowHeight, cellTop, cellHeight }: LogRowLayout): number =>
   rowHeight - cellTop - cellHeight;
 
-/** Returns a row whose cells are centered, apart from the room for the applied line below them. */
+/** Returns a row whose cells are slightly above center, to leave room for the line that marks the applied entries. */
 export const centeredRow = (rowHeight: number, cellHeight: number): LogRowLayout => ({
   rowHeight,
   cellTop: (rowHeight - cellHeight) / 2 - 2.5,

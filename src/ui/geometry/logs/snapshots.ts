@@ -7,9 +7,7 @@ import { CELL_GAP, type LogColumnLayout, type LogWindowData } from './cells.ts';
 import { type LogColumnRange, visibleIndexRange } from './table.ts';
 
 export interface VisibleColumns extends LogColumnRange {
-  /**
-   * The number of columns before `first` that are merged into one block for all earlier entries. This is usually 0.
-   */
+  /** The number of columns before `first` that are merged into one block for all earlier entries. It is usually 0. */
   readonly mergedColumnCount: number;
   /** The distance from one cell to the next, in pixels. */
   readonly columnPitch: number;
@@ -26,9 +24,12 @@ export function visibleColumnsWithSnapshots(
   labelWidth: number,
 ): VisibleColumns {
   const visibleRange = visibleIndexRange(window, columnCount);
-  const widthOf = (upTo: Index) =>
-    (Math.min(upTo, visibleRange.last) - visibleRange.first + 1) * columnPitch - CELL_GAP;
-  if (visibleRange.first === 1 || snapshotIndexes.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
+  const widthOf = (lastIndex: Index) =>
+    (Math.min(lastIndex, visibleRange.last) - visibleRange.first + 1) * columnPitch - CELL_GAP;
+  if (
+    visibleRange.first === 1 ||
+    snapshotIndexes.every((lastIndex) => lastIndex === 0 || widthOf(lastIndex) >= labelWidth)
+  )
     return { ...visibleRange, mergedColumnCount: 0, columnPitch };
   // Reserve whole columns, so that the remaining entries don't move.
   const mergedColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / columnPitch), columnCount - 1);
@@ -36,16 +37,16 @@ export function visibleColumnsWithSnapshots(
 }
 
 /**
- * Returns the position of the entries up to index `upTo`, in pixels from the cell of index `originIndex`. Returns null if they
- * are out of view.
+ * Returns the position of the entries up to `lastIndex`, in pixels from the cell of index `originIndex`. Returns null
+ * if they are out of view.
  */
 export function placeLogPrefix(
   { first, last, mergedColumnCount, columnPitch }: VisibleColumns,
-  upTo: Index,
+  lastIndex: Index,
   originIndex: Index,
 ): { readonly left: number; readonly width: number } | null {
   const from = first - mergedColumnCount;
-  const to = mergedColumnCount > 0 ? Math.max(first - 1, Math.min(upTo, last)) : Math.min(upTo, last);
+  const to = mergedColumnCount > 0 ? Math.max(first - 1, Math.min(lastIndex, last)) : Math.min(lastIndex, last);
   return to < from
     ? null
     : { left: (from - originIndex) * columnPitch, width: (to - from + 1) * columnPitch - CELL_GAP };

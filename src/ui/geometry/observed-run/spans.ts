@@ -17,8 +17,8 @@ export function dropOverlappingSpans<Item extends Span>(items: readonly Item[]):
 const FLAG_GAP = 3;
 
 /**
- * Centers each flag on its x, and pushes flags apart where they would overlap or leave the plot. `flags` must be sorted
- * by x. If they don't all fit, the first ones are dropped.
+ * Centers each flag (a small label) on its x, and pushes flags apart where they would overlap or leave the plot.
+ * `flags` must be sorted by x. If they don't all fit, the first ones are dropped.
  */
 export function spreadFlags<Flag extends { readonly x: number; readonly width: number }>(
   flags: readonly Flag[],

@@ -1,4 +1,4 @@
-/** The labeled positions on the axis of a log's timeline. */
+/** The labeled positions on the time axis of a run that was read from log files. */
 import { range } from 'd3';
 import { textWidth } from '../text-width.ts';
 import { niceStep } from '../time-axis/ticks.ts';

@@ -1,6 +1,6 @@
 /**
- * The visible range of a log's timeline. It zooms continuously, because a log can cover milliseconds or weeks. Positions
- * are in the units of the axis, which runs from 0 to `extent`.
+ * The visible range of the timeline of a run that was read from log files. It zooms continuously, because a log can
+ * cover milliseconds or weeks. Positions are in the units of the axis, which runs from 0 to `extent`.
  */
 
 export interface Viewport {

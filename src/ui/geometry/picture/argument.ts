@@ -6,7 +6,7 @@ import type { PictureSize } from './picture-size.ts';
 export interface RowLayout {
   readonly y: number;
   readonly box: Box;
-  /** An arrow from a row further up runs down this line. */
+  /** The x of the vertical line along which an arrow from an earlier row passes the rows in between. */
   readonly bypassX: number;
 }
 

@@ -1,4 +1,4 @@
-/** The size of a server's symbol in a picture. */
+/** The size of a server's symbol in a picture, including its bullet: the circle with its term number. */
 import type { Box, Point } from '../plane.ts';
 
 /** The smallest radius of a term's bullet at which its number has the minimum text size. */

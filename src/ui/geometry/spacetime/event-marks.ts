@@ -7,5 +7,5 @@ interface MarkedEvent {
 
 /** Whether a server advanced its commitIndex in this event. */
 export const isCommitEvent = ({ marks }: MarkedEvent): boolean => (marks & EventMark.commit) !== 0;
-/** Whether Next key event stops at this event. */
+/** Whether the "Next key event" button stops at this event. */
 export const isKeyEvent = ({ marks }: MarkedEvent): boolean => (marks & KEY_EVENT_MARKS) !== 0;

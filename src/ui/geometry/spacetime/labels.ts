@@ -35,7 +35,7 @@ export interface LabelRequest {
 }
 
 /** A line has no room for a glyph if it is shorter than this multiple of half the glyph's height. */
-const MIN_LENGTH = 3.4;
+const MIN_LINE_LENGTH_FACTOR = 3.4;
 const GAP = 4;
 
 /**
@@ -52,7 +52,7 @@ export function placeGlyphs(
   for (const placedStroke of strokes) {
     const { a, b } = placedStroke;
     const length = distance(a, b);
-    if (length < MIN_LENGTH * glyphHalfHeight || a.x > playheadX) continue;
+    if (length < MIN_LINE_LENGTH_FACTOR * glyphHalfHeight || a.x > playheadX) continue;
     const fraction = b.x > a.x ? Math.min(0.5, (playheadX - a.x) / (b.x - a.x)) : 0.5;
     if (fraction * length < 1.6 * glyphHalfHeight) continue;
     const at = pointBetween(a, b, fraction);
@@ -69,7 +69,7 @@ export interface LabelArea {
   readonly fontSize: number;
   /** The boxes that are already occupied. Each label that is placed adds its own box. */
   readonly occupiedBoxes: Box[];
-  /** Areas that labels must avoid but glyphs may cover, namely the lifelines. */
+  /** Areas that labels must avoid but glyphs may cover, namely the servers' horizontal lines. */
   readonly lifelines: readonly Box[];
   readonly frame: Box;
 }

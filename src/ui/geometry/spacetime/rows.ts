@@ -9,10 +9,7 @@ export interface DiagramLayout {
   readonly gutterWidth: number;
   /** The height of a client's row. One such row is always reserved at the bottom, even before a client appears. */
   readonly clientRowHeight: number;
-  /**
-   * The clients whose operations are drawn as bars, one row each. This is empty if there is only one client and it only
-   * writes.
-   */
+  /** The clients that get a row of operation bars. It is empty if there is only one client, and it only writes. */
   readonly clients: readonly number[];
   /** The total height of the header and all rows. */
   readonly height: number;

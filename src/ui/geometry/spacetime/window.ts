@@ -36,7 +36,7 @@ const MIN_TILE_LENGTH = 1000;
 
 const clampSpan = (span: Micros): Micros => Math.max(MIN_SPAN, Math.min(MAX_SPAN, span));
 
-/** Without a width, x is a fraction of the plot's width. */
+/** With the default width of 1, x coordinates are fractions of the plot. */
 export const diagramScale = (span: Micros, width = 1): AxisScale => ({
   scale: width / span,
   originX: ORIGIN_FRACTION * width,

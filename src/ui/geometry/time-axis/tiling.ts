@@ -2,7 +2,7 @@
 import type { Micros } from '../../../sim/state/types.ts';
 
 export interface Tiling {
-  /** The length of a tile. Tile i starts at i * length. */
+  /** Tile i starts at i * tileDuration. */
   readonly tileDuration: Micros;
   readonly firstTile: number;
   readonly lastTile: number;

@@ -13,24 +13,24 @@ export const DEFAULT_ZOOM_LEVEL = 5;
 export const MANUAL_CLOCK_ZOOM_LEVEL = 1;
 /** The playhead should cross the window in about this much wall-clock time, in microseconds. */
 const CROSSING_TIME = 3_500_000;
-/** A level is kept while the ideal width is at most these factors above or below its own. */
-const KEPT_RANGE = { above: 2.1, below: 3 };
+/** A level is kept while the ideal span is at most these factors above or below its own. */
+const HYSTERESIS = { above: 2.1, below: 3 };
 
 /**
  * Returns the index in `ZOOM_LEVEL_SPANS` for a speed. The current level is kept while it is close enough,
  * so that small changes in speed don't make the timeline jump.
  */
 export function zoomLevelForSpeed(speed: number, currentLevel: number | null): number {
-  const idealWidth = CROSSING_TIME * speed;
-  const currentWidth = currentLevel === null ? undefined : ZOOM_LEVEL_SPANS[currentLevel];
+  const idealSpan = CROSSING_TIME * speed;
+  const currentSpan = currentLevel === null ? undefined : ZOOM_LEVEL_SPANS[currentLevel];
   if (
-    currentWidth !== undefined &&
+    currentSpan !== undefined &&
     currentLevel! >= DEFAULT_ZOOM_LEVEL &&
-    idealWidth <= currentWidth * KEPT_RANGE.above &&
-    (idealWidth >= currentWidth / KEPT_RANGE.below || currentLevel === DEFAULT_ZOOM_LEVEL)
+    idealSpan <= currentSpan * HYSTERESIS.above &&
+    (idealSpan >= currentSpan / HYSTERESIS.below || currentLevel === DEFAULT_ZOOM_LEVEL)
   )
     return currentLevel!;
-  return nearestZoomLevel(ZOOM_LEVEL_SPANS, Math.log(idealWidth), DEFAULT_ZOOM_LEVEL);
+  return nearestZoomLevel(ZOOM_LEVEL_SPANS, Math.log(idealSpan), DEFAULT_ZOOM_LEVEL);
 }
 
 /** Compares widths on a logarithmic scale, so that double and half are equally far away. */

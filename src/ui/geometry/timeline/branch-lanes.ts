@@ -9,9 +9,7 @@ export interface BranchLane {
   readonly y: number;
   /** Path data for the visible part of the line, or '' if none is visible. */
   readonly linePath: string;
-  /**
-   * The point on the parent's line at which the branch forks. Null if there is no parent or the point is out of view.
-   */
+  /** Where the branch forks from its parent's line. Null if there is no parent or the point is out of view. */
   readonly forkPoint: { readonly x: number; readonly y: number } | null;
   /**
    * The x of the mark for the command that created the branch. This and the next two fields are null if the mark is

@@ -1,6 +1,4 @@
-/**
- * Lays out one client's operations as bars in a row, with lanes for overlapping bars and positions for their labels.
- */
+/** Lays out one client's operations as bars in a row, with lanes for overlapping bars, and places their labels. */
 import { range } from 'd3';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -25,7 +23,7 @@ export interface LabeledClientBar<B extends ClientBarSpan = ClientBarSpan> {
   readonly bar: B;
   /** Variants of the label, longest first. */
   readonly labelVariants: readonly string[];
-  /** The bar's position in the conflict, starting at 1, or 0 if it isn't part of one. */
+  /** The bar's position, from 1, in the conflict (the operations that violate linearizability), or 0 for none. */
   readonly conflictNumber: number;
 }
 
@@ -61,9 +59,7 @@ const GAP = 5;
 const OUTSIDE_GAP = 8;
 /** The gap between a label and another bar. It is larger than the gap to the label's own bar. */
 const OTHER_BAR_GAP = 12;
-/**
- * Bars are clipped this many pixels outside the view, which is more than can scroll into view before the next layout.
- */
+/** Bars are clipped this many pixels outside the view, more than can scroll into view before the next layout. */
 const CLIP_MARGIN = 2000;
 
 /** Places the bars, which must be sorted by start time. No label goes in the first `coveredWidth` pixels. */

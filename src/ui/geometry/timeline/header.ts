@@ -8,7 +8,7 @@ export interface HeaderMark {
   readonly x: number;
   /** The width of the label in pixels, or 0 if the mark has no label. */
   readonly labelWidth: number;
-  /** A higher value wins. A mark with 0 may be covered by labels. */
+  /** A higher value wins. A mark with priority 0 may be covered by labels. */
   readonly priority: number;
 }
 export type HeaderLabelSide = 'left' | 'right' | 'none';
@@ -74,9 +74,7 @@ const byPriority = <M extends HeaderMark>(marks: readonly M[]): readonly M[] =>
 const MAX_UNCROWDED = 10;
 const CROWD_DISTANCE = 80;
 
-/**
- * Returns the positions of crowded marks, which are drawn small so that other marks stand out. `xs` must be sorted.
- */
+/** Returns the positions of crowded marks, which are drawn small so that others stand out. `xs` must be sorted. */
 export function findCrowdedMarks(xs: readonly number[]): ReadonlySet<number> {
   const crowdedXs = new Set<number>();
   let crowd: number[] = [];

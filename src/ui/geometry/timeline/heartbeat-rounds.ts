@@ -103,7 +103,7 @@ function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) 
     senders.set(from, rounds);
     const at = x(sentAt);
     const last = rounds.at(-1);
-    // An x marks a lost message, which has neither arrived nor is still in flight.
+    // In the key, the letter x marks a lost message.
     const receiverKey = `${to}${end === 'arrived' || end === 'inFlight' ? '' : 'x'} `;
     if (last !== undefined && last.x === at && last.term === term) last.receiverKey += receiverKey;
     else rounds.push({ x: at, term, receiverKey });

@@ -15,9 +15,7 @@ interface MessageHit {
   readonly fraction: number;
 }
 
-/**
- * Returns the message whose line is nearest to the point, or null if none is within reach. `x` maps times to pixels.
- */
+/** Returns the message whose line is nearest to the point, or null if none is close. `x` maps times to pixels. */
 export function timelineMessageAt(
   messages: readonly TimelineMessage[],
   point: Point,

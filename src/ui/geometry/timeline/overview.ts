@@ -13,6 +13,7 @@ export function overviewSpan(end: Micros, shortest: Micros = SHORTEST_SPAN): Mic
   return Math.round(shortest * 2 ** (step / STEPS_PER_DOUBLING));
 }
 
+/** One server's history. */
 interface Track {
   readonly segments: readonly RoleSegment[];
 }
@@ -60,16 +61,15 @@ const MIN_OVERLAP = 4;
 export function leaderBars(tracks: readonly Track[], end: Micros, scale: number): readonly LeaderBar[] {
   const bars: LeaderBar[] = [];
   const endOf = ({ x, width }: OverviewBar) => x + width;
-  // The position of the bar that reaches farthest to the right.
-  let longest = -1;
+  let rightmostIndex = -1;
   for (const bar of barsOfRole(tracks, 'leader', end, scale)) {
-    const earlier = bars[longest];
+    const earlier = bars[rightmostIndex];
     const overlaps =
       earlier !== undefined &&
       ((earlier.isOngoing && bar.isOngoing) || Math.min(endOf(earlier), endOf(bar)) - bar.x >= MIN_OVERLAP);
-    if (overlaps && earlier.lane === 0) bars[longest] = { ...earlier, lane: -1 };
+    if (overlaps && earlier.lane === 0) bars[rightmostIndex] = { ...earlier, lane: -1 };
     bars.push({ ...bar, lane: !overlaps ? 0 : earlier.lane === 1 ? -1 : 1 });
-    if (earlier === undefined || endOf(bar) >= endOf(earlier)) longest = bars.length - 1;
+    if (earlier === undefined || endOf(bar) >= endOf(earlier)) rightmostIndex = bars.length - 1;
   }
   return bars;
 }

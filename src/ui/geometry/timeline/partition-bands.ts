@@ -53,9 +53,7 @@ export const bandsBetweenSides = (
     above === below ? [] : [{ at: cut.at, until: cut.until, y: (i + 1) * rowHeight }],
   );
 
-/**
- * Returns the part of a band within a time range, in pixels from the start of the range, or null if they don't overlap.
- */
+/** Returns the part of a band within a time range, in pixels from the range's start, or null if there is none. */
 export function bandSpan(
   band: TimelinePartitionBand,
   { from, to, scale }: ScaledTimeRange,

@@ -1,9 +1,8 @@
-/**
- * Lays out a server's row for a time range: bars for its roles, bullets for its term changes, and marks for its faults.
- */
+/** Lays out a server's row for a time range: bars for its roles, numbered circles for new terms, and fault marks. */
 import { bisector, sort } from 'd3';
 import type { RoleName, ServerId, Term } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
+import { NO_SERVER } from '../server-ids.ts';
 
 /** A segment of a server's history, which lasts from `at` until the server's next segment. */
 export interface RoleSegment {
@@ -91,7 +90,7 @@ export function joinSegments(parts: readonly (readonly RoleSegment[])[]): readon
 
 /**
  * Merges all servers' rows into one that shows the running leader with the highest term. Periods without a leader have
- * server 0 and the highest term.
+ * `NO_SERVER` and the highest term.
  */
 export function leaderSegments(
   tracks: readonly { readonly server: ServerId; readonly segments: readonly RoleSegment[] }[],
@@ -99,14 +98,18 @@ export function leaderSegments(
   const times = sort(new Set(tracks.flatMap(({ segments }) => segments.map(({ at }) => at))));
   const segments: (RoleSegment & { server: ServerId })[] = [];
   for (const at of times) {
-    let best: { server: ServerId; term: Term; role: RoleSegment['role'] } = { server: 0, term: 0, role: 'follower' };
+    let best: { server: ServerId; term: Term; role: RoleSegment['role'] } = {
+      server: NO_SERVER,
+      term: 0,
+      role: 'follower',
+    };
     for (const { server, segments: serverSegments } of tracks) {
       const segment = segmentAt(serverSegments, at);
       if (!segment || segment.status !== 'up') continue;
       if (segment.role === 'leader' && (best.role !== 'leader' || segment.term > best.term))
         best = { server, term: segment.term, role: 'leader' };
       else if (best.role !== 'leader' && segment.term > best.term)
-        best = { server: 0, term: segment.term, role: 'follower' };
+        best = { server: NO_SERVER, term: segment.term, role: 'follower' };
     }
     const last = segments.at(-1);
     if (!last || last.server !== best.server || last.term !== best.term)

@@ -1,4 +1,4 @@
-/** Lays out messages as lines between rows, merged into one path per style and term. */
+/** Lays out messages as strokes (lines between rows), merged into one path per style and term. */
 import { type Path, sort } from 'd3';
 import { colorTermOfMessage } from '../../kit/term-colors.ts';
 import type { Term } from '../../../raft/core/types.ts';
@@ -26,7 +26,7 @@ export interface StrokePath {
 }
 interface StrokeShapes {
   readonly paths: readonly StrokePath[];
-  /** The arrival points of requests that the receiver ignored because of leader stickiness (CQ-3). */
+  /** The arrival points of requests that the receiver ignored because of leader stickiness. */
   readonly ignoredRequestPoints: readonly Point[];
   /** The start of each PreVote round, on the sender's row. */
   readonly preVoteMarks: readonly RowMark[];
@@ -49,50 +49,50 @@ const CROSS_ARM_LENGTH = 4;
 const TICK_HALF_HEIGHT = 4;
 
 export function layOutTileStrokes(
-  strokes: readonly TimelineMessage[],
+  messages: readonly TimelineMessage[],
   { from, scale, to }: ScaledTimeRange,
   rowY: RowY,
   blockedMessageEndY: BlockedMessageEndY = (fromY, toY) => (fromY + toY) / 2,
 ): StrokeShapes {
-  const areHeartbeatsCollapsed = areHeartbeatsCrowded(strokes, scale);
+  const areHeartbeatsCollapsed = areHeartbeatsCrowded(messages, scale);
   const paths = new StrokeGroups();
   const ignoredRequestPoints: Point[] = [];
   const heartbeats: TimelineMessage[] = [];
   const crosses = new Map<string, Point>();
 
-  for (const stroke of strokes) {
-    if (stroke.sentAt < from || stroke.sentAt >= to) continue;
-    const y0 = rowY(stroke.from);
-    const y1 = rowY(stroke.to);
+  for (const message of messages) {
+    if (message.sentAt < from || message.sentAt >= to) continue;
+    const y0 = rowY(message.from);
+    const y1 = rowY(message.to);
     if (y0 === undefined) continue;
-    const x0 = (stroke.sentAt - from) * scale;
-    if (areHeartbeatsCollapsed && isHeartbeatTraffic(stroke.kind)) {
-      if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
+    const x0 = (message.sentAt - from) * scale;
+    if (areHeartbeatsCollapsed && isHeartbeatTraffic(message.kind)) {
+      if (message.kind === 'heartbeat') heartbeats.push(message);
       continue;
     }
     if (y1 === undefined) continue;
-    const isLost = stroke.end !== 'arrived' && stroke.end !== 'inFlight';
-    const stop = isLost
-      ? lostMessageEndY(stroke.end as LossReason, y0, y1, blockedMessageEndY(y0, y1, stroke.sentAt))
+    const isLost = message.end !== 'arrived' && message.end !== 'inFlight';
+    const endY = isLost
+      ? lostMessageEndY(message.end as LossReason, y0, y1, blockedMessageEndY(y0, y1, message.sentAt))
       : y1;
     // A held message has no arrival time, so its line has a short, fixed width.
-    const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + HELD_MESSAGE_WIDTH;
-    if (stroke.kind === 'appendEntriesSuccess' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
-    const lineStyle = isLost ? 'lost' : strokeStyleOf(stroke.kind);
-    paths.add(stroke, lineStyle, { x: x0, y: y0 }, { x: x1, y: stop }, !isLost && Number.isFinite(stroke.endAt));
-    if (stroke.ignored) ignoredRequestPoints.push({ x: x1, y: y1 });
+    const x1 = Number.isFinite(message.endAt) ? (message.endAt - from) * scale : x0 + HELD_MESSAGE_WIDTH;
+    if (message.kind === 'appendEntriesSuccess' && !isLost && x1 - x0 < MIN_REPLY_WIDTH) continue;
+    const lineStyle = isLost ? 'lost' : strokeStyleOf(message.kind);
+    paths.add(message, lineStyle, { x: x0, y: y0 }, { x: x1, y: endY }, !isLost && Number.isFinite(message.endAt));
+    if (message.ignored) ignoredRequestPoints.push({ x: x1, y: y1 });
     if (isLost) {
       // The blocked messages of one broadcast share a cross in each direction, at the latest end time.
-      const broadcastKey = `${stroke.from} ${stroke.sentAt} ${Math.sign(y1 - y0)} ${stroke.end === 'cut' ? '' : stroke.id}`;
+      const broadcastKey = `${message.from} ${message.sentAt} ${Math.sign(y1 - y0)} ${message.end === 'cut' ? '' : message.id}`;
       const existingCross = crosses.get(broadcastKey);
-      if (!existingCross || existingCross.x < x1) crosses.set(broadcastKey, { x: x1, y: stop });
+      if (!existingCross || existingCross.x < x1) crosses.set(broadcastKey, { x: x1, y: endY });
     }
   }
   return {
     paths: paths.paths(),
     ignoredRequestPoints,
     preVoteMarks: placePreVoteMarks(
-      strokes.filter(({ sentAt }) => sentAt >= from && sentAt < to),
+      messages.filter(({ sentAt }) => sentAt >= from && sentAt < to),
       (at) => (at - from) * scale,
       rowY,
     ),
@@ -144,11 +144,11 @@ const PRE_VOTE_MARK_SPACING = 26;
 
 /** Returns one mark per PreVote round, on the sender's row. `x` maps times to pixels. */
 export function placePreVoteMarks(
-  strokes: readonly TimelineMessage[],
+  messages: readonly TimelineMessage[],
   x: (at: Micros) => number,
   rowY: RowY,
 ): readonly RowMark[] {
-  const requests = strokes.filter(({ kind }) => kind === 'preVoteRequest');
+  const requests = messages.filter(({ kind }) => kind === 'preVoteRequest');
   const marks = sort(requests, ({ sentAt }) => sentAt).flatMap(({ from, kind, term, sentAt }) => {
     const y = rowY(from);
     return y === undefined ? [] : [{ x: x(sentAt), y, term: colorTermOfMessage(kind, term) }];
@@ -156,10 +156,10 @@ export function placePreVoteMarks(
   return dropOverlappingMarks(marks, PRE_VOTE_MARK_SPACING);
 }
 
-/** A message to a crashed server reaches its row, one over a cut link ends at `stop`, and any other ends partway. */
-export function lostMessageEndY(reason: LossReason, y0: number, y1: number, stop: number): number {
+/** A message to a crashed server reaches its row, one over a cut link ends at `blockedY`, and others end partway. */
+export function lostMessageEndY(reason: LossReason, y0: number, y1: number, blockedY: number): number {
   if (reason === 'down') return y1;
-  if (reason === 'cut') return stop;
+  if (reason === 'cut') return blockedY;
   return y0 + (y1 - y0) * LOSS_FRACTION;
 }
 

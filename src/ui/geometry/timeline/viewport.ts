@@ -10,7 +10,7 @@ import { clampZoomLevel, ZOOM_LEVEL_SPANS } from '../time-axis/zoom-steps.ts';
 
 /** The position of the origin, as a fraction of the width. */
 const ORIGIN_FRACTION = 0.86;
-const TILES_ACROSS = 4;
+const TILES_PER_PLOT_WIDTH = 4;
 /** A playhead that has left the plot on the left comes back at this fraction of the width. */
 const REENTRY_FRACTION = 0.3;
 /** Pixels to the left of the start of the run, so that its first marks are not cut in half. */
@@ -33,8 +33,8 @@ export interface RunExtent {
 
 /** `minWidthAfterOrigin` leaves room for the playhead's flag. */
 export function timelineScale(zoomLevel: number, width: number, minWidthAfterOrigin = 0): TimelineScale {
-  const tileDuration = ZOOM_LEVEL_SPANS[clampZoomLevel(zoomLevel)]! / TILES_ACROSS;
-  const tileWidth = Math.max(1, Math.round(width / TILES_ACROSS));
+  const tileDuration = ZOOM_LEVEL_SPANS[clampZoomLevel(zoomLevel)]! / TILES_PER_PLOT_WIDTH;
+  const tileWidth = Math.max(1, Math.round(width / TILES_PER_PLOT_WIDTH));
   const originX = Math.round(Math.min(width * ORIGIN_FRACTION, width - minWidthAfterOrigin));
   return { zoomLevel, tileDuration, tileWidth, scale: tileWidth / tileDuration, originX, width };
 }

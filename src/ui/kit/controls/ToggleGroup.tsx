@@ -9,9 +9,7 @@ export interface ToggleOption<Value extends string> {
   readonly ariaLabel?: string;
 }
 
-/**
- * A segmented control. It uses native radio buttons, so the browser provides the arrow keys and the single tab stop.
- */
+/** A segmented control. It uses native radio buttons, so the browser handles the arrow keys and the tab stop. */
 export function ToggleGroup<Value extends string>(props: {
   readonly label: string;
   readonly choices: readonly ToggleOption<Value>[];

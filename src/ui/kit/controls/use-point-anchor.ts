@@ -10,9 +10,7 @@ export interface ViewportPoint {
   readonly opensUpward?: boolean;
 }
 
-/**
- * Returns Base UI positioner props that put a popup's left edge at the point, or as close as the window allows.
- */
+/** Returns Base UI positioner props that put a popup's left edge at the point, or as close as the window allows. */
 export function usePointAnchor({ x, y, opensUpward = false }: ViewportPoint) {
   return useMemo(
     () =>
@@ -31,8 +29,8 @@ export function usePointAnchor({ x, y, opensUpward = false }: ViewportPoint) {
 }
 
 /**
- * The Playground stays in the document, hidden, while another page is open. Its `main` never has a box of its own, so
- * the parent decides.
+ * The Playground page stays in the document, hidden, while another page is open. Its `main` has no box even when it is
+ * visible, so this checks the parent's.
  */
 const isRendered = (main: Element): boolean => main.parentElement!.getClientRects().length > 0;
 

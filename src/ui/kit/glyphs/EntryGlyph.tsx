@@ -35,15 +35,15 @@ const LINES: Readonly<Record<EntryLook, { readonly width: number; readonly dashe
 export function EntryShape({ look, term = 0, isConfiguration, scale = 1, x = 0, y = 0, ...size }: EntryShapeProps) {
   const strokeWidth = scale * LINES[look].width;
   // A snapshot is a stack of two sheets, like the InstallSnapshot message.
-  const shift = look === 'snapshot' ? 3 * scale : 0;
-  const [width, height] = [size.width - strokeWidth - shift, size.height - strokeWidth - shift];
-  const [left, top] = [x + strokeWidth / 2, y + strokeWidth / 2 + shift];
-  const cut = Math.min(7 * scale, 0.27 * height);
+  const backSheetOffset = look === 'snapshot' ? 3 * scale : 0;
+  const [width, height] = [size.width - strokeWidth - backSheetOffset, size.height - strokeWidth - backSheetOffset];
+  const [left, top] = [x + strokeWidth / 2, y + strokeWidth / 2 + backSheetOffset];
+  const cornerCut = Math.min(7 * scale, 0.27 * height);
   const outline = (className: string | undefined, offset = 0) =>
     isConfiguration ? (
       <path
         className={className}
-        d={`M${left + cut},${top}h${width - cut}v${height - cut}l${-cut},${cut}H${left}V${top + cut}Z`}
+        d={`M${left + cornerCut},${top}h${width - cornerCut}v${height - cornerCut}l${-cornerCut},${cornerCut}H${left}V${top + cornerCut}Z`}
       />
     ) : (
       <rect className={className} x={left + offset} y={top - offset} {...{ width, height }} rx={3 * scale} />
@@ -54,7 +54,7 @@ export function EntryShape({ look, term = 0, isConfiguration, scale = 1, x = 0, 
       strokeWidth={strokeWidth}
       strokeDasharray={LINES[look].dashes?.map((length) => scale * length).join(' ')}
     >
-      {look === 'snapshot' && outline(styles.backSheet, shift)}
+      {look === 'snapshot' && outline(styles.backSheet, backSheetOffset)}
       {look === 'unknown' && outline(styles.backing)}
       {outline(styles[look])}
       {look === 'deleted' && <path className={styles.strike} d={`M${left},${top + height}l${width},${-height}`} />}

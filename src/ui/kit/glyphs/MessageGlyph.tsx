@@ -29,16 +29,11 @@ export type MessageGlyphKind =
 interface ShapeProps {
   readonly kind: MessageGlyphKind;
   readonly term: number;
-  /**
-   * The number of entries in an AppendEntries RPC, shown as +n. Pass 0 if the number is unknown, which shows only +.
-   */
+  /** The number of entries in an AppendEntries RPC, shown as +n. Pass 0 if it is unknown, which shows only +. */
   readonly entryCount?: number;
   /** Half the glyph's height, for example 11 in the cluster view and 14 in a legend. */
   readonly unit: number;
-  /**
-   * The direction of the arrowhead in radians, where 0 points to the right. If this is omitted, there is no
-   * arrowhead.
-   */
+  /** In radians, where 0 points to the right. Without a direction, there is no arrowhead. */
   readonly direction?: number;
   /** The smallest font size, in the drawing's own units. It keeps the text legible if the glyph is scaled down. */
   readonly minFontSize?: number;
@@ -69,13 +64,13 @@ export const MessageShape = memo(function MessageShape(props: ShapeProps) {
           transform={`rotate(${(direction * 180) / Math.PI})`}
         />
       )}
-      <Body kind={kind} count={entryCount} unit={unit} fontSize={Math.max(minFontSize, 1.25 * unit)} />
+      <Body kind={kind} entryCount={entryCount} unit={unit} fontSize={Math.max(minFontSize, 1.25 * unit)} />
     </g>
   );
 });
 
-function Body(props: { kind: MessageGlyphKind; count: number; unit: number; fontSize: number }) {
-  const { kind, count, unit, fontSize } = props;
+function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number; fontSize: number }) {
+  const { kind, entryCount, unit, fontSize } = props;
   switch (kind) {
     case 'requestVote':
       return (
@@ -119,11 +114,11 @@ function Body(props: { kind: MessageGlyphKind; count: number; unit: number; font
         <>
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
-            {...box(Math.max(1.25 * unit, (count > 9 ? 1.1 : 0.8) * fontSize), unit)}
+            {...box(Math.max(1.25 * unit, (entryCount > 9 ? 1.1 : 0.8) * fontSize), unit)}
             rx="2"
             strokeWidth="1.3"
           />
-          <TextOnTermFill text={count === 0 ? '+' : `+${count}`} size={fontSize} />
+          <TextOnTermFill text={entryCount === 0 ? '+' : `+${entryCount}`} size={fontSize} />
         </>
       );
     case 'appendEntriesSuccess':

@@ -99,7 +99,7 @@ interface ServerShapeProps extends ShapeProps {
 const MIN_RADIUS_FOR_LONG_NAME = 16;
 const NAME_SIZE_PER_RADIUS = 0.77;
 const LONG_NAME_SIZE_PER_RADIUS = 0.66;
-/** On a smaller server, the bullet's rims would cover the name. */
+/** On a smaller server, the rings around the term's bullet would cover the name. */
 const MIN_RADIUS_FOR_RIMS = 28;
 
 /** Draws a server, centered on (0, 0). The outline shows its role, and the bullet shows its term. */

@@ -5,7 +5,7 @@ import styles from './glyphs.module.css';
 
 interface ShapeProps {
   readonly term: number;
-  /** The radius of the filled part. Rims, which distinguish terms that share a color, are drawn outside it. */
+  /** The radius of the filled part. Rims are rings around it, which distinguish terms that share a color. */
   readonly radius: number;
   readonly x?: number;
   readonly y?: number;

@@ -1,4 +1,4 @@
-/** Finds the names that a translator must leave as they are, because they have to match the pictures and the paper. */
+/** Finds the names that a browser's page translation must not change, because they match the pictures and the paper. */
 
 const NAMES = [
   // Servers, clients, messages and rules: S1, node-2, C1, m13, RV-3

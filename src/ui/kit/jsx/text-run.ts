@@ -4,13 +4,13 @@ import { splitAtNames } from './names.ts';
 /** An inline element that holds text. It has its own tag name, so that no selector for `span` applies to it. */
 export const TEXT_RUN = 'text-run';
 
-/** Draws a name that translators leave as it is. */
+/** Draws a name that a browser's page translation leaves as it is. */
 export const untranslatedName = (...parts: readonly ReactNode[]): ReactElement =>
   createElement('var', { translate: 'no' }, ...parts);
 
 /**
- * Draws a sentence that mixes text and inline elements. A translator reorders, copies and removes those, so React must
- * never update them. The sentence is replaced as a whole instead.
+ * Draws a sentence that mixes text and inline elements. Page translation reorders, copies and removes those, so React
+ * must never update them. The sentence is replaced as a whole instead.
  * @param key must change whenever a part changes
  */
 export function sentence(key: string, parts: readonly ReactNode[]): ReactElement {

@@ -23,7 +23,7 @@ const PLAIN_TEXT_TAGS = new Set<unknown>(['option', 'textarea', 'title', 'desc',
 export function translatableProps(type: ElementType, props: Props): Props {
   const { children } = props;
   if (type === Fragment) return withChildren(props, wrapTexts(isText(children) ? [children] : children, htmlText));
-  // A component passes its children on to an element sooner or later.
+  // Components need no wrapping, because their children are wrapped when they reach a DOM element.
   if (typeof type !== 'string' || children === undefined) return props;
 
   const text = joinedText(children);

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { hasPassiveFocus } from '../../kit/controls/index.ts';
+import { wasFocusedWithoutKeyboard } from '../../kit/controls/index.ts';
 import { isCompleteAnswer } from '../../../content/lessons/grading.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
@@ -32,7 +32,7 @@ export function useLessonKeys(): void {
       // A control has passive focus if it was focused by a click or by code, so Enter is not meant for that control.
       const handled =
         event.key === 'Enter'
-          ? (target.closest(ACTIVATABLE) === null || hasPassiveFocus(target)) && advance(lesson)
+          ? (target.closest(ACTIVATABLE) === null || wasFocusedWithoutKeyboard(target)) && advance(lesson)
           : event.key === 'Backspace'
             ? goBack(lesson)
             : characterShortcutsEnabled && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);

@@ -19,7 +19,7 @@ import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import type { TimelineMark } from '../../store/index.ts';
 import { messageLabel } from '../../components/text/message-labels.ts';
-import { transferGaps } from '../../components/timeline/transfer-gaps.ts';
+import { leaderlessTimesAfterTransfers } from '../../components/timeline/transfer-gaps.ts';
 import { markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { IgnoredRequestMarks } from '../../components/timeline/shapes.tsx';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
@@ -169,7 +169,10 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
       ...horizontalPlacement,
     }));
   // For the labels of leadership transfers: how long the cluster had no leader, by event id.
-  const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lifelines.get(server) ?? []);
+  const gaps = leaderlessTimesAfterTransfers(
+    props.diagram.marks,
+    (server) => props.diagram.lifelines.get(server) ?? [],
+  );
   const labeledEvents = new Set(chainEvents.map(({ id }) => id));
   const markLabels = props.diagram.marks
     .filter(

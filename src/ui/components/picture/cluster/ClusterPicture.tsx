@@ -18,7 +18,7 @@ import { type ClusterDrawing, drawCluster } from './drawing.ts';
 import { MessageArrow } from './MessageArrow.tsx';
 import { Network } from './Network.tsx';
 
-/** The servers, the clients and the network between them, with the focus's messages as labeled arrows. */
+/** The servers, the clients and the network between them, with the scene's messages as labeled arrows. */
 export function ClusterPicture(props: PictureViewProps) {
   const { scene, width, height } = props;
   const drawing = drawCluster(props);
@@ -50,7 +50,7 @@ interface ServerProps {
   readonly layout: ClusterLayout;
 }
 
-/** The radius of a timer's ring, in server radii. A diamond or a crown is wider than a follower's circle. */
+/** The radius of a timer's ring, in server radii. The other roles' symbols are wider than a follower's circle. */
 const TIMER_RADII = { follower: 1.22, otherRoles: 1.42 };
 
 function Server({ scene: { focus, activity }, server, layout }: ServerProps) {

@@ -10,7 +10,7 @@ import type { DrawnLinkFault } from './routing.ts';
 
 /** The links between the servers, and their faults. Lines are interrupted where they would run through a label. */
 export function Network({ scene, drawing }: { readonly scene: Scene; readonly drawing: ClusterDrawing }) {
-  const { links, bands, linkFaults, labels } = drawing;
+  const { links, partitionBands, linkFaults, labels } = drawing;
   const labelBoxes = labels.map(({ box }) => box);
   const linkPath = (isEmphasized: boolean): string =>
     segmentsPath(
@@ -18,7 +18,7 @@ export function Network({ scene, drawing }: { readonly scene: Scene; readonly dr
         .filter((link) => link.isEmphasized === isEmphasized)
         .flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)),
     );
-  const bandPath = segmentsPath(bands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
+  const bandPath = segmentsPath(partitionBands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
   return (
     <g data-draws={scene.network.cuts.length > 0 ? 'partition' : undefined}>
       <path className={styles.link} d={linkPath(false)} />

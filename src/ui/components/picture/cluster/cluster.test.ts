@@ -111,10 +111,10 @@ describe('network faults', () => {
     ['two neighbors', partition(['S1', 'S2'], ['S3', 'S4', 'S5'])],
     ['the top server', partition(['S1'], ['S2', 'S3', 'S4', 'S5'])],
   ])('fences off %s with a band, at which messages are lost', (_, step) => {
-    const { bands, linkFaults, messages } = drawCluster(
+    const { partitionBands, linkFaults, messages } = drawCluster(
       propsOf(sceneAfter([step, HEARTBEAT], { messages: [{ to: 4 }] })),
     );
-    expect(bands).not.toEqual([]);
+    expect(partitionBands).not.toEqual([]);
     expect(linkFaults).toEqual([]);
     expect(messages).toMatchObject([{ message: { status: 'lost', lossReason: 'cut' } }]);
     expect(messages[0]!.coveredShare).toBeLessThan(0.5);

@@ -19,7 +19,7 @@ export function describeCluster(
 ): string {
   const withLines = (name: string, lines: readonly ClusterLabelLine[]): string =>
     [name, ...lines.map(({ text }) => text)].join(', ');
-  const { bands, links, notes } = networkFaults(scene.network, layout);
+  const { partitionBands, links, notes } = networkFaults(scene.network, layout);
   const sentences = [
     'Cluster',
     ...scene.servers.map((server) =>
@@ -29,7 +29,7 @@ export function describeCluster(
       ),
     ),
     ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLabelLines(scene, id, hidesVerdicts))),
-    ...(bands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
+    ...(partitionBands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
     ...notes.map((lines) => lines.join(' ')),
     ...scene.messages.map(describeMessage),

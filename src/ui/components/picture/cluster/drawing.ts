@@ -27,13 +27,13 @@ export interface ClusterDrawing {
   readonly messages: readonly DrawnMessage[];
   /** The working links that have no arrow on them. */
   readonly links: readonly PlainLink[];
-  readonly bands: readonly PartitionBand[];
+  readonly partitionBands: readonly PartitionBand[];
   readonly linkFaults: readonly DrawnLinkFault[];
   /** Each label has a term, whose color its lines may use. */
   readonly labels: readonly (PlacedClusterLabel<ClusterLabelLine> & { readonly term: number })[];
 }
 
-type Request = ClusterLabelRequest<ClusterLabelLine> & { readonly term?: number };
+type LabelRequest = ClusterLabelRequest<ClusterLabelLine> & { readonly term?: number };
 
 const CORNER_COUNT = 4;
 /** A smaller picture leaves out optional labels, such as "Follower". */
@@ -47,20 +47,24 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
   const layout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0);
   const clients = clientPositions(clientIds.slice(0, CORNER_COUNT), layout);
   const endpoints = endpointsOf(layout, clients, scene.focus.fields?.includes('electionTimer') === true);
-  const { bands, links: faults, notes } = networkFaults(scene.network, layout);
-  const { messages, linkFaults } = routeLines(scene.messages, faults, { endpoints, bands, frame: layout.frame });
+  const { partitionBands, links: faults, notes } = networkFaults(scene.network, layout);
+  const { messages, linkFaults } = routeLines(scene.messages, faults, {
+    endpoints,
+    partitionBands,
+    frame: layout.frame,
+  });
 
-  const symbolRequest = (name: string, lines: readonly ClusterLabelLine[], direction: Point): Request => ({
+  const symbolRequest = (name: string, lines: readonly ClusterLabelLine[], direction: Point): LabelRequest => ({
     subject: { kind: 'symbol', box: endpoints.get(name)!.box, preferredDirection: direction },
     lines,
   });
-  const isLow = height < MIN_HEIGHT_FOR_ALL_LABELS;
+  const isShort = height < MIN_HEIGHT_FOR_ALL_LABELS;
   const serverRequests = scene.servers.flatMap((server) => {
     if (!isServerInFocus(scene.focus, server.id)) return [];
-    const details = serverDetailLines(scene, server, isLow);
+    const details = serverDetailLines(scene, server, isShort);
     const role = roleLine(server);
     const isCrowded =
-      layout.shape === 'grid' || ((isLow || width < MIN_WIDTH_FOR_ALL_LABELS) && scene.focus.servers === undefined);
+      layout.shape === 'grid' || ((isShort || width < MIN_WIDTH_FOR_ALL_LABELS) && scene.focus.servers === undefined);
     const lines = role.isOptional && isCrowded ? details : [role, ...details];
     return symbolRequest(`S${server.id}`, lines, outwardDirection(layout, server.id));
   });
@@ -70,13 +74,13 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     const request = symbolRequest(`C${id}`, lines, { x: 0, y: y < layout.center.y ? 1 : -1 });
     return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };
   });
-  const hasDetails = ({ lines }: Request): boolean => lines.some(({ isOptional }) => !isOptional);
-  const requests: readonly Request[] = [
+  const hasDetails = ({ lines }: LabelRequest): boolean => lines.some(({ isOptional }) => !isOptional);
+  const requests: readonly LabelRequest[] = [
     ...notes.map((lines) => noteRequest(lines, layout)),
     ...clientRequests,
     ...serverRequests.filter(hasDetails),
     ...groups(messages, ({ message }) => labelKey(message)).map(([, group]) => messageRequest(group, scene)),
-    ...faultRequests(bands, linkFaults),
+    ...faultRequests(partitionBands, linkFaults),
     ...serverRequests.filter((request) => !hasDetails(request)),
   ];
   const symbols = [
@@ -84,8 +88,8 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     ...linkFaults.map(({ mark }) => boxAround(mark, { width: 28, height: 28 })),
   ];
   const routes = messages.map((drawn) => drawn.route);
-  const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], bands.length > 0);
-  const otherLines = [...bands, ...links.filter(({ isEmphasized }) => isEmphasized)].map(({ a, b }) =>
+  const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], partitionBands.length > 0);
+  const otherLines = [...partitionBands, ...links.filter(({ isEmphasized }) => isEmphasized)].map(({ a, b }) =>
     pointsAlong(a, b),
   );
   const labels = placeClusterLabels(requests, {
@@ -95,7 +99,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     otherLines: [...otherLines, ...messages.filter(({ message }) => message.status === 'inFlight').map(glyphOutline)],
     textSize: layout.textSize,
   }).flatMap((label, i) => (label === null ? [] : { ...label, term: requests[i]!.term ?? 0 }));
-  return { layout, clients, messages, links, bands, linkFaults, labels };
+  return { layout, clients, messages, links, partitionBands, linkFaults, labels };
 }
 
 /** Returns points around the glyph of a message in flight. The clearance of a label covers the rest of the glyph. */
@@ -127,7 +131,7 @@ function labelKey(message: SceneMessage): string {
   return [type.endsWith('Response') ? to : from, term, ...messageLines(message)].join();
 }
 
-function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: Scene): Request {
+function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: Scene): LabelRequest {
   const messages = group.map(({ message }) => message);
   const { kind, term, client } = messages[0]!;
   const [name, ...fields] = messageLines(messages[0]!);
@@ -166,7 +170,7 @@ function endpointsText(messages: readonly SceneMessage[]): string {
 const faultLine = (text: string): ClusterLabelLine => ({ text, isBold: true, tone: 'danger' });
 
 /** A note about the whole network goes in a corner. */
-function noteRequest(lines: readonly string[], { frame }: ClusterLayout): Request {
+function noteRequest(lines: readonly string[], { frame }: ClusterLayout): LabelRequest {
   const points = [frame.top, frame.bottom].flatMap((y) => [frame.left, frame.right].map((x) => ({ x, y })));
   return { subject: { kind: 'points', points }, lines: lines.map(faultLine) };
 }
@@ -174,13 +178,18 @@ function noteRequest(lines: readonly string[], { frame }: ClusterLayout): Reques
 /** The places along a band that are tried for its label. The ends come first, because messages cross the middle. */
 const BAND_LABEL_FRACTIONS = [1, 0, 0.9, 0.1, 0.8, 0.2, 0.65, 0.35, 0.5];
 
-function faultRequests(bands: readonly PartitionBand[], links: readonly DrawnLinkFault[]): readonly Request[] {
-  const points = BAND_LABEL_FRACTIONS.flatMap((fraction) => bands.map(({ a, b }) => pointBetween(a, b, fraction)));
+function faultRequests(
+  partitionBands: readonly PartitionBand[],
+  links: readonly DrawnLinkFault[],
+): readonly LabelRequest[] {
+  const points = BAND_LABEL_FRACTIONS.flatMap((fraction) =>
+    partitionBands.map(({ a, b }) => pointBetween(a, b, fraction)),
+  );
   const lines = [faultLine('Partition')];
-  const bandRequest: Request = { subject: { kind: 'points', points }, lines, detachedLines: lines };
+  const bandRequest: LabelRequest = { subject: { kind: 'points', points }, lines, detachedLines: lines };
   return [
-    ...(bands.length > 0 ? [bandRequest] : []),
-    ...groups(links, ({ label }) => label).map(([label, group]): Request => {
+    ...(partitionBands.length > 0 ? [bandRequest] : []),
+    ...groups(links, ({ label }) => label).map(([label, group]): LabelRequest => {
       const routes = group.map(({ route, mark }) =>
         pointsAlong(pointBetween(mark, route[0]!, 0.3), pointBetween(mark, route.at(-1)!, 0.3)),
       );

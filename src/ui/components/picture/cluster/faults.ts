@@ -1,10 +1,10 @@
-/** Decides how the cluster picture shows network faults: a band for a partition, and marks on single links. */
+/** Decides how the cluster picture shows network faults: a thick band for a partition, and marks on single links. */
 import { cross, groups } from 'd3';
 import { formatDuration, formatPerMille, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { NetworkState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { partitionBands } from '../../../geometry/picture/cluster/bands.ts';
+import { findPartitionBands } from '../../../geometry/picture/cluster/bands.ts';
 import type { ClusterLayout } from '../../../geometry/picture/cluster/layout.ts';
 import { distance, type Point, pointBetween } from '../../../geometry/plane.ts';
 import type { PartitionBand } from '../../../geometry/cluster/partition.ts';
@@ -25,7 +25,7 @@ export interface PlainLink {
 }
 
 export interface NetworkFaults {
-  readonly bands: readonly PartitionBand[];
+  readonly partitionBands: readonly PartitionBand[];
   readonly links: readonly LinkFault[];
   /** The faults that have no mark. Each note is a list of lines. */
   readonly notes: readonly (readonly string[])[];
@@ -42,21 +42,21 @@ export const partitionLines = ({ sides }: NetworkState): readonly string[] => [
 
 export function networkFaults(network: NetworkState, layout: ClusterLayout): NetworkFaults {
   const { sides, cuts, settings } = network;
-  const bands = partitionBands(sides, layout);
+  const partitionBands = findPartitionBands(sides, layout);
   const sideOf = (id: ServerId): number => sides.findIndex((side) => side.includes(id));
   const isAcrossPartition = ([from, to]: readonly ServerId[]): boolean => sideOf(from!) !== sideOf(to!);
   const links = [
-    ...cutFaults(bands.length > 0 ? cuts.filter((cut) => !isAcrossPartition(cut)) : cuts),
+    ...cutFaults(partitionBands.length > 0 ? cuts.filter((cut) => !isAcrossPartition(cut)) : cuts),
     ...degradedFaults(network),
   ];
   const canMarkLinks = layout.shape !== 'grid' && links.length <= MAX_MARKED_LINKS;
   const hasOtherFaults = links.some(({ from, to }) => !isAcrossPartition([from, to]));
   const notes = [
-    sides.length > 0 && bands.length === 0 ? partitionLines(network) : [],
+    sides.length > 0 && partitionBands.length === 0 ? partitionLines(network) : [],
     hasOtherFaults && !canMarkLinks ? ['Some links are cut, slow or flaky'] : [],
     settings.loss > 0 ? [`Message loss: ${formatPerMille(settings.loss)}`] : [],
   ];
-  return { bands, links: canMarkLinks ? links : [], notes: notes.filter(({ length }) => length > 0) };
+  return { partitionBands, links: canMarkLinks ? links : [], notes: notes.filter(({ length }) => length > 0) };
 }
 
 function cutFaults(cuts: NetworkState['cuts']): readonly LinkFault[] {
@@ -95,7 +95,7 @@ export function plainLinks(
   { network: { cuts }, servers }: Scene,
   { positions, radius, shape }: ClusterLayout,
   otherLines: readonly Pick<LinkFault, 'from' | 'to'>[],
-  hasBands: boolean,
+  hasPartitionBands: boolean,
 ): readonly PlainLink[] {
   const ids = shape === 'ring' || positions.length === 2 ? positions.map((_, i) => i + 1) : [];
   const isCut = (from: ServerId, to: ServerId): boolean => cuts.some((cut) => cut[0] === from && cut[1] === to);
@@ -105,7 +105,8 @@ export function plainLinks(
     .map(([from, to]) => {
       const [a, b] = [positions[from - 1]!, positions[to - 1]!];
       const inset = (LINK_END_RADII * radius) / distance(a, b);
-      const isEmphasized = cuts.length > 0 && !hasBands && [from, to].every((id) => servers[id - 1]!.status !== 'down');
+      const isEmphasized =
+        cuts.length > 0 && !hasPartitionBands && [from, to].every((id) => servers[id - 1]!.status !== 'down');
       return { a: pointBetween(a, b, inset), b: pointBetween(b, a, inset), isEmphasized };
     });
 }

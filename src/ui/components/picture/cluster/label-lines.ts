@@ -30,18 +30,19 @@ const OUTCOMES_SHOWN_BY_REPLIES: ReadonlySet<EventOutcome['what']> = new Set([
   'rejectsEntries',
   'followsLeader',
 ]);
-/** An event's outcomes are listed by importance. In time, a new term comes first and a commit last. */
-const TIME_ORDER: Readonly<Partial<Record<EventOutcome['what'], number>>> = { adoptsTerm: -1, commits: 1 };
+/** An event lists its outcomes by importance. Chronologically, a new term comes first and a commit comes last. */
+const CHRONOLOGICAL_RANK: Readonly<Partial<Record<EventOutcome['what'], number>>> = { adoptsTerm: -1, commits: 1 };
 /** A longer value is replaced by its shorter form, if it has one. */
 const MAX_VALUE_LENGTH = 40;
 const MAX_ACTION_LINES = 2;
+const VOTE_GRANTED = 1;
 
 /** Returns the lines that follow a server's role: the focus's fields, what it just did, and its votes. */
-export function serverDetailLines(scene: Scene, server: ServerState, isLow = false): readonly ClusterLabelLine[] {
+export function serverDetailLines(scene: Scene, server: ServerState, isShort = false): readonly ClusterLabelLine[] {
   const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
   return [
     ...fieldLines(scene, server),
-    ...actionLines(scene, server, isLow),
+    ...actionLines(scene, server, isShort),
     ...timerLines(scene, server),
     ...(server.transferee ? [{ text: `Transferring to S${server.transferee}`, isBold: true }] : []),
     ...voteLines(scene, server),
@@ -77,14 +78,14 @@ function timerLines({ focus, activity }: Scene, { id, role, status }: ServerStat
 function actionLines(
   { focus, activity }: Scene,
   { id, role, status, currentTerm }: ServerState,
-  isLow: boolean,
+  isShort: boolean,
 ): readonly ClusterLabelLine[] {
   if (status === 'down') return [];
   const isWorthSaying = (outcome: EventOutcome): boolean => {
     // A vote or a leader of an earlier term would be mistaken for a current one.
     if ((outcome.what === 'votes' || outcome.what === 'followsLeader') && outcome.term < currentTerm) return false;
     if (outcome.what === 'votes') return !focus.fields?.includes('votedFor');
-    // The bullet already shows a follower's new term.
+    // The server's symbol already shows a follower's new term.
     if (outcome.what === 'adoptsTerm') return outcome.previousRole === 'leader' && role !== 'leader';
     if (outcome.what === 'followsLeader') return outcome.previousRole !== 'follower';
     if (outcome.what === 'receivesHeartbeat' && !focus.fields?.includes('electionTimer')) return false;
@@ -95,9 +96,9 @@ function actionLines(
   };
   const allEvents = activity[id - 1]!.recentOutcomes;
   // The newest event comes first. Leave out the election that made the server the leader, and everything before it.
-  const winPosition = allEvents.findIndex((outcomes) => outcomes.some(({ what }) => what === 'becomesLeader'));
+  const electionWinIndex = allEvents.findIndex((outcomes) => outcomes.some(({ what }) => what === 'becomesLeader'));
   const events = allEvents
-    .slice(0, winPosition < 0 ? undefined : winPosition)
+    .slice(0, electionWinIndex < 0 ? undefined : electionWinIndex)
     .map((outcomes) => outcomes.filter(isWorthSaying));
   const ignoredSenders = new Set(events.flat().flatMap((outcome) => (outcome.what === 'ignores' ? outcome.from : [])));
   const labelOf = (outcome: EventOutcome): string =>
@@ -107,9 +108,9 @@ function actionLines(
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
   return outcomes
-    .filter(({ what }) => !isLow || !OUTCOMES_SHOWN_BY_REPLIES.has(what))
+    .filter(({ what }) => !isShort || !OUTCOMES_SHOWN_BY_REPLIES.has(what))
     .slice(0, MAX_ACTION_LINES)
-    .sort((a, b) => (TIME_ORDER[a.what] ?? 0) - (TIME_ORDER[b.what] ?? 0))
+    .sort((a, b) => (CHRONOLOGICAL_RANK[a.what] ?? 0) - (CHRONOLOGICAL_RANK[b.what] ?? 0))
     .map((outcome) => ({ text: labelOf(outcome), isBold: true }));
 }
 
@@ -121,7 +122,7 @@ function voteLines(
   const isAboutVotes = focus.fields?.includes('votedFor') || messages.some(({ type }) => type.endsWith('VoteResponse'));
   if (votes.length === 0 || !isAboutVotes) return [];
   const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, id);
-  const voters = servers.filter((server) => votes[server.id] === 1).map((server) => server.id);
+  const voters = servers.filter((server) => votes[server.id] === VOTE_GRANTED).map((server) => server.id);
   const noun = role === 'candidate' ? 'vote' : 'pre-vote';
   return quorumRows(configuration, voters).map(({ group, agreeingServers }) => ({
     text: `Has received ${pluralize(agreeingServers.length, noun, `${noun}s`)}${group === 'all' ? '' : ` in C_${group}`}`,

@@ -31,7 +31,7 @@ interface Endpoint {
 
 interface Surroundings {
   readonly endpoints: ReadonlyMap<string, Endpoint>;
-  readonly bands: readonly PartitionBand[];
+  readonly partitionBands: readonly PartitionBand[];
   readonly frame: Box;
 }
 
@@ -48,7 +48,7 @@ const BAND_CLEARANCE = 24;
 /** The places along a link that are tried for the cross of a cut, best first. */
 const CROSS_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3];
 /** A cross that is this far from all other routes can't be mistaken for theirs. */
-const AMPLE_CLEARANCE = 24;
+const MAX_USEFUL_CLEARANCE = 24;
 
 /** Returns the servers and clients by their names, such as S1 and C1. */
 export function endpointsOf(
@@ -80,14 +80,14 @@ export function routeLines(
   allFaults: readonly LinkFault[],
   surroundings: Surroundings,
 ): { readonly messages: readonly DrawnMessage[]; readonly linkFaults: readonly DrawnLinkFault[] } {
-  const { endpoints, bands } = surroundings;
+  const { endpoints, partitionBands } = surroundings;
   const messages = allMessages.filter((message) => endpointNames(message).every((name) => endpoints.has(name)));
   const faults = allFaults.filter((fault) => !messages.some((message) => wasLostAt(message, fault)));
   const routes = routesOf([...messages, ...faults], surroundings);
   return {
     messages: messages.map((message) => {
       const route = routes.get(message)!;
-      return { message, route, coveredShare: coveredShare(message, route, bands) };
+      return { message, route, coveredShare: coveredShare(message, route, partitionBands) };
     }),
     linkFaults: faults.map((fault) => {
       const route = routes.get(fault)!;
@@ -121,12 +121,14 @@ function routesOf(lines: readonly Line[], { endpoints, frame }: Surroundings): R
 function coveredShare(
   { status, progress, lossReason }: SceneMessage,
   route: Route,
-  bands: readonly PartitionBand[],
+  partitionBands: readonly PartitionBand[],
 ): number {
   if (status === 'inFlight') return LEAVING_SHARE + (ARRIVING_SHARE - LEAVING_SHARE) * (progress ?? HELD_PROGRESS);
   if (status !== 'lost') return 1;
-  const atBand = route.findIndex((point) => bands.some(({ a, b }) => distanceToSegment(point, a, b) < BAND_CLEARANCE));
-  if (lossReason === 'cut' && atBand >= 0) return atBand / (route.length - 1);
+  const bandPointIndex = route.findIndex((point) =>
+    partitionBands.some(({ a, b }) => distanceToSegment(point, a, b) < BAND_CLEARANCE),
+  );
+  if (lossReason === 'cut' && bandPointIndex >= 0) return bandPointIndex / (route.length - 1);
   return lossReason === 'down' ? NEAR_RECIPIENT : PAST_MIDDLE;
 }
 
@@ -135,6 +137,6 @@ function clearestPoint(route: Route, allRoutes: readonly Route[]): Point {
   const otherPoints = allRoutes.filter((other) => other !== route).flat();
   const candidates = CROSS_FRACTIONS.map((fraction) => pointOnRoute(route, fraction));
   return greatest(candidates, (point) =>
-    Math.min(AMPLE_CLEARANCE, ...otherPoints.map((other) => distance(point, other))),
+    Math.min(MAX_USEFUL_CLEARANCE, ...otherPoints.map((other) => distance(point, other))),
   )!;
 }

@@ -34,9 +34,12 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
   const yOf = (message: SceneMessage, server: ServerId): number | undefined => {
     const rowY = rowYs.get(server);
     // Replies take the outer places, so that their arrows enclose those of the requests.
-    const rank = (other: SceneMessage): number => (isReply(other) ? Math.sign(2 * server - other.from - other.to) : 0);
-    const own = messages.filter(({ from, to }) => from === server || to === server).sort((a, b) => rank(a) - rank(b));
-    const attachmentKeys = [...new Set(own.map((other) => attachmentKeyOf(other, server)))];
+    const sortRank = (other: SceneMessage): number =>
+      isReply(other) ? Math.sign(2 * server - other.from - other.to) : 0;
+    const messagesAtServer = messages
+      .filter(({ from, to }) => from === server || to === server)
+      .sort((a, b) => sortRank(a) - sortRank(b));
+    const attachmentKeys = [...new Set(messagesAtServer.map((other) => attachmentKeyOf(other, server)))];
     const spacing = Math.min(SPACING, (2 * SPACING) / attachmentKeys.length);
     return rowY === undefined
       ? rowY

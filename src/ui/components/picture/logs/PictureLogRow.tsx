@@ -29,7 +29,7 @@ interface PictureLogRowProps {
   readonly hidesVerdicts: boolean;
 }
 
-/** A lower row has no room for a server's full symbol. */
+/** A shorter row has no room for a server's full symbol. */
 const MIN_PITCH_FOR_SYMBOL = 55;
 
 /** One server in the logs view: its symbol, its log, and everything that is said about them. */
@@ -39,8 +39,8 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
   const details = scene.logDetails[server.id - 1]!;
   const y = rowY(rows, row);
   const [top, bottom] = [y - rows.cellHeight / 2, y + rows.cellHeight / 2];
-  const below = planSpaceBelow(scene, layout, row);
-  const deletedInCells = below.deletedHeight > 0 ? [] : below.deleted;
+  const spaceBelow = planSpaceBelow(scene, layout, row);
+  const deletedInCells = spaceBelow.deletedHeight > 0 ? [] : spaceBelow.deleted;
   const deletionNote: readonly NoteLine[] =
     deletedInCells.length > 0 ? [{ text: deletionText(server, details), tone: 'danger', isBold: true }] : [];
   const lane = planLane(scene, layout, row);
@@ -54,13 +54,13 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
         deletedEntries={deletedInCells}
       />
       <RowPointers pointers={layout.pointers[row]!} {...{ columns, top, bottom }} right={logsRight + 30} />
-      {below.deletedHeight > 0 && (
+      {spaceBelow.deletedHeight > 0 && (
         <DeletedEntries
-          entries={below.deleted}
+          entries={spaceBelow.deleted}
           label={deletionLabel(server, details)}
           {...{ columns, showsCommands }}
-          top={bottom + below.height - below.deletedHeight}
-          height={below.deletedHeight}
+          top={bottom + spaceBelow.height - spaceBelow.deletedHeight}
+          height={spaceBelow.deletedHeight}
         />
       )}
       {!hidesVerdicts && details.conflictingApplication && (
@@ -97,7 +97,7 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
   );
 }
 
-/** Deleted entries are drawn below a high row. Otherwise, they are drawn in its cells, and a note names them. */
+/** Deleted entries are drawn below a tall row. Otherwise, they are drawn in its cells, and a note names them. */
 function planSpaceBelow(scene: Scene, { servers, columns, pointers, deletedHeights }: LogsLayout, row: number) {
   const deleted = scene.logDetails[servers[row]!.id - 1]!.deletedEntries.filter(({ index }) =>
     hasColumn(columns, index),

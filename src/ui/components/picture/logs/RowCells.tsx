@@ -71,7 +71,7 @@ export function RowCells(props: RowCellsProps) {
           if (deleted) return <g key={index}>{drawEntry(deleted, 'deleted', box)}</g>;
           return <PictureEntry key={index} look="missing" box={box} />;
         }
-        const isShared = deleted !== undefined && columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES;
+        const sharesCellWithDeleted = deleted !== undefined && columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES;
         const divider = box.left + DELETED_SHARE * columns.cellWidth;
         return (
           <Target
@@ -81,8 +81,8 @@ export function RowCells(props: RowCellsProps) {
             box={insetBox(box, -5)}
           >
             <g data-draws={`entry:${id}:${index}`}>
-              {isShared && drawEntry(deleted, 'deleted', { ...box, right: divider - 2 })}
-              {drawEntry(entry, entryState(entry), isShared ? { ...box, left: divider + 2 } : box)}
+              {sharesCellWithDeleted && drawEntry(deleted, 'deleted', { ...box, right: divider - 2 })}
+              {drawEntry(entry, entryState(entry), sharesCellWithDeleted ? { ...box, left: divider + 2 } : box)}
             </g>
           </Target>
         );

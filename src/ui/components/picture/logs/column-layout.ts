@@ -67,11 +67,13 @@ export function layOutColumns(scene: Scene, { left, right }: Extent, content: Co
       entryColumns.last >= each.logs.longestLogLength,
   );
   const allColumns = canExtend ? extendColumns(entryColumns, notesRight) : entryColumns;
-  // Empty slots lead the eye to whatever is beside the logs. If nothing is, a few are enough.
-  const lastWithSpare = Math.max(1, ...scenes.map(lastWantedIndex)) + MAX_EMPTY_COLUMNS;
-  const lastUseful =
-    fieldColumns.length > 0 ? Infinity : Math.max(lastWithSpare, hasArrows || hasNotes ? entryColumns.last : 0);
-  const columns = { ...allColumns, last: Math.min(allColumns.last, lastUseful) };
+  // Empty slots connect each log to the columns of fields on its right. Without such columns, a few slots are enough.
+  const lastIndexWithEmptySlots = Math.max(1, ...scenes.map(lastWantedIndex)) + MAX_EMPTY_COLUMNS;
+  const lastUsefulIndex =
+    fieldColumns.length > 0
+      ? Infinity
+      : Math.max(lastIndexWithEmptySlots, hasArrows || hasNotes ? entryColumns.last : 0);
+  const columns = { ...allColumns, last: Math.min(allColumns.last, lastUsefulIndex) };
   const logsRight = columnRight(columns, columns.last);
   const notes = hasNotes ? { left: logsRight + arrowsWidth, right: notesRight } : null;
   return { columns, logsRight, hasArrows, notes, fieldColumns };
@@ -85,17 +87,17 @@ function placeFieldColumns(
   space: Extent,
 ): readonly FieldColumn[] {
   const columns: FieldColumn[] = [];
-  let used = 0;
+  let usedWidth = 0;
   for (const field of fields) {
     const titleWidth = lineWidth(SERVER_FIELDS[field].title, MIN_TEXT_SIZE, true) + 8;
     const valueWidths = servers.map((server) => lineWidth(fieldValue(scene, server, field).texts[0]!, 24, true) + 18);
-    const freeWidth = space.right - space.left - used;
+    const freeWidth = space.right - space.left - usedWidth;
     if (titleWidth > freeWidth) break;
     const width = Math.max(titleWidth, Math.min(freeWidth, MAX_FIELD_WIDTH, Math.max(...valueWidths)));
-    columns.push({ field, left: used, right: used + width });
-    used += width + FIELD_GAP;
+    columns.push({ field, left: usedWidth, right: usedWidth + width });
+    usedWidth += width + FIELD_GAP;
   }
-  const offset = space.right - used + FIELD_GAP;
+  const offset = space.right - usedWidth + FIELD_GAP;
   return columns.map(({ field, left, right }) => ({ field, left: left + offset, right: right + offset }));
 }
 

@@ -46,7 +46,7 @@ type SizedFooterLine = FooterLine & { readonly size: number };
 type PlacedFooterLine = SizedFooterLine & { readonly y: number };
 
 /** Larger clusters show only the servers in the focus. */
-const COMFORTABLE_SERVER_COUNT = 5;
+const MAX_SERVERS_ALWAYS_SHOWN = 5;
 const MIN_PITCH_WITH_BRACKETS = 56;
 const MIN_WIDTH_FOR_COMMANDS = 100;
 /** In a narrower view, the footer takes the place of the notes beside the logs. */
@@ -129,8 +129,8 @@ function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean):
       hasColumn(columnLayout.columns, index),
     );
     const space = row === servers.length - 1 && hasLabels ? footerTop - lastRowBottom : rows.gap;
-    const free = space - (pointers[row]!.length > 0 ? LABEL_HEIGHT : 0) - 2 * DELETED_CLEARANCE;
-    return hasDeleted && free >= MIN_DELETED_HEIGHT ? Math.min(MAX_DELETED_HEIGHT, free) : 0;
+    const heightForDeleted = space - (pointers[row]!.length > 0 ? LABEL_HEIGHT : 0) - 2 * DELETED_CLEARANCE;
+    return hasDeleted && heightForDeleted >= MIN_DELETED_HEIGHT ? Math.min(MAX_DELETED_HEIGHT, heightForDeleted) : 0;
   });
   const rowsBottom = Math.min(INDEX_ROW_HEIGHT + rowsHeight, lastRowBottom + MAX_HEIGHT_BELOW_ROWS);
   return {
@@ -155,10 +155,12 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const maxRowsHeight = height - INDEX_ROW_HEIGHT - footerLineHeight(MIN_TEXT_SIZE);
   const maxRowCount = Math.max(1, Math.floor(maxRowsHeight / MIN_ROW_PITCH));
-  const { servers, omittedCount } = chooseTableServers(scene, COMFORTABLE_SERVER_COUNT, maxRowCount);
-  const heightOfRows = (starts: readonly number[]) => servers.length * MIN_ROW_PITCH + starts.length * PARTITION_HEIGHT;
-  const starts = findPartitionRows(scene, servers);
-  const partitionRows = starts?.length && heightOfRows(starts) > maxRowsHeight ? null : starts;
+  const { servers, omittedCount } = chooseTableServers(scene, MAX_SERVERS_ALWAYS_SHOWN, maxRowCount);
+  const heightOfRows = (partitionStartRows: readonly number[]) =>
+    servers.length * MIN_ROW_PITCH + partitionStartRows.length * PARTITION_HEIGHT;
+  const partitionStartRows = findPartitionRows(scene, servers);
+  const partitionRows =
+    partitionStartRows?.length && heightOfRows(partitionStartRows) > maxRowsHeight ? null : partitionStartRows;
   // The heading of a split view already states the violation.
   const conflict = hidesVerdicts || otherScene ? '' : conflictText(scene);
   const texts: readonly FooterLine[] = [
@@ -180,13 +182,13 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
 /** Returns null if the rows of some side of the partition are not next to each other. */
 function findPartitionRows({ network }: Scene, servers: readonly ServerState[]): readonly number[] | null {
   const sideByRow = servers.map(({ id }) => network.sides.findIndex((side) => side.includes(id)));
-  const starts = sideByRow.flatMap((side, row) => (row > 0 && side !== sideByRow[row - 1] ? [row] : []));
-  return starts.length < new Set(sideByRow).size ? starts : null;
+  const partitionStartRows = sideByRow.flatMap((side, row) => (row > 0 && side !== sideByRow[row - 1] ? [row] : []));
+  return partitionStartRows.length < new Set(sideByRow).size ? partitionStartRows : null;
 }
 
 function hasRoomForCommands({ logs, servers }: Scene, columns: LogColumns, { cellHeight }: LogRows): boolean {
   if (columns.cellWidth >= MIN_WIDTH_FOR_COMMANDS) return true;
-  if (servers.length > COMFORTABLE_SERVER_COUNT) return false;
+  if (servers.length > MAX_SERVERS_ALWAYS_SHOWN) return false;
   const box = cellBox(columns, columns.first, 0, cellHeight);
   return logs.entries.every((entry) => entry.kind !== 'command' || fitsCommand(entry.term, commandTexts(entry), box));
 }

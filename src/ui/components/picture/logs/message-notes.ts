@@ -17,7 +17,7 @@ export interface NoteLine {
 
 export const isReply = ({ type }: SceneMessage): boolean => type.endsWith('Response');
 
-/** A focus asks for the consistency checks by choosing the field prevLogIndex of AppendEntries. */
+/** The picture shows consistency checks if the slide's author chose to show prevLogIndex of AppendEntries. */
 export const showsConsistencyChecks = ({ type, chosenFields }: SceneMessage): boolean =>
   type === 'AppendEntries' && chosenFields.some(([name]) => name === 'prevLogIndex');
 
@@ -26,8 +26,8 @@ const detailLines = (texts: readonly string[]): NoteLine[] =>
   texts.length === 0 ? [] : [{ text: texts.join(', '), tone: 'ink', isBold: false }];
 
 /**
- * Returns the note for a server's row. A request's label is in its sender's row, as far as it is the same for all
- * recipients. Each recipient's row has the rest, and the result. A reply is described in its sender's row.
+ * Returns the note for a server's row. The sender's row has the fields of a request that are the same for all
+ * recipients. Each recipient's row has the other fields, and the result. A reply is described in its sender's row.
  */
 export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[]): readonly NoteLine[] {
   const hasRow = (server: ServerId): boolean => shownIds.includes(server);
@@ -41,8 +41,8 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
     name === undefined ? [] : [titleLine(name + suffix), ...detailLines(fields)];
 
   const sent = labelLines(sharedLines(id));
-  const repair = repairLines(scene, id);
-  if (repair !== null) return [...sent, ...repair];
+  const logRepairNote = logRepairLines(scene, id);
+  if (logRepairNote !== null) return [...sent, ...logRepairNote];
   const others = scene.messages.flatMap((message): readonly NoteLine[] => {
     const { from, to } = message;
     const lines = messageLines(message);
@@ -62,7 +62,7 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
 }
 
 /** Says that a server rejected AppendEntries and then accepted one, if the scene has both messages. */
-function repairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null {
+function logRepairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null {
   const [reply, request, ...others] = scene.messages.filter(({ from, to }) => from === id || to === id);
   if (reply?.type !== 'AppendEntriesResponse' || reply.from !== id || reply.kind === 'appendEntriesSuccess')
     return null;

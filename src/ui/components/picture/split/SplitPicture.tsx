@@ -20,7 +20,7 @@ interface Props extends PictureViewProps {
 const MARGIN = 30;
 const PADDING = 9;
 const MAX_TITLE_SIZE = 30;
-const MIN_SHARED_LINE_SIZE = 24;
+const MIN_ONE_LINE_TEXT_SIZE = 24;
 
 /** Draws two runs with the same views at the same scale: side by side, or above each other in a narrow box. */
 export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, half, Views }: Props) {
@@ -43,9 +43,9 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
           {!hidesVerdicts && (
             <PictureText
               {...heading.text}
-              x={heading.sharesLine ? box.width - MARGIN : MARGIN}
+              x={heading.isOnOneLine ? box.width - MARGIN : MARGIN}
               y={heading.outcomeTop}
-              anchor={heading.sharesLine ? 'end' : 'start'}
+              anchor={heading.isOnOneLine ? 'end' : 'start'}
               text={outcome.text}
               tone={outcome.tone}
             />
@@ -71,15 +71,15 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
 function layOutHeading(halves: readonly Half[], maxWidth: number) {
   const sizeFor = (lines: readonly string[]): number =>
     Math.min(...lines.map((line) => fittingTextSize(line, maxWidth, MAX_TITLE_SIZE, true)));
-  const sharedLines = halves.map(({ title, outcome }) => `${title}    ${outcome.text}`);
-  const sharesLine = sharedLines.every((line) => lineWidth(line, MIN_SHARED_LINE_SIZE, true) <= maxWidth);
+  const oneLineHeadings = halves.map(({ title, outcome }) => `${title}    ${outcome.text}`);
+  const isOnOneLine = oneLineHeadings.every((line) => lineWidth(line, MIN_ONE_LINE_TEXT_SIZE, true) <= maxWidth);
   const [titles, outcomes] = [halves.map(({ title }) => title), halves.map(({ outcome }) => outcome.text)];
-  const size = sharesLine ? sizeFor(sharedLines) : Math.min(26, sizeFor([...titles, ...outcomes]));
+  const size = isOnOneLine ? sizeFor(oneLineHeadings) : Math.min(26, sizeFor([...titles, ...outcomes]));
   const heightOf = (texts: readonly string[]): number =>
     lineHeightOf(size) * Math.max(...texts.map((text) => wrapText(text, maxWidth, size, true).length));
-  const outcomeTop = PADDING + (sharesLine ? 0 : heightOf(titles));
+  const outcomeTop = PADDING + (isOnOneLine ? 0 : heightOf(titles));
   return {
-    sharesLine,
+    isOnOneLine,
     outcomeTop,
     height: outcomeTop + heightOf(outcomes) + PADDING,
     text: { size, maxWidth, isBold: true, verticalAnchor: 'top' } as const,

@@ -11,16 +11,12 @@ export interface ShownServers {
 }
 
 /**
- * Shows all servers of a cluster with up to `comfortableCount` of them, and otherwise those in the focus. If those exceed
+ * Shows all servers of a cluster with up to `maxAlwaysShown` of them, and otherwise those in the focus. If those exceed
  * `maxCount`, leaders come first.
  */
-export function chooseTableServers(
-  { servers, focus }: Scene,
-  comfortableCount: number,
-  maxCount: number,
-): ShownServers {
+export function chooseTableServers({ servers, focus }: Scene, maxAlwaysShown: number, maxCount: number): ShownServers {
   const inFocus = servers.filter(({ id }) => isServerInFocus(focus, id));
-  const wanted = servers.length <= comfortableCount || inFocus.length === 0 ? servers : inFocus;
+  const wanted = servers.length <= maxAlwaysShown || inFocus.length === 0 ? servers : inFocus;
   const leadersFirst = [...wanted].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'));
   const shown = leadersFirst.slice(0, maxCount).sort((a, b) => a.id - b.id);
   return { servers: shown, omittedCount: wanted.length - shown.length };

@@ -16,17 +16,17 @@ interface Props {
   /** Set if there are so many servers that a cell shows a symbol instead of its reason. */
   readonly usesSymbols: boolean;
   /** Set for a server that has agreed but is not one of the row's voters. The text says why it doesn't count. */
-  readonly outsiderNote?: string;
+  readonly nonVoterNote?: string;
 }
 
 /** A narrower cell has no marks, and is drawn only if its server has agreed. */
 const MIN_MARKED_WIDTH = 22;
 
 /** One server's part in a decision: a filled cell with a check mark, or a dashed cell with the reason why there is none. */
-export function TallyCellShape({ cell, x, y, width, height, usesSymbols, outsiderNote }: Props) {
+export function TallyCellShape({ cell, x, y, width, height, usesSymbols, nonVoterNote }: Props) {
   const text = cellText(cell);
-  const isOutsider = outsiderNote !== undefined;
-  const look = isOutsider ? styles.outsider : cell.hasAgreed ? styles.agreed : styles.missing;
+  const isNonVoter = nonVoterNote !== undefined;
+  const look = isNonVoter ? styles.outsider : cell.hasAgreed ? styles.agreed : styles.missing;
   const isPending = !cell.hasAgreed && text?.outlook === 'pending';
   const box = { width, height };
   if (width < MIN_MARKED_WIDTH)
@@ -41,7 +41,7 @@ export function TallyCellShape({ cell, x, y, width, height, usesSymbols, outside
         {...box}
       />
       {cell.hasAgreed ? (
-        <Agreement {...box} note={outsiderNote ?? text?.short ?? ''} isOutsider={isOutsider} />
+        <Agreement {...box} note={nonVoterNote ?? text?.short ?? ''} isNonVoter={isNonVoter} />
       ) : (
         text && <Reason {...box} text={text} usesSymbols={usesSymbols} />
       )}
@@ -53,14 +53,14 @@ type Size = Pick<Props, 'width' | 'height'>;
 const LINE_HEIGHT = lineHeightOf(MIN_TEXT_SIZE);
 
 /** A check mark, and below it the note if there is room. */
-function Agreement({ width, height, note, isOutsider }: Size & { note: string; isOutsider: boolean }) {
+function Agreement({ width, height, note, isNonVoter }: Size & { note: string; isNonVoter: boolean }) {
   const wrapped = note.split(' ').every((word) => lineWidth(word, MIN_TEXT_SIZE) <= width)
     ? wrapText(note, width, MIN_TEXT_SIZE)
     : [];
   const lines = note !== '' && (wrapped.length + 0.8) * LINE_HEIGHT <= height ? wrapped : [];
   const textHeight = lines.length * LINE_HEIGHT;
   const size = Math.min(0.66 * (height - textHeight), 0.6 * width, 72);
-  const tone = isOutsider ? 'muted' : 'onTerm';
+  const tone = isNonVoter ? 'muted' : 'onTerm';
   return (
     <>
       <VerdictMark kind="tick" x={0} y={-textHeight / 2} size={size} tone={tone} />

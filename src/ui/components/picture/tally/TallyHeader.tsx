@@ -6,14 +6,14 @@ import { isServerInFocus } from '../parts/focus.ts';
 import { PictureServer } from '../parts/PictureServer.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { configurationLabelOf } from './description.ts';
-import { collectorOf } from './rows.ts';
+import { candidateOrLeaderOf } from './rows.ts';
 
 const NAME_WIDTH = 48;
 
 /** The servers above their columns, each with the configuration that it uses. */
 export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly layout: TallyLayout }) {
   const { isWide, margin, columnWidth, serverRadius, serverY, configurationY } = layout;
-  const collectors = scene.tally.decisions.map(collectorOf);
+  const candidatesAndLeaders = scene.tally.decisions.map(candidateOrLeaderOf);
   // If the columns are too narrow for every name, only every nth server is named.
   const nameStep = Math.ceil(NAME_WIDTH / columnWidth);
   return (
@@ -24,7 +24,7 @@ export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly
       {scene.servers.map((server) => {
         const { id } = server;
         const x = columnCenter(layout, id);
-        const isCollector = collectors.includes(id);
+        const isCandidateOrLeader = candidatesAndLeaders.includes(id);
         const fullLabel = configurationLabelOf(scene, id);
         const fits = (text: string): boolean => lineWidth(text, MIN_TEXT_SIZE, true) <= columnWidth;
         const label = [fullLabel, fullLabel.replaceAll(/[{} ]/g, '')].find(fits);
@@ -52,8 +52,8 @@ export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly
                 text={label}
                 size={fittingTextSize(label, columnWidth, isWide && label.startsWith('C_') ? 28 : 22, true)}
                 anchor="middle"
-                isBold={isCollector}
-                tone={isCollector ? 'ink' : 'muted'}
+                isBold={isCandidateOrLeader}
+                tone={isCandidateOrLeader ? 'ink' : 'muted'}
                 draws={`field:configuration:${id}`}
               />
             )}

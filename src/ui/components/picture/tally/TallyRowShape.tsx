@@ -25,7 +25,7 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   const { cells, term, configuration } = decision;
   const { columnWidth, frameHeight, padding } = layout;
   const y = top + frameHeight / 2;
-  const outsiderNote = (id: number): string => {
+  const nonVoterNote = (id: number): string => {
     if (configuration.learners.includes(id)) return 'learner';
     return groupName.startsWith('C_') ? `not in ${groupName}` : 'not a voter';
   };
@@ -34,8 +34,8 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   const hasCell = (id: number): boolean => members.includes(id) || (cells[id - 1]!.hasAgreed && !isVoter(id));
   const servers = range(1, cells.length + 1);
   const withoutCell = servers.filter((id) => !hasCell(id));
-  const gaps = [...new Set(withoutCell.map(outsiderNote))].flatMap((note) =>
-    adjacentRuns(withoutCell.filter((id) => outsiderNote(id) === note)),
+  const nonVoterGaps = [...new Set(withoutCell.map(nonVoterNote))].flatMap((note) =>
+    adjacentRuns(withoutCell.filter((id) => nonVoterNote(id) === note)),
   );
   const spanOf = ([first, last]: readonly [number, number]) => ({
     x: columnLeft(layout, first),
@@ -55,11 +55,11 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
           rx={Math.min(14, 1.4 * padding + 2)}
         />
       ))}
-      {gaps.map((gap) => (
-        <GapLabel key={gap[0]} {...spanOf(gap)} y={y} height={frameHeight} text={outsiderNote(gap[0])} />
+      {nonVoterGaps.map((gap) => (
+        <GapLabel key={gap[0]} {...spanOf(gap)} y={y} height={frameHeight} text={nonVoterNote(gap[0])} />
       ))}
       {servers.filter(hasCell).map((id) => (
-        <g key={id} data-draws={drawnNameOf(row, id)}>
+        <g key={id} data-draws={dataDrawsValueOf(row, id)}>
           <TallyCellShape
             cell={cells[id - 1]!}
             x={columnCenter(layout, id)}
@@ -67,7 +67,7 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
             width={columnWidth - 2 * padding}
             height={frameHeight - 2 * padding}
             usesSymbols={cells.length > MAX_SERVERS_WITH_REASONS}
-            {...(!members.includes(id) && { outsiderNote: outsiderNote(id) })}
+            {...(!members.includes(id) && { nonVoterNote: nonVoterNote(id) })}
           />
         </g>
       ))}
@@ -75,7 +75,7 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   );
 }
 
-function drawnNameOf({ decision }: TallyRow, server: number): string | undefined {
+function dataDrawsValueOf({ decision }: TallyRow, server: number): string | undefined {
   const { hasAgreed, note } = decision.cells[server - 1]!;
   if (decision.kind === 'replicas') return hasAgreed ? `entry:${server}:${decision.index}` : undefined;
   return decision.kind === 'votes' && (hasAgreed || note === 'votedFor') ? `field:votedFor:${server}` : undefined;

@@ -1,4 +1,4 @@
-/** The text in a tally's cells. */
+/** The text in a quorum tally's cell, which says why a server has not agreed, or qualifies its agreement. */
 import type { TallyCell, TallyNote } from '../../../../workers/simulation/scene/tally/types.ts';
 
 export interface CellText {

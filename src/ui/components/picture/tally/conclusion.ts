@@ -1,4 +1,4 @@
-/** States what follows from the rows of a tally. */
+/** States what follows from a quorum tally, the table of which servers have agreed to each election or commit. */
 import { formatList, isJoint, plural, serverNames, votersAmong } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type {
@@ -28,37 +28,40 @@ const MAX_NAMED_SERVERS = 4;
 export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusion | null {
   const { decisions } = scene.tally;
   const rowsOf = (decision: TallyDecision) => rows.filter((row) => row.decision === decision);
-  const decided = decisions.filter((decision) => rowsOf(decision).every(({ hasMajority }) => hasMajority));
+  const decisionsWithMajority = decisions.filter((decision) =>
+    rowsOf(decision).every(({ hasMajority }) => hasMajority),
+  );
   const elections = decisions.filter((decision) => 'candidate' in decision);
-  const entries = decisions.filter((decision) => decision.kind === 'replicas');
-  const formerLeader = decided.length === decisions.length && entries.length === 0 && formerLeaderOf(elections, scene);
+  const entryTallies = decisions.filter((decision) => decision.kind === 'replicas');
+  const formerLeader =
+    decisionsWithMajority.length === decisions.length && entryTallies.length === 0 && formerLeaderOf(elections, scene);
   if (formerLeader) return formerLeader;
-  const [first, second] = decided;
-  if (first && second && decided.length === 2 && mustOverlap(first, second))
+  const [first, second] = decisionsWithMajority;
+  if (first && second && decisionsWithMajority.length === 2 && mustOverlap(first, second))
     return overlapOf(first, second, scene.violations.length > 0);
   const [election] = elections;
-  if (election && entries.length > 0) return incompleteLeaderOf(scene, election, entries[0]!);
+  if (election && entryTallies.length > 0) return incompleteLeaderOf(scene, election, entryTallies[0]!);
   if (election)
     return elections.length > 1 ? rivalElectionsResult(elections, rowsOf) : electionResult(election, rowsOf(election));
   // Among several entries, point out one that is on a majority but not committed, because it looks committed.
   const entry =
-    entries.length > 1
-      ? entries.find((other) => other.status === 'uncommitted' && decided.includes(other))
-      : entries[0];
+    entryTallies.length > 1
+      ? entryTallies.find((other) => other.status === 'uncommitted' && decisionsWithMajority.includes(other))
+      : entryTallies[0];
   if (entry) return commitResult(entry, rowsOf(entry));
-  if (entries.length > 1) return rivalEntriesResult(entries);
+  if (entryTallies.length > 1) return rivalEntriesResult(entryTallies);
   const unconfirmed = decisions
     .filter((decision) => 'hasWaitingRead' in decision)
-    .find((other) => !decided.includes(other));
+    .find((other) => !decisionsWithMajority.includes(other));
   return unconfirmed ? unconfirmedLeaderOf(unconfirmed, scene) : null;
 }
 
 /** Names the one committed entry among different entries at the same index. */
-function rivalEntriesResult(entries: readonly ReplicaTally[]): Conclusion | null {
-  const [winner, ...others] = entries.filter(({ status }) => status !== 'uncommitted');
+function rivalEntriesResult(entryTallies: readonly ReplicaTally[]): Conclusion | null {
+  const [winner, ...others] = entryTallies.filter(({ status }) => status !== 'uncommitted');
   if (!winner || others.length > 0 || winner.status === 'unknown') return null;
   const isRival = (entry: ReplicaTally): boolean => entry.index === winner.index && entry.term !== winner.term;
-  if (!entries.every((entry) => entry === winner || isRival(entry))) return null;
+  if (!entryTallies.every((entry) => entry === winner || isRival(entry))) return null;
   return { text: `Only the entry from term ${winner.term} is committed`, tone: 'safe' };
 }
 
@@ -105,10 +108,10 @@ function canWinAfterPauses(row: TallyRow): boolean {
   return row.agreeingServers.length + pendingVoters(row).length + pausedVoters.length >= row.quorumSize;
 }
 
-const OBSTACLES: ReadonlySet<TallyNote | undefined> = new Set(['down', 'paused', 'unreachable']);
+const UNREACHABLE_NOTES: ReadonlySet<TallyNote | undefined> = new Set(['down', 'paused', 'unreachable']);
 
 const reachesTooFewVoters = ({ members, decision, quorumSize }: TallyRow): boolean =>
-  members.filter((id) => !OBSTACLES.has(decision.cells[id - 1]!.note)).length < quorumSize;
+  members.filter((id) => !UNREACHABLE_NOTES.has(decision.cells[id - 1]!.note)).length < quorumSize;
 
 /** Reports a server that won all of the elections, and has since stepped down or crashed. */
 function formerLeaderOf(elections: readonly ElectionTally[], { servers }: Scene): Conclusion | null {
@@ -153,13 +156,15 @@ function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Con
       return { text: `${name} is elected without the required majority`, tone: 'danger' };
     return { text: `${name} is elected in term ${term}`, tone: 'ink' };
   }
-  const lacking = rows.filter(({ hasMajority }) => !hasMajority);
-  const [row] = lacking;
+  const rowsWithoutMajority = rows.filter(({ hasMajority }) => !hasMajority);
+  const [row] = rowsWithoutMajority;
   if (status === 'abandoned' || row === undefined) {
     const text = kind === 'preVotes' ? `${name} did not start an election` : `${name} was not elected in term ${term}`;
     return { text, tone: 'ink' };
   }
-  if (lacking.some((group) => group.agreeingServers.length + undecidedVoters(group).length < group.quorumSize))
+  if (
+    rowsWithoutMajority.some((group) => group.agreeingServers.length + undecidedVoters(group).length < group.quorumSize)
+  )
     return { text: `${name} can’t get ${isJoint(configuration) ? 'both majorities' : 'a majority'}`, tone: 'ink' };
   const noun = kind === 'preVotes' ? 'pre-vote' : 'vote';
   const count = row.quorumSize - row.agreeingServers.length;
@@ -167,7 +172,7 @@ function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Con
   if (!isJoint(configuration) && !canGetMajority(row)) return { text: `${name} has no majority`, tone: 'ink' };
   const remainingVoters = pendingVoters(row);
   const [lastVoter] = remainingVoters;
-  const dependsOnOne = lacking.length === 1 && remainingVoters.length === 1 && lastVoter !== candidate;
+  const dependsOnOne = rowsWithoutMajority.length === 1 && remainingVoters.length === 1 && lastVoter !== candidate;
   const need = `${name} needs ${dependsOnOne ? `S${lastVoter}’s ${noun}` : `${count} more ${plural(count, noun, `${noun}s`)}`}`;
   if (!isJoint(configuration)) return { text: need, tone: 'ink' };
   return { text: `C_old,new requires both majorities${dependsOnOne ? `, so ${need}` : ''}`, tone: 'ink' };

@@ -24,7 +24,7 @@ export function describeServers(scene: Scene, showsConfigurations: boolean): str
 
 export function describeRow(row: TallyRow, hidesVerdicts: boolean): string {
   const { title, groupName, detail, members, decision, agreeingServers } = row;
-  const outsiders = agreeingServersOf(decision).filter((id) => !members.includes(id));
+  const agreeingNonVoters = agreeingServersOf(decision).filter((id) => !members.includes(id));
   const notes = members.flatMap((id) => {
     const text = cellText(decision.cells[id - 1]!);
     return text === null ? [] : `S${id}: ${text.lines.join(' ')}.`;
@@ -34,7 +34,7 @@ export function describeRow(row: TallyRow, hidesVerdicts: boolean): string {
     `${agreeingServers.length === 0 ? 'none' : serverNames(agreeingServers)}.`,
     `The voters are ${serverNames(members)}.`,
     ...notes,
-    ...(outsiders.length === 0 ? [] : [`Also ${serverNames(outsiders)}, outside these voters.`]),
+    ...(agreeingNonVoters.length === 0 ? [] : [`Also ${serverNames(agreeingNonVoters)}, outside these voters.`]),
     ...(hidesVerdicts ? [] : [`${countText(row, false)}, ${verdictText(row)}.`]),
   ].join(' ');
 }

@@ -44,7 +44,7 @@ export const agreeingServersOf = ({ cells }: TallyDecision): readonly ServerId[]
   cells.flatMap(({ hasAgreed }, i) => (hasAgreed ? [i + 1] : []));
 
 /** Returns the server that collects the votes or replies, or 0 if there is none. */
-export function collectorOf(decision: TallyDecision): ServerId {
+export function candidateOrLeaderOf(decision: TallyDecision): ServerId {
   if ('candidate' in decision) return decision.candidate;
   return decision.kind === 'replicas' ? (decision.leader?.server ?? 0) : decision.leader;
 }

@@ -12,7 +12,7 @@ const methods = createSceneMethods({ session: null, startDeadline: () => () => f
 
 type LabeledQuery = Pick<SceneQuery, 'focus' | 'comparison'> & { readonly since?: string };
 
-/** `marker` and `since` are labels of the scenario's steps. */
+/** The scene runs from the scenario's step labeled `query.since` (or from the start) to the step labeled `marker`. */
 export function sceneOfScenario(name: string, marker: string, query: LabeledQuery): Promise<Scene> {
   return sceneAt(parseValidScenario(findLibraryScenario(name)!.text), marker, query);
 }

@@ -119,11 +119,11 @@ function buildLayers(
   });
   const messages = messageLayer(plot, boxesOf([...operationLayers, ...barLayers, ...symbolLayers]));
   // The time without a leader gets a band only if the picture is about nothing else.
-  const showsLeaderless =
+  const showsLeaderlessPeriods =
     rows.length > 0 && plot.axisY !== null && !hasLeasesOrTimers(timeline) && operations.length === 0;
   const bandLayers = [
     ...overlaps.map((overlap, i) => overlapLayer(plot, overlap, i === 0)),
-    ...(showsLeaderless ? [leaderlessLayer(plot)] : []),
+    ...(showsLeaderlessPeriods ? [leaderlessLayer(plot)] : []),
   ];
   const verdictLayers =
     rows.length > 0

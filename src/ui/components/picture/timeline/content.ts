@@ -35,10 +35,10 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
   const isWide = width >= MIN_WIDE_PLOT;
 
   const conflict = !hidesVerdicts && linearizability?.kind === 'notLinearizable' ? linearizability.conflict : null;
-  const showsPoints = !hasServers && !hidesVerdicts && conflict === null;
+  const showsLinearizationPoints = !hasServers && !hidesVerdicts && conflict === null;
   const operations = timeline.operations.map(({ linearizationPoint, isStale, ...operation }): ShownOperation => ({
     ...operation,
-    ...(linearizationPoint !== undefined && showsPoints && { linearizationPoint }),
+    ...(linearizationPoint !== undefined && showsLinearizationPoints && { linearizationPoint }),
     isNonLinearizable: !hidesVerdicts && (isStale === true || operation.id === conflict?.offendingOperation.id),
   }));
   const operationLabelSize = !isWide ? 22 : hasServers ? 24 : 28;

@@ -23,13 +23,13 @@ interface BarRow {
 }
 
 const THIN_BAR_HEIGHT = 34;
-const MIN_LABELED_BAR = 150;
+const MIN_LABELED_BAR_WIDTH = 150;
 /** Rows that are this far apart have room for a second bar and for larger labels. */
 const MIN_ROOMY_PITCH = 100;
 /** The part of a lease before its last renewal is left out if it would be only a sliver at the picture's edge. */
 const MIN_EARLIER_WIDTH = 40;
 /** A shorter timer may have its label above it. */
-const MIN_LABELED_TIMER = 260;
+const MIN_WIDTH_FOR_LABEL_INSIDE = 260;
 
 export const leaseHalfHeight = ({ serverPitch }: TimelinePlot): number =>
   Math.max(17, Math.min(30, 0.24 * serverPitch));
@@ -45,11 +45,11 @@ function spanOf(
 
 /** Returns a place in each part of a bar that no symbol covers. */
 function spotsOn(box: Box, symbols: readonly Box[]): readonly LabelSpot[] {
-  const covering = symbols
+  const coveringSymbols = symbols
     .filter(({ left, right }) => right > box.left && left < box.right)
     .toSorted((a, b) => a.left - b.left);
-  return [box.left, ...covering.map(({ right }) => right)].map((left, i) =>
-    spotInside({ ...box, left, right: covering[i]?.left ?? box.right }),
+  return [box.left, ...coveringSymbols.map(({ right }) => right)].map((left, i) =>
+    spotInside({ ...box, left, right: coveringSymbols[i]?.left ?? box.right }),
   );
 }
 
@@ -85,7 +85,8 @@ const Bar = ({ box, className }: { readonly box: Box; readonly className: string
 
 /**
  * The first lease of a picture is drawn from the heartbeat that last renewed it, to show how long one renewal lasts.
- * A hidden lease is drawn only with its length on an accurate clock, and only if that differs from its real length.
+ * While the real end would give away an answer (`isHidden`), only a lease that lasts too long is drawn, with the length
+ * that it would have on an accurate clock.
  */
 export function leaseLayer(
   plot: TimelinePlot,
@@ -95,7 +96,7 @@ export function leaseLayer(
 ): Layer {
   const { timeline, serverPitch } = plot;
   const halfHeight = leaseHalfHeight(plot);
-  const band = { top: y - halfHeight, bottom: y + halfHeight };
+  const verticalSpan = { top: y - halfHeight, bottom: y + halfHeight };
   const duration = formatDuration(timeline.leaseDuration);
   const name = timelineText.leaseName(server.id);
   const label = (
@@ -128,13 +129,13 @@ export function leaseLayer(
   });
   if (isHidden) {
     if (!isTooLong) return {};
-    const box = { ...accurateSpan, ...band };
+    const box = { ...accurateSpan, ...verticalSpan };
     const texts = [`${name} on an accurate clock: ${duration}`, `${duration} in real time`, duration];
     return draw([[box, styles.accurateLease]], [label(texts, [spotInside(box), spotAbove(box)], 'term')]);
   }
 
-  const whole = { ...spanOf(plot, lease.at, lease.until), ...band };
-  const renewal = { ...whole, left: Math.max(whole.left, accurateSpan.left) };
+  const wholeLease = { ...spanOf(plot, lease.at, lease.until), ...verticalSpan };
+  const sinceLastRenewal = { ...wholeLease, left: Math.max(wholeLease.left, accurateSpan.left) };
   // A lease that was given up early, or that a fast clock shortened, doesn't have the usual length.
   const hasFullLength = lease.renewedAt !== null && lease.until - renewedAt >= timeline.leaseDuration - LEASE_TOLERANCE;
   const showsRenewal = lease === timeline.leases[0] && hasFullLength && lease.at <= renewedAt;
@@ -145,21 +146,27 @@ export function leaseLayer(
     : [`${name}: ${duration} from its last renewal`, `${name}: ${duration}`];
   const renewedTexts = lease.at < renewedAt ? [`${name}, renewed by heartbeats`] : [];
   const texts = [...(showsRenewal ? lengthTexts : renewedTexts), name, 'Lease'];
-  const main = showsRenewal && renewal.right - renewal.left >= MIN_LABELED_BAR ? renewal : whole;
+  const labeledPart =
+    showsRenewal && sinceLastRenewal.right - sinceLastRenewal.left >= MIN_LABELED_BAR_WIDTH
+      ? sinceLastRenewal
+      : wholeLease;
   const bars: [Box, string | undefined][] = [
-    [showsRenewal && renewal.left - whole.left < MIN_EARLIER_WIDTH ? renewal : whole, styles.lease],
+    [
+      showsRenewal && sinceLastRenewal.left - wholeLease.left < MIN_EARLIER_WIDTH ? sinceLastRenewal : wholeLease,
+      styles.lease,
+    ],
   ];
-  const labels = [label(texts, spotsOn(main, symbols), 'onTerm')];
-  if (showsRenewal && bars[0]![0] === whole) bars.push([renewal, styles.lease]);
+  const labels = [label(texts, spotsOn(labeledPart, symbols), 'onTerm')];
+  if (showsRenewal && bars[0]![0] === wholeLease) bars.push([sinceLastRenewal, styles.lease]);
   if (isTooLong && serverPitch >= MIN_ROOMY_PITCH) {
-    const box = { ...accurateSpan, top: band.top - THIN_BAR_HEIGHT - 5, bottom: band.top - 5 };
+    const box = { ...accurateSpan, top: verticalSpan.top - THIN_BAR_HEIGHT - 5, bottom: verticalSpan.top - 5 };
     bars.push([box, styles.accurateLease]);
     labels.push(label([`${duration} in real time`, duration], [spotInside(box)], 'term'));
   }
   return draw(bars, labels);
 }
 
-/** The band extends through the client rows, so that it shows which operations fall into the overlap. */
+/** Shades the time in which two leases overlap, down through the client rows, to show which operations fall into it. */
 export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, isLabeled: boolean): Layer {
   const { left, right } = spanOf(plot, at, until);
   const top = plot.axisY ?? 0;
@@ -201,7 +208,10 @@ export function timerLayer(plot: TimelinePlot, { history: { server, timer }, y, 
     labels: [
       {
         texts: singleLines(timerLabels(timer)),
-        spots: [...spotsOn(box, symbols), ...(box.right - box.left < MIN_LABELED_TIMER ? [spotAbove(box)] : [])],
+        spots: [
+          ...spotsOn(box, symbols),
+          ...(box.right - box.left < MIN_WIDTH_FOR_LABEL_INSIDE ? [spotAbove(box)] : []),
+        ],
         size: MIN_TEXT_SIZE,
         isBold: false,
         tone: 'ink',

@@ -40,7 +40,7 @@ const MIN_DISTANCE_FROM_ROW = 3;
 const NEAR_SENDER = 0.1;
 const NEAR_RECEIVER = 0.85;
 /** The cross for a band right next to the sender's row would be before the arrow's start, by up to this fraction. */
-const BAND_AT_SENDER = -0.2;
+const MIN_BAND_FRACTION = -0.2;
 /** Just short of the middle between two rows, as a fraction of their distance. */
 const MIDDLE_OF_GAP = 0.45;
 /** Only this many arrows of a group are tried as the place for its label. */
@@ -128,7 +128,7 @@ function lossFraction(plot: TimelinePlot, { message, from, to }: MessageArrow, d
   if (message.lossReason === 'cut' && message.client === undefined) {
     const bandFractions = bandYsDuring(plot, message)
       .map((y) => (y - direction * CROSS_CLEARANCE - from.y) / height)
-      .filter((fraction) => fraction > BAND_AT_SENDER && fraction < 1);
+      .filter((fraction) => fraction > MIN_BAND_FRACTION && fraction < 1);
     if (bandFractions.length > 0) return Math.max(NEAR_SENDER, Math.min(...bandFractions));
   }
   // The cross goes between two rows, because on a row it would look like an arrival.

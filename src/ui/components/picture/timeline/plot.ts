@@ -11,7 +11,7 @@ import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { partitionBandsOf } from '../../../geometry/timeline/partition-bands.ts';
 import { layOutRows, type TimelineRows } from '../../../geometry/picture/timeline/rows.ts';
 import { MS } from '../../../geometry/time-axis/units.ts';
-import { eventScale, type InstantScale, type Stop, timeScale } from './scale.ts';
+import { eventOrderScale, type InstantScale, type WeightedInstant, timeScale } from './scale.ts';
 import { rowSymbols } from './symbols.ts';
 
 /** A row of operations that don't overlap. A client has several lanes if it has concurrent operations. */
@@ -54,8 +54,8 @@ const MIN_DURATION = 5 * MS;
 const MIN_PITCH_FOR_SYMBOLS = 58;
 const MIN_PITCH_FOR_LARGE_SYMBOLS = 92;
 /** The room before the first instant and after the last one, for their symbols and for messages in flight. */
-const LEAD_IN = 26;
-const LEAD_OUT = 44;
+const START_PADDING = 26;
+const END_PADDING = 44;
 /** Trailing labels get at most this share of the plot. */
 const MAX_LABEL_SHARE = 0.4;
 
@@ -66,9 +66,10 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   const rowsFor = (hasLinkLane: boolean) =>
     layOutRows(height, { servers: allServers.length, clients: allLanes.length, hasLinkLane });
   const idsFor = ({ serverYs }: TimelineRows) => chooseTimelineServers(scene, allServers, serverYs.length);
-  const plainIds = idsFor(rowsFor(false));
+  const idsWithoutLinkLane = idsFor(rowsFor(false));
   const rows = rowsFor(
-    plainIds.length > 0 && timeline.linkFaults.some((faults) => partitionBorders(faults, plainIds).length === 0),
+    idsWithoutLinkLane.length > 0 &&
+      timeline.linkFaults.some((faults) => partitionBorders(faults, idsWithoutLinkLane).length === 0),
   );
 
   const margin = width >= MIN_WIDE_PLOT ? 36 : 20;
@@ -80,15 +81,16 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   const right = width - margin;
 
   const endTime = showsTime(scene, timeline, width) ? Math.max(lastTime, timeline.start.at + MIN_DURATION) : null;
-  const scale: InstantScale = endTime === null ? eventScale(stopsOf(timeline)) : timeScale(timeline.start.at, endTime);
-  const fullWidth = right - left - LEAD_IN;
+  const scale: InstantScale =
+    endTime === null ? eventOrderScale(instantsOf(timeline)) : timeScale(timeline.start.at, endTime);
+  const fullWidth = right - left - START_PADDING;
   const widths = trailingLabels
     .filter(
       ({ after, barStart = after, width: labelWidth }) =>
-        (scale(after) - scale(barStart)) * (fullWidth - LEAD_OUT) < labelWidth + 40,
+        (scale(after) - scale(barStart)) * (fullWidth - END_PADDING) < labelWidth + 40,
     )
     .map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
-  const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - LEAD_OUT, ...widths));
+  const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - END_PADDING, ...widths));
   return {
     ...rows,
     timeline,
@@ -103,7 +105,7 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
     x: (instant) =>
       instant.event <= timeline.start.event || instant.at < timeline.start.at
         ? left
-        : left + LEAD_IN + scaleWidth * scale(instant),
+        : left + START_PADDING + scaleWidth * scale(instant),
   };
 }
 
@@ -143,35 +145,36 @@ export function commonSpacing(scenes: readonly Scene[], width: number): 'time' |
 }
 
 /** The relative room that each kind of instant gets if the picture shows only the order of events. */
-const STOP_WEIGHTS = { symbol: 1, outcome: 1.4, linkFault: 0.4, message: 0.5, operation: 0.6, edge: 0.1 };
+const INSTANT_WEIGHTS = { symbol: 1, outcome: 1.4, linkFault: 0.4, message: 0.5, operation: 0.6, edge: 0.1 };
 
-function stopsOf({ start, now, servers, linkFaults, messages, operations }: SceneTimeline): readonly Stop[] {
-  const stops = (instants: readonly (Instant | null)[], weight: number): readonly Stop[] =>
+function instantsOf(timeline: SceneTimeline): readonly WeightedInstant[] {
+  const { start, now, servers, linkFaults, messages, operations } = timeline;
+  const withWeight = (instants: readonly (Instant | null)[], weight: number): readonly WeightedInstant[] =>
     instants.flatMap((instant) => (instant ? [{ at: instant.at, event: instant.event, weight }] : []));
   const isElection = ({ outcome }: SceneTimeline['servers'][number]['outcomes'][number]): boolean =>
     outcome.what === 'startsElection' || outcome.what === 'startsPreVote';
-  const inner = [
-    ...stops(servers.flatMap(rowSymbols), STOP_WEIGHTS.symbol),
-    ...stops(
+  const innerInstants = [
+    ...withWeight(servers.flatMap(rowSymbols), INSTANT_WEIGHTS.symbol),
+    ...withWeight(
       servers.flatMap(({ outcomes }) => outcomes.filter((outcome) => !isElection(outcome))),
-      STOP_WEIGHTS.outcome,
+      INSTANT_WEIGHTS.outcome,
     ),
-    ...stops(
+    ...withWeight(
       linkFaults.flatMap(({ from, until }) => [from, until]),
-      STOP_WEIGHTS.linkFault,
+      INSTANT_WEIGHTS.linkFault,
     ),
-    ...stops(
+    ...withWeight(
       messages.flatMap(({ sent, ended }) => [sent, ended]),
-      STOP_WEIGHTS.message,
+      INSTANT_WEIGHTS.message,
     ),
-    ...stops(
+    ...withWeight(
       operations.flatMap(({ requested, to, event }) => [requested, to === Infinity ? null : { at: to, event }]),
-      STOP_WEIGHTS.operation,
+      INSTANT_WEIGHTS.operation,
     ),
   ].filter(({ event }) => event > start.event);
   const hasPendingOperation = operations.some(({ to }) => to === Infinity);
-  const nowWeight = hasPendingOperation ? STOP_WEIGHTS.symbol : STOP_WEIGHTS.edge;
-  return [...inner, ...stops([start], STOP_WEIGHTS.edge), ...stops([now], nowWeight)];
+  const nowWeight = hasPendingOperation ? INSTANT_WEIGHTS.symbol : INSTANT_WEIGHTS.edge;
+  return [...innerInstants, ...withWeight([start], INSTANT_WEIGHTS.edge), ...withWeight([now], nowWeight)];
 }
 
 /** If not all servers fit, those that are not plain followers come first. */

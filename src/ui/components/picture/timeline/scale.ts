@@ -7,7 +7,7 @@ import type { Instant } from '../../../../workers/simulation/scene/timeline-type
 export type InstantScale = (instant: Instant) => number;
 
 /** An instant that gets a position of its own. A `weight` of 1 leaves room for a large symbol. */
-export interface Stop extends Instant {
+export interface WeightedInstant extends Instant {
   readonly weight: number;
 }
 
@@ -21,17 +21,17 @@ export function timeScale(from: Micros, to: Micros): InstantScale {
 const compareInstants = (a: Instant, b: Instant): number => a.at - b.at || a.event - b.event;
 const byInstant = bisector<Instant, Instant>(compareInstants);
 
-/** Spaces the stops by their weights. Any other instant lies between its neighbors, or at the first or last stop. */
-export function eventScale(allStops: readonly Stop[]): InstantScale {
-  const stops = allStops
+/** Spaces the given instants by their weights. Any other instant lies between its neighbors, or at either end. */
+export function eventOrderScale(allInstants: readonly WeightedInstant[]): InstantScale {
+  const instants = allInstants
     .toSorted((a, b) => compareInstants(a, b) || b.weight - a.weight)
-    .filter((stop, i, sorted) => i === 0 || compareInstants(sorted[i - 1]!, stop) !== 0);
+    .filter((other, i, sorted) => i === 0 || compareInstants(sorted[i - 1]!, other) !== 0);
   let total = 0;
-  const positions = stops.map(({ weight }, i) => (total += i === 0 ? 0 : (stops[i - 1]!.weight + weight) / 2));
+  const positions = instants.map(({ weight }, i) => (total += i === 0 ? 0 : (instants[i - 1]!.weight + weight) / 2));
   return (instant) => {
-    const next = byInstant.left(stops, instant);
-    if (next === 0 || next === stops.length) return Math.min(next, 1);
-    const isStop = compareInstants(stops[next]!, instant) === 0;
-    return (isStop ? positions[next]! : (positions[next - 1]! + positions[next]!) / 2) / total;
+    const next = byInstant.left(instants, instant);
+    if (next === 0 || next === instants.length) return Math.min(next, 1);
+    const isExactMatch = compareInstants(instants[next]!, instant) === 0;
+    return (isExactMatch ? positions[next]! : (positions[next - 1]! + positions[next]!) / 2) / total;
   };
 }

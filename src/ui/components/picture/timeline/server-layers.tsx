@@ -39,7 +39,7 @@ const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, MIN_TEXT_SIZE);
 export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
 
 /** A term's bullet would cover the name in a small symbol. */
-const hasTermInHead = ({ serverRadius }: TimelinePlot): boolean => serverRadius !== null && serverRadius >= 26;
+const hasTermInRowHeader = ({ serverRadius }: TimelinePlot): boolean => serverRadius !== null && serverRadius >= 26;
 
 /** Draws the server's symbol or name at the start of its row, with the speed of its clock if that matters. */
 export function rowHeadLayer(
@@ -69,7 +69,7 @@ export function rowHeadLayer(
             x={margin + serverRadius + 4}
             y={y}
             radius={serverRadius}
-            hidesTerm={!hasTermInHead(plot)}
+            hidesTerm={!hasTermInRowHeader(plot)}
           />
         </g>
         {clockLines && (
@@ -150,7 +150,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
   const first = segments[0]!;
   const allSymbols = rowSymbols(history);
   // A term is never shown by color alone, and the symbol at the head of the row has only the current term's number.
-  const needsFirstTerm = !hasTermInHead(plot) || first.term !== segments.at(-1)!.term;
+  const needsFirstTerm = !hasTermInRowHeader(plot) || first.term !== segments.at(-1)!.term;
   const firstTerm = { ...first, kind: 'term' as const, x: Math.max(x(first), left + 14), radius: 19 };
   const radiusOf = (symbol: RowSymbol) => (isTimeout(symbol) ? Math.max(22, Math.min(28, serverPitch / 2 - 13)) : 19);
   const symbols = dropCrowdedSymbols([
@@ -179,7 +179,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
       ...(ELECTION_LABELS.test(texts[0]!) && { topic: texts[0]! }),
     };
   };
-  // A lease depends on whether the clock stops too.
+  // With leases, the label says whether the pause also stops the clock, because a stopped clock extends a lease.
   const pauseLabels = ({ kind, event }: RowSymbol): readonly string[] =>
     kind === 'pause' && plot.timeline.leases.length > 0
       ? [history.stalls.includes(event) ? 'Stalled, clock running' : 'Paused, clock stopped']
@@ -236,12 +236,12 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
 /** A period without a leader that has only just begun is not shaded until it is this wide. */
 const MIN_ONGOING_WIDTH = 60;
 const MAX_LABELED_PERIODS = 2;
-/** The label of a narrower band is centered on it, or it would seem to belong to something else. */
-const MIN_WIDE_BAND = 240;
+/** The label of a narrower period is centered on it, or it would seem to belong to something else. */
+const MIN_WIDTH_FOR_OFF_CENTER_LABEL = 240;
 
 /** Shades the times between leaders. Their lengths are left out under the manual clock, where they mean nothing. */
 export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot): Layer {
-  const bands = timeline.leaderlessPeriods
+  const periods = timeline.leaderlessPeriods
     .map(({ from, until }) => ({
       left: x(from),
       right: x(until),
@@ -250,22 +250,22 @@ export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot):
     }))
     .filter(({ left, right, isOver }) => isOver || right - left >= MIN_ONGOING_WIDTH);
   // Among many periods, one label is enough to say what the shading means.
-  const hasMany = bands.length > MAX_LABELED_PERIODS;
-  const labeledBands = hasMany ? [greatest(bands, ({ left, right }) => right - left)!] : bands;
+  const hasMany = periods.length > MAX_LABELED_PERIODS;
+  const labeledPeriods = hasMany ? [greatest(periods, ({ left, right }) => right - left)!] : periods;
   return {
-    labels: labeledBands.map(({ left, right, length }) => ({
+    labels: labeledPeriods.map(({ left, right, length }) => ({
       texts: singleLines([
         ...(timeline.isClockManual || hasMany ? [] : [`No leader: ${formatDuration(length)}`]),
         'No leader',
       ]),
       spots: spotsInBand(left, right, top, clientsTop).filter(
-        ({ anchor }) => anchor === 'middle' || right - left > MIN_WIDE_BAND,
+        ({ anchor }) => anchor === 'middle' || right - left > MIN_WIDTH_FOR_OFF_CENTER_LABEL,
       ),
       size: 24,
       isBold: true,
       tone: 'ink',
     })),
-    shapes: bands.map(({ left, right }) => (
+    shapes: periods.map(({ left, right }) => (
       <rect key={left} className={styles.leaderless} x={left} y={top} width={right - left} height={clientsTop - top} />
     )),
   };

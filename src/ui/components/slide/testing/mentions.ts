@@ -10,9 +10,9 @@ export interface Mention {
   readonly tokens: RegExp;
 }
 
-type Rule = readonly [words: RegExp, tokens: (match: RegExpMatchArray) => string];
+type MentionPattern = readonly [words: RegExp, tokens: (match: RegExpMatchArray) => string];
 
-const STATE_RULES: readonly Rule[] = [
+const STATE_PATTERNS: readonly MentionPattern[] = [
   [/\bS(\d+)\b/g, ([, server]) => `server:${server}`],
   [/\bC(\d+)\b/g, ([, client]) => `client:${client}`],
   [/\bS(\d+)’s (?:\w+ )?log\b/g, ([, server]) => `log:${server}`],
@@ -26,20 +26,20 @@ const STATE_RULES: readonly Rule[] = [
   [/\bleases?\b/gi, () => String.raw`lease:\d+`],
 ];
 
-const MESSAGE_RULES: readonly Rule[] = [
+const MESSAGE_PATTERNS: readonly MentionPattern[] = [
   [/\b(?:RequestVote|AppendEntries|InstallSnapshot|TimeoutNow)\b/g, ([type]) => `message:${type}.*`],
   [/\bheartbeats?\b(?![^.]* is turned off)/gi, () => 'message:AppendEntries.*'],
 ];
 
-const findMentions = (text: string, rules: readonly Rule[]): Mention[] =>
-  rules.flatMap(([words, tokens]) =>
+const findMentions = (text: string, patterns: readonly MentionPattern[]): Mention[] =>
+  patterns.flatMap(([words, tokens]) =>
     [...text.matchAll(words)].map((match) => ({ words: match[0], tokens: new RegExp(`^(?:${tokens(match)})$`) })),
   );
 
 /** Finds servers, clients, logs, entries, variables, snapshots, sessions and leases. */
-export const findStateMentions = (text: string): Mention[] => findMentions(text, STATE_RULES);
+export const findStateMentions = (text: string): Mention[] => findMentions(text, STATE_PATTERNS);
 
-export const findMessageMentions = (text: string): Mention[] => findMentions(text, MESSAGE_RULES);
+export const findMessageMentions = (text: string): Mention[] => findMentions(text, MESSAGE_PATTERNS);
 
 export const drawnTokens = (markup: string): string[] =>
   [...markup.matchAll(/data-draws="([^"]*)"/g)].flatMap(([, tokens]) => tokens!.split(' '));

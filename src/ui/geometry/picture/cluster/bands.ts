@@ -1,15 +1,18 @@
-/** Finds the bands that show a partition in the cluster picture. */
+/** Finds the bands (thick lines between groups of servers) that show a partition in the cluster picture. */
 import { greatest } from 'd3';
 import { distance, pointBetween } from '../../plane.ts';
 import { clipSegment, type PartitionBand, separatingBand } from '../../cluster/partition.ts';
 import type { ClusterLayout } from './layout.ts';
 
 const MAX_SIDES = 3;
-/** The distance from a straight band to the servers. If a V is possible instead, the band must have more room. */
+/** The distance from a straight band to the servers, in server radii. It is larger if a V shape is an alternative. */
 const [MIN_CLEARANCE_RADII, ROOMY_CLEARANCE_RADII] = [1.4, 1.9];
 
 /** Separates each side but the largest from the rest. Returns no bands at all if that is impossible for some side. */
-export function partitionBands(sides: readonly (readonly number[])[], layout: ClusterLayout): readonly PartitionBand[] {
+export function findPartitionBands(
+  sides: readonly (readonly number[])[],
+  layout: ClusterLayout,
+): readonly PartitionBand[] {
   if (layout.shape === 'grid' || sides.length > MAX_SIDES) return [];
   const largestSide = greatest(sides, ({ length }) => length);
   const bandsBySide = sides.filter((side) => side !== largestSide).map((side) => bandsAround(side, layout));
@@ -18,7 +21,7 @@ export function partitionBands(sides: readonly (readonly number[])[], layout: Cl
 
 function bandsAround(side: readonly number[], layout: ClusterLayout): readonly PartitionBand[] {
   const { positions, radius, frame, shape } = layout;
-  // The bullet of a term makes a symbol reach farther to the lower right.
+  // The term number at a server's lower right makes its symbol reach farther that way.
   const centers = positions.map(({ x, y }) => ({ x: x + 7, y: y + 5 }));
   const inside = centers.filter((_, i) => side.includes(i + 1));
   const outside = centers.filter((center) => !inside.includes(center));
@@ -30,10 +33,10 @@ function bandsAround(side: readonly number[], layout: ClusterLayout): readonly P
 }
 
 /** A straight band is a tight fit between one server and the others, so two bands form a V instead. */
-function vShapedBands(position: number, { positions, center, radius, frame }: ClusterLayout): readonly PartitionBand[] {
-  const server = positions[position]!;
+function vShapedBands(index: number, { positions, center, radius, frame }: ClusterLayout): readonly PartitionBand[] {
+  const server = positions[index]!;
   const apex = pointBetween(server, center, (1.3 * radius + 42) / distance(server, center));
-  return [positions.at(position - 1)!, positions[(position + 1) % positions.length]!].map((neighbor) =>
+  return [positions.at(index - 1)!, positions[(index + 1) % positions.length]!].map((neighbor) =>
     clipSegment(apex, pointBetween(apex, pointBetween(server, neighbor, 0.55), 1.45), frame),
   );
 }

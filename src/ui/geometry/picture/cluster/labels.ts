@@ -69,13 +69,13 @@ const SIDE_GAPS = [0, 20, 44];
 /** A label must be this much closer to its subject than to any other symbol or route. */
 const AMBIGUITY_MARGIN = 8;
 const ROUTE_FRACTIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
-/** The number of places, from the start of the list of candidates, that count as the usual ones for a label. */
-const USUAL_PLACE_COUNT = 18;
+/** This many candidates, from the start of the list, are tried with every text size before any others. */
+const PREFERRED_PLACE_COUNT = 18;
 const DIRECTIONS = range(32).map((i) => ({ x: Math.cos((i * Math.PI) / 16), y: Math.sin((i * Math.PI) / 16) }));
 
 /**
- * Earlier requests get the better places. If that leaves out some text, the labels of routes get to go first. The result
- * has null for a label that fits nowhere.
+ * Earlier requests get the better places. If that leaves out some text, a second attempt places the labels of routes
+ * first. The result has null for a label that fits nowhere.
  */
 export function placeClusterLabels<Line extends LabelLine>(
   requests: readonly ClusterLabelRequest<Line>[],
@@ -156,14 +156,14 @@ function placeLabel<Line extends LabelLine>(
     }
     return null;
   };
-  // A smaller label in the usual place is better than a larger one elsewhere. A message's label has the color of its
+  // A smaller label in a preferred place is better than a larger one elsewhere. A message's label has the color of its
   // arrow, so as a last resort it may be just as close to another arrow.
   const attemptAnywhere = (text: readonly Line[]): PlacedClusterLabel<Line> | null =>
-    attempt(text, USUAL_PLACE_COUNT) ??
+    attempt(text, PREFERRED_PLACE_COUNT) ??
     attempt(text, Infinity) ??
     (subject.kind === 'routes' ? attempt(text, Infinity, isFree) : null);
-  if (required.length === 0) return attempt(request.lines, USUAL_PLACE_COUNT);
-  let label = required.length < request.lines.length ? attempt(request.lines, USUAL_PLACE_COUNT) : null;
+  if (required.length === 0) return attempt(request.lines, PREFERRED_PLACE_COUNT);
+  let label = required.length < request.lines.length ? attempt(request.lines, PREFERRED_PLACE_COUNT) : null;
   for (let count = required.length; label === null && count > 0; count--)
     label = attemptAnywhere(required.slice(0, count));
   return label;
@@ -186,13 +186,13 @@ function* textLayoutsOf<Line extends LabelLine>(unwrappedLines: readonly Line[],
 /** Wraps a line into pieces of similar width. */
 function wrapEvenly({ text, isBold }: LabelLine, maxWidthInEm: number): readonly string[] {
   // A name such as lastIncludedIndex stays in one piece, and a short value stays with the word before it.
-  const gluedText = text.replace(/ (?=\S{1,2}$)/, NO_BREAK_SPACE);
+  const unbreakableText = text.replace(/ (?=\S{1,2}$)/, NO_BREAK_SPACE);
   const wordWidth = Math.min(
     WRAP_WIDTHS[0]!,
-    Math.max(...gluedText.split(' ').map((word) => lineWidth(word, 1, isBold))),
+    Math.max(...unbreakableText.split(' ').map((word) => lineWidth(word, 1, isBold))),
   );
   const wrap = (width: number): readonly string[] =>
-    wrapText(gluedText, Math.max(width, wordWidth), 1, isBold).map((piece) => piece.replace(NO_BREAK_SPACE, ' '));
+    wrapText(unbreakableText, Math.max(width, wordWidth), 1, isBold).map((piece) => piece.replace(NO_BREAK_SPACE, ' '));
   const pieces = wrap(maxWidthInEm);
   if (pieces.length === 1) return pieces;
   return (
@@ -208,15 +208,15 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
   if (subject.kind === 'symbol') {
     const { box, preferredDirection } = subject;
     const center = boxCenter(box);
-    const [reachX, reachY] = [(box.right - box.left + width) / 2 + 13, (box.bottom - box.top + height) / 2 + 1];
-    const agreement = ({ x, y }: Point): number => x * preferredDirection.x + y * preferredDirection.y;
-    return DIRECTIONS.toSorted((a, b) => agreement(b) - agreement(a)).flatMap(({ x, y }) => {
+    const [offsetX, offsetY] = [(box.right - box.left + width) / 2 + 13, (box.bottom - box.top + height) / 2 + 1];
+    const alignment = ({ x, y }: Point): number => x * preferredDirection.x + y * preferredDirection.y;
+    return DIRECTIONS.toSorted((a, b) => alignment(b) - alignment(a)).flatMap(({ x, y }) => {
       const stretch = 1 / Math.max(Math.abs(x), Math.abs(y));
       // Moving a label a little farther to the side often clears an arrow.
       const sideGaps = Math.abs(x) > Math.abs(y) ? SIDE_GAPS : [0];
       return sideGaps.map((gap) => ({
-        x: center.x + x * stretch * (reachX + gap),
-        y: center.y + y * stretch * reachY,
+        x: center.x + x * stretch * (offsetX + gap),
+        y: center.y + y * stretch * offsetY,
       }));
     });
   }

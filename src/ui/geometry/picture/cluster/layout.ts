@@ -17,7 +17,7 @@ export interface ClusterLayout {
   /** S1 comes first. */
   readonly positions: readonly Point[];
   readonly textSize: number;
-  /** False if the servers are too close together for the bullets of their terms. */
+  /** False if the servers are too close together to show their term numbers. */
   readonly hasRoomForTerms: boolean;
 }
 
@@ -29,7 +29,7 @@ const MIN_RING_HEIGHT = 200;
 const MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW = 300;
 const MIN_HEIGHT_FOR_LABELS_BELOW = 380;
 const MIN_RADIUS = 20;
-/** The width that a server and the bullet of its term need in a row or a grid. */
+/** The width that a server and its term number need in a row or a grid. */
 const MIN_CELL_WITH_TERM = 78;
 
 /** A ring with more servers needs more height, and has smaller symbols. */
@@ -46,7 +46,7 @@ export function layOutCluster(serverCount: number, width: number, height: number
   const frame = { left: margin, top: 4, right: width - margin, bottom: height - 4 };
   const shared = { frame, center: { x: width / 2, y: height / 2 }, textSize: isLarge ? 26 : MIN_TEXT_SIZE };
   if (serverCount > MAX_RING_SERVERS) return { ...shared, ...grid(serverCount, frame) };
-  // In a low picture, the clients in the corners take their width from the row.
+  // In a short picture, the clients in the corners take their width from the row.
   const rowWidth =
     hasClients && height < MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW
       ? width - 2 * (margin + CLIENT_SIZE.width + 16)

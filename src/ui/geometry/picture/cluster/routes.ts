@@ -4,7 +4,7 @@ import { type Box, distance, distanceToBox, type Point, pointBetween } from '../
 
 export type Route = readonly Point[];
 
-/** A round area that arrows stay out of, such as a server or the bullet of its term. */
+/** A round area that arrows stay out of, such as a server or the circle with its term number. */
 export interface Disc extends Point {
   readonly radius: number;
 }

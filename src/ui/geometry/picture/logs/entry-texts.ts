@@ -19,7 +19,10 @@ const TEXT_GAP = 10;
 export const fitsCommand = (term: Term, commands: readonly string[], box: Box): boolean =>
   placeEntryTexts(term, commands, box).length > 1;
 
-/** Puts the term above the command, as in the paper's figures, or beside it in a low cell. It uses the first of `commands` that fits. */
+/**
+ * Puts the term above the command, as in the paper's figures, or beside it in a short cell. It uses the first of
+ * `commands` that fits.
+ */
 export function placeEntryTexts(term: Term, commands: readonly string[], box: Box): readonly EntryText[] {
   const { x, y } = boxCenter(box);
   const [width, height] = [box.right - box.left - 2 * PADDING, box.bottom - box.top];

@@ -27,7 +27,7 @@ export const PARTITION_HEIGHT = 28;
 /** The height of the labels below a row. */
 export const LABEL_HEIGHT = 30;
 export const MIN_ROW_PITCH = 32;
-/** Between lower rows, a label would seem to belong to the wrong row. */
+/** If the rows are closer than this, a label would seem to belong to the wrong row. */
 export const MIN_PITCH_FOR_LABELS = 94;
 /** A cell of this width has room for a deleted entry next to the one that replaced it. */
 export const MIN_WIDTH_FOR_TWO_ENTRIES = 144;

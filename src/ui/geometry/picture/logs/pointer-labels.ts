@@ -1,4 +1,4 @@
-/** Places the labels of the pointers below a log in one line, so that they don't overlap. */
+/** Places the labels of the pointers below a log, such as commitIndex, in one line without overlap. */
 import type { Box } from '../../plane.ts';
 import { lineWidth } from '../text.ts';
 

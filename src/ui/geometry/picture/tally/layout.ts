@@ -19,7 +19,7 @@ export interface TallyLayout {
   readonly serverY: number;
   /** Null if the servers' configurations are not shown. */
   readonly configurationY: number | null;
-  /** The top of each row's frame. Rows that don't fit are left out. */
+  /** The top of each row's frame, the outline around its voters. Rows that don't fit are left out. */
   readonly frameTops: readonly number[];
   readonly frameHeight: number;
   /** The space between a frame and its cells. */
@@ -31,7 +31,7 @@ export interface TallyLayout {
 }
 
 const MIN_WIDE_WIDTH = 1000;
-/** A lower tally has smaller symbols, and neither configurations nor a conclusion. */
+/** A shorter tally has smaller symbols, and neither configurations nor a conclusion. */
 const MIN_FULL_HEIGHT = 300;
 const MIN_COLUMN_WIDTH_FOR_CONFIGURATION = 100;
 const TITLE_WIDTH = 300;
@@ -42,7 +42,7 @@ const MIN_COLUMN_WIDTH_FOR_SYMBOL = 76;
 const MAX_SERVERS_WITH_MARGIN = 5;
 /** The height of the line above a frame in a narrow box. */
 export const ROW_HEADING_HEIGHT = 30;
-/** Frames that are high enough give up this much, to separate each heading from the row above it. */
+/** Tall frames shrink by this much, to separate each heading from the row above it. */
 const HEADING_CLEARANCE = 12;
 
 export function layOutTally({
@@ -58,23 +58,23 @@ export function layOutTally({
   const columnWidth = Math.min(MAX_COLUMN_WIDTH, (areaRight - areaLeft) / serverCount);
   const left = (areaLeft + areaRight - serverCount * columnWidth) / 2;
 
-  const isLow = height < MIN_FULL_HEIGHT;
-  const maxRadius = isWide ? 36 : isLow ? 20 : 26;
+  const isShort = height < MIN_FULL_HEIGHT;
+  const maxRadius = isWide ? 36 : isShort ? 20 : 26;
   const serverRadius = columnWidth < MIN_COLUMN_WIDTH_FOR_SYMBOL ? 0 : Math.min(maxRadius, 0.26 * columnWidth + 1);
-  const serverY = serverRadius === 0 ? 22 : 1.3 * serverRadius + (isWide ? 18 : isLow ? 6 : 12);
+  const serverY = serverRadius === 0 ? 22 : 1.3 * serverRadius + (isWide ? 18 : isShort ? 6 : 12);
   const serversBottom = serverY + (serverRadius === 0 ? 18 : Math.max(serverRadius < 26 ? 29 : 47, 1.4 * serverRadius));
-  const hasConfigurations = showsConfigurations && !isLow && columnWidth >= MIN_COLUMN_WIDTH_FOR_CONFIGURATION;
+  const hasConfigurations = showsConfigurations && !isShort && columnWidth >= MIN_COLUMN_WIDTH_FOR_CONFIGURATION;
   const headerBottom = serversBottom + (hasConfigurations ? (isWide ? 40 : 32) : 0);
 
   const gap = isWide ? 14 : ROW_HEADING_HEIGHT + 4;
-  const minFrameHeight = isWide ? 54 : isLow ? 24 : 38;
+  const minFrameHeight = isWide ? 54 : isShort ? 24 : 38;
   const bottomMargin = isWide ? 12 : 4;
   const rowsThatFit = (reserved: number): number =>
     Math.floor((height - headerBottom - Math.max(bottomMargin, reserved)) / (gap + minFrameHeight));
   const fullConclusionHeight = isWide ? 74 : 58;
   // The rows matter more than the conclusion, which follows from them.
   const fitsOnlyWithoutConclusion = rowsThatFit(fullConclusionHeight) < rowCount && rowsThatFit(0) >= rowCount;
-  const conclusionHeight = isLow || fitsOnlyWithoutConclusion ? 0 : fullConclusionHeight;
+  const conclusionHeight = isShort || fitsOnlyWithoutConclusion ? 0 : fullConclusionHeight;
   const space = height - headerBottom - Math.max(bottomMargin, conclusionHeight);
   const visibleRowCount = Math.max(1, Math.min(rowCount, rowsThatFit(conclusionHeight)));
   const fullHeight = Math.max(minFrameHeight, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));

@@ -129,14 +129,14 @@ export function spotsAlong(from: Point, to: Point, rowDistance: number): readonl
     Array.from({ length: rowCount }, (_, row) => (row + share) / rowCount),
   );
   const isSteep = Math.abs(to.x - from.x) < 0.4 * Math.abs(to.y - from.y);
-  const isFalling = (to.x - from.x) * (to.y - from.y) > 0;
+  const slopesDownRight = (to.x - from.x) * (to.y - from.y) > 0;
   return shares.flatMap((share) => {
     const { x, y } = pointBetween(from, to, share);
     return ([-1, 1] as const).map((side): LabelSpot => {
       const anchor = side < 0 ? 'end' : 'start';
       if (isSteep) return { x: x + 16 * side, y, anchor, verticalAnchor: 'middle' };
       // A corner of the label touches a slanted arrow.
-      const isBelow = isFalling === side < 0;
+      const isBelow = slopesDownRight === side < 0;
       return { x: x + 6 * side, y: y + (isBelow ? 3 : -3), anchor, verticalAnchor: isBelow ? 'top' : 'bottom' };
     });
   });

@@ -1,7 +1,7 @@
 /** Divides the height of a timeline picture among the axis, the faulty links, the servers and the clients. */
 
 export interface TimelineRows {
-  /** The y of the axis, or null if the picture is too low for one. */
+  /** The y of the axis, or null if the picture is too short for one. */
   readonly axisY: number | null;
   /** The y of the lane above the servers, which shows faults of links that don't separate two neighboring rows. */
   readonly linkLaneY: number;
@@ -31,8 +31,8 @@ const LANE_HEIGHT = 32;
 const MIN_PITCH = 42;
 const MAX_PITCH = 170;
 /** A client's row is this share of a server's row, because a client has no labels above its line. */
-const CLIENT_SHARE = 0.56;
-/** A line is below the middle of its row if the row is high enough for labels above the line. */
+const CLIENT_ROW_SHARE = 0.56;
+/** A line is below the middle of its row if the row is tall enough for labels above the line. */
 const MIN_PITCH_FOR_OFFSET = 100;
 const MAX_LINE_OFFSET = 84;
 
@@ -46,8 +46,11 @@ export function layOutRows(height: number, { servers, clients, hasLinkLane }: Ro
   const serverCount = Math.min(servers, capacity - clientCount);
 
   const space = bottom - top;
-  const share = space / (serverCount + CLIENT_SHARE * clientCount);
-  const clientPitch = Math.min(serverCount > 0 ? 90 : MAX_PITCH, Math.max(MIN_PITCH, CLIENT_SHARE * share));
+  const heightPerServer = space / (serverCount + CLIENT_ROW_SHARE * clientCount);
+  const clientPitch = Math.min(
+    serverCount > 0 ? 90 : MAX_PITCH,
+    Math.max(MIN_PITCH, CLIENT_ROW_SHARE * heightPerServer),
+  );
   // Below the last server, the extra height goes to the messages between servers and clients.
   const serverPitch = Math.min(
     clientCount > 0 ? 1.6 * MAX_PITCH : MAX_PITCH,

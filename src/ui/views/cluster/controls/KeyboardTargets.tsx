@@ -2,7 +2,7 @@ import { range, sort } from 'd3';
 import { type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectClientName } from '../../../components/clients/client-status.ts';
-import { focusPassively } from '../../../kit/controls/index.ts';
+import { focusAsIfClicked } from '../../../kit/controls/index.ts';
 import { nextInDirection } from '../../../geometry/cluster/hit-testing.ts';
 import { pointBetween, boxCenter, type Point } from '../../../geometry/plane.ts';
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
@@ -46,7 +46,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
   useEffect(() => {
     if (!group.current?.contains(document.activeElement)) return;
     const selected = group.current.querySelector<HTMLElement>('[data-selected]');
-    if (selected && selected !== document.activeElement) focusPassively(selected);
+    if (selected && selected !== document.activeElement) focusAsIfClicked(selected);
   }, [selection]);
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {

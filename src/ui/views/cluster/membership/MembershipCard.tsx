@@ -9,7 +9,7 @@ import {
   memberKindOf,
 } from '../../../components/membership/planned-configuration.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
-import { Button, recoverFocus, focusPassively } from '../../../kit/controls/index.ts';
+import { Button, recoverFocus, focusAsIfClicked } from '../../../kit/controls/index.ts';
 import { leaderOf, pendingChangeStatus, serversText } from '../../../../narration/index.ts';
 import { actions, preventsDisruptiveServers, type State, useStore } from '../../../store/index.ts';
 import styles from './MembershipCard.module.css';
@@ -81,7 +81,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
   // If the tool was opened with a keyboard shortcut, move the focus into the card, and restore it afterward.
   useEffect(() => {
     if (document.activeElement?.closest('[data-control]')) return;
-    focusPassively(card.current!.querySelector('button'));
+    focusAsIfClicked(card.current!.querySelector('button'));
     return recoverFocus;
   }, []);
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { cx, IconButton, icons } from '../../../kit/controls/index.ts';
-import { focusPassively } from '../../../kit/focus/passive-focus.ts';
+import { focusAsIfClicked } from '../../../kit/focus/focus-source.ts';
 import { actions } from '../../../store/index.ts';
 import styles from './fields.module.css';
 
@@ -27,7 +27,7 @@ export function DetailsHeading({ glyph, title, description, isNamedByTab = false
         variant="quiet"
         onClick={({ currentTarget }) => {
           // The button disappears with the selection, so the surrounding scroll area takes the focus.
-          focusPassively(currentTarget.closest<HTMLElement>('[tabindex]'));
+          focusAsIfClicked(currentTarget.closest<HTMLElement>('[tabindex]'));
           actions.select({ kind: 'none' });
         }}
       >

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import { focusPassively } from '../../../kit/focus/passive-focus.ts';
+import { focusAsIfClicked } from '../../../kit/focus/focus-source.ts';
 import { operationSentence } from '../../../../narration/linearizability/operation-text.ts';
 import { formatCount } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
@@ -52,7 +52,7 @@ export function LinearizabilitySection() {
  */
 function keepFocus({ target, currentTarget }: MouseEvent): void {
   const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
-  if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusPassively(document.getElementById(tab));
+  if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusAsIfClicked(document.getElementById(tab));
 }
 
 function LinearizationOrder() {

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
-import { focusPassively } from '../../../kit/focus/passive-focus.ts';
+import { focusAsIfClicked } from '../../../kit/focus/focus-source.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { sentenceOf } from '../../../../narration/index.ts';
 import { actions } from '../../../store/index.ts';
@@ -15,7 +15,7 @@ export function LatestEvent({ title, row }: { readonly title: string; readonly r
   const why = <NarrationText parts={reason} />;
   const selectEvent = ({ currentTarget }: MouseEvent) => {
     // The button disappears, so the surrounding scroll area takes the focus.
-    focusPassively(currentTarget.closest<HTMLElement>('[tabindex]'));
+    focusAsIfClicked(currentTarget.closest<HTMLElement>('[tabindex]'));
     actions.select({ kind: 'event', event: row.id });
   };
   return (

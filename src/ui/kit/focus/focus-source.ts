@@ -2,28 +2,28 @@
  * The elements that got the focus from a click or from code, not from keyboard navigation. After keyboard navigation,
  * the next key is meant for the focused control. After a click, it is meant as a shortcut for the page.
  */
-const passivelyFocused = new WeakSet<Element>();
+const focusedWithoutKeyboard = new WeakSet<Element>();
 
 const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 const FOCUSABLE = 'button, a, input, summary, [tabindex]';
 
 /** Starts tracking how elements get the focus, and returns a function that stops it. */
-export function trackPassiveFocus(): () => void {
+export function trackFocusSource(): () => void {
   /** The kind of user input that is currently moving the focus, if any. */
   let source: 'pointer' | 'key' | 'nothing' = 'nothing';
   const onPointerDown = ({ target }: PointerEvent) => {
     source = 'pointer';
     // The control may already have the focus, in which case no focus event follows.
     const control = target instanceof Element && target.closest(FOCUSABLE);
-    if (control) passivelyFocused.add(control);
+    if (control) focusedWithoutKeyboard.add(control);
   };
   // Reset after a timeout, because a label passes the focus to its input only after the click event.
   const onClick = () => void setTimeout(() => (source = 'nothing'));
   const onKeyDown = ({ key }: KeyboardEvent) => void (source = NAVIGATION_KEYS.test(key) ? 'key' : 'nothing');
   const onFocusIn = ({ target }: FocusEvent) => {
     if (!(target instanceof Element)) return;
-    if (source === 'pointer') passivelyFocused.add(target);
-    if (source === 'key') passivelyFocused.delete(target);
+    if (source === 'pointer') focusedWithoutKeyboard.add(target);
+    if (source === 'key') focusedWithoutKeyboard.delete(target);
   };
   const controller = new AbortController();
   const options = { capture: true, signal: controller.signal };
@@ -34,13 +34,13 @@ export function trackPassiveFocus(): () => void {
   return () => controller.abort();
 }
 
-export const hasPassiveFocus = (element: Element): boolean => {
+export const wasFocusedWithoutKeyboard = (element: Element): boolean => {
   const control = element.closest(FOCUSABLE);
-  return control !== null && passivelyFocused.has(control);
+  return control !== null && focusedWithoutKeyboard.has(control);
 };
 
-/** Focuses an element without treating it as the target of keyboard navigation. */
-export function focusPassively(element: HTMLElement | null): void {
+/** Focuses an element, but lets keys such as Space keep working as shortcuts for the page. */
+export function focusAsIfClicked(element: HTMLElement | null): void {
   element?.focus();
-  if (element) passivelyFocused.add(element);
+  if (element) focusedWithoutKeyboard.add(element);
 }
