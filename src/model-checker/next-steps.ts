@@ -26,9 +26,7 @@ const stateSpaceOf = (preparedWorld: World): StateSpace<unknown> =>
     ),
   );
 
-/**
- * A server that is down has already lost its volatile state (PS-4), so compare with its state just after a restart.
- */
+/** A server that is down has already lost its volatile state, so compare with its state just after a restart. */
 function differencesOfNode({ server, isDown }: ModelNode, after: ModelNode): readonly ServerDifference[] {
   if (!isDown) return serverDifferences(server, after.server);
   if (after.isDown) return [];

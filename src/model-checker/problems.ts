@@ -1,4 +1,6 @@
-/** Builds problems: queries that come with their own starting run, which the page can open. */
+/**
+ * Builds model-checking problems. A problem is a query with its bounds and a starting run that the web app can open.
+ */
 import { paperOptionsOf } from '../sim/settings/options.ts';
 import { type ClaimId, getClaim } from './claims/index.ts';
 import type { Claim } from './claims/claim.ts';
@@ -88,6 +90,6 @@ export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 's
 
 /** Returns the same problem without any disabled rules. */
 export function withAllRules(problem: ModelCheckProblem): ModelCheckProblem {
-  const { disabledRules: _unsafe, ...options } = problem.run.options;
+  const { disabledRules: _disabledRules, ...options } = problem.run.options;
   return { ...problem, run: { ...problem.run, options } };
 }

@@ -79,9 +79,9 @@ function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): 
   } else if (node !== undefined) {
     const configuration = configurationOf(node.server, world.options);
     const isRunning = (voter: ServerId): boolean => !downServers.includes(voter);
-    const mayVote = (voter: ServerId): boolean => isRunning(voter) && !isBehind(world, server, voter);
+    const mayVote = (voter: ServerId): boolean => isRunning(voter) && !isLogLessUpToDate(world, server, voter);
     if (isMajority(configuration, isRunning) && !isMajority(configuration, mayVote))
-      notes.push(restrictionNote(`keeps S${server} from getting a majority`));
+      notes.push(electionRestrictionNote(`keeps S${server} from getting a majority`));
   }
   if (missingIndex === undefined || query.missingEntryTerm !== undefined) return { query, notes };
   const missingTerm = defaultTermAt(world, missingIndex);
@@ -92,12 +92,14 @@ function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): 
 }
 
 const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly string[] =>
-  isBehind(world, candidate, server) ? [restrictionNote(`keeps S${server} from voting for S${candidate}`)] : [];
+  isLogLessUpToDate(world, candidate, server)
+    ? [electionRestrictionNote(`keeps S${server} from voting for S${candidate}`)]
+    : [];
 
 /**
  * Whether the voter would reject the candidate because of its log. Always false if Raft's guarantees no longer hold.
  */
-function isBehind({ nodes, hasLostSafetyGuarantees }: World, candidate: ServerId, voter: ServerId): boolean {
+function isLogLessUpToDate({ nodes, hasLostSafetyGuarantees }: World, candidate: ServerId, voter: ServerId): boolean {
   const [candidateLog, voterLog] = [candidate, voter].map((id) => nodes[id - 1]?.durable.log);
   return (
     !hasLostSafetyGuarantees &&
@@ -107,5 +109,5 @@ function isBehind({ nodes, hasLostSafetyGuarantees }: World, candidate: ServerId
   );
 }
 
-const restrictionNote = (effect: string): string =>
+const electionRestrictionNote = (effect: string): string =>
   `While the servers have their starting logs, the election restriction (§5.4.1) ${effect}. The search also covers runs in which the logs change before the election.`;

@@ -25,7 +25,7 @@ interface RuleStart extends Partial<InitialCluster> {
   readonly setupSteps?: readonly ScriptedStep[];
 }
 
-/** Entries are built lazily, because building a starting state may run the simulator. */
+/** The evidence for a rule is built on demand, because building a starting state may run the simulator. */
 type NecessityFactory = (rule: DisabledRuleId) => RuleNecessity;
 
 /** `steps` is the length of the shortest violating run. `rule-necessity.test.ts` verifies it. */
@@ -64,7 +64,6 @@ function notSearchable(kind: 'livenessOnly' | 'outsideModel', reason: string, ex
 
 const SINGLE_CHUNK_SNAPSHOTS: RuleStart = {
   description: `${NEW_CLUSTER} that sends each snapshot in one chunk`,
-  // Each snapshot is sent as one chunk.
   snapshotParts: 1,
 };
 const AVAILABILITY_COUNTEREXAMPLES = 'raft/testing/availability-counterexamples.ts';
@@ -73,8 +72,8 @@ const STALE_LEASE_READ =
   'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
 /**
- * Keyed by the id of the disabled rule, which describes the faulty behavior. The bounds are upper limits, and `changes`
- * counts membership changes.
+ * Keyed by the id of the disabled rule, which describes the faulty behavior. The arguments of `violates` are the
+ * property, the length of the shortest violating run, and the bounds, in which `changes` counts membership changes.
  */
 const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
@@ -232,7 +231,10 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
 
 export const getRuleNecessity = (rule: DisabledRuleId): RuleNecessity => NECESSITIES[rule](rule);
 
-/** The levels of "Break it", from the easiest (four steps) to the hardest (Figure 8). */
+/**
+ * The levels of the "Break it" game, each with one rule turned off, from the easiest (four steps) to the hardest
+ * (Figure 8).
+ */
 export const BREAK_IT_LEVELS: readonly DisabledRuleId[] = [
   'votesTwice',
   'halfIsEnough',

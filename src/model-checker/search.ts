@@ -37,9 +37,10 @@ export interface ModelCheckOptions {
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
 /**
- * With more bytes of cache for each state, a search spends most of its time on its caches, and more threads don't help.
+ * A search whose caches take more bytes per state than this spends most of its time filling them. Every thread would
+ * repeat that work, so more threads don't help.
  */
-const MAX_CACHE_BYTES_PER_SHARED_STATE = 55;
+const MAX_CACHE_BYTES_PER_STATE_FOR_THREADS = 55;
 
 export function startModelCheck(
   world: World,
@@ -83,7 +84,7 @@ export function startModelCheck(
       search.advance((expander ??= createExpander()), states);
       return currentProgress();
     },
-    isWorthSharing: () => (expander?.builtBytes ?? 0) <= MAX_CACHE_BYTES_PER_SHARED_STATE * search.stateCount,
+    benefitsFromThreads: () => (expander?.builtBytes ?? 0) <= MAX_CACHE_BYTES_PER_STATE_FOR_THREADS * search.stateCount,
     takeBatch() {
       // Other threads have taken over, and they need the memory of this thread's caches.
       expander = null;

@@ -12,19 +12,16 @@ import type { ModelCheckQuery } from './types.ts';
  */
 type ConditionScope = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
-/** A condition that is not listed is rejected. */
+/** The "Run until" conditions that a query may use. A condition that is not listed is rejected. */
 export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, ConditionScope>>> = {
   leaderElected: 'server',
   startsElection: 'server',
-  // A server starts a PreVote round.
   startsPreVote: 'server',
   voteDenied: 'messages',
   voteSplits: 'cluster',
   candidateTimesOut: 'server',
   twoLeaders: 'cluster',
-  // A leader steps down because of CheckQuorum.
   quorumCheckFails: 'server',
-  // The target of a leadership transfer starts its election.
   transferTargetStartsElection: 'server',
   termReaches: 'server',
   commits: 'server',
@@ -34,11 +31,9 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   snapshotInstalled: 'server',
   // A majority stores an entry from an earlier term, so commitIndex must wait.
   waitsForOwnTerm: 'server',
-  // A membership change is committed.
   membershipChangeCommitted: 'server',
   becomesVoter: 'server',
   messageArrives: 'messages',
-  // A client's request ends.
   requestEnds: 'clients',
   serverCrashes: 'crashes',
   serverRestarts: 'crashes',

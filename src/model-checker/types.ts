@@ -113,7 +113,7 @@ export interface ModelCheck {
   readonly definition: SearchDefinition;
   readonly root: SearchRoot;
   /** False while the search mostly meets new server states, because every thread would have to compute those again. */
-  isWorthSharing(): boolean;
+  benefitsFromThreads(): boolean;
   /** Returns null if there is nothing to expand until earlier batches have been merged. */
   takeBatch(): Batch | null;
   /** Batches must be merged in the order in which they were taken. `advance` redoes those that haven't been. */

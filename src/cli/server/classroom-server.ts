@@ -1,4 +1,7 @@
-/** The web app together with the relay for live polls. */
+/**
+ * Serves the web app together with the relay, which passes the messages of live polls between an instructor and
+ * students.
+ */
 import type { RequestListener } from 'node:http';
 import { attachRelay, type RelayOptions } from './relay/relay.ts';
 import { startWebServer, type WebServer, type WebServerOptions } from './web-server.ts';

@@ -30,7 +30,7 @@ const TAR_HEADER = {
 const REGULAR_FILE = '0';
 
 /**
- * Returns the package and the file that names it. Compression takes about a second, so it waits until the package is
+ * Returns the package and a small JSON file that gives the package's file name. Compression takes about a second, so it waits until the package is
  * read.
  * @param root the folder with `package.json` and `LICENSE`
  * @param builtFiles the contents of `package/dist`

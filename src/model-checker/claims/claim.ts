@@ -13,7 +13,7 @@ export interface Claim extends StandaloneQuery {
   readonly kind: 'unreachable' | 'reachable';
 }
 
-/** Delivers the current request from one server to another, and then its reply. */
+/** Delivers the sender's pending request, such as RequestVote or AppendEntries, and then its reply. */
 export const exchangeRpc = (from: ServerId, to: ServerId): ScriptedStep => ({
   do: 'request',
   rpc: { from, to },
@@ -34,7 +34,7 @@ export const replicate = (from: ServerId, { to: followers }: { to: readonly Serv
 
 export const restart = (server: ServerId): readonly ScriptedStep[] => [{ do: 'restart', server }];
 
-/** Sends the current request from one server to another, and leaves it in flight. */
+/** Sends the sender's pending request, and leaves it in flight. */
 export const sendDelayed = (from: ServerId, { to }: { to: ServerId }): readonly ScriptedStep[] => [
   { do: 'send', rpc: { from, to } },
 ];

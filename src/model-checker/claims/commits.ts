@@ -1,7 +1,7 @@
 /**
- * Claims about when an entry is committed, and when it can still be lost.
- *
- * `bounds.term` is the highest term in which an election may start.
+ * Claims about when an entry is committed, and when it can still be lost. `bounds.term` is the highest term in which an
+ * election may start. `ghostState` is the run's global history: the leader of each term, and the longest log prefix
+ * that any commitIndex has covered.
  */
 import { entryAt, lastIndex, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/commit-ghost.ts';
@@ -29,13 +29,13 @@ const FIGURE_8_STEPS = [
  * Returns a test for whether the newest leader is missing an applied entry, after at most this many successful
  * elections.
  */
-const isLostAfter =
-  (elections: number) =>
+const losesEntryWithinElections =
+  (maxElections: number) =>
   (after: ModelCluster<CommitGhostState>): boolean => {
     const leader = newestLeader(after);
     return (
       leader !== undefined &&
-      after.ghostState.leaderByTerm.filter((id) => id !== NOBODY).length <= elections &&
+      after.ghostState.leaderByTerm.filter((id) => id !== NOBODY).length <= maxElections &&
       !sharePrefix(leader.persistent.log, after.ghostState.committedLog, lastIndex(after.ghostState.committedLog))
     );
   };
@@ -94,7 +94,7 @@ export const COMMIT_CLAIMS = {
       ...replicate(1, { to: [3] }),
     ],
     bounds: { term: 4, maxLogLength: 1 },
-    matchesState: isLostAfter(4),
+    matchesState: losesEntryWithinElections(4),
   },
   'counting-fails-after-four-elections': {
     statement:
@@ -103,7 +103,7 @@ export const COMMIT_CLAIMS = {
     initialCluster: { servers: 3, disabledRules: ['commitsByCount'] },
     setupSteps: [...campaign(1, { voters: [3] }), ...clientWrite(1)],
     bounds: { term: 4, maxLogLength: 1 },
-    matchesState: isLostAfter(3),
+    matchesState: losesEntryWithinElections(3),
   },
   'entry-acknowledged-by-all-is-safe': {
     statement:

@@ -33,7 +33,7 @@ export const DEPOSED_LEADER_CLAIMS = {
     setupSteps: [...STEPS_THAT_DEPOSE_S1, ...clientWrite(2), ...replicate(2, { to: [4, 5] })],
     bounds: { term: 2, maxLogLength: 2 },
     matchesStep: ({ before, after }) =>
-      after.servers.every(({ volatile }, i) => i > 1 || volatile.role.name === 'leader') &&
+      after.servers.slice(0, 2).every(isLeading) &&
       after.servers[0]!.volatile.commitIndex > before.servers[0]!.volatile.commitIndex,
     dependsOnServerIds: true,
   },

@@ -3,7 +3,7 @@ import { type Log, termAt } from '../../raft/index.ts';
 import { replicate, type Claim, restart, campaign, clientWrite } from './claim.ts';
 
 /** S1 is the server at the top of the figure, S2 to S7 are (a) to (f). */
-const LOGS = [
+const FIGURE_7_LOGS = [
   '1 1 1 4 4 5 5 6 6 6',
   '1 1 1 4 4 5 5 6 6',
   '1 1 1 4',
@@ -46,7 +46,8 @@ export const FIGURE_7_CLAIMS = {
       ...clientWrite(5),
     ],
     bounds: { term: 7, maxLogLength: 12, steps: 1 },
-    matchesStep: ({ after }) => after.servers.every(({ persistent }, i) => termsOf(persistent.log) === LOGS[i]),
+    matchesStep: ({ after }) =>
+      after.servers.every(({ persistent }, i) => termsOf(persistent.log) === FIGURE_7_LOGS[i]),
     dependsOnServerIds: true,
   },
 } as const satisfies Record<string, Claim>;

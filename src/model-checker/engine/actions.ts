@@ -55,7 +55,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
     actions.push(action('compact', { type: 'compact', index: lastApplied, data }, 'snapshots'));
   }
   if (isLeader && bounds.transfers) actions.push(...transfersOf(server, model));
-  if (isLeader && bounds.changes) actions.push(...changesOf(server, model));
+  if (isLeader && bounds.changes) actions.push(...membershipChangesOf(server, model));
   // Unless the query can observe that a server is down, a crash is modeled as an immediate restart.
   const crashAction = model.observesCrashes ? 'crash' : 'restart';
   return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
@@ -73,8 +73,8 @@ function transfersOf(leader: Server, { options }: RaftModel<unknown>): readonly 
     }));
 }
 
-/** Lists the changes that add or remove one voter (MC-1), or two voters, which needs joint consensus (JC-1). */
-function changesOf(leader: Server, { options, nodes }: RaftModel<unknown>): readonly EnabledAction[] {
+/** Lists the changes that add or remove one voter, or two voters, which needs joint consensus. */
+function membershipChangesOf(leader: Server, { options, nodes }: RaftModel<unknown>): readonly EnabledAction[] {
   const { voters: plannedVoters, learners } = plannedConfiguration(leader, options);
   const ids = nodes.map(({ server }) => server.id);
   const singleChanges = ids.map((id) => withVoterToggled(plannedVoters, id));

@@ -7,11 +7,14 @@
 import { type HashShape, mixHigh, mixLow } from './shape.ts';
 import { doubled } from './storage/integer-list.ts';
 
-/** Each part caches its hash for this many orders of the servers, which is enough for all orders of three. */
+/**
+ * Each part of a state (a server, a message and so on) caches its hash for this many orders of the servers. Three
+ * servers have only six orders.
+ */
 const CACHED_ORDERS = 8;
 /** A cache entry holds the number of an order, and the two halves of the part's hash in that order. */
-const ENTRY_LENGTH = 3;
-const INITIAL_PARTS = 256;
+const CACHE_ENTRY_LENGTH = 3;
+const INITIAL_PART_CAPACITY = 256;
 
 export class Fingerprints {
   /** The two 32-bit halves of the most recent fingerprint. */
@@ -19,7 +22,7 @@ export class Fingerprints {
   high = 0;
   /** For each part and server, the two halves of the part's hash for that server. Part 0 represents an empty slot. */
   private hashes: Int32Array;
-  private cache: Int32Array = new Int32Array(INITIAL_PARTS * CACHED_ORDERS * ENTRY_LENGTH);
+  private cache: Int32Array = new Int32Array(INITIAL_PART_CAPACITY * CACHED_ORDERS * CACHE_ENTRY_LENGTH);
   private partCount = 1;
   private readonly serverCount: number;
   private readonly symmetryClasses: HashShape;
@@ -34,7 +37,7 @@ export class Fingerprints {
   constructor(servers: number, symmetryClasses: HashShape) {
     this.serverCount = servers;
     this.symmetryClasses = symmetryClasses;
-    this.hashes = new Int32Array(INITIAL_PARTS * 2 * servers);
+    this.hashes = new Int32Array(INITIAL_PART_CAPACITY * 2 * servers);
     this.sortKeys = new Int32Array(servers);
     this.ranks = new Int32Array(servers);
     this.order = new Int32Array(servers);
@@ -71,7 +74,7 @@ export class Fingerprints {
     for (let slot = state.length - 1; slot >= 0; slot--) {
       const part = state[slot]!;
       if (part === 0) continue;
-      const entry = (part * CACHED_ORDERS + (orderNumber & (CACHED_ORDERS - 1))) * ENTRY_LENGTH;
+      const entry = (part * CACHED_ORDERS + (orderNumber & (CACHED_ORDERS - 1))) * CACHE_ENTRY_LENGTH;
       if (cache[entry] !== orderNumber) this.cacheHash(entry, part, orderNumber);
       low = (low + cache[entry + 1]!) | 0;
       high = (high + cache[entry + 2]!) | 0;
@@ -92,7 +95,7 @@ export class Fingerprints {
       let rank = 0;
       for (let other = 0; other < server; other++) {
         const otherKey = sortKeys[other]!;
-        if (otherKey < key || (otherKey === key && this.staysBefore(state, other, server))) rank++;
+        if (otherKey < key || (otherKey === key && this.comesFirstInTie(state, other, server))) rank++;
       }
       ranks[server] = rank;
       orderNumber = orderNumber * (server + 1) + rank;
@@ -100,7 +103,7 @@ export class Fingerprints {
     return orderNumber + 1;
   }
 
-  private staysBefore(state: Int32Array, first: number, second: number): boolean {
+  private comesFirstInTie(state: Int32Array, first: number, second: number): boolean {
     const { hashes, serverCount } = this;
     let firstKey = 0;
     let secondKey = 0;

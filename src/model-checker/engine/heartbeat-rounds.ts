@@ -1,7 +1,7 @@
 /**
- * A leader may number its heartbeat rounds (RI-3), and an ever-growing number would make the state space infinite. A
- * search has at most one read, so it only matters whether a round began after that read. All such rounds are numbered
- * 1.
+ * A leader may number its heartbeat rounds to confirm reads (diss. §6.4), and an ever-growing number would make the
+ * state space infinite. A search has at most one read, so it only matters whether a round began after that read. All
+ * such rounds are numbered 1.
  */
 import { type Input, type Options, type Server, type Step, step } from '../../raft/index.ts';
 import { heartbeatRoundsOf } from '../../raft/replication/heartbeat-rounds.ts';
@@ -22,8 +22,8 @@ export function heartbeatInSameRound(server: Server, options: Options): Step {
 }
 
 /**
- * Whether the server still has at most one round and one read. A duplicated ReadIndex request (RI-5) can create a
- * second.
+ * Whether the server still has at most one round and one read. A duplicated ReadIndex request from a follower can
+ * create a second.
  */
 export const hasAtMostOneReadAndRound = (server: Server): boolean =>
   heartbeatRoundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;

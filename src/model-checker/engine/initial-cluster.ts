@@ -27,7 +27,7 @@ export interface InitialCluster extends Partial<PaperOptionValues> {
   /** The commitIndex of every server, capped at the length of its log. */
   readonly commitIndex?: number;
   readonly disabledRules?: readonly DisabledRuleId[];
-  /** Whether a new leader appends a no-op entry (EL-6). Unlike in the simulator, this is off by default. */
+  /** Whether a new leader appends a no-op entry. Unlike in the simulator, this is off by default. */
   readonly noop?: boolean;
   /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries?: number;

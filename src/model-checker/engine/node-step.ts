@@ -12,7 +12,7 @@ export interface NodeStepResult {
   readonly response: ModelMessage | undefined;
 }
 
-/** Returns the server that handles the input. A restart begins from the state on disk (PS-4). */
+/** Returns the server that handles the input. A restart begins from the state on disk. */
 export const serverBeforeInput = ({ server, diskState }: ModelNode, { type }: ModelEvent['input']): Server =>
   type === 'restart' && diskState !== undefined ? { ...server, persistent: diskState } : server;
 

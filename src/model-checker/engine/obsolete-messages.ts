@@ -49,7 +49,7 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
   /** Whether an AppendEntries reply with this matchIndex would have no effect on the server in its current term. */
   function isReplyRedundant({ volatile: { role } }: Server, follower: ServerId, matchIndex: Index): boolean {
     if (role.name !== 'leader') return role.name !== 'candidate';
-    // Once nextIndex is matchIndex + 1, only a higher matchIndex changes either of them (LR-4, LR-5).
+    // Once nextIndex is matchIndex + 1, only a higher matchIndex changes either of them.
     const knownMatchIndex = role.matchIndex[follower]!;
     return isBasicRaft && role.nextIndex[follower] === knownMatchIndex + 1 && matchIndex <= knownMatchIndex;
   }
@@ -58,17 +58,19 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
     const { currentTerm, votedFor } = receiver.persistent;
     if (message.term > currentTerm) return false;
     const hasStaleTerm = message.term < currentTerm;
-    // Even a rejection can inform the sender of a later term (TM-1).
-    const mayLearnTerm = sender.persistent.currentTerm < highestTerm;
+    // Even a rejection can inform the sender of a later term.
+    const senderMayLearnTerm = sender.persistent.currentTerm < highestTerm;
     switch (message.type) {
       case 'RequestVoteResponse':
         return hasStaleTerm || !message.voteGranted || !awaitsVote(receiver, from);
       case 'AppendEntriesResponse':
         return hasStaleTerm || isReplyRedundant(receiver, from, message.matchIndex);
       case 'RequestVoteRequest':
-        return !mayLearnTerm && (hasStaleTerm || (votedFor === from ? !awaitsVote(sender, to) : votedFor !== NOBODY));
+        return (
+          !senderMayLearnTerm && (hasStaleTerm || (votedFor === from ? !awaitsVote(sender, to) : votedFor !== NOBODY))
+        );
       case 'AppendEntriesRequest':
-        return !mayLearnTerm && hasStaleTerm && isReplyRedundant(sender, to, 0);
+        return !senderMayLearnTerm && hasStaleTerm && isReplyRedundant(sender, to, 0);
       default:
         return false;
     }

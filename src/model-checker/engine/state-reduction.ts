@@ -16,16 +16,16 @@ export function createStateReducer({
   observesClientResponses,
   readMode,
 }: RaftModel<unknown>): (server: Server) => Server {
-  // PreVote (PV-2) and follower reads (RI-5) need leaderId. Otherwise it only redirects clients, and a search sends
+  // PreVote and follower reads need leaderId. Otherwise it only redirects clients, and a search sends
   // writes directly to a leader.
   const keepsLeaderId = options.preVote === true || readMode === 'follower';
   // sentIndex normally just avoids resending entries, which heartbeats resend anyway. But it can affect which snapshot
-  // is sent (SN-5).
+  // is sent.
   const keepsSentIndex = Boolean(bounds.snapshots) || nodes.some(({ server }) => server.persistent.log.base.index > 0);
 
   function reducedRole({ persistent, volatile: { role } }: Server): Role {
     if (role.name === 'follower') return role;
-    // A denied vote has the same effect as no reply (EL-3).
+    // A denied vote has the same effect as no reply.
     if (role.name !== 'leader')
       return { name: role.name, votes: role.votes.map((vote) => (vote === Vote.granted ? Vote.granted : Vote.none)) };
     const sentIndex = keepsSentIndex ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));

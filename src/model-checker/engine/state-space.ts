@@ -19,13 +19,13 @@ import {
   type NodeTransition,
 } from './state-parts.ts';
 import { copyRow, NO_SLOT, type StateRow, StepBuilder } from './step-builder.ts';
-import { Fate, fateOf, indexOf, kindOf, slotOf, type StepCode, stepCodeOf, StepKind } from './step-code.ts';
+import { ReplyFateCode, fateOf, indexOf, kindOf, slotOf, type StepCode, stepCodeOf, StepKind } from './step-code.ts';
 import type { RecentHashes } from './storage/recent-hashes.ts';
 import type { ModelCluster, ModelEvent, RaftModel, ModelStep } from './types.ts';
 
 export type { StateRow };
 
-const REPLY_FATE_NAMES = Object.keys(Fate) as readonly ReplyFate[];
+const REPLY_FATE_NAMES = Object.keys(ReplyFateCode) as readonly ReplyFate[];
 
 export class StateSpace<Ghost> {
   readonly parts: StateParts<Ghost>;
@@ -45,13 +45,13 @@ export class StateSpace<Ghost> {
     const parts = (this.parts = new StateParts(model));
     this.model = model;
     this.step = new StepBuilder(model, parts);
-    this.preexistingMessages = [...new Set(preexistingMessages.map((flight) => parts.internMessage(flight)))];
+    this.preexistingMessages = [...new Set(preexistingMessages.map((message) => parts.internMessage(message)))];
     this.participates = nodes.map(({ server }) => bounds.participants?.includes(server.id) ?? true);
     const initialParts = [
       ...nodes.map((node) => parts.internNode(node)),
       parts.internGhostState(ghostObserver.initialState),
       parts.internBudget(initialBudget(model)),
-      ...messagesInFlight.map((flight) => parts.internMessage(flight)),
+      ...messagesInFlight.map((message) => parts.internMessage(message)),
     ];
     this.initialState = new Int32Array(this.step.after.length);
     this.initialState.set(initialParts.map(({ id }) => id));
@@ -173,7 +173,7 @@ export class StateSpace<Ghost> {
     if (!this.participates[message.receiverSlot]) return;
     const ghostId = heartbeat === null ? NO_PART : this.step.apply(heartbeat);
     this.visitDelivery(stepCodeOf(StepKind.request, slot, index), message);
-    this.visitWithMessage(stepCodeOf(StepKind.send, slot, index), message);
+    this.visitWithMessageInFlight(stepCodeOf(StepKind.send, slot, index), message);
     if (heartbeat !== null) this.step.undo(heartbeat, ghostId);
   }
 
@@ -203,29 +203,29 @@ export class StateSpace<Ghost> {
     return choice.do === 'transfer' && this.parts.partById<NodePart>(this.step.before[choice.to - 1]!).isDown;
   }
 
-  private deliver(message: MessagePart, replyFate: Fate): void {
+  private deliver(message: MessagePart, replyFate: ReplyFateCode): void {
     const { step } = this;
-    const arrival = this.arrivalOf(message)!;
+    const arrival = this.deliveryEffectOf(message)!;
     const { response } = arrival;
     step.apply(arrival);
-    if (response === null || replyFate === Fate.lost) return;
-    if (replyFate === Fate.delayed) step.toggleMessage(step.findFreeSlot(response), response);
-    else step.apply(this.arrivalOf(response)!);
+    if (response === null || replyFate === ReplyFateCode.lost) return;
+    if (replyFate === ReplyFateCode.delayed) step.toggleMessage(step.findFreeSlot(response), response);
+    else step.apply(this.deliveryEffectOf(response)!);
   }
 
   /** Visits one step for each fate of the message's reply: delivered, lost or delayed. */
   private visitDelivery(code: StepCode, message: MessagePart): void {
-    const arrival = this.arrivalOf(message);
+    const arrival = this.deliveryEffectOf(message);
     if (arrival === null) return;
     const ghostId = this.step.apply(arrival);
     const { response } = arrival;
     if (response === null) this.visitStep(code);
     else {
-      const reply = this.arrivalOf(response);
+      const reply = this.deliveryEffectOf(response);
       const replyMatters = reply === null || this.visitWithReply(code, reply);
       // A lost reply needs its own step if the reply has an effect, or if the query rules out some steps.
-      if (replyMatters || this.model.excludesStep !== undefined) this.visitStep(code + Fate.lost);
-      this.visitWithMessage(code + Fate.delayed, response);
+      if (replyMatters || this.model.excludesStep !== undefined) this.visitStep(code + ReplyFateCode.lost);
+      this.visitWithMessageInFlight(code + ReplyFateCode.delayed, response);
     }
     this.step.undo(arrival, ghostId);
   }
@@ -241,7 +241,7 @@ export class StateSpace<Ghost> {
   }
 
   /** Visits the step with one more message in flight, if there is room for it. */
-  private visitWithMessage(code: StepCode, message: MessagePart): void {
+  private visitWithMessageInFlight(code: StepCode, message: MessagePart): void {
     const { step } = this;
     const freeSlot = step.findFreeSlot(message);
     if (freeSlot === NO_SLOT) return;
@@ -251,7 +251,7 @@ export class StateSpace<Ghost> {
   }
 
   /** Returns the effect of delivering the message, or null if it cannot be delivered now. */
-  private arrivalOf(message: MessagePart): NodeTransition | null {
+  private deliveryEffectOf(message: MessagePart): NodeTransition | null {
     const slot = message.receiverSlot;
     return this.participates[slot] ? this.parts.delivery(this.step.after[slot]!, message) : null;
   }

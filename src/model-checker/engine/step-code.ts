@@ -18,8 +18,8 @@ export const StepKind = {
 } as const;
 export type StepKind = (typeof StepKind)[keyof typeof StepKind];
 
-export const Fate = { arrives: 0, lost: 1, delayed: 2 } as const satisfies Record<ReplyFate, number>;
-export type Fate = (typeof Fate)[keyof typeof Fate];
+export const ReplyFateCode = { arrives: 0, lost: 1, delayed: 2 } as const satisfies Record<ReplyFate, number>;
+export type ReplyFateCode = (typeof ReplyFateCode)[keyof typeof ReplyFateCode];
 
 // From its lowest bit up, a code holds the fate of the reply, the kind, the slot and the index.
 const FATE_MASK = 0b11;
@@ -30,13 +30,13 @@ const SLOT_MASK = 0xff;
 const INDEX_SHIFT = 13;
 
 /**
- * Returns the code of a step whose reply arrives. Add another `Fate` to get the code of that variant. `slot` is the
- * row's node or message that starts the step, and `index` selects one of the node's requests or actions.
+ * Returns the code of a step whose reply arrives. Add another `ReplyFateCode` to get the code of that variant. `slot`
+ * is the row's node or message that starts the step, and `index` selects one of the node's requests or actions.
  */
 export const stepCodeOf = (kind: StepKind, slot: number, index: number): StepCode =>
   (index << INDEX_SHIFT) | (slot << SLOT_SHIFT) | (kind << KIND_SHIFT);
 
-export const fateOf = (code: StepCode): Fate => (code & FATE_MASK) as Fate;
+export const fateOf = (code: StepCode): ReplyFateCode => (code & FATE_MASK) as ReplyFateCode;
 export const kindOf = (code: StepCode): StepKind => ((code >> KIND_SHIFT) & KIND_MASK) as StepKind;
 export const slotOf = (code: StepCode): number => (code >> SLOT_SHIFT) & SLOT_MASK;
 export const indexOf = (code: StepCode): number => code >> INDEX_SHIFT;

@@ -8,7 +8,10 @@ import type { ModelMessage } from './choice.ts';
 import type { RaftModel } from './types.ts';
 import type { ServerId } from '../../raft/index.ts';
 
-/** Returns a shape in which two servers have the same hash only if swapping their ids leaves the model unchanged. */
+/**
+ * Returns one hash for each server. Two servers have the same hash only if swapping their ids leaves the model
+ * unchanged.
+ */
 export function symmetryClasses(model: RaftModel<unknown>): HashShape {
   const { options, bounds, nodes, distinguishedServers = [], preexistingMessages = [], newServerCount = 0 } = model;
   const shape = emptyShape();

@@ -1,6 +1,7 @@
 /**
- * Computes the hash shapes of Raft's values. Every field of a server or a message must be included, or states that
- * differ only in that field count as one. Only this file knows which of their fields are server ids.
+ * Computes the hash shapes of Raft's values. A shape is a hash that keeps server ids apart from all other data, so that
+ * states that differ only in server ids can be recognized. Every field of a server or a message must be included, or
+ * states that differ only in that field count as one. Only this file knows which of their fields are server ids.
  */
 import { NOBODY } from '../../raft/core/types.ts';
 import type { Configuration, Entry, LeaderExtras, Log, Role, SnapshotTransfer } from '../../raft/index.ts';

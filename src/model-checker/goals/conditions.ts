@@ -1,4 +1,4 @@
-/** Turns the conditions of "Run until" into search goals. */
+/** Turns the conditions of the simulator's "Run until" menu, such as "a leader is elected", into search goals. */
 import { predicateFor } from '../../sim/conditions/predicates/index.ts';
 import { haveAppliedSameLog } from '../../sim/conditions/predicates/replication.ts';
 import { isLeading } from '../engine/predicates.ts';
@@ -21,7 +21,8 @@ export function conditionTarget(preparedWorld: World, condition: NamedCondition)
 
 function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
   const runningServers = world.nodes.filter(({ status }) => status === 'up').map(({ server }) => server);
-  const selectedServers = runningServers.filter(({ id }) => !args['server'] || id === args['server']);
+  const matchesAnyServer = !args['server'];
+  const selectedServers = runningServers.filter(({ id }) => matchesAnyServer || id === args['server']);
   switch (name) {
     case 'twoLeaders':
       return runningServers.filter(isLeading).length > 1;
@@ -44,7 +45,7 @@ function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): Sea
   const scope = SUPPORTED_CONDITIONS[name];
   return {
     ghostObserver: NO_GHOST_STATE,
-    goal: goalOf(preparedWorld, condition),
+    goal: goalForCondition(preparedWorld, condition),
     distinguishedServers: args['server'] ? [Number(args['server'])] : [],
     observesCrashes: scope === 'crashes' || scope === 'cluster',
     observesDeliveries: scope === 'messages',
@@ -65,7 +66,7 @@ export function avoidCondition(target: SearchTarget, preparedWorld: World, condi
 }
 
 /** `preparedWorld` is the simulator's state at the start of the search. */
-function goalOf(preparedWorld: World, { name, args }: NamedCondition): SearchGoal<unknown> {
+function goalForCondition(preparedWorld: World, { name, args }: NamedCondition): SearchGoal<unknown> {
   if (SUPPORTED_CONDITIONS[name] === 'clients') {
     const responsesIn = ({ before, input }: ModelEvent) =>
       stepServer(before.server, input, preparedWorld.options).clientResponses;

@@ -17,10 +17,12 @@ export function entryLostTarget(world: World, { index, term }: EntryQuery): Sear
   // entry.
   // `durable` is a server's state on disk, and `base.index` is the last index in its snapshot.
   const compactedLogs = world.nodes.map(({ durable }) => durable.log).filter(({ base }) => base.index >= index);
-  const isReplaced = compactedLogs.some((log) => !sameEntry(entryAtEvenIfCompacted(world, log, index) ?? entry, entry));
+  const isReplacedInSnapshot = compactedLogs.some(
+    (log) => !sameEntry(entryAtEvenIfCompacted(world, log, index) ?? entry, entry),
+  );
   return {
     ghostObserver: NO_GHOST_STATE,
-    goal: { matchesState: ({ servers }) => isReplaced || isLost(entry, servers) },
+    goal: { matchesState: ({ servers }) => isReplacedInSnapshot || isLost(entry, servers) },
   };
 }
 
@@ -69,20 +71,21 @@ const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean
 
 export function entryCommittedTarget(world: World, query: EntryQuery): SearchTarget {
   const { index, server } = query;
-  const isEntry = matcherFor(world, query);
+  const isQueriedEntry = matcherFor(world, query);
   if (server !== undefined) {
     return eventTarget(query, ({ before: { server: before }, after: { server: after } }) => {
       // A leader that commits its own removal steps down in the same event.
       const asLeader =
         isLeading(after) || (isLeading(before) && before.persistent.currentTerm === after.persistent.currentTerm);
       const commitsIndex = before.volatile.commitIndex < index && after.volatile.commitIndex >= index;
-      return asLeader && commitsIndex && isEntry(entryAt(after.persistent.log, index));
+      return asLeader && commitsIndex && isQueriedEntry(entryAt(after.persistent.log, index));
     });
   }
   const target: SearchTarget<SafetyGhostState> = {
     ghostObserver: safetyObserver(world, [], ['committedEntries', 'laterCommits']),
     goal: {
-      matchesState: ({ ghostState }) => commitsAt(ghostState.checkerState, index).some(({ entry }) => isEntry(entry)),
+      matchesState: ({ ghostState }) =>
+        commitsAt(ghostState.checkerState, index).some(({ entry }) => isQueriedEntry(entry)),
     },
   };
   return target;
@@ -90,19 +93,19 @@ export function entryCommittedTarget(world: World, query: EntryQuery): SearchTar
 
 export function entryAppliedTarget(world: World, query: EntryQuery): SearchTarget<null> {
   const { index, server: requestedServer } = query;
-  const isEntry = matcherFor(world, query);
+  const isQueriedEntry = matcherFor(world, query);
   const hasApplied = ({ id, status, server: { persistent, volatile } }: World['nodes'][number]): boolean =>
     (requestedServer ?? id) === id &&
     status === 'up' &&
     volatile.lastApplied >= index &&
-    isEntry(entryAtEvenIfCompacted(world, persistent.log, index));
+    isQueriedEntry(entryAtEvenIfCompacted(world, persistent.log, index));
   if (world.nodes.some(hasApplied)) return ALREADY_TRUE;
   return eventTarget(
     query,
     ({ before: { server: before }, after: { server: after } }) =>
       before.volatile.lastApplied < index &&
       after.volatile.lastApplied >= index &&
-      isEntry(entryAt(after.persistent.log, index)),
+      isQueriedEntry(entryAt(after.persistent.log, index)),
   );
 }
 

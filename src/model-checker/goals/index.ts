@@ -32,14 +32,14 @@ export function targetForQuery(world: World, query: ModelCheckQuery, bounds: Mod
   if (reason !== null) throw new UnsupportedQueryError(reason);
   const target = targetForGoal(world, query, bounds);
   const restrictedTarget =
-    query.downServers === undefined ? target : keepingDown(target, world, query.downServers, bounds);
+    query.downServers === undefined ? target : withServersKeptDown(target, world, query.downServers, bounds);
   return query.excludedCondition === undefined
     ? restrictedTarget
     : avoidCondition(restrictedTarget, world, validateCondition(world, query.excludedCondition, bounds));
 }
 
 /** Excludes `downServers` from the search. They have already crashed, and this keeps them from restarting. */
-function keepingDown(
+function withServersKeptDown(
   target: SearchTarget,
   { nodes }: World,
   downServers: readonly ServerId[],
@@ -111,7 +111,8 @@ function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget
 }
 
 function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<SafetyGhostState> {
-  // The commit rule fails no later than State Machine Safety does, and it needs no record of the applied entries.
+  // 'any' leaves out State Machine Safety, which needs a record of the applied entries. No violation is missed, because
+  // the check of the commit rule fails at the same step or earlier.
   const properties =
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];
   return {

@@ -34,8 +34,8 @@ export function logsTarget(
     goal: { matchesState },
   };
 
-  // If every entry needs a write and no write is spare, a run that writes any other entry can't reach the goal, so
-  // prune it.
+  // If the bound allows only one write for each entry of `logs`, a run that writes any other entry can't reach the
+  // goal, so the search skips that run.
   const everyEntryNeedsWrite =
     // No-op entries, disabled rules, membership changes and starting logs add other entries.
     !options.noop &&

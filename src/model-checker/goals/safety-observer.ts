@@ -32,7 +32,7 @@ export interface SafetyGhostState {
  * The parts of the ghost state that a search can track.
  * - `leaders`: the leaders of each term.
  * - `committedEntries`: the committed entries, and the acknowledgments that decide future commits.
- * - `laterCommits`: extends `committedEntries` to the indexes that already have a record, for runs that are not safe.
+ * - `laterCommits`: further commits at indexes that are already committed, which matter only in runs that are not safe.
  * - `createdEntries`: every entry ever created.
  * - `appliedEntries`: the first entry applied at each index.
  */

@@ -33,10 +33,10 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
     for (const { answer } of responsesIn(event)) {
       if (answer.status === 'applied' && readStatus === 'notStarted') {
         const entry = entryAt(log, answer.index);
-        if (setsKey(entry) && entry.index >= write.index) write = entry;
+        if (writesSearchedKey(entry) && entry.index >= write.index) write = entry;
       } else if (answer.status === 'read') {
-        const isReplaced = write.index >= log.base.index && termAt(log, write.index) !== write.term;
-        if (answer.index < write.index || isReplaced) readStatus = 'stale';
+        const isWriteOverwritten = write.index >= log.base.index && termAt(log, write.index) !== write.term;
+        if (answer.index < write.index || isWriteOverwritten) readStatus = 'stale';
       }
     }
     return { write, readStatus };
@@ -57,7 +57,7 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
 }
 
 /** Whether the entry writes the key that the model checker's clients write and read. */
-const setsKey = (entry: Entry | undefined): entry is Entry =>
+const writesSearchedKey = (entry: Entry | undefined): entry is Entry =>
   entry?.payload.kind === 'command' &&
   entry.payload.command['op'] === PLACEHOLDER_WRITE.op &&
   entry.payload.command['key'] === PLACEHOLDER_WRITE.key;
@@ -70,7 +70,7 @@ function lastCompletedWrite({ clients, ghostState }: World): Write {
   );
   const entries = completedWrites
     .map(({ index }) => itemAt(ghostState!.committedRecords, index - 1)?.entry)
-    .filter(setsKey);
+    .filter(writesSearchedKey);
   return entries.reduce<Write>((latestWrite, entry) => (entry.index > latestWrite.index ? entry : latestWrite), {
     index: 0,
     term: 0,

@@ -25,7 +25,7 @@ export function executePlan(
   };
 
   /** Repeats a step until `isDone`. Gives up if the step is not possible or has no effect. */
-  function repeat(scriptedStep: ScriptedStep, isDone: () => boolean): void {
+  function repeatUntil(scriptedStep: ScriptedStep, isDone: () => boolean): void {
     while (!isDone()) {
       const result = followScript(space, [scriptedStep], state);
       const [step] = result.run;
@@ -38,15 +38,15 @@ export function executePlan(
   for (const { term, leader, voters, logs } of planLogs(targetLogs, bounds.term, {
     oneEntryPerRequest: options.maxEntries === 1,
   }) ?? []) {
-    repeat({ do: 'restart', server: leader }, () => !isLeading(currentServer(leader)));
-    repeat({ do: 'timeout', server: leader }, () => currentServer(leader).persistent.currentTerm >= term);
+    repeatUntil({ do: 'restart', server: leader }, () => !isLeading(currentServer(leader)));
+    repeatUntil({ do: 'timeout', server: leader }, () => currentServer(leader).persistent.currentTerm >= term);
     for (const voter of voters)
-      repeat(exchangeRpc(leader, voter), () => currentServer(voter).persistent.currentTerm >= term);
+      repeatUntil(exchangeRpc(leader, voter), () => currentServer(voter).persistent.currentTerm >= term);
     // A leader sends all of its entries, so replicate to the followers that need shorter logs before writing more.
     const logsToChange = [...logs.entries()].filter(([i, log]) => !isSameLog(log, logTermsOf(i + 1)));
     for (const [i, log] of logsToChange.sort(([, a], [, b]) => a.length - b.length)) {
-      repeat({ do: 'write', server: leader }, () => logTermsOf(leader).length >= log.length);
-      repeat(exchangeRpc(leader, i + 1), () => isSameLog(logTermsOf(i + 1), log));
+      repeatUntil({ do: 'write', server: leader }, () => logTermsOf(leader).length >= log.length);
+      repeatUntil(exchangeRpc(leader, i + 1), () => isSameLog(logTermsOf(i + 1), log));
     }
   }
   return targetLogs.every((log, i) => isSameLog(log, logTermsOf(i + 1))) ? run : null;

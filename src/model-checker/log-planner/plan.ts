@@ -48,12 +48,12 @@ export function planLogs(
     if (
       term > lastTerm ||
       triedKeys.has(key) ||
-      !targetLogs.every((log) => someLogStartsWith(throughTerm(log, term - 1), logs))
+      !targetLogs.every((log) => someLogStartsWith(entriesThroughTerm(log, term - 1), logs))
     )
       return null;
     triedKeys.add(key);
     const leaderLog = targetLogs
-      .map((log) => throughTerm(log, term))
+      .map((log) => entriesThroughTerm(log, term))
       .filter((log) => log.at(-1) === term)
       .sort((a, b) => b.length - a.length)[0];
     // A term without entries in the final logs needs no leader, so try that first. A leader may still be needed to
@@ -85,24 +85,24 @@ export function planLogs(
         other !== i && isUpToDate(startLog, log) ? [other + 1] : [],
       );
       const votesNeeded = majorityOf(logs) - 1;
-      if (possibleVoters.length < votesNeeded || !isSameLog(startLog, throughTerm(endLog, term - 1))) continue;
-      const lengths = targetLogs.map((log) =>
+      if (possibleVoters.length < votesNeeded || !isSameLog(startLog, entriesThroughTerm(endLog, term - 1))) continue;
+      const usefulLengths = targetLogs.map((log) =>
         Math.max(commonPrefixLength(endLog, log), oneEntryPerRequest ? 0 : startLog.length),
       );
-      const logChoices = logs.map((log, other) => {
+      const possibleLogsByServer = logs.map((log, other) => {
         const sharedLength = commonPrefixLength(log, endLog);
         const likeliestLength =
-          commonPrefixLength(endLog, targetLogs[other]!) > sharedLength ? lengths[other]! : sharedLength;
+          commonPrefixLength(endLog, targetLogs[other]!) > sharedLength ? usefulLengths[other]! : sharedLength;
         const possibleLengths = new Set([
           likeliestLength,
           sharedLength,
-          ...lengths.filter((length) => length > sharedLength),
+          ...usefulLengths.filter((length) => length > sharedLength),
         ]);
         return other === i
           ? [endLog]
           : [...possibleLengths].map((length) => (length === sharedLength ? log : endLog.slice(0, length)));
       });
-      for (const finalLogs of combinations(logChoices))
+      for (const finalLogs of combinations(possibleLogsByServer))
         yield { term, leader: i + 1, voters: possibleVoters.slice(0, votesNeeded), logs: finalLogs };
     }
   }
@@ -118,7 +118,7 @@ export function planLogs(
 /** Each term takes at least one timeout, so more terms would make the run too long to watch. */
 const MAX_TERMS = 100;
 
-const throughTerm = (log: PlannedLog, term: Term): PlannedLog => log.filter((entryTerm) => entryTerm <= term);
+const entriesThroughTerm = (log: PlannedLog, term: Term): PlannedLog => log.filter((entryTerm) => entryTerm <= term);
 
 /** Whether some log still starts with `prefix`. Entries from past terms cannot be created again. */
 const someLogStartsWith = (prefix: PlannedLog, logs: readonly PlannedLog[]): boolean =>

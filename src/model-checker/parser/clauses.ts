@@ -16,14 +16,14 @@ export function matchQuery(
   const [clause, leadingServers, trailingServers] = DOWN_CLAUSE.exec(normalizedText) ?? [];
   const remainingText = clause === undefined ? normalizedText : normalizedText.replace(clause, '');
   const servers = (leadingServers ?? trailingServers)?.match(/\d+/g)?.map(Number);
-  const downField = servers && { downServers: [...new Set(servers)] };
+  const downServersField = servers && { downServers: [...new Set(servers)] };
   const wholeTextGoal = matchMain(remainingText);
-  if (wholeTextGoal !== null) return { ...wholeTextGoal, ...downField };
+  if (wholeTextGoal !== null) return { ...wholeTextGoal, ...downServersField };
   const [, mainText, excludedText] = /^(.+) (?:before|without) (.+)$/.exec(remainingText) ?? [];
   if (mainText === undefined || excludedText === undefined) return null;
   const goal = matchMain(mainText);
   const excludedCondition = goal && conditionOf(matchGoal(excludedText));
-  return goal && excludedCondition && { ...goal, excludedCondition, ...downField };
+  return goal && excludedCondition && { ...goal, excludedCondition, ...downServersField };
 }
 
 function matchGoal(normalizedText: string): QueryGoal | null {

@@ -4,14 +4,15 @@ import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import type { CommandArgs } from '../../sim/index.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import { type ConditionPhrases, legacyPhrasesFor } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
 
-export /** The term or index for a phrase that has no number. */
+/** The term or index for a phrase that has no number. */
 const DEFAULT_NUMBER = 2;
 
 interface PhraseArguments {
-  /** 0 for any server. */
+  /** `ANY_SERVER` if the text names no server. */
   readonly server: number;
   /** The value for a condition's integer parameter, such as a term or an index. */
   readonly number: number;
@@ -19,7 +20,7 @@ interface PhraseArguments {
 
 /** Extracts the first server and the first number from normalized text, with defaults if they are missing. */
 export const argumentsIn = (normalizedText: string): PhraseArguments => ({
-  server: Number(/\bs(\d+)\b/.exec(normalizedText)?.[1] ?? 0),
+  server: Number(/\bs(\d+)\b/.exec(normalizedText)?.[1] ?? ANY_SERVER),
   number: Number(/\b\d+\b/.exec(normalizedText)?.[0] ?? DEFAULT_NUMBER),
 });
 

@@ -69,7 +69,6 @@ const condition = (name: ConditionName, args: CommandArgs = {}): QueryGoal => ({
 const serverConditionGoal =
   (name: ConditionName) =>
   (numbers: Partial<Numbers>): QueryGoal =>
-    // Server 0 means any server.
     condition(name, { server: ANY_SERVER, ...numbers });
 
 const RULES: readonly Rule[] = [

@@ -110,7 +110,7 @@ const CHOICE_PHRASES: Readonly<Partial<Record<ConditionName, Readonly<Record<str
 export function legacyPhrasesFor({ name, args }: NamedCondition): ConditionPhrases | undefined {
   const phrases = CONDITION_PHRASES[name];
   if (phrases === undefined) return undefined;
-  const server = Number(args['server'] ?? 0);
+  const server = Number(args['server'] ?? ANY_SERVER);
   const serverPhrases: Readonly<Record<string, string>> = {
     server: serverOrAny(server, 'a server'),
     leader: serverOrAny(server, 'a leader'),
@@ -120,5 +120,6 @@ export function legacyPhrasesFor({ name, args }: NamedCondition): ConditionPhras
     const value = String(args[field]);
     return serverPhrases[field] ?? CHOICE_PHRASES[name]?.[value] ?? value;
   };
-  return [phrases[0], phrases[1].replace(/\{(\w+)\}/g, fillPlaceholder)];
+  const [label, sentence] = phrases;
+  return [label, sentence.replace(/\{(\w+)\}/g, fillPlaceholder)];
 }

@@ -43,7 +43,7 @@ export function parseQuery(input: string): ParsedQuery {
   const normalizedText = normalize(input);
   const query = matchQuery(normalizedText);
   if (query !== null) return { ok: true, query };
-  const hint = HINTS.find(([pattern]) => pattern.test(normalizedText))?.[1];
+  const [, hint] = HINTS.find(([pattern]) => pattern.test(normalizedText)) ?? [];
   const problem = hint === undefined ? notUnderstoodText(input) : `${notUnderstoodText(input)} ${hint}`;
   return { ok: false, problem, suggestions: suggestionsFor(normalizedText) };
 }

@@ -39,8 +39,7 @@ export function createMessageMap(world: World): MessageMap {
   const copiesOf = (key: string): MessageId[] =>
     world.heldMessages.map(({ id }) => id).filter((id) => keysById.get(id) === key);
   /**
-   * Whether this request belongs to the heartbeat round of an earlier read, and so cannot confirm the search's read
-   * (RI-3).
+   * Whether this request belongs to the heartbeat round of an earlier read, and so cannot confirm the search's read.
    */
   const isFromEarlierRound = ({ from, message }: ModelMessage): boolean =>
     message.type === 'AppendEntriesRequest' &&

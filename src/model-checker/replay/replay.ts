@@ -38,9 +38,9 @@ export function replaySteps(
   const world = forkWorld(prepared.world);
   const messageMap = createMessageMap(world);
   /** For each remaining event, the messages that it delivers or sends. */
-  const uses = run.flatMap((step) => step.events.map((event) => usesOf(event, step, world.options)));
-  uses.push(keptMessages.map((modelMessage) => ({ modelMessage, isDelivered: true })));
-  if (run.length > 0) messageMap.dropUnneeded(uses.flat());
+  const messageUses = run.flatMap((step) => step.events.map((event) => usesOf(event, step, world.options)));
+  messageUses.push(keptMessages.map((modelMessage) => ({ modelMessage, isDelivered: true })));
+  if (run.length > 0) messageMap.dropUnneeded(messageUses.flat());
   const setupCommands = world.run.commands.slice(prepared.originalCommandCount);
   const start = momentIn(world);
   const events: SimEvent[][] = [];
@@ -48,11 +48,13 @@ export function replaySteps(
     const firstCommandIndex = world.nextCommandIndex;
     events.push(
       step.events.flatMap((event) => {
-        uses.shift();
-        return isRedundantHeartbeat(event, step, messageMap) ? [] : playEvent(world, messageMap, event, uses.flat());
+        messageUses.shift();
+        return isRedundantHeartbeat(event, step, messageMap)
+          ? []
+          : playEvent(world, messageMap, event, messageUses.flat());
       }),
     );
-    if (dropsOthers || step !== run.at(-1)) messageMap.dropUnneeded(uses.flat());
+    if (dropsOthers || step !== run.at(-1)) messageMap.dropUnneeded(messageUses.flat());
     return {
       ...describeStep(step, world.options),
       commands: world.run.commands.slice(firstCommandIndex),
@@ -139,7 +141,7 @@ function commandFor(
     case 'clientRequest':
       return sendClientRequest('write', { ...PLACEHOLDER_WRITE, value: freshValue(world) });
     case 'read':
-      // Use a new client, because monotonic reads would protect a client that has already seen a newer value (RI-6).
+      // Use a new client, because monotonic reads would protect a client that has already seen a newer value.
       return sendClientRequest('read', {
         key: PLACEHOLDER_WRITE.key,
         mode: input.mode,

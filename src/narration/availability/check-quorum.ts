@@ -1,7 +1,6 @@
 /**
- * Text for CheckQuorum (diss. §6.2).
- *
- * The fact `of` is the number of voters.
+ * Text for CheckQuorum (diss. §6.2). A rule reports the values that it looked at as named facts. The fact `of` is the
+ * number of voters.
  */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -38,10 +37,7 @@ const heardWithSelfText = (me: ServerId, heardCount: number): RichText =>
     ? richText`${serverRef(me)} can count only 1 active server (itself)`
     : richText`${heardFromText(me, heardCount)}${INCLUDING_ITSELF}`;
 
-/**
- * Describes how many servers the leader has heard from. `excludesSelf` is set if the leader is no longer a voter
- * (MC-9).
- */
+/** Describes how many servers the leader has heard from. `excludesSelf` is set if the leader is no longer a voter. */
 function describeContact(
   me: ServerId,
   {

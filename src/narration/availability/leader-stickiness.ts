@@ -8,7 +8,7 @@ import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const STICKINESS_SENTENCES = {
-  // `leader` is `NOBODY` if the server knows no leader and is waiting for a possible lease to expire (LL-2).
+  // `leader` is `NOBODY` if the server knows no leader and is waiting for a possible lease to expire.
   ignoresCandidate: ({ candidate, leader }, me) =>
     rejectionSentence(
       'CQ-3',
@@ -41,7 +41,7 @@ const minimumTimeoutExpired = (me: ServerId): RichText =>
 
 /**
  * Returns a clause that says why a server won't vote. `leader` is `NOBODY` if the server is waiting out a possible
- * lease (LL-2).
+ * lease.
  */
 export function whyNoOtherLeader(me: ServerId, leader: ServerId): RichText {
   if (me === leader) return richText`${serverRef(me)} is the leader`;

@@ -49,7 +49,7 @@ export const CLIENT_SENTENCES = {
       richText`C${client} resends ${commandName(command)} to ${serverRef(to)}`,
       richText`${waitTime === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatDuration(waitTime)}`}. ${RETRY_NOTES[retryKind]}`,
     ),
-  // The client receives a response other than a result or a value.
+  // A response that carries neither the result of a write nor the value of a read.
   clientReceivesResponse: ({ client, from, responseKind }) => {
     switch (responseKind) {
       case 'notLeader':

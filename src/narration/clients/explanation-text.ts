@@ -1,4 +1,5 @@
 /** Text that explains why a client has no response yet, or why a value that it read is stale. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../../history/explain/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
@@ -21,7 +22,6 @@ function waitText(wait: OperationWait, now: Micros): RichText {
     case 'response':
     case 'readIndex':
       return richText`${arrivalText(richText`The ${wait.for === 'response' ? 'response' : 'ReadIndex reply'} from ${server}`, wait.at - now)}.`;
-    // A follower's ReadIndex request is in flight.
     case 'readIndexRequest':
       return richText`${arrivalText('The ReadIndex request', wait.at - now)}.`;
     case 'session':
@@ -51,12 +51,12 @@ function waitText(wait: OperationWait, now: Micros): RichText {
   }
 }
 
-function whyBehind(
+function missedElectionText(
   server: ServerId,
   newLeader: ServerId,
   { servedBy: readMode }: StaleReadDiagnosis['response'],
 ): readonly RichText[] {
-  if (newLeader === 0) return [];
+  if (newLeader === NOBODY) return [];
   return readMode === 'lease'
     ? [richText`${serverRef(newLeader)} was elected while ${serverRef(server)} still considered its lease valid.`]
     : [richText`${serverRef(server)} had not learned that ${serverRef(newLeader)} was elected in a later term.`];
@@ -92,6 +92,6 @@ export const CLIENT_EXPLANATION_TEXT = {
   whyStale: ({ server, response, newerOperation: newerResult, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
     richText`Before this read began, C${newerResult.client} knew from its own ${newerResult.isRead ? 'read' : 'write'} that ${valueText(response.key, newerResult.value)}.`,
     richText`The newer value reflects the log through entry ${newerResult.index}, but ${serverRef(server)} had ${response.index === 0 ? 'not applied any entries' : `applied its log only through entry ${response.index}`}.`,
-    ...whyBehind(server, newLeader, response),
+    ...missedElectionText(server, newLeader, response),
   ],
 };

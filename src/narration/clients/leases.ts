@@ -1,8 +1,4 @@
-/**
- * Text for leader leases (diss. §6.4.1).
- *
- * The id `leasesWithoutStickiness` disables the rule that leases require leader stickiness.
- */
+/** Text for leader leases (diss. §6.4.1). */
 import { formatClock } from '../core/numbers.ts';
 import { serverRef, richText, termRef } from '../core/parts.ts';
 import { disabledRuleNote } from '../core/phrases.ts';

@@ -58,20 +58,24 @@ export const READ_SENTENCES = {
         richText`${serverRef(me)} sends a ReadIndex request to ${serverRef(leader)}`,
         richText`C${client}’s read must reflect every committed write.`,
       );
-    // `follower` is nonzero for a follower's ReadIndex request. `client` is 0 if the read did not just arrive from a
-    // client.
-    const possessive =
-      follower !== NOBODY ? richText`${serverRef(follower)}’s` : client === 0 ? 'a pending' : `C${client}’s`;
+    // The outcome names a client only if that client's request arrived in this event.
+    const hasJustArrived = client !== 0;
+    const isForFollower = follower !== NOBODY;
+    const possessive = isForFollower
+      ? richText`${serverRef(follower)}’s`
+      : hasJustArrived
+        ? `C${client}’s`
+        : 'a pending';
     const reasons = {
       commit: richText`${serverRef(me)}’s commitIndex has not reached an entry from its current term.`,
       round: richText`${noLeaseReason === null ? '' : richText`${noLeaseText(me, noLeaseReason)} `}A majority must first acknowledge heartbeat round ${round}.`,
-      apply: richText`${serverRef(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', because the client has already seen the state at that index'}.`,
+      apply: richText`${serverRef(me)} must first apply its log through entry ${readIndex}${hasJustArrived ? ', because the client has already seen the state at that index' : ''}.`,
     };
     const headline = richText`${serverRef(me)} cannot serve ${possessive} read yet`;
     if (waitsFor === 'round') return actionSentence('RI-2', headline, reasons.round);
     if (waitsFor === 'commit') return rejectionSentence('RI-1', headline, reasons.commit);
     // A read that has just arrived waits for entries only if its client has already seen them (monotonic reads).
-    return rejectionSentence(client === 0 ? 'RI-4' : 'RI-6', headline, reasons.apply);
+    return rejectionSentence(hasJustArrived ? 'RI-6' : 'RI-4', headline, reasons.apply);
   },
   countsHeartbeatResponse: ({ from, round, missingResponseCount: missingReplies, isFromEarlierRound }, me) =>
     rejectionSentence(

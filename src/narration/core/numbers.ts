@@ -11,13 +11,13 @@ export function formatClock(time: Micros): string {
   return `${Math.floor(millis / 1000)}.${String(millis % 1000).padStart(3, '0')}`;
 }
 
-const MIN_DURATION_IN_SECONDS = SECOND - MS / 2;
+const MIN_DURATION_SHOWN_IN_SECONDS = SECOND - MS / 2;
 /** A shorter duration would be formatted as '0.0 ms'. */
 const MIN_VISIBLE_DURATION = 0.05 * MS;
 
 /** Formats a duration: '7.3 ms' below ten milliseconds, '176 ms' below a second, and otherwise '1.288 s'. */
 export function formatDuration(duration: Micros): string {
-  if (duration >= MIN_DURATION_IN_SECONDS) return `${formatClock(duration + MS / 2)} s`;
+  if (duration >= MIN_DURATION_SHOWN_IN_SECONDS) return `${formatClock(duration + MS / 2)} s`;
   if (duration >= 10 * MS || duration % MS === 0) return `${Math.round(duration / MS)} ms`;
   return `${(Math.round(duration / 100) / 10).toFixed(1)} ms`;
 }

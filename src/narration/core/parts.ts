@@ -42,7 +42,7 @@ export function joinList(items: readonly (TextPart | RichText)[], conjunction: s
   });
 }
 
-/** Matches a first word that keeps its capitals: S3, C1, RV-3, AppendEntries, C_new, Raft, Figure 2. */
+/** Matches a first word that keeps its capitals: S3, C1, AppendEntries, C_new, Raft, Figure 2, or a rule id. */
 const STARTS_WITH_NAME = /^(?:[A-Z][a-z]*[A-Z\d_]|Raft\b|Figure \d)/;
 
 /** Lowercases the first letter of a sentence that follows a colon, unless the sentence starts with a name. */

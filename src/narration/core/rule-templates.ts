@@ -19,11 +19,11 @@ type TextBuilder<Names extends readonly string[]> = (
   ...values: { [K in keyof Names]: number }
 ) => RichText;
 
-/** Creates a template. The compiler infers the number of parameters of `write` from `factNames`. */
+/** Creates a template. The compiler infers the number of parameters of `buildText` from `factNames`. */
 export const textFromFacts = <const Names extends readonly string[]>(
   factNames: Names,
-  write: TextBuilder<Names>,
-): readonly RuleTemplate[] => [{ factNames, buildText: write as RuleTemplate['buildText'] }];
+  buildText: TextBuilder<Names>,
+): readonly RuleTemplate[] => [{ factNames, buildText: buildText as RuleTemplate['buildText'] }];
 
 /** The text of one rule. In each list of templates, the first one whose facts were all reported is used. */
 export interface RuleNarration {

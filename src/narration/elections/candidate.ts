@@ -1,7 +1,6 @@
 /**
- * Text for an election at the candidate (§5.2): starting it, counting votes, and becoming leader.
- *
- * The fact `of` is the number of voters.
+ * Text for an election at the candidate (§5.2): starting it, counting votes, and becoming leader. A rule reports the
+ * values that it looked at as named facts. The fact `of` is the number of voters.
  */
 import { pluralize } from '../../sim/util/english.ts';
 import { electionAfterPreVote } from '../availability/prevote.ts';

@@ -45,8 +45,8 @@ export const TERM_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
-const isTermAdoption = ({ rule, verdict, isViolated: isRuleOff }: DescribedReport): boolean =>
-  rule === 'TM-1' && verdict === 'tookEffect' && !isRuleOff;
+const isTermAdoption = ({ rule, verdict, isViolated }: DescribedReport): boolean =>
+  rule === 'TM-1' && verdict === 'tookEffect' && !isViolated;
 
 /** The text for each rule id. */
 export const TERM_RULE_TEXT: RuleNarrations = {

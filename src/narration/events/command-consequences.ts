@@ -1,7 +1,7 @@
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { CommandName } from '../../sim/index.ts';
 
-/** A function chooses the sentence that is true of this use of the command. */
+/** A fixed sentence, or a function if the sentence depends on the command's arguments or its target. */
 type Consequence = string | ((command: EventOutcomeOf<'userCommand'>) => string);
 
 /** A sentence about the command's effect; '' if the command's own sentence says enough. */

@@ -84,8 +84,7 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
   // Of the user's commands, only a restart involves a rule.
   if (outcome.what === 'userCommand' && outcome.name !== 'restart') return defaultSentence;
   const disabledRule = ruleReports.find(
-    ({ rule, isViolated: isRuleOff }) =>
-      isRuleOff && RULE_TEXT[rule]?.outcomesExplainedWhenDisabled?.includes(outcome.what),
+    ({ rule, isViolated }) => isViolated && RULE_TEXT[rule]?.outcomesExplainedWhenDisabled?.includes(outcome.what),
   );
   if (disabledRule === undefined) return defaultSentence;
   return {

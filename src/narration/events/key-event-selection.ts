@@ -21,10 +21,10 @@ const hasMark =
 const isViolation = hasMark(EventMark.violation);
 const isElectionWin = hasOutcome('becomesLeader');
 const isFault = hasMark(EventMark.fault);
-const isAction = ({ outcomes }: EventRow): boolean =>
+const isUserAction = ({ outcomes }: EventRow): boolean =>
   outcomes.some((outcome) => outcome.what === 'userCommand' && !TRIGGER_COMMANDS.has(outcome.name));
 
-/** An event is of the first kind that matches it. */
+/** The importance of each kind of event. An event gets the weight of the first row that matches it. */
 const WEIGHT_BY_KIND: readonly (readonly [matches: (row: EventRow) => boolean, weight: number])[] = [
   [isViolation, 10],
   [isElectionWin, 9],
@@ -38,7 +38,7 @@ const WEIGHT_BY_KIND: readonly (readonly [matches: (row: EventRow) => boolean, w
   [hasOutcome('commits'), 5],
   [hasOutcome('clientFinishesWrite'), 3],
   [hasMark(EventMark.client), 2],
-  [isAction, 5],
+  [isUserAction, 5],
   [hasMark(EventMark.roleChange), 4],
   [hasOutcome('storesEntries'), 3],
   [() => true, 2],
@@ -57,7 +57,8 @@ export function selectKeyEvents(events: readonly KeyEvent[], limit: number): rea
     const key = isViolation(row) ? headline : kind;
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
-    return { event, importance: WEIGHT_BY_KIND[kind]![1] / count };
+    const [, weight] = WEIGHT_BY_KIND[kind]!;
+    return { event, importance: weight / count };
   });
   const selected = ranked.toSorted((a, b) => a.importance - b.importance).slice(-limit);
   return selected.map(({ event }) => event).sort((a, b) => a.row.id - b.row.id);

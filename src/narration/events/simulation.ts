@@ -26,7 +26,6 @@ export const SIMULATION_SENTENCES = {
     rule: LOSS_LABELS[lossReason],
     mark: 'fault',
   }),
-  // A message or a finished disk write is queued at a paused server.
   queuedWhilePaused: ({ from, message, client = FIRST_CLIENT }, me) =>
     actionSentence(
       // This label appears in the event's row in place of a rule id.
@@ -56,7 +55,6 @@ function describeCommand(command: EventOutcomeOf<'userCommand'>): Sentence {
   return {
     headline: richText`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,
     reason: consequence === '' ? [] : [consequence],
-    // `you` labels the row as the user's action, and the `act` mark is the icon for such an action.
     rule: 'you',
     mark: isFault(name, args) ? 'fault' : subject === 'client' ? 'solid' : 'userAction',
   };

@@ -107,8 +107,7 @@ function commitUnknown(
   strings: ExplanationMessages,
 ): DiagnosisText {
   const { server, index, term, leader, leaderTerm, obstacle: blocker, ownTermIndex } = diagnosis;
-  // Keyed by what keeps the server from learning of the commit: '' is nothing, `leaderCannotReachServer` is a server that the leader
-  // can't reach.
+  // Keyed by what keeps the server from learning of the commit, or '' if nothing does.
   const sentencesByBlocker = {
     '': () => [strings.willInform(leader, server)],
     leaderCannotReachServer: () => [strings.cannotInform(leader, server)],
@@ -239,7 +238,7 @@ function missingReplicaNotes(
 ): DiagnosisText['serverNotes'] {
   const { leader, obstacle: blocker, missing } = diagnosis;
   // A leader that doesn't have the entry can't send it.
-  const sender = blocker === 'leaderLacksEntry' ? 0 : leader;
+  const sender = blocker === 'leaderLacksEntry' ? NOBODY : leader;
   return groupServerNotes(
     missing.map(({ server, because: reason, at }) => [
       server,
@@ -299,7 +298,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
         : strings.tooFewConnected(maxConnected, needed, group);
   const timerSentences = isClockManual
     ? [strings.manualClockTimerNote]
-    : nextToTimeOut === 0
+    : nextToTimeOut === NOBODY
       ? []
       : [strings.nextTimerToExpire(nextToTimeOut, at - now)];
   const mentionsStickiness = candidates.some(({ missing }) =>

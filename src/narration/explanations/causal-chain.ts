@@ -42,7 +42,7 @@ function findEffect({ row, linkKind }: CausalLink, laterLinks: readonly CausalLi
       (laterLink) =>
         laterLink.row.kind === 'timeout' && laterLink.row.outcomes.some(({ what }) => TIMEOUT_OUTCOMES.includes(what)),
     );
-  // A `state` step produced state that a later step at the same server used. Server 0 is a client.
+  // A `state` step produced state that a later step at the same server used. A client's own event has no server.
   const effect = laterLinks.find((laterLink) =>
     linkKind === 'state' || (linkKind === 'client' && row.server !== NOBODY)
       ? laterLink.row.server === row.server
@@ -73,9 +73,9 @@ export function causeSentence(
   if (timeoutCause !== null) return { text: richText`${headline}. ${timeoutCause}`, rule, mark };
   // The last step needs only a headline, because its rules are shown below it with their values. A client's event may
   // have no rules, so it keeps its reason.
-  const isRuleless = link.row.firedRules.length === 0 && rule === NO_RULE;
+  const hasNoRules = link.row.firedRules.length === 0 && rule === NO_RULE;
   return {
-    text: link.linkKind === 'explainedEvent' && !isRuleless ? richText`${headline}.` : spokenSentence(sentence),
+    text: link.linkKind === 'explainedEvent' && !hasNoRules ? richText`${headline}.` : spokenSentence(sentence),
     rule,
     mark,
   };
@@ -118,7 +118,7 @@ const TIMEOUT_OUTCOMES: readonly EventOutcomeKind[] = [
 ];
 
 /** For each kind of outcome, the earlier outcomes that can cause it, most relevant first. */
-const CAUSES: Partial<Record<EventOutcomeKind, readonly EventOutcomeKind[]>> = {
+const CAUSES_BY_OUTCOME: Partial<Record<EventOutcomeKind, readonly EventOutcomeKind[]>> = {
   startsElection: ['votes', 'receivesHeartbeat', 'storesEntries', 'alreadyHasEntries', 'boots'],
   becomesLeader: ['votes', 'countsVote'],
   countsVote: ['votes', 'deniesVote'],
@@ -149,7 +149,7 @@ function relevantSentence(row: EventRow, next: EventRow): Sentence {
   // The sentence of the `compact` command already describes its effect.
   if (firstOutcome?.what === 'userCommand' && firstOutcome.name === 'compact') return defaultSentence;
   const causeKinds =
-    CAUSES[nextOutcome.what] ??
+    CAUSES_BY_OUTCOME[nextOutcome.what] ??
     ('rule' in nextOutcome ? RULE_TEXT[nextOutcome.rule]?.outcomesThatCauseRejection : undefined) ??
     [];
   // One event may respond to several clients, so find the response to this client.

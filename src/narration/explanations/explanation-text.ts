@@ -10,7 +10,7 @@ import type {
 } from '../../history/index.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
-import type { MessageKind, Micros } from '../../sim/state/types.ts';
+import { CLIENT, type MessageKind, type Micros } from '../../sim/state/types.ts';
 import { CLIENT_EXPLANATION_TEXT, arrivalText } from '../clients/explanation-text.ts';
 import { formatDue, formatDuration } from '../core/numbers.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -123,13 +123,13 @@ export const EXPLANATION_TEXT = {
     notReceived: (listener: ServerId): RichText =>
       richText`${serverRef(listener)} doesn’t receive that message before it times out.`,
     messagesDelayed: (sender: ServerId): RichText => richText`${serverRef(sender)}’s messages now arrive later.`,
-    /** A removed server receives no more heartbeats (MC-12). */
+    /** A removed server receives no more heartbeats. */
     serverRemoved: (listener: ServerId): RichText =>
       richText`The leader stops sending heartbeats to ${serverRef(listener)}.`,
   },
 
   inFlight: (kind: MessageKind, recipient: ServerId, timeLeft: Micros): RichText => {
-    const message = richText`The “${STATE_TEXT.nameParts.message[kind]}” message${recipient === 0 ? '' : richText` to ${serverRef(recipient)}`}`;
+    const message = richText`The “${STATE_TEXT.nameParts.message[kind]}” message${recipient === CLIENT ? '' : richText` to ${serverRef(recipient)}`}`;
     return timeLeft === Infinity
       ? richText`${message} is being held`
       : richText`${message} arrives ${formatDue(timeLeft)}`;
@@ -147,7 +147,7 @@ export const EXPLANATION_TEXT = {
     ...(safety === 'unsafe' ? [richText`A server without this entry can still be elected and overwrite it.`] : []),
     richText`The starting logs do not record which entries were committed.`,
   ],
-  /** During joint consensus, the count is for either the old or the new configuration (JC-1). */
+  /** During joint consensus, the count is for either the old or the new configuration. */
   replicaCount: (index: Index, term: Term, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
     copies < needed
       ? richText`Entry ${index} from term ${termRef(term)} must be stored on ${pluralize(needed, 'server', 'servers')}${group ? ` in C_${group}` : ''}, but ${copies === 0 ? 'none has' : `only ${copies} ${plural(copies, 'has', 'have')}`} stored it.`
@@ -232,7 +232,7 @@ export const EXPLANATION_TEXT = {
     newServer: richText`A new server doesn’t count toward a majority until it is a voter in the configuration.`,
     removed: richText`A removed server doesn’t count toward a majority in elections or commitment.`,
   },
-  /** The effect of a removed server that keeps starting elections (MC-12). */
+  /** The effect of a removed server that keeps starting elections. */
   disruption: {
     deposes: (server: ServerId): readonly RichText[] => [
       richText`${serverRef(server)} may not know that it was removed, and it keeps starting elections because it receives no heartbeats.`,
@@ -262,7 +262,7 @@ export const EXPLANATION_TEXT = {
 
   noLeaderTitle: STATE_TEXT.noLeader,
   cannotCommit: STATE_TEXT.cannotCommit,
-  /** Compares the longest time that collecting votes takes with the range of the election timeout (EL-7). */
+  /** Compares the longest time that collecting votes takes with the range of the election timeout. */
   slowVotes: (voteTime: Micros, minTimeout: Micros, maxTimeout: Micros): RichText =>
     voteTime > maxTimeout
       ? richText`Collecting votes takes up to ${formatDuration(voteTime)}, but the election timeout is at most ${formatDuration(maxTimeout)}.`

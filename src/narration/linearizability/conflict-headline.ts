@@ -1,4 +1,5 @@
 /** The headline and supporting line for a history that is not linearizable. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { LinearizabilityConflict, OperationBar } from '../../history/client-verdict.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
@@ -38,7 +39,7 @@ export function conflictDetail({ cause }: LinearizabilityConflict): string {
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
   const action = isLease ? 'relied on its lease' : 'read from its local state';
   const failure =
-    newLeader === 0 ? `had not applied entry ${missingIndex}` : `did not know that S${newLeader} had been elected`;
+    newLeader === NOBODY ? `had not applied entry ${missingIndex}` : `did not know that S${newLeader} had been elected`;
   return `S${server} ${action} and ${failure}.`;
 }
 

@@ -6,10 +6,12 @@ import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { disabledRuleText } from '../rules/disabled-rule-text.ts';
 
+const COUNT_WORDS: Readonly<Record<number, string>> = { 2: 'two', 3: 'three' };
+
 export const conflictTitle = ({ operationCount }: LinearizabilityConflict): string =>
   operationCount === 1
     ? 'This result is not linearizable'
-    : `These ${['two', 'three'][operationCount - 2] ?? operationCount} operations are not linearizable`;
+    : `These ${COUNT_WORDS[operationCount] ?? operationCount} operations are not linearizable`;
 
 /** Explains the conflict using only what the clients observed. */
 export function whyNotLinearizable({

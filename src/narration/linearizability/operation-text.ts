@@ -78,8 +78,11 @@ export function operationSentence({
 /** Marks the operations that cannot be linearized together. A number could be mistaken for a value. */
 export const CONFLICT_BADGE = '!';
 
-/** Returns the marker of an operation in a history file's conflict of `size` operations, whose text refers to it by number. */
-export const conflictMarker = (number: number, size: number): string => (size === 1 ? CONFLICT_BADGE : String(number));
+/**
+ * Returns the marker of an operation in a conflict from a history file. The explanation refers to operations by number.
+ */
+export const conflictMarker = (number: number, conflictSize: number): string =>
+  conflictSize === 1 ? CONFLICT_BADGE : String(number);
 
 export const operationTimesText = ({ from, to }: OperationBar): string =>
   to === Infinity ? `since ${formatClock(from)} s` : `from ${formatClock(from)} to ${formatClock(to)} s`;

@@ -1,9 +1,9 @@
 /**
- * Text for membership changes (§6, diss. §4).
- *
- * The fact `of` is the number of voters.
+ * Text for membership changes (§6, diss. §4). A rule reports the values that it looked at as named facts. The fact `of`
+ * is the number of voters.
  */
 import type { MembershipChangeWait } from '../../history/index.ts';
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../raft/membership/changes.ts';
@@ -215,7 +215,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     whenRejected: textFromFacts(['leaderId'], (me, leader) =>
       leader === me
         ? richText`The requested change would not alter the configuration, so ${serverRef(me)} does nothing.`
-        : leader === 0
+        : leader === NOBODY
           ? richText`${serverRef(me)} is not the leader and does not know of one, so it rejects the membership change.`
           : richText`${serverRef(me)} is a follower of ${serverRef(leader)}, so it rejects the membership change.`,
     ),

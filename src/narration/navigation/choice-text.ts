@@ -9,7 +9,6 @@ import { entryRangeText } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
-/** Server id 0 stands for a client. */
 const endpointName = (id: ServerId, client?: number) =>
   id !== CLIENT ? serverRef(id) : client === undefined ? 'a client' : `C${client}`;
 

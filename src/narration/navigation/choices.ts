@@ -54,7 +54,7 @@ function titleOf(subject: ChoiceSubject, message: MessageView | undefined, strin
 function describeResult(row: EventRow, strings: ChoiceMessages): RichText {
   const { outcomes, server } = row;
   const appendOutcome = outcomes.find((outcome) => outcome.what === 'storesEntries');
-  // A follower with a slow disk replies only after its write has finished (PS-3).
+  // A follower with a slow disk replies only after its write has finished.
   if (appendOutcome !== undefined && acknowledgesAfterWrite(row))
     return strings.writesEntries(server, appendOutcome.firstIndex, appendOutcome.lastIndex);
   // Skips the user's command and the disk write itself, to find their effect.

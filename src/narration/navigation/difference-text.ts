@@ -71,8 +71,8 @@ export const DIFFERENCE_TEXT = {
     violations: {
       rowLabel: 'Violations',
       summaryLabel: 'safety checks',
-      formatValue: (n) =>
-        richText`${typeof n === 'number' ? countText(n, 'property', 'properties') : propertiesText(n)}`,
+      formatValue: (countOrIds) =>
+        richText`${typeof countOrIds === 'number' ? countText(countOrIds, 'property', 'properties') : propertiesText(countOrIds)}`,
     },
   } satisfies Readonly<Record<BranchDifference['what'], DifferenceKind>> as Readonly<
     Record<BranchDifference['what'], DifferenceKind>

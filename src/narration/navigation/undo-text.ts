@@ -27,7 +27,7 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   return `${verb} ${action !== undefined && action.length <= MAX_ACTION_LENGTH ? action : label.toLowerCase()}`;
 }
 
-/** Names the rule, option or read mode that a what-if replay turned on. */
+/** Names the rule, option or read mode that was turned on to replay the same run with it. */
 export const whatIfChangeName = (id: WhatIfSwitch): string =>
   isDisabledRuleId(id)
     ? `the ${DISABLED_RULES[id].requirementName}`

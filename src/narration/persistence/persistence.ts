@@ -24,7 +24,7 @@ export const acknowledgesAfterWrite = (row: EventRow): boolean => reportsDurabil
 /** Whether a leader counts its own copy of an entry in this event. */
 export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 'matchIndex');
 
-/** PS-3 is the rule that entries must be on disk before they count. `facts` are the values that it looked at. */
+/** Rule PS-3 says that entries must be on disk before they count. `facts` are the values that it looked at. */
 const reportsDurability = ({ firedRules: ruleReports }: EventRow, fact: string): boolean =>
   ruleReports.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 

@@ -22,7 +22,7 @@ export const COMMITMENT_SENTENCES = {
     me,
     { ruleReports },
   ) => {
-    // The commit rule (CM-1) reports only on entries that are not committed yet. Any other reply is a plain
+    // Rule CM-1, the commit rule, reports only on entries that are not committed yet. Any other reply is a plain
     // acknowledgment.
     const needsMoreReplicas =
       ruleReports.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'rejected') && copies < majority;

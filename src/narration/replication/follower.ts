@@ -1,9 +1,5 @@
-/**
- * Text for AppendEntries at a follower (§5.3).
- *
- * The id `commitsToEndOfLog` disables the rule that limits a follower's commitIndex to the last entry that the request
- * confirms.
- */
+/** Text for AppendEntries at a follower (§5.3). */
+import { NO_TERM } from '../../raft/core/ids.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
@@ -44,11 +40,11 @@ export const FOLLOWER_SENTENCES = {
       richText`${serverRef(me)} rejects ${serverRef(rejection.leader)}’s ${rejection.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
       rejectionReasonFor(rejection, rejection.leader),
     ),
-  deletesEntries: ({ firstIndex, lastIndex, terms }, me) =>
+  deletesEntries: ({ firstIndex, lastIndex, terms: [firstTerm = NO_TERM] }, me) =>
     actionSentence(
       'AE-3',
       richText`${serverRef(me)} deletes ${entryRangeText(firstIndex, lastIndex)} from its log`,
-      richText`${serverRef(me)}’s entry ${firstIndex}, from term ${termRef(terms[0] ?? 0)}, conflicts with the leader’s entry at that index.`,
+      richText`${serverRef(me)}’s entry ${firstIndex}, from term ${termRef(firstTerm)}, conflicts with the leader’s entry at that index.`,
     ),
   learnsCommit: ({ firstIndex, lastIndex, leader }, me) =>
     actionSentence(

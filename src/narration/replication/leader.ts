@@ -55,7 +55,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
         (me, nextIndex, lastIndex) =>
           richText`${serverRef(me)} sends ${entryRangeText(nextIndex, lastIndex)}, starting at the follower’s nextIndex.`,
       ),
-      // There are no values if the leader stepped down (MC-9), or learned that every entry has arrived, in the same
+      // The rule reports no facts if the leader stepped down, or learned that every entry has arrived, in the same
       // event.
       ...textFromFacts(
         [],

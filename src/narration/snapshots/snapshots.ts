@@ -76,7 +76,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
         (me, follower, nextIndex, lastIndex) =>
           richText`The nextIndex for ${serverRef(follower)} is ${nextIndex}, but ${serverRef(me)} has compacted ${coveredEntries(lastIndex)}, so ${serverRef(me)} sends InstallSnapshot instead of AppendEntries.`,
       ),
-      // There are no values if the leader stepped down in the same event and no longer has a nextIndex (MC-9).
+      // The rule reports no facts if the leader stepped down in the same event and no longer has a nextIndex.
       ...textFromFacts(
         [],
         (me) =>

@@ -41,7 +41,7 @@ export function serverAccessibleName(
     server.pendingReads ? nameParts.reads(server.pendingReads) : '',
     server.clockRate ? nameParts.clockRate(server.clockRate) : '',
     nameParts.lastLogIndex(server.lastIndex),
-    // The view keeps a crashed server's commitIndex for drawing, but the server has lost it (PS-4).
+    // The view keeps a crashed server's commitIndex for drawing, but the server has lost it.
     status === 'down' ? '' : nameParts.commitIndex(server.commitIndex),
   ];
   return `${facts.filter(Boolean).join(', ')}.`;
@@ -53,7 +53,6 @@ export function messageAccessibleName(
   now: Micros | null,
   { nameParts }: StateMessages = STATE_TEXT,
 ): string {
-  // The id 0 stands for a client.
   const endpointName = (id: ServerId) => (id === CLIENT ? nameParts.client(message.client) : `S${id}`);
   const facts = [
     nameParts.fromTo(

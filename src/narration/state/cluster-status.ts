@@ -101,7 +101,7 @@ const positionOf = ({ first: firstIndex, rows }: StatusView['logs'], id: ServerI
 const termOf = (logs: StatusView['logs'], id: ServerId, index: Index): Term =>
   logs.entries[positionOf(logs, id, index)]?.term ?? 0;
 
-/** Whether the picture shows a server's entry as committed, whatever the server knows. */
+/** Whether a server's entry is committed, even if the server's commitIndex has not reached it yet. */
 export const isCommittedAt = ({ logs }: StatusView, id: ServerId, index: Index): boolean =>
   logs.entries[positionOf(logs, id, index)]?.committed === true;
 

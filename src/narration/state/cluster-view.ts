@@ -34,7 +34,7 @@ export interface ServerView {
   readonly votes: readonly Vote[];
   /** For a leader with CheckQuorum, the servers that have replied since its last check. */
   readonly respondedServers?: readonly ServerId[] | null;
-  /** The target of the leader's leadership transfer, or 0 if there is none. */
+  /** The target of the leader's leadership transfer, or `NOBODY` if there is none. */
   readonly transferee?: ServerId;
   /** The snapshots that the leader is sending. */
   readonly outgoingSnapshots?: readonly SnapshotView[];
@@ -77,6 +77,7 @@ export interface MessageView {
   readonly requestKind?: 'read' | 'session';
 }
 
+/** The visible part of all logs, from index `first` to index `last`. */
 export interface LogView {
   readonly first: Index;
   readonly last: Index;
@@ -88,7 +89,7 @@ export interface LogView {
   readonly rows: readonly ArrayLike<number>[];
 }
 
-/** The configurations in use. Each server uses the latest configuration in its own log (MC-2), so they can differ. */
+/** The configurations in use. Each server uses the latest configuration in its own log, so they can differ. */
 export interface MembershipView {
   /** The configuration of the leader with the highest term. */
   readonly current: Configuration;
@@ -122,16 +123,19 @@ export interface ClusterView {
   /** The number of messages that are in flight but not listed in `messagesInFlight`. */
   readonly omittedMessageCount: number;
   readonly network: {
-    readonly cuts: readonly (readonly [ServerId, ServerId])[];
+    readonly cuts: readonly (readonly [from: ServerId, to: ServerId])[];
+    /** The groups of servers if the cut links form a partition, and otherwise empty. */
     readonly sides: readonly (readonly ServerId[])[];
     /** The protocol options beyond Figure 2. If absent, they are all off. */
     readonly options?: Partial<OptionValues>;
   };
   readonly logs: LogView;
   readonly violations: readonly Violation[];
+  /** Whether the clients' history is linearizable. */
   readonly clientVerdict?: ClientVerdict;
   /** The rules that are turned off. If absent, servers follow Raft as published. */
   readonly disabledRules?: readonly DisabledRuleId[];
+  /** The simulated time of this state. */
   readonly clock: Micros;
   readonly playing: boolean;
   /** With the manual clock, `choiceCount` is the number of events that can happen next, if that is known. */
@@ -161,7 +165,7 @@ const allVoters = (size: number): Configuration => ({
 
 /**
  * Returns the number of votes or replicas that servers require. That is a majority of the voters, unless the majority
- * rule (EL-3) is turned off. During joint consensus it covers only C_new, so use `quorumStatusForServer` for decisions.
+ * rule is turned off. During joint consensus it covers only C_new, so use `quorumStatusForServer` for decisions.
  */
 export const quorumOf = ({
   serverCount,
@@ -212,7 +216,10 @@ export const isCut = (view: Pick<ClusterView, 'network'>, from: ServerId, to: Se
 export const sideOf = (view: ClusterView, id: ServerId): number =>
   view.network.sides.findIndex((side) => side.includes(id));
 
-/** The election restriction (RV-3). Importing it from the handler would add the protocol to the first download. */
+/**
+ * The election restriction (§5.4.1). Importing it from the RequestVote handler would add the protocol's code to the
+ * initial page load.
+ */
 export const isLogAsUpToDate = (candidate: LogEnd, voter: LogEnd): boolean =>
   candidate.lastTerm > voter.lastTerm ||
   (candidate.lastTerm === voter.lastTerm && candidate.lastIndex >= voter.lastIndex);

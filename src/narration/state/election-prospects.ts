@@ -26,7 +26,7 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
   const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
     view.messagesInFlight.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
   const canGrantVote = (voter: ServerView) => {
-    const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
+    const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : NOBODY;
     const mayVote = votedFor === NOBODY || isRuleDisabled(view, 'votesTwice');
     const getsRequest = !isCut(view, id, voter.id) || isInFlight('requestVote', id, voter.id);
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && getsRequest));

@@ -55,7 +55,7 @@ export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEX
   const isUsersTurn = view.isManualClock === true && (view.timeBeforeEnd ?? 0) === 0 && !stateHeadline.isViolation;
   const result = isUsersTurn ? manualClockHeadline(view, stateHeadline, strings) : stateHeadline;
   const detail = result.isViolation ? result.detail : `${unknownCommitText(view)} ${result.detail}`.trim();
-  return { ...result, detail: withPosition(view, detail, strings) };
+  return { ...result, detail: withBranchAndTimeNotes(view, detail, strings) };
 }
 
 /** Under the manual clock, the headline asks the user to choose, and the supporting line describes the state. */
@@ -84,7 +84,7 @@ function commitRequirementText(view: ClusterView, leader: ServerView, strings: S
 }
 
 /** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
-function withPosition(view: ClusterView, detail: string, strings: StateMessages): string {
+function withBranchAndTimeNotes(view: ClusterView, detail: string, strings: StateMessages): string {
   const { branch, timeBeforeEnd: timeBehind = 0, clock } = view;
   const prefixed = branch === undefined ? detail : `${strings.branch(branch.number, branch.branchCount)} ${detail}`;
   return timeBehind > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBehind)}` : prefixed;
@@ -99,7 +99,7 @@ interface Overview {
   /** The running leaders and candidates, highest term first. */
   readonly leaders: readonly ServerView[];
   readonly candidates: readonly ServerView[];
-  /** The running servers that are requesting pre-votes (PV-1). */
+  /** The running servers that are requesting pre-votes. */
   readonly preCandidates: readonly ServerView[];
   /** Counts the voters that a server can exchange messages with, including itself. */
   readonly reachableVoters: (server: ServerView) => QuorumStatus;
@@ -207,7 +207,6 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   if (viableRivals.length === 0) return headline(term, candidateText, explainNoMajority(view, candidate, strings));
   const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
   const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
-  // In `votes`, 0 is no reply, 1 is a granted vote and 2 is a denied vote.
   const rejecters = voters.filter((id) => candidate.votes[id] === Vote.denied);
   const remainingVoters = voters.filter((id) => !rejecters.includes(id));
   if (overview.votesAreFinal && !hasQuorum(quorumStatusForServer(view, candidate.id, remainingVoters)))
@@ -219,6 +218,7 @@ function electionHeadline(view: ClusterView, overview: Overview, strings: StateM
   const unavailable = unavailableVoters(view, candidate);
   if (unavailable !== null)
     return headline(term, candidateText, strings.lacksVoters(candidate.id, unavailable.down, unavailable.moreUpToDate));
+  // One of the votes is the candidate's own.
   const hasReplies =
     candidate.votes.filter((vote) => vote !== Vote.none).length > 1 || overview.hasRepliesInFlight(candidate.id);
   const text = hasReplies ? strings.needsMoreVotes(candidate.id, votes) : candidateText;
@@ -231,7 +231,7 @@ function rejectionsOf(view: ClusterView, { id }: ServerView, remainingVoters: re
   return { ...remaining, agreedCount: remaining.voterCount - remaining.agreedCount };
 }
 
-/** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count (PS-1). */
+/** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count. */
 const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === Vote.granted;
 function voteTallyOf(view: ClusterView, server: ServerView) {
   const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
@@ -281,13 +281,14 @@ function explainNoMajority(view: ClusterView, server: ServerView, strings: State
 function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView | undefined, strings: StateMessages) {
   if (leader === undefined) return undefined;
   if (leader.transferee === rival.id) return strings.transferNote(leader.id, rival.id);
-  const isApart = sideOf(view, leader.id) !== sideOf(view, rival.id);
+  const isAcrossPartition = sideOf(view, leader.id) !== sideOf(view, rival.id);
   const { id, currentTerm, pendingReads, lease } = leader;
   if (pendingReads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, pendingReads);
   if (lease !== undefined && lease.endsAt > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
   const reach = quorumStatusForServer(view, id, serverReachability(view, id).responding);
-  if (isApart && !hasQuorum(reach)) return strings.oldLeaderWithoutMajority(id, currentTerm, reach, view.serverCount);
-  return isApart
+  if (isAcrossPartition && !hasQuorum(reach))
+    return strings.oldLeaderWithoutMajority(id, currentTerm, reach, view.serverCount);
+  return isAcrossPartition
     ? strings.oldLeaderAcrossPartition(id, currentTerm, view.network.sides.length)
     : strings.oldLeader(id, currentTerm, !isRuleDisabled(view, 'ignoresTermOfReplies'));
 }
@@ -336,7 +337,7 @@ function explainStuckLeader(view: ClusterView, leader: ServerView, strings: Stat
   return leader.pendingReads ? richText`${reason} ${strings.readsWait(leader.id, leader.pendingReads)}` : reason;
 }
 
-/** The headline for when there is no leader and servers are still requesting pre-votes (PV-1). */
+/** The headline for when there is no leader and servers are still requesting pre-votes. */
 function preVoteHeadline(view: ClusterView, { preCandidates }: Overview, strings: StateMessages): Headline | undefined {
   const [preCandidate] = preCandidates;
   if (preCandidate === undefined) return undefined;

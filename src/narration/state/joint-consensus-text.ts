@@ -1,4 +1,4 @@
-/** Phrases for joint consensus, in which C_old and C_new are counted separately (JC-1). */
+/** Phrases for joint consensus, in which C_old and C_new are counted separately. */
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { GroupCount, QuorumStatus } from '../../sim/analysis/quorum-status.ts';
 

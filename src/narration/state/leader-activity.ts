@@ -2,6 +2,7 @@
  * Headlines for a leader that is doing more than replicating its log: transferring leadership, sending a snapshot, or
  * keeping its position while another server fails to get pre-votes.
  */
+import { NOBODY } from '../../raft/core/ids.ts';
 import { type ServerId, Vote } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { RichText } from '../core/parts.ts';
@@ -24,9 +25,13 @@ export const leaderActivityOf = (
   snapshotActivity(view, leader, strings) ??
   preVoteActivity(view, leader, strings);
 
-function transferActivity(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, strings: StateMessages) {
+function transferActivity(
+  view: ClusterView,
+  { id, lastIndex, transferee = NOBODY }: ServerView,
+  strings: StateMessages,
+) {
   const target = view.servers[transferee];
-  if (transferee === 0 || target === undefined) return undefined;
+  if (transferee === NOBODY || target === undefined) return undefined;
   return {
     text: strings.transferring(id, transferee),
     detail: strings.waitsForTarget(id, transferee, target.lastIndex < lastIndex),
@@ -52,7 +57,7 @@ function snapshotActivity(
   };
 }
 
-/** Ignores a pre-candidate in a higher term, because the leader steps down as soon as it sees that term (TM-1). */
+/** Ignores a pre-candidate in a higher term, because the leader steps down as soon as it sees that term. */
 function preVoteActivity(view: ClusterView, { id, currentTerm }: ServerView, strings: StateMessages) {
   const rival = rivalsOf(view).find((server) => {
     return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlocked(view, server);
@@ -90,8 +95,8 @@ export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerVi
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
 /**
- * Whether so many servers hear from a leader that the rest are not a majority (PV-2, CQ-3). Those servers always deny a
- * pre-vote, but they ignore RequestVote only with leader stickiness.
+ * Whether so many servers hear from a leader that the rest are not a majority. Those servers always deny a pre-vote,
+ * but they ignore RequestVote only with leader stickiness.
  */
 function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;

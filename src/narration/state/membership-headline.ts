@@ -16,7 +16,7 @@ export const membershipActivityOf = (
   jointConsensusActivity(view, leader, strings) ??
   pendingChangeActivity(view, leader, strings);
 
-/** Describes a leader that is removing itself. It remains the leader until the change is committed (MC-9). */
+/** Describes a leader that is removing itself. It remains the leader until the change is committed. */
 function selfRemovalActivity(
   view: ClusterView,
   { id, commitIndex }: ServerView,
@@ -30,7 +30,7 @@ function selfRemovalActivity(
   };
 }
 
-/** Counts the next entry's replicas in C_old and in C_new (JC-1), or says that C_new alone now decides (JC-2). */
+/** Counts the next entry's replicas in C_old and in C_new, or says that C_new alone now decides. */
 function jointConsensusActivity(
   view: ClusterView,
   leader: ServerView,
@@ -47,22 +47,25 @@ function jointConsensusActivity(
 
 /** Says what a requested change is waiting for before it can start. */
 function pendingChangeActivity(
-  { membership }: ClusterView,
+  view: ClusterView,
   { id }: ServerView,
   strings: StateMessages,
 ): LeaderActivity | undefined {
-  const change = membership?.change;
+  const change = view.membership?.change;
   if (!change || change.leader !== id) return undefined;
   const { catchUp, waitsFor } = change;
   if (catchUp !== null)
-    return { text: strings.catchingUp(catchUp.servers), detail: strings.round(id, catchUp.round, catchUp.targetIndex) };
-  // MC-4 waits for the previous change to be committed, and MC-5 for an entry from the leader's own term.
+    return {
+      text: strings.catchingUp(catchUp.servers),
+      detail: strings.catchUpRound(id, catchUp.round, catchUp.targetIndex),
+    };
+  // Rule MC-4 waits for the previous change to be committed, and rule MC-5 for an entry from the leader's own term.
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
     text: strings.changeWaits,
     detail:
       waitsFor === 'MC-4'
-        ? strings.waitsForConfiguration(configurationKnownTo({ membership, serverCount: 0 }, id).index)
+        ? strings.waitsForConfiguration(configurationKnownTo(view, id).index)
         : strings.waitsForOwnTermEntry(id),
   };
 }

@@ -25,8 +25,10 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
   const { id, lastIndex, commitIndex } = leader;
   if (serversOf(view).every((server) => server.lastIndex === 0)) return strings.noEntries;
   const progress = leaderCommitProgress(view, leader);
-  const olderEntryText = (entry: EntryReplication, need: RichText): RichText =>
-    isCommittedAt(view, id, entry.index) ? need : richText`${strings.entryReplicas(entry, serverCount)} ${need}`;
+  const olderEntryText = (entry: EntryReplication, requirement: RichText): RichText =>
+    isCommittedAt(view, id, entry.index)
+      ? requirement
+      : richText`${strings.entryReplicas(entry, serverCount)} ${requirement}`;
   if ('nextToCommit' in progress && isCommittedAt(view, id, progress.nextToCommit.index)) return [];
   switch (progress.needs) {
     case 'nothing':

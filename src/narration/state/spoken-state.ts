@@ -1,4 +1,5 @@
 /** The description of the cluster that a screen reader speaks on request. It is loaded on demand. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import { formatList, plural } from '../../sim/util/english.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
@@ -83,7 +84,7 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
         status,
         currentTerm,
         respondedServers: heardServers,
-        transferee = 0,
+        transferee = NOBODY,
         outgoingSnapshots: snapshotTransfers = [],
       } = server;
       const limitation =
@@ -91,7 +92,7 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
       return [
         strings.leader(id, currentTerm, currentTerm < highestTerm, limitation),
         ...(heardServers ? [strings.recentContact(id, quorumStatusForServer(view, id, heardServers))] : []),
-        ...(transferee === 0 ? [] : [strings.transferring(id, transferee)]),
+        ...(transferee === NOBODY ? [] : [strings.transferring(id, transferee)]),
         ...snapshotTransfers.map(({ to, chunkNumber, chunkCount: total }) =>
           strings.sendingChunk(id, to, chunkNumber, total),
         ),

@@ -136,7 +136,7 @@ export const STATE_TEXT = {
     richText`${isLeaderOf(leader, term)} but can’t commit new entries, and no server can win a new election.`,
 
   requestingVotes: (id: ServerId): RichText => richText`${serverRef(id)} is requesting votes`,
-  /** For a candidate whose requests may still be waiting for its disk write (PS-1). */
+  /** For a candidate whose requests may still be waiting for its disk write. */
   startingElection: (id: ServerId): RichText => richText`${serverRef(id)} is starting an election`,
   needsMoreVotes: (id: ServerId, { agreedCount, needed, joint }: QuorumStatus): RichText =>
     joint
@@ -158,7 +158,7 @@ export const STATE_TEXT = {
     );
     return richText`${joinList(tallyTexts, 'and')}.`;
   },
-  /** `isVoter` is false if the candidate was removed from the configuration, so its own vote doesn't count (MC-10). */
+  /** `isVoter` is false if the candidate was removed from the configuration, so its own vote doesn't count. */
   votesSoFar: (id: ServerId, votes: QuorumStatus, isVoter: boolean): RichText =>
     votes.joint
       ? richText`${serverRef(id)} has ${jointCountsText(votes.joint, 'vote')}. ${JOINT_CONSENSUS_NOTE}`
@@ -186,7 +186,7 @@ export const STATE_TEXT = {
   cannotCommit: (id: ServerId, term: Term): RichText => richText`${isLeaderOf(id, term)} but can’t commit new entries`,
   higherTerms: (id: ServerId): RichText =>
     richText`Too many servers have a higher term than ${serverRef(id)} and reject its requests.`,
-  /** For a leader with CheckQuorum that doesn't hear from a majority (CQ-1). */
+  /** For a leader with CheckQuorum that doesn't hear from a majority. */
   stepsDownSoon: (id: ServerId): RichText =>
     richText`${serverRef(id)} will step down unless it hears from a majority soon.`,
   /** Servers that still hear from a leader without a majority keep `rivals` from replacing it. */
@@ -284,22 +284,22 @@ export const STATE_TEXT = {
   firstTimeoutNote: (hasPreVote: boolean): RichText =>
     richText`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
 
-  /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
+  /** In joint consensus, the next entry lacks the majority of one configuration or of both. */
   needsJointMajority: (index: Index, joint: JointCounts): RichText =>
     richText`Entry ${index} still needs ${missingMajoritiesText(joint)}`,
   jointReplicas: (joint: JointCounts): RichText => richText`It is stored on ${jointCountsText(joint, 'voter')}.`,
   jointConsensusNote,
-  /** For a leader that has appended C_new, which ends joint consensus (JC-2). */
+  /** For a leader that has appended C_new, which ends joint consensus. */
   usesNewConfiguration: (id: ServerId): RichText => richText`${serverRef(id)} now needs only a majority of C_new`,
-  /** For a leader that is removing or demoting itself (MC-9). */
+  /** For a leader that is removing or demoting itself. */
   removedLeader: (id: ServerId, isLearner: boolean): RichText =>
     richText`${serverRef(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
   stepsDownOnCommit: (id: ServerId, index: Index): RichText =>
     richText`${serverRef(id)} will step down when its commitIndex reaches configuration entry ${index}.`,
   catchingUp: (ids: readonly ServerId[]): RichText =>
     richText`${namesOrCount(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
-  round: (leader: ServerId, catchUpRound: number, targetIndex: Index): RichText =>
-    richText`In catch-up round ${catchUpRound}, ${serverRef(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
+  catchUpRound: (leader: ServerId, round: number, targetIndex: Index): RichText =>
+    richText`In catch-up round ${round}, ${serverRef(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
   changeWaits: richText`The next membership change can’t start yet`,
   waitsForConfiguration: (index: Index): RichText =>
     richText`The leader’s commitIndex must first reach configuration entry ${index}.`,
@@ -316,6 +316,7 @@ export const STATE_TEXT = {
   noChoices: richText`Resume or restart a server to continue.`,
   needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, clusterSize: number): RichText =>
     richText`${serverRef(leader)}, the leader of term ${termRef(term)}, needs entry ${entry.index} to be stored on ${entry.joint ? 'majorities of both C_old and C_new' : formatCountOfTotal({ ...entry, agreedCount: entry.needed }, clusterSize)}.`,
+  /** After a branch is removed, the number of another branch can exceed the total. */
   branch: (number: number, total: number): string =>
     number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
   recordedUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,

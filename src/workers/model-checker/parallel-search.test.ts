@@ -66,7 +66,7 @@ async function searchWith(problem: Problem, threads: FakeWorker<ExpanderApi>[]) 
   const check = start(problem);
   const { advance } = check;
   // One state at a time leaves nearly all the work to the threads.
-  const slowCheck = { ...check, advance: () => advance(1), isWorthSharing: () => true };
+  const slowCheck = { ...check, advance: () => advance(1), benefitsFromThreads: () => true };
   let started = 0;
   const search = runInParallel(slowCheck, {
     cores: threads.length,
@@ -135,8 +135,8 @@ test('the search continues in the calling thread if threads are not allowed', as
 });
 
 test.each([
-  ['on one core', 1, 1000, { isWorthSharing: () => true }],
-  ['for a short search', 8, 1, { isWorthSharing: () => true }],
+  ['on one core', 1, 1000, { benefitsFromThreads: () => true }],
+  ['for a short search', 8, 1, { benefitsFromThreads: () => true }],
   ['while the caches grow quickly', 8, 1000, {}],
 ])('starts no thread %s', async (_, cores, msPerReading, overrides) => {
   let now = 0;

@@ -98,7 +98,7 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       return elapsedMs;
     },
     async advance(budgetMs) {
-      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS && check.isWorthSharing()) {
+      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS && check.benefitsFromThreads()) {
         try {
           startThreads();
         } catch {

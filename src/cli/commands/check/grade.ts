@@ -36,8 +36,8 @@ export async function gradeCommand(args: ParsedArguments, taskName: string, term
   if (csvName !== undefined && inputs.some((name) => resolveUserPath(name) === resolveUserPath(csvName)))
     throw new UsageError(`--csv would overwrite the input ${csvName}. Choose another file name.`);
   const exporter = prepareExport(args, assignment.title);
-  const ownFiles = [taskName, csvName, gradebookName].filter((name) => name !== undefined);
-  const { byStudent: submissions, byFile } = await collectSubmissions(names, ownFiles);
+  const nonSubmissionFiles = [taskName, csvName, gradebookName].filter((name) => name !== undefined);
+  const { byStudent: submissions, byFile } = await collectSubmissions(names, nonSubmissionFiles);
   if (submissions.length === 0) throw new UsageError('No submissions were found.');
   const hasSubmissionLinks = submissions.some(
     ({ content }) => content.kind === 'link' && content.link.startsWith('#submission/'),
@@ -75,9 +75,9 @@ async function readTask(name: string, terminal: Terminal): Promise<Assignment> {
   if ('run' in input) throw new UsageError(`--expect requires a scenario file, but “${name}” is a recorded run.`);
   if ('position' in input)
     terminal.err(`Note: The task is the whole scenario, so the “at” parameter in “${name}” has no effect.`);
-  const read = readAssignment('text' in input ? input.text : text);
-  if (!read.ok) throw new UsageError(read.problems.map((problem) => formatProblem(name, problem)));
-  return read.assignment;
+  const parsed = readAssignment('text' in input ? input.text : text);
+  if (!parsed.ok) throw new UsageError(parsed.problems.map((problem) => formatProblem(name, problem)));
+  return parsed.assignment;
 }
 
 /** Prints one result per run, without names or scores. Scripts rely on this output for plain links to runs. */
@@ -138,10 +138,10 @@ function printReport({ rows, total }: GradeReport, terminal: Terminal): void {
   for (const row of rows) {
     const { name, score, maxScore, status, reason, notes, source } = row;
     const scoreText = `${(status === 'unreadable' ? '-' : String(score)).padStart(String(maxScore).length)}/${maxScore}`;
-    const place = status === 'unreadable' && source !== name ? [`(${source})`] : [];
+    const sourceNote = status === 'unreadable' && source !== name ? [`(${source})`] : [];
     const label = STATUS_LABELS[status].padEnd(STATUS_LABELS.unreadable.length);
     terminal.out(
-      [studentLabel(row).padEnd(nameWidth), scoreText, label, [reason, ...notes, ...place].join(' ')].join('  '),
+      [studentLabel(row).padEnd(nameWidth), scoreText, label, [reason, ...notes, ...sourceNote].join(' ')].join('  '),
     );
   }
   terminal.out('');

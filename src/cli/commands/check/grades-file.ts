@@ -1,4 +1,4 @@
-/** `check --csv`: saves the grades for a spreadsheet or for an LMS. */
+/** `check --csv`: saves the grades for a spreadsheet or for a learning management system (LMS), such as Canvas. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fillGradebook } from '../../../grading/export/fill.ts';
 import { findColumn, readGradebook } from '../../../grading/export/gradebook.ts';

@@ -1,11 +1,14 @@
-/** Stops a run that is within the limit on events, but would exhaust the memory or take hours, as heavy traffic can. */
+/**
+ * Stops the replay of a submission that would exhaust the memory or take hours. A run with very many messages can do
+ * that even within the limit on events.
+ */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 const MAX_MINUTES = 10;
-/** The rest of the heap is needed to check the goals. */
+/** The rest of the heap is needed to check the task's goals after the replay. */
 const MAX_HEAP_FRACTION = 0.5;
-/** A higher threshold than the limit keeps the collections far apart. */
+/** Garbage collection is forced at this usage. The gap above `MAX_HEAP_FRACTION` keeps that from happening often. */
 const COLLECT_AT_HEAP_FRACTION = 0.6;
 
 /** Returns a function that says why the run that starts now must stop, or '' if it can continue. */

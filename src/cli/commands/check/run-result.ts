@@ -42,6 +42,7 @@ const expectsSomething = (input: ReplayInput): boolean =>
 /** Formats a failure as `file:line:column: ...`, like a compiler error. Omits the position if there is none. */
 export function formatFailure(name: string, text: string, failure: TaskFailure): string {
   const [position] = locateFailure(text, [failure]);
+  // Lines are numbered from 1, and 0 means that the failure was not located.
   if (position === undefined || position.line === 0) return `${name}: ${failure.problem}`;
   return `${name}:${position.line}:${position.column}: ${position.path}: ${failure.problem}`;
 }

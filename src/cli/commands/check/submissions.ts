@@ -16,12 +16,15 @@ interface CollectedSubmissions {
   readonly byFile: FoundSubmission[];
 }
 
-/** `ownFiles` are the task, the grades and the gradebook, which are skipped if they are in a folder of submissions. */
+/**
+ * `nonSubmissionFiles` are the task, the grades and the gradebook, which are skipped if they are in a folder of
+ * submissions.
+ */
 export async function collectSubmissions(
   names: readonly string[],
-  ownFiles: readonly string[],
+  nonSubmissionFiles: readonly string[],
 ): Promise<CollectedSubmissions> {
-  const ownPaths = ownFiles.map(resolveUserPath);
+  const skippedPaths = nonSubmissionFiles.map(resolveUserPath);
   const byStudent: FoundSubmission[][] = [];
   const byFile: FoundSubmission[][] = [];
   // Files that follow each other are read together, because one student can have several.
@@ -45,7 +48,7 @@ export async function collectSubmissions(
       byFile.push([submission]);
       continue;
     }
-    paths = filesIn(name).filter((path) => !ownPaths.includes(resolveUserPath(path)));
+    paths = filesIn(name).filter((path) => !skippedPaths.includes(resolveUserPath(path)));
     readFiles();
   }
   readFiles();
@@ -72,14 +75,14 @@ function lazyFile(name: string): SubmittedFile {
   return {
     path: withSlashes(name),
     get bytes() {
-      return isTooLarge ? readStart(path) : readFileSync(path);
+      return isTooLarge ? readFileStart(path) : readFileSync(path);
     },
     ...(isTooLarge ? { size } : {}),
   };
 }
 
-/** A trace of any size can be graded, because its first line contains the run. */
-function readStart(path: string): Uint8Array {
+/** Reads only the start of a file that is too large. That is enough for a trace, whose first line contains the run. */
+function readFileStart(path: string): Uint8Array {
   const bytes = new Uint8Array(PAGE_LIMITS.fileBytes);
   const descriptor = openSync(path, 'r');
   try {

@@ -7,6 +7,7 @@ import { createServerLabeler } from '../../../log-analysis/server-label.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 import { countLabel, formatCount, formatDuration } from '../../../narration/core/numbers.ts';
 import { formatList } from '../../../sim/util/english.ts';
+import { MS } from '../../../sim/util/time.ts';
 import { cite, type ReportContext } from './report-context.ts';
 
 const MAX_SERVERS = 12;
@@ -14,7 +15,7 @@ const MAX_LEADER_CHANGES = 20;
 const MAX_FINDINGS = 3;
 const MAX_QUOTED_LENGTH = 400;
 
-export function kindOf({ isProven, isStall }: Finding): string {
+export function severityLabelOf({ isProven, isStall }: Finding): string {
   if (isProven) return 'VIOLATION';
   return isStall === true ? 'STALL' : 'Warning (not proven)';
 }
@@ -33,14 +34,14 @@ export async function printRun(context: ReportContext, analyzed: AnalyzedRun): P
   printLeaderChanges(context, analyzed);
   if (leaders.timeWithoutLeader !== null && leaders.leaderlessPeriods.length > 0)
     print(
-      `Time without a leader: at least ${formatDuration(leaders.timeWithoutLeader * 1000)}, in ${countLabel(leaders.leaderlessPeriods.length, 'period')}`,
+      `Time without a leader: at least ${formatDuration(leaders.timeWithoutLeader * MS)}, in ${countLabel(leaders.leaderlessPeriods.length, 'period')}`,
     );
   printVerdicts(context, checks.verdicts);
 }
 
 async function printDiagnosis(
   context: ReportContext,
-  { ending, losses, omittedLosses }: ClusterDiagnosis,
+  { ending: finalState, losses: leaderLosses, omittedLosses }: ClusterDiagnosis,
 ): Promise<void> {
   const { print, pageUrl, showsAll } = context;
   async function printPart(heading: string, { headline, text, evidence, advice, scenario }: Diagnosis): Promise<void> {
@@ -51,14 +52,14 @@ async function printDiagnosis(
     if (advice !== '') print(`  Next: ${advice}`);
     if (scenario !== null) print(`  Scenario: ${pageUrl}${writeScenarioLink(scenario, null, {})}`);
   }
-  await printPart('DIAGNOSIS', ending);
-  const shownLosses = losses.slice(0, showsAll ? Infinity : MAX_FINDINGS);
+  await printPart('DIAGNOSIS', finalState);
+  const shownLosses = leaderLosses.slice(0, showsAll ? Infinity : MAX_FINDINGS);
   for (const loss of shownLosses)
     await printPart(loss.cause === 'missedHeartbeats' ? 'MISSED HEARTBEATS' : 'LOST LEADER', loss);
-  const hiddenCount = losses.length - shownLosses.length + omittedLosses;
+  const hiddenCount = leaderLosses.length - shownLosses.length + omittedLosses;
   if (hiddenCount === 0) return;
   print('');
-  printHiddenCount(context, countLabel(hiddenCount, 'more cause'), shownLosses.length < losses.length);
+  printHiddenCount(context, countLabel(hiddenCount, 'more cause'), shownLosses.length < leaderLosses.length);
 }
 
 function printHiddenCount({ print }: ReportContext, count: string, canShowMore: boolean): void {
@@ -105,7 +106,7 @@ function printLeaderChanges(
 }
 
 const formatTime = ({ wallClockStart }: OrderedRun, time: number): string =>
-  wallClockStart === null ? formatDuration(time * 1000) : new Date(wallClockStart + time).toISOString();
+  wallClockStart === null ? formatDuration(time * MS) : new Date(wallClockStart + time).toISOString();
 
 /** Checks with the same verdict, and the same missing fields, share a line. */
 function printVerdicts({ print }: ReportContext, verdicts: readonly CheckVerdict[]): void {
@@ -129,7 +130,7 @@ async function printFinding(context: ReportContext, finding: Finding): Promise<v
   const { print, pageUrl } = context;
   const { headline, label, section, statement, evidence, cause, advice, lesson } = finding;
   print('');
-  print(`${kindOf(finding)}: ${headline}`);
+  print(`${severityLabelOf(finding)}: ${headline}`);
   print(`  ${label}${section === '' ? '' : ` (${section})`}: ${statement}`);
   await printEvidence(context, evidence);
   if (cause !== null) {

@@ -5,7 +5,7 @@ import { countLabel } from '../../../narration/core/numbers.ts';
 import { formatList } from '../../../sim/util/english.ts';
 import { describeVerdict } from '../history.ts';
 import { cite, type ReportContext } from './report-context.ts';
-import { kindOf, printRun } from './run-report.ts';
+import { severityLabelOf, printRun } from './run-report.ts';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
   stateLines: 'state lines',
@@ -31,7 +31,7 @@ export async function printReport(context: ReportContext): Promise<void> {
   const { analysis, print } = context;
   const { histories, files } = analysis;
   const failedTests = [...testsWith(analysis, 'failed'), ...testsWith(analysis, 'unfinished')];
-  if (failedTests.length > 0) await printTestsFirst(context, failedTests);
+  if (failedTests.length > 0) await printFailedTestsFirst(context, failedTests);
   else await printRuns(context);
   for (const { file, history, verdict, initialValue } of histories) {
     const { name } = files[file]!;
@@ -55,8 +55,11 @@ async function printRuns(context: ReportContext): Promise<void> {
   await printDetails(context, detailedRuns);
 }
 
-/** A run of another test gets details only for a violation. */
-async function printTestsFirst(context: ReportContext, failedTests: readonly TestResult[]): Promise<void> {
+/**
+ * Prints the first failed tests with their runs. Without `--all`, any other run gets details only if it has a
+ * violation.
+ */
+async function printFailedTestsFirst(context: ReportContext, failedTests: readonly TestResult[]): Promise<void> {
   const { analysis, print, showsAll } = context;
   const limit = showsAll ? Infinity : MAX_DETAILED_RUNS;
   const printedRuns = new Set<AnalyzedRun>();
@@ -85,7 +88,7 @@ async function printTestsFirst(context: ReportContext, failedTests: readonly Tes
 const headingOfTest = (analysis: LogAnalysis, test: TestResult): string =>
   `${test.verdict === 'failed' ? 'FAILED' : 'UNFINISHED'}: ${test.name} (${cite(analysis, test)})`;
 
-/** A wrong state function has the same problems in every test. */
+/** Prints each problem once, because a mistake in the code that prints the servers' state repeats in every test. */
 function printStateProblems({ analysis, print, showsAll }: ReportContext): void {
   const problems = new Map<string, string>();
   for (const problem of analysis.runs.flatMap(({ run }) => run.stateProblems ?? []))
@@ -124,7 +127,10 @@ function printSummaries({ analysis, print }: ReportContext, detailedRuns: readon
   print('');
 }
 
-/** The first runs with a violation, or else with a warning or an unhealthy cluster. Without any, the last run matters most. */
+/**
+ * Returns the first runs with a violation, or else the first with a warning or an unhealthy cluster, or else the last
+ * run.
+ */
 function chooseDetailedRuns(runs: readonly AnalyzedRun[]): AnalyzedRun[] {
   const violatedRuns = runs.filter(isViolated);
   const notableRuns =
@@ -146,7 +152,7 @@ function summarize({ run, checks, leaders, diagnosis }: AnalyzedRun): string {
   const verdict = run.test === undefined ? '' : `${run.test.verdict}, `;
   if (finding === undefined && diagnosis?.isHealthy === false) return `${verdict}${diagnosis.ending.headline}`;
   if (finding === undefined) return `${verdict}${countLabel(leaders.changes.length, 'leader')}, no violation found`;
-  return `${verdict}${kindOf(finding)}: ${finding.headline}`;
+  return `${verdict}${severityLabelOf(finding)}: ${finding.headline}`;
 }
 
 function concludeReport(analysis: LogAnalysis): string {
@@ -166,7 +172,7 @@ function concludeReport(analysis: LogAnalysis): string {
   ].join(' ');
 }
 
-/** Without this, the last line would only say that an unavailable cluster violated nothing. */
+/** Mentions unhealthy clusters, so that the conclusion for an unavailable cluster is not just "No violation found". */
 function concludeDiagnoses({ runs }: LogAnalysis): string[] {
   const unhealthy = runs.flatMap(({ diagnosis }) => (diagnosis?.isHealthy === false ? [diagnosis] : []));
   if (unhealthy.length === 0) return [];
@@ -184,11 +190,11 @@ function concludeTests(tests: readonly TestResult[], outcome: string): string[] 
 }
 
 function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boolean): string {
-  const share = (count: number): string => (total === 1 ? '' : ` in ${count} of ${countLabel(total, 'run')}`);
+  const inRunsText = (count: number): string => (total === 1 ? '' : ` in ${count} of ${countLabel(total, 'run')}`);
   const violatedCount = countViolatedRuns(analysis);
-  if (violatedCount > 0) return `Found a violation${share(violatedCount)}.`;
+  if (violatedCount > 0) return `Found a violation${inRunsText(violatedCount)}.`;
   const stalledCount = analysis.runs.filter(({ checks }) => checks.findings.some(({ isStall }) => isStall)).length;
-  if (stalledCount > 0) return `Found a stall${share(stalledCount)}, but no violation.`;
+  if (stalledCount > 0) return `Found a stall${inRunsText(stalledCount)}, but no violation.`;
   if (analysis.histories.some(({ verdict }) => verdict.kind === 'undecided'))
     return 'No violation found, but an undecided history cannot be checked. “raftarium history --budget” searches longer.';
   const warningCount = analysis.runs.reduce((sum, { checks }) => sum + checks.findings.length, 0);

@@ -1,4 +1,4 @@
-/** Runs the instrumented tests once or repeatedly, and keeps the output of the run that matters. */
+/** Runs a student's Go tests, with the recorder compiled in, once or repeatedly, and keeps the output of one run. */
 import { copyFileSync, createWriteStream, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -11,7 +11,8 @@ import type { Terminal } from '../../terminal.ts';
 import { type GoTestRun, runGoTest } from './go-process.ts';
 
 export interface AttemptOptions {
-  readonly count: number;
+  readonly maxAttempts: number;
+  /** The number of attempts that run at the same time. */
   readonly jobs: number;
   /** The recording is compressed if its name ends with `.gz`. */
   readonly outPath: string;
@@ -20,27 +21,27 @@ export interface AttemptOptions {
 /** The recorder starts its lines with the record separator, a control character that a lab doesn't print. */
 const RECORDER_LINE_START = '\u001eRAFT {';
 const BLOCKED_EVENT = /"event":"blocked","text":"(.*)"\}$/;
-const BATCH_LENGTH = 65_536;
+const WRITE_BATCH_LENGTH = 65_536;
 
 /** Separates the lab's own output from a line of the recorder. The lab may not have ended its last line. */
-function splitLine(line: string): { ownText: string | null; eventLine: string | null } {
+function splitLine(line: string): { labText: string | null; eventLine: string | null } {
   const start = line.indexOf(RECORDER_LINE_START);
-  if (start < 0) return { ownText: line, eventLine: null };
-  return { ownText: start === 0 ? null : line.slice(0, start), eventLine: line.slice(start + 1) };
+  if (start < 0) return { labText: line, eventLine: null };
+  return { labText: start === 0 ? null : line.slice(0, start), eventLine: line.slice(start + 1) };
 }
 
-function echo(line: string, terminal: Terminal): void {
-  const { ownText, eventLine } = splitLine(line);
-  if (ownText !== null) terminal.out(removeTerminalCodes(ownText).replaceAll('\t', '    '));
+function echoLine(line: string, terminal: Terminal): void {
+  const { labText, eventLine } = splitLine(line);
+  if (labText !== null) terminal.out(removeTerminalCodes(labText).replaceAll('\t', '    '));
   const blocked = BLOCKED_EVENT.exec(eventLine ?? '')?.[1];
   if (blocked !== undefined) terminal.err(`${blocked} If the test hangs, press Ctrl+C to see the report.`);
 }
 
-/** State lines that the lab prints by itself are marked, so that they aren't read as the recorder's. */
+/** Marks any `RAFT {...}` line that the student's own code prints, so that it isn't read as one of the recorder's. */
 function toRecordedText(line: string): string {
-  const { ownText, eventLine } = splitLine(line);
+  const { labText, eventLine } = splitLine(line);
   const markedText =
-    ownText === null ? '' : `${ownText.replaceAll(/raft(?=[\]:=]{0,2}\s*\{)/gi, '$& (not recorded)')}\n`;
+    labText === null ? '' : `${labText.replaceAll(/raft(?=[\]:=]{0,2}\s*\{)/gi, '$& (not recorded)')}\n`;
   return eventLine === null ? markedText : `${markedText}${eventLine}\n`;
 }
 
@@ -52,14 +53,14 @@ async function recordTo(
 ): Promise<boolean> {
   const stream = isCompressed ? createGzip() : new PassThrough();
   let batch = '';
-  const passes = runGoTest(run, (line) => {
+  const testResult = runGoTest(run, (line) => {
     onLine(line);
     batch += toRecordedText(line);
-    if (batch.length < BATCH_LENGTH) return;
+    if (batch.length < WRITE_BATCH_LENGTH) return;
     stream.write(batch);
     batch = '';
   }).finally(() => stream.end(batch));
-  const [hasPassed] = await Promise.all([passes, pipeline(stream, createWriteStream(path))]);
+  const [hasPassed] = await Promise.all([testResult, pipeline(stream, createWriteStream(path))]);
   return hasPassed;
 }
 
@@ -68,48 +69,52 @@ async function recordTo(
  * keeps the run that had started first, which is the one that hangs if any does.
  */
 export async function recordAttempts(run: GoTestRun, options: AttemptOptions, terminal: Terminal): Promise<boolean> {
-  const { count, jobs, outPath } = options;
+  const { maxAttempts, jobs, outPath } = options;
   const stopOthers = new AbortController();
-  const stop = AbortSignal.any([run.stop, stopOthers.signal]);
+  const stopSignal = AbortSignal.any([run.stopSignal, stopOthers.signal]);
   const pathOf = (attempt: number): string => join(run.tempFolder, `attempt-${attempt}`);
-  const stopped: number[] = [];
-  let [started, passed] = [0, 0];
-  let hasCluster = false;
-  let failure: number | undefined;
-  let lastPass: number | undefined;
-  const showProgress = (): void => terminal.progress(`${passed} of ${count} runs passed, ${started - passed} running`);
+  const abortedAttempts: number[] = [];
+  let [startedCount, passed] = [0, 0];
+  let hasStartedCluster = false;
+  let failedAttempt: number | undefined;
+  let lastPassedAttempt: number | undefined;
+  const showProgress = (): void =>
+    terminal.progress(`${passed} of ${maxAttempts} runs passed, ${startedCount - passed} running`);
 
-  async function work(): Promise<void> {
-    while (started < count && !stop.aborted && (hasCluster || passed === 0)) {
-      const attempt = ++started;
-      if (count > 1) showProgress();
+  async function runRemainingAttempts(): Promise<void> {
+    while (startedCount < maxAttempts && !stopSignal.aborted && (hasStartedCluster || passed === 0)) {
+      const attempt = ++startedCount;
+      if (maxAttempts > 1) showProgress();
       const onLine = (line: string): void => {
-        hasCluster ||= line.includes(RECORDER_LINE_START);
-        if (count === 1) echo(line, terminal);
+        hasStartedCluster ||= line.includes(RECORDER_LINE_START);
+        if (maxAttempts === 1) echoLine(line, terminal);
       };
-      if (await recordTo(pathOf(attempt), outPath.endsWith('.gz'), { ...run, stop }, onLine)) {
-        if (lastPass !== undefined) rmSync(pathOf(lastPass));
-        lastPass = attempt;
+      if (await recordTo(pathOf(attempt), outPath.endsWith('.gz'), { ...run, stopSignal }, onLine)) {
+        if (lastPassedAttempt !== undefined) rmSync(pathOf(lastPassedAttempt));
+        lastPassedAttempt = attempt;
         passed++;
-      } else if (stop.aborted) stopped.push(attempt);
+      } else if (stopSignal.aborted) abortedAttempts.push(attempt);
       else {
-        failure = attempt;
+        failedAttempt = attempt;
         stopOthers.abort();
       }
     }
   }
-  await Promise.all(Array.from({ length: jobs }, work));
+  await Promise.all(Array.from({ length: jobs }, runRemainingAttempts));
   terminal.progress('');
-  if (!hasCluster && failure === undefined)
+  if (!hasStartedCluster && failedAttempt === undefined)
     throw new UsageError(
-      run.stop.aborted
+      run.stopSignal.aborted
         ? 'Stopped before a test had started.'
         : 'No test started a cluster, so nothing was recorded. Check the pattern after -run.',
     );
-  if (count > 1) {
+  if (maxAttempts > 1) {
     const passes = `${pluralize(passed, 'run', 'runs')} passed.`;
-    terminal.out(failure === undefined ? passes : `Run ${failure} of ${count} failed, and ${passes}`);
+    terminal.out(failedAttempt === undefined ? passes : `Run ${failedAttempt} of ${maxAttempts} failed, and ${passes}`);
   }
-  copyFileSync(pathOf(failure ?? (stopped.length > 0 ? Math.min(...stopped) : lastPass!)), outPath);
-  return passed === count;
+  copyFileSync(
+    pathOf(failedAttempt ?? (abortedAttempts.length > 0 ? Math.min(...abortedAttempts) : lastPassedAttempt!)),
+    outPath,
+  );
+  return passed === maxAttempts;
 }

@@ -1,10 +1,16 @@
-/** Compiles the tests with the recorder once, so that a compile error is reported as what it is. */
+/**
+ * Compiles a student's Go tests with the recorder before they run, so that a compile error isn't taken for a failed
+ * test.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../options.ts';
 import { type GoTestRun, runGoTest } from './go-process.ts';
 
-/** Writes the files for `-overlay`, and returns the flags that use them. */
+/**
+ * Writes the files for Go's `-overlay` flag, which compiles them in place of the originals, and returns the flags that
+ * use them.
+ */
 export function writeOverlay(files: ReadonlyMap<string, string>, tempFolder: string): string[] {
   const replacements = [...files].map(([path, text], number) => {
     const copy = join(tempFolder, `${number}.go`);
@@ -22,7 +28,7 @@ async function compile(run: GoTestRun, flags: readonly string[]): Promise<string
   const lines: string[] = [];
   const args = ['-c', '-o', join(run.tempFolder, 'raft.test'), ...flags, ...run.args];
   const hasPassed = await runGoTest({ ...run, args }, (line) => lines.push(line.replaceAll('\t', '    ')));
-  return hasPassed || run.stop.aborted ? null : lines;
+  return hasPassed || run.stopSignal.aborted ? null : lines;
 }
 
 /** Throws `UsageError` unless the tests compile. `stateFileName` is the name to show. */
@@ -33,8 +39,9 @@ export async function requireBuild(
 ): Promise<void> {
   const errors = await compile(run, overlayFlags);
   if (errors === null) return;
-  const ownErrors = await compile(run, ['-vet=off']);
-  if (ownErrors !== null) throw new UsageError([...ownErrors, 'Go cannot build the tests, even without the recorder.']);
+  const errorsWithoutRecorder = await compile(run, ['-vet=off']);
+  if (errorsWithoutRecorder !== null)
+    throw new UsageError([...errorsWithoutRecorder, 'Go cannot build the tests, even without the recorder.']);
   throw new UsageError([
     ...errors,
     errors.some((line) => /_raftarium[\\/]state\.go|raftariumState/.test(line))

@@ -4,20 +4,21 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 
 export interface GoTestRun {
+  /** The name or path of the `go` program. */
   readonly go: string;
   readonly args: readonly string[];
   readonly folder: string;
   /** Go cannot delete its temporary files if it is killed, so the caller provides their folder. */
   readonly tempFolder: string;
-  readonly stop: AbortSignal;
+  readonly stopSignal: AbortSignal;
 }
 
 const isWindows = process.platform === 'win32';
 
 /** Returns whether the command succeeded. */
 export async function runGoTest(run: GoTestRun, onLine: (line: string) => void): Promise<boolean> {
-  const { go, args, folder, tempFolder, stop } = run;
-  if (stop.aborted) return false;
+  const { go, args, folder, tempFolder, stopSignal } = run;
+  if (stopSignal.aborted) return false;
   const child = spawn(go, ['test', ...args], {
     cwd: folder,
     env: { ...process.env, GOTMPDIR: tempFolder },
@@ -32,14 +33,14 @@ export async function runGoTest(run: GoTestRun, onLine: (line: string) => void):
       // The processes have already exited.
     }
   }
-  stop.addEventListener('abort', kill);
+  stopSignal.addEventListener('abort', kill);
   process.on('exit', kill);
   for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
   try {
     const [exitCode] = (await once(child, 'close')) as [number | null];
     return exitCode === 0;
   } finally {
-    stop.removeEventListener('abort', kill);
+    stopSignal.removeEventListener('abort', kill);
     process.off('exit', kill);
   }
 }

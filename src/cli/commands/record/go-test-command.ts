@@ -12,8 +12,8 @@ export interface GoTestCommand {
 /** Any flag of `go test` that isn't listed here takes the next argument as its value, unless it contains `=`. */
 const FLAGS_WITHOUT_VALUE = /^(?:a|asan|benchmem|cover|failfast|fullpath|msan|race|short|trimpath|work|x)$/;
 /** The recorder needs plain, verbose output. */
-const REPLACED_FLAGS = /^(?:json|v)$/;
-const OWN_OPTIONS = /^(?:all|jobs|no-state|out|page|repeat)$/;
+const DROPPED_OUTPUT_FLAGS = /^(?:json|v)$/;
+const RECORD_COMMAND_OPTIONS = /^(?:all|jobs|no-state|out|page|repeat)$/;
 const UNSUPPORTED_FLAGS = /^(?:C|c|list|n|o|overlay)$/;
 
 export function parseGoTestCommand([go = '', subcommand, ...args]: readonly string[]): GoTestCommand {
@@ -27,8 +27,9 @@ export function parseGoTestCommand([go = '', subcommand, ...args]: readonly stri
     if (name === undefined) packages.push(arg);
     else if (name === 'args') flags.push(...args.splice(position));
     else if (UNSUPPORTED_FLAGS.test(name)) throw new UsageError(`A test cannot be recorded with “go test -${name}”.`);
-    else if (OWN_OPTIONS.test(name)) throw new UsageError(`${arg} is an option of record, so it belongs before “--”.`);
-    else if (REPLACED_FLAGS.test(name)) continue;
+    else if (RECORD_COMMAND_OPTIONS.test(name))
+      throw new UsageError(`${arg} is an option of record, so it belongs before “--”.`);
+    else if (DROPPED_OUTPUT_FLAGS.test(name)) continue;
     else if (value !== undefined || FLAGS_WITHOUT_VALUE.test(name)) flags.push(arg);
     else if (++position < args.length) flags.push(arg, args[position]!);
     else throw new UsageError(`${arg} requires a value.`);

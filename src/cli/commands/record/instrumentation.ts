@@ -1,6 +1,7 @@
 /**
- * Adds calls of the recorder to copies of a lab's files, which `go test -overlay` compiles in place of the originals.
- * Every change stays within its line, so that messages and stack traces keep their line numbers.
+ * Adds calls to the recorder, the Go package in `recorder/`, to copies of the files of a student's MIT 6.5840 lab,
+ * which `go test -overlay` compiles in place of the originals. Every change stays within its line, so that messages and
+ * stack traces keep their line numbers.
  */
 import { basename, dirname, join } from 'node:path';
 import { findClosingBracket, findStruct, type GoFile, toGoFile } from './go-source.ts';
@@ -36,7 +37,7 @@ class Patches {
     return hasMatch;
   }
 
-  require(name: string, ...change: Parameters<Patches['replace']>): void {
+  replaceOrThrow(name: string, ...change: Parameters<Patches['replace']>): void {
     if (!this.replace(...change)) throw unknownEditionError(`${name} was not found`);
   }
 
@@ -50,8 +51,13 @@ const methodStart = (type: string, name: string): RegExp =>
   new RegExp(`^func \\((\\w+) \\*${type}\\) ${name}\\((\\w*)[^,)]*,? *(\\w*)[^)]*\\) *\\{`, 'gm');
 
 function patchNetwork(patches: Patches, { rpcFiles }: Lab): void {
-  patches.require('reqMsg', rpcFiles, /^type reqMsg struct \{/gm, ([start]) => `${start} recorded *raftarium.RPC;`);
-  patches.require(
+  patches.replaceOrThrow(
+    'reqMsg',
+    rpcFiles,
+    /^type reqMsg struct \{/gm,
+    ([start]) => `${start} recorded *raftarium.RPC;`,
+  );
+  patches.replaceOrThrow(
     'ClientEnd.Call',
     rpcFiles,
     /^(func \((\w+) \*ClientEnd\) Call\((\w+) string, (\w+) [^)]*\)) bool \{/gm,
@@ -59,32 +65,32 @@ function patchNetwork(patches: Patches, { rpcFiles }: Lab): void {
       `${signature} (hasReply bool) { recorded := raftarium.Send(${end}.endname, ${method}, ${args}); ` +
       `defer func() { recorded.Return(hasReply) }();`,
   );
-  patches.require(
+  patches.replaceOrThrow(
     'the request in ClientEnd.Call',
     rpcFiles,
     /\breqMsg\{(?<=raftarium\.Send\((?:(?!\n\})[^])*)/g,
     ([start]) => `${start}recorded: recorded,`,
   );
-  patches.require(
+  patches.replaceOrThrow(
     'the call of the RPC handler',
     rpcFiles,
     /[\w.]+\.Call\(\[\]reflect\.Value\{([\w.]+), [^,]+, (\w+)\}\)/g,
     ([call, receiver, reply]) =>
       `req.recorded.Receive(${receiver}.Interface()); ${call}; req.recorded.Reply(${reply}.Interface())`,
   );
-  patches.require(
+  patches.replaceOrThrow(
     'Network.Enable',
     rpcFiles,
     methodStart('Network', 'Enable'),
     ([start, , endName, isEnabled]) => `${start} raftarium.Enable(${endName}, ${isEnabled});`,
   );
-  patches.require(
+  patches.replaceOrThrow(
     'Network.DeleteServer',
     rpcFiles,
     methodStart('Network', 'DeleteServer'),
     ([start, network, name]) => `${start} defer raftarium.Crash(${network}.done, ${name});`,
   );
-  patches.require(
+  patches.replaceOrThrow(
     'Network.Cleanup',
     rpcFiles,
     methodStart('Network', 'Cleanup'),
@@ -103,13 +109,13 @@ function patchNetwork(patches: Patches, { rpcFiles }: Lab): void {
 }
 
 function patchTester(patches: Patches, { raftFiles, testerFiles, persisterFiles }: Lab): void {
-  patches.require(
+  patches.replaceOrThrow(
     'Persister.Save',
     persisterFiles,
     methodStart('Persister', 'Save\\w*'),
     ([start, persister]) => `${start} raftarium.Save(${persister});`,
   );
-  patches.require(
+  patches.replaceOrThrow(
     'the tester’s loop over applyCh',
     testerFiles,
     /\bfor (\w+) := range applyCh \{/g,
@@ -159,7 +165,7 @@ type raftariumState = raftarium.State`,
 function patchMake(patches: Patches, { raftFiles }: Lab, mutexName: string | undefined): void {
   const watch =
     mutexName === undefined ? '' : `server.Watch(&rf.${mutexName}.recorder, &rf.${mutexName}, rf.raftariumState);`;
-  patches.require(
+  patches.replaceOrThrow(
     'Make(peers, me, persister, applyCh)',
     raftFiles,
     /^(func Make\(\s*(\w+) \[\]\*(\w+)\.ClientEnd,\s*(\w+) int,\s*(\w+) [^,]+,\s*(\w+) chan[^,)]+,?\s*\)) ([\w.*]+) \{/gm,

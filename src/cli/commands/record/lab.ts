@@ -1,4 +1,4 @@
-/** Finds the parts of a course lab that the recorder needs. */
+/** Finds the Go files of a student's MIT 6.5840 Raft lab that `raftarium record` needs to instrument. */
 import { spawnSync } from 'node:child_process';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath } from '../../input.ts';

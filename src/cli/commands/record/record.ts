@@ -21,7 +21,7 @@ import { updateStateFile } from './state-file.ts';
 import { guessStateFunction } from './state-function.ts';
 
 /** Go ignores a folder whose name starts with an underscore. */
-const OWN_FOLDER = '_raftarium';
+const OUTPUT_FOLDER = '_raftarium';
 const RECORDING_NAME = 'recording.log.gz';
 const MAX_REPEATS = 100_000;
 const MAX_JOBS = 200;
@@ -32,14 +32,14 @@ export const recordHelp = `Run the tests of a Raft lab, record what the servers 
 Usage: raftarium record [options] -- go test [flags]
 
 Run it in the folder that has raft.go. It works with the 2021 to 2025 editions of MIT 6.5840
-(6.824), and changes none of your files. The first run writes ${OWN_FOLDER}/state.go, a short
+(6.824), and changes none of your files. The first run writes ${OUTPUT_FOLDER}/state.go, a short
 function that reads your Raft struct. Edit it if it is wrong.
 
 Options:
   --repeat <number>   Run the tests up to this many times, and keep the first failure
   --jobs <number>     With --repeat, run this many at the same time (default: one for each core)
   --out <file>        Write the recording to this file, compressed if it ends with .gz
-                      (default: ${OWN_FOLDER}/${RECORDING_NAME})
+                      (default: ${OUTPUT_FOLDER}/${RECORDING_NAME})
   --all               Don’t shorten the lists in the report
   --no-state          Don’t read the Raft struct. Record only RPCs, faults and applied entries
   --page <url>        Set the base URL of links to the web app (default: the site that this
@@ -66,11 +66,11 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
     'all',
   ]);
   const command = parseGoTestCommand([...positionals, ...args.slice(ownArgs.length).filter((arg) => arg !== '--')]);
-  const count = readNumber('--repeat', values['repeat'] ?? '1', 1, MAX_REPEATS);
+  const maxAttempts = readNumber('--repeat', values['repeat'] ?? '1', 1, MAX_REPEATS);
   const jobs = readNumber('--jobs', values['jobs'] ?? String(Math.min(availableParallelism(), MAX_JOBS)), 1, MAX_JOBS);
   const lab = findLab(command);
-  const outPath = resolveUserPath(values['out'] ?? join(lab.folder, OWN_FOLDER, RECORDING_NAME));
-  const statePath = join(lab.folder, OWN_FOLDER, 'state.go');
+  const outPath = resolveUserPath(values['out'] ?? join(lab.folder, OUTPUT_FOLDER, RECORDING_NAME));
+  const statePath = join(lab.folder, OUTPUT_FOLDER, 'state.go');
   prepareFolders(dirname(statePath), outPath);
   const stateText = flags.has('no-state') ? null : await prepareStateFunction(lab, statePath, terminal);
   const files = instrument(lab, stateText === null ? null : { path: statePath, text: stateText });
@@ -81,13 +81,19 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
   for (const signal of STOP_SIGNALS) process.on(signal, interrupt);
   let hasPassed: boolean;
   try {
-    const run = { go: command.go, args: command.flags, folder: lab.folder, tempFolder, stop: interruption.signal };
+    const run = {
+      go: command.go,
+      args: command.flags,
+      folder: lab.folder,
+      tempFolder,
+      stopSignal: interruption.signal,
+    };
     const overlayFlags = writeOverlay(files, tempFolder);
     terminal.progress('Building the tests');
     await requireBuild(run, overlayFlags, shownPath(statePath));
     terminal.progress('');
-    if (run.stop.aborted) return EXIT_CODES.interrupted;
-    const options: AttemptOptions = { count, jobs, outPath };
+    if (run.stopSignal.aborted) return EXIT_CODES.interrupted;
+    const options: AttemptOptions = { maxAttempts, jobs, outPath };
     hasPassed = await recordAttempts({ ...run, args: [...overlayFlags, '-v', ...run.args] }, options, terminal);
   } finally {
     for (const signal of STOP_SIGNALS) process.off(signal, interrupt);
@@ -116,11 +122,12 @@ async function explainRecording(name: string, options: ReportOptions, terminal: 
 }
 
 /** Fails before the tests run, rather than minutes later. */
-function prepareFolders(ownFolder: string, outPath: string): void {
+function prepareFolders(outputFolder: string, outPath: string): void {
   if (statUserPath(outPath)?.isDirectory() === true || outPath.endsWith('.go'))
     throw new UsageError(`--out needs the name of a file for the recording, not “${shownPath(outPath) || '.'}”.`);
   try {
-    if (mkdirSync(ownFolder, { recursive: true }) !== undefined) writeFileSync(join(ownFolder, '.gitignore'), '*\n');
+    if (mkdirSync(outputFolder, { recursive: true }) !== undefined)
+      writeFileSync(join(outputFolder, '.gitignore'), '*\n');
     accessSync(dirname(outPath), constants.W_OK);
   } catch (error) {
     throw new UsageError(`Cannot write ${shownPath(outPath)}: ${errorLine(error)}`);
@@ -142,6 +149,7 @@ async function prepareStateFunction(lab: Lab, path: string, terminal: Terminal):
     terminal.err(`The recorder reads your Raft struct with this function. If it is wrong, edit ${shownPath(path)}.`);
     for (const line of ['', ...lines, '']) terminal.err(line);
   }
+  // The guess has a comment for each value that it could not find. A missing IsCandidate gets no warning.
   if (/^\s*\/\/.*not found in the struct/m.test(text.replace(/.*IsCandidate.*/, '')))
     terminal.err(
       `The state function is incomplete. If your struct has what its comments ask for, add that to ${shownPath(path)}.`,

@@ -1,4 +1,7 @@
-/** Keeps the state function in a file that the student can edit. */
+/**
+ * Saves the state function in a file that the student can edit. That Go function reads the student's Raft struct, and
+ * its first version is a guess from the names of the struct's fields.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { readTextFile } from '../../input.ts';

@@ -54,16 +54,16 @@ function findVariable(
     .find((variable) => variable !== undefined);
 }
 
-const valueOf = ({ expression, type }: Variable): string =>
+const goValueOf = ({ expression, type }: Variable): string =>
   type.startsWith('atomic.') ? `${expression}.Load()` : expression;
 
-const toInt = (variable: Variable): string => `int(${valueOf(variable)})`;
+const goIntOf = (variable: Variable): string => `int(${goValueOf(variable)})`;
 
 const itemVariables = (files: readonly GoFile[], list: Variable, prefix: string): Variable[] =>
   list.type.startsWith('[]') ? listVariables(files, list.type.slice(2), prefix, MAX_NESTING - 1) : [];
 
 /** A value that wasn't found becomes a comment, so that the function compiles and shows what is missing. */
-const assign = (field: string, value: string | undefined): string =>
+const goAssignment = (field: string, value: string | undefined): string =>
   value === undefined ? `// s.${field} = ... (not found in the struct)` : `s.${field} = ${value}`;
 
 function roleLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
@@ -85,10 +85,13 @@ function roleLines(files: readonly GoFile[], variables: readonly Variable[]): st
       const value = files.map(({ text }) => literal.exec(text)?.[1]).find((found) => found !== undefined);
       return value && `${role.expression} == ${value}`;
     }
-    return role.type === 'string' ? `${role.expression} == ${constant}` : `${toInt(role)} == int(${constant})`;
+    return role.type === 'string' ? `${role.expression} == ${constant}` : `${goIntOf(role)} == int(${constant})`;
   }
   const flag = findVariable(variables, 'isLeader', (type) => type === 'bool');
-  return [assign('IsLeader', comparison('leader') ?? flag?.expression), assign('IsCandidate', comparison('candidate'))];
+  return [
+    goAssignment('IsLeader', comparison('leader') ?? flag?.expression),
+    goAssignment('IsCandidate', comparison('candidate')),
+  ];
 }
 
 function logLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
@@ -103,7 +106,7 @@ function logLines(files: readonly GoFile[], variables: readonly Variable[]): str
   const index = findVariable(fields, 'entryIndex');
   const command =
     findVariable(fields, 'entryCommand', () => true) ?? fields.find(({ type }) => /^(?:any|interface)\b/.test(type));
-  const addEntry = `s.AddEntry(${toInt(term)}, ${command?.expression ?? 'nil'})`;
+  const addEntry = `s.AddEntry(${goIntOf(term)}, ${command?.expression ?? 'nil'})`;
   const loop = (body: readonly string[]): string[] => [
     `for _, entry := range ${list.expression} {`,
     ...body.map((line) => `\t${line}`),
@@ -112,8 +115,8 @@ function logLines(files: readonly GoFile[], variables: readonly Variable[]): str
   const snapshotIndex = findVariable(variables, 'snapshotIndex');
   const snapshotTerm = findVariable(variables, 'snapshotTerm');
   const snapshotLines = [
-    ...(snapshotIndex ? [`s.SnapshotIndex = ${toInt(snapshotIndex)}`] : []),
-    ...(snapshotTerm ? [`s.SnapshotTerm = ${toInt(snapshotTerm)}`] : []),
+    ...(snapshotIndex ? [`s.SnapshotIndex = ${goIntOf(snapshotIndex)}`] : []),
+    ...(snapshotTerm ? [`s.SnapshotTerm = ${goIntOf(snapshotTerm)}`] : []),
   ];
   const hasSnapshots = files.some(({ code }) => /\bfunc\s*\([^)]*\)\s*\w*(?<!Cond)InstallSnap/i.test(code));
   if (index === undefined || (snapshotIndex === undefined && !hasSnapshots))
@@ -122,11 +125,11 @@ function logLines(files: readonly GoFile[], variables: readonly Variable[]): str
       's.MayHavePlaceholder = true // Skips a first entry that is a dummy.',
       ...loop([addEntry]),
     ];
-  const takeSnapshot = `s.SnapshotIndex, s.SnapshotTerm = ${toInt(index)}, ${toInt(term)}`;
+  const takeSnapshot = `s.SnapshotIndex, s.SnapshotTerm = ${goIntOf(index)}, ${goIntOf(term)}`;
   if (snapshotIndex !== undefined)
     return [
       ...snapshotLines,
-      ...loop([`if ${toInt(index)} > s.SnapshotIndex && ${toInt(term)} > 0 {`, `\t${addEntry}`, '}']),
+      ...loop([`if ${goIntOf(index)} > s.SnapshotIndex && ${goIntOf(term)} > 0 {`, `\t${addEntry}`, '}']),
     ];
   return [
     `for i, entry := range ${list.expression} {`,
@@ -154,7 +157,7 @@ function peerLines(files: readonly GoFile[], variables: readonly Variable[]): st
   for (const list of variables.filter(({ type }) => !type.includes('*'))) {
     const fields = itemVariables(files, list, `${list.expression}[i]`);
     const [nextField, matchField] = [findVariable(fields, 'nextIndex'), findVariable(fields, 'matchIndex')];
-    if (nextField && matchField) return forEachPeer([list.expression], toInt(nextField), toInt(matchField));
+    if (nextField && matchField) return forEachPeer([list.expression], goIntOf(nextField), goIntOf(matchField));
   }
   return ['// nextIndex was not found in the struct. For each server, call s.AddPeer(nextIndex, matchIndex).'];
 }
@@ -164,7 +167,7 @@ export function guessStateFunction(files: readonly GoFile[]): string {
   const variables = listVariables(files, 'Raft', 'rf');
   const integerLine = (field: string, meaning: keyof typeof PATTERNS): string => {
     const variable = findVariable(variables, meaning);
-    return assign(field, variable && toInt(variable));
+    return goAssignment(field, variable && goIntOf(variable));
   };
   const body = [
     integerLine('Term', 'term'),

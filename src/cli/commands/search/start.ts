@@ -53,7 +53,7 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
   const { history, failures, notice } = playInput(source, { until });
   if (notice !== '') terminal.out(notice);
   // If a step failed, the state is not the one that the author intended, so any answer would be misleading.
-  const failedStep = failures.find(({ path }) => path[0] === 'steps');
+  const failedStep = failures.find(({ path: [topLevelField] }) => topLevelField === 'steps');
   if (failedStep !== undefined)
     throw new UsageError(`Cannot start from ${name}, because one of its steps failed: ${failedStep.problem}`);
   if (until !== undefined) seekTime(history, until);

@@ -3,7 +3,7 @@ import { writeRunLink } from '../../../formats/link/index.ts';
 import { describeActions } from '../../../sim/shrinking/action-list.ts';
 import { pluralize } from '../../../sim/util/english.ts';
 import type { Failure, RandomRun } from './failures.ts';
-import { shrinkFailure, timeAfter } from './shrinking.ts';
+import { shrinkFailure, timeAfterEvents } from './shrinking.ts';
 
 const MAX_LISTED_ACTIONS = 20;
 
@@ -11,20 +11,20 @@ export async function describeFailure(
   outcome: RandomRun,
   failure: Failure,
   pageUrl: string,
-  shrinks: boolean,
+  shouldShrink: boolean,
 ): Promise<string[]> {
-  const shrunk = shrinks ? shrinkFailure(outcome, failure) : null;
+  const shrunk = shouldShrink ? shrinkFailure(outcome, failure) : null;
   const shown = shrunk ?? { outcome, failure };
   const lines = [
     `FAILED seed ${outcome.run.seed}: ${shown.failure.description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
     `  ${pageUrl}${await linkTo(shown.outcome, shown.failure)}`,
   ];
   if (shrunk === null) return lines;
-  const actions = describeActions(shrunk.faults);
-  const before = describeActions(outcome.run).length;
+  const actions = describeActions(shrunk.runWithoutRecovery);
+  const originalCount = describeActions(outcome.run).length;
   return [
     ...lines,
-    `  Shrunk from ${before} to ${pluralize(actions.length, 'action', 'actions')}${actions.length === 0 ? '.' : ':'}`,
+    `  Shrunk from ${originalCount} to ${pluralize(actions.length, 'action', 'actions')}${actions.length === 0 ? '.' : ':'}`,
     ...actions.slice(0, MAX_LISTED_ACTIONS).map((action) => `    ${action}`),
     ...(actions.length > MAX_LISTED_ACTIONS ? [`    The link has ${actions.length - MAX_LISTED_ACTIONS} more.`] : []),
   ];
@@ -33,6 +33,6 @@ export async function describeFailure(
 /** Returns a link to the whole run that opens at the failing event, or at the end if there is no such event. */
 function linkTo({ run, events, now }: RandomRun, { event }: Failure): Promise<string> {
   const end = { events, now };
-  const moment = event === null ? end : { events: event + 1, now: timeAfter(run, event + 1) };
+  const moment = event === null ? end : { events: event + 1, now: timeAfterEvents(run, event + 1) };
   return writeRunLink({ run, branches: null, moment, end, viewState: {}, title: `Swarm, seed ${run.seed}` });
 }

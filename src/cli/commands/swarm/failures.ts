@@ -26,7 +26,7 @@ const RECOVERY_FAILURES: Readonly<Record<Exclude<LivenessFailure, ''>, string>> 
 export function failureIn(outcome: RandomRun): Failure | null {
   const [violation] = outcome.violations;
   if (violation !== undefined) return failureAt(violation.event, violation.check, namedViolationSentence(violation));
-  // Only a combined run checks that a paused server does nothing.
+  // Only a combined run, which tests all features together, checks that a paused server does nothing.
   const activity = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
   if (activity !== null)
     return failureAt(activity.event, 'pausedActivity', `S${activity.server} took an action while it was paused.`);

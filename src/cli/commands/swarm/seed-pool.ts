@@ -1,4 +1,4 @@
-/** Shares the seeds of a plan between the main thread and worker threads. */
+/** Distributes the random seeds of a `swarm` command between the main thread and worker threads. */
 import { setImmediate } from 'node:timers/promises';
 import { connectWorker } from '../../../workers/rpc/client.ts';
 import type { RpcCall } from '../../../workers/rpc/types.ts';

@@ -1,4 +1,6 @@
-/** Checks the seeds of a plan, and adds threads once it is clear that there is enough work for them. */
+/**
+ * Simulates the random runs for a range of seeds, and adds threads once it is clear that there is enough work for them.
+ */
 import type { StartThread } from '../../threads.ts';
 import { type SeedPool, startSeedPool } from './seed-pool.ts';
 import { checkSeed, type SeedResult, type SwarmPlan } from './service.ts';

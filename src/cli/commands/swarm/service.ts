@@ -8,7 +8,10 @@ import { type Failure, failureIn, type RandomRun } from './failures.ts';
 
 export const RUN_KINDS = ['basic', 'combined'] as const;
 
-/** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
+/**
+ * A combined run tests all features together. It takes many times longer than a basic run, so by default only some
+ * seeds get one.
+ */
 const SEEDS_PER_COMBINED_RUN = 10;
 
 /** The runs that a command simulates. */

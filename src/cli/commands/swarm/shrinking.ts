@@ -17,13 +17,13 @@ export interface ShrunkFailure {
   readonly outcome: RandomRun;
   readonly failure: Failure;
   /** The run without the commands that heal the faults and check the recovery. */
-  readonly faults: Run;
+  readonly runWithoutRecovery: Run;
 }
 
-/** Returns null if a replay doesn't fail in the same way, because only the random run itself makes that check. */
+/** Returns null if a replay doesn't fail in the same way, which happens for checks that only the random run makes. */
 export function shrinkFailure({ run }: RandomRun, { kind, event }: Failure): ShrunkFailure | null {
-  const failureTime = event === null ? Infinity : timeAfter(run, event + 1);
-  const faults = { ...run, commands: run.commands.filter(({ at }) => at <= failureTime) };
+  const failureTime = event === null ? Infinity : timeAfterEvents(run, event + 1);
+  const runUntilFailure = { ...run, commands: run.commands.filter(({ at }) => at <= failureTime) };
   let remainingEvents = EVENT_BUDGET;
   let smallest: ShrunkFailure | null = null;
 
@@ -33,15 +33,15 @@ export function shrinkFailure({ run }: RandomRun, { kind, event }: Failure): Shr
     remainingEvents -= outcome.events;
     const failure = failureIn(outcome);
     if (failure?.kind !== kind) return false;
-    smallest = { outcome, failure, faults: candidate };
+    smallest = { outcome, failure, runWithoutRecovery: candidate };
     return true;
   }
 
-  if (stillFails(faults)) shrinkRun(faults, stillFails);
+  if (stillFails(runUntilFailure)) shrinkRun(runUntilFailure, stillFails);
   return smallest;
 }
 
-export function timeAfter(run: Run, events: number): Micros {
+export function timeAfterEvents(run: Run, events: number): Micros {
   const world = createWorld(run);
   while (world.events < events) processNextEvent(world);
   return world.now;

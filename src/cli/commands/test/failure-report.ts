@@ -1,4 +1,4 @@
-/** The text that describes a failed test. */
+/** The text that describes a failed test of the user's own Raft implementation. */
 import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import { FIRST_EVENT_LINE, type RecordedEvent } from '../../../formats/lockstep/recording.ts';
 import { ServerFailure } from '../../../formats/lockstep/server-failure.ts';
@@ -23,8 +23,8 @@ export function describeProcess(failure: TestFailure, cluster: ProcessCluster): 
 
 /** The input of the failing step often shows the bug, such as a reply from an earlier term. */
 function describeLastInput(failure: TestFailure): string[] {
-  const { line = 0 } = failure.header.failure.evidence.at(-1) ?? {};
-  const event = eventsOf(failure)[line - FIRST_EVENT_LINE];
+  const lastEvidence = failure.header.failure.evidence.at(-1);
+  const event = lastEvidence && eventsOf(failure)[lastEvidence.line - FIRST_EVENT_LINE];
   if (event?.type !== 'step') return [];
   return [`S${event.server}’s input was ${shortenLine(JSON.stringify(event.input))}`];
 }

@@ -20,7 +20,10 @@ export async function readRecordingHeader(name: string): Promise<RecordingHeader
   return { ...parsed.header, run: parsedRun.run };
 }
 
-/** Runs before the tests, so that a wrong name costs neither the time of a run nor one of the user's files. */
+/**
+ * Throws unless a recording can be saved under this name without overwriting another kind of file. Call it before the
+ * tests, so that a wrong name is reported immediately.
+ */
 export async function requireReplaceable(name: string): Promise<void> {
   const path = resolveUserPath(name);
   if (statUserPath(dirname(path))?.isDirectory() !== true)

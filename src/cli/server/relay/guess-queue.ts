@@ -1,6 +1,6 @@
 /**
- * Slows down the guessing of keys or codes. After many wrong guesses from one address, its attempts wait in line. They
- * are never denied, because a whole lecture hall can share that address.
+ * Slows down the guessing of the instructor key or of a poll's join code. After many wrong guesses from one address,
+ * its attempts wait in line. They are never denied, because a whole lecture hall can share that address.
  */
 
 /** An address can make this many wrong guesses without waiting, and then one in each interval. */
@@ -15,7 +15,7 @@ export class GuessQueue {
   readonly #timer = setInterval(() => {
     for (const [address, queue] of this.#queues) {
       queue.wrongGuesses--;
-      this.#serve(address);
+      this.#runAllowedAttempts(address);
     }
   }, GUESS_INTERVAL_MS).unref();
 
@@ -24,7 +24,7 @@ export class GuessQueue {
     const queue = this.#queues.get(address) ?? { wrongGuesses: 0, attempts: new Set() };
     this.#queues.set(address, queue);
     queue.attempts.add(attempt);
-    this.#serve(address);
+    this.#runAllowedAttempts(address);
     return () => queue.attempts.delete(attempt);
   }
 
@@ -32,7 +32,7 @@ export class GuessQueue {
     clearInterval(this.#timer);
   }
 
-  #serve(address: string): void {
+  #runAllowedAttempts(address: string): void {
     const queue = this.#queues.get(address)!;
     for (const attempt of queue.attempts) {
       if (queue.wrongGuesses >= FREE_GUESSES) return;

@@ -1,4 +1,7 @@
-/** Keys, and the ids that are derived from secrets. Deriving them lets a restarted relay arrive at the same ids. */
+/**
+ * The instructor key, and the ids and join codes of live polls. A room is one poll. Ids and codes are derived from the
+ * clients' secrets, so a restarted server arrives at the same ones.
+ */
 import { createHash, randomInt, timingSafeEqual } from 'node:crypto';
 
 /** These characters can't be mistaken for each other. */

@@ -1,4 +1,6 @@
-/** One client's socket, with the limits that protect the relay from it. */
+/**
+ * The WebSocket of one instructor or student in a live poll, with the limits that protect the server from that client.
+ */
 import type { WebSocket } from 'ws';
 
 /** A client that lets this much pile up is disconnected. It gets the current state when it reconnects. */
@@ -12,7 +14,7 @@ export interface RateLimit {
 export class Peer<Outgoing extends { readonly type: string }> {
   readonly address: string;
   readonly #socket: WebSocket;
-  #isAlive = true;
+  #hasAnsweredPing = true;
   #isSendingBroadcast = false;
   #nextBroadcast: Buffer | undefined;
 
@@ -21,7 +23,7 @@ export class Peer<Outgoing extends { readonly type: string }> {
     this.address = address;
     // The library closes the socket after an error, such as a message that is too large.
     socket.on('error', () => {});
-    socket.on('pong', () => (this.#isAlive = true));
+    socket.on('pong', () => (this.#hasAnsweredPing = true));
   }
 
   get isOpen(): boolean {
@@ -31,11 +33,11 @@ export class Peer<Outgoing extends { readonly type: string }> {
   /** Passes on each message, and disconnects a client that sends too many. */
   listen({ perSecond, burst }: RateLimit, onMessage: (text: string) => void): void {
     let remainingMessages = burst;
-    let countedAt = performance.now();
+    let lastMessageAt = performance.now();
     const countMessage = (): void => {
       const now = performance.now();
-      remainingMessages = Math.min(burst, remainingMessages + ((now - countedAt) * perSecond) / 1000) - 1;
-      countedAt = now;
+      remainingMessages = Math.min(burst, remainingMessages + ((now - lastMessageAt) * perSecond) / 1000) - 1;
+      lastMessageAt = now;
       if (remainingMessages < 0) this.disconnect();
     };
     this.#socket.on('ping', countMessage).on('pong', countMessage);
@@ -54,7 +56,7 @@ export class Peer<Outgoing extends { readonly type: string }> {
     else this.#socket.send(JSON.stringify(message));
   }
 
-  /** Sends a message that all phones share. A slow phone skips to the newest broadcast. */
+  /** Sends a message that all students get. A slow client skips to the newest broadcast. */
   sendBroadcast(json: Buffer): void {
     this.#nextBroadcast = this.#isSendingBroadcast ? json : undefined;
     if (this.#isSendingBroadcast) return;
@@ -73,8 +75,8 @@ export class Peer<Outgoing extends { readonly type: string }> {
 
   /** Disconnects the client if it hasn't replied since the previous call. */
   ping(): void {
-    if (!this.#isAlive) return this.disconnect();
-    this.#isAlive = false;
+    if (!this.#hasAnsweredPing) return this.disconnect();
+    this.#hasAnsweredPing = false;
     this.#socket.ping();
   }
 

@@ -1,4 +1,7 @@
-/** Accepts the WebSockets of instructors and students, and passes their valid messages to the rooms. */
+/**
+ * Accepts the WebSockets of instructors and students, and passes their valid messages to the rooms. A room is one live
+ * poll.
+ */
 import type { Server } from 'node:http';
 import type { GenericSchema } from 'valibot';
 import { WebSocketServer } from 'ws';
@@ -25,7 +28,7 @@ interface ClientKind<Incoming> {
   readonly maxMessageBytes: number;
   readonly rateLimit: RateLimit;
   /** The most sockets from one address that are not in a room yet. A new socket displaces the oldest one. */
-  readonly maxWaiting: number;
+  readonly maxWaitingPerAddress: number;
   admit(peer: AnyPeer, firstMessage: Incoming, onAdmitted: OnAdmitted<Incoming>): void;
 }
 
@@ -45,7 +48,7 @@ export function attachRelay(server: Server, options: RelayOptions): () => void {
         schema: FromInstructor,
         maxMessageBytes: 2 * MAX_SLIDE_LENGTH,
         rateLimit: { perSecond: 200, burst: 1000 },
-        maxWaiting: 50,
+        maxWaitingPerAddress: 50,
         admit: (peer, message, onAdmitted) =>
           message.type === 'host' ? rooms.host(peer, message, onAdmitted) : peer.disconnect(),
       }),
@@ -56,7 +59,7 @@ export function attachRelay(server: Server, options: RelayOptions): () => void {
         schema: FromStudent,
         maxMessageBytes: 2000,
         rateLimit: { perSecond: 10, burst: 100 },
-        maxWaiting: 1000,
+        maxWaitingPerAddress: 1000,
         admit: (peer, message, onAdmitted) =>
           message.type === 'join' ? rooms.join(peer, message, onAdmitted) : peer.disconnect(),
       }),
@@ -110,7 +113,7 @@ function createEndpoint<Incoming extends { readonly type: string }>(clientKind: 
     const waiting = waitingByAddress.get(peer.address) ?? new Set();
     const [oldest = peer] = waiting;
     waitingByAddress.set(peer.address, waiting.add(peer));
-    if (waiting.size <= clientKind.maxWaiting) return;
+    if (waiting.size <= clientKind.maxWaitingPerAddress) return;
     stopWaiting(oldest);
     oldest.disconnect();
   }

@@ -1,4 +1,7 @@
-/** The connections of one poll. A room keeps the last broadcast, but no answers. */
+/**
+ * The connections of one live poll: the instructor's browser tab, and the students' phones. A room keeps the
+ * instructor's last broadcast for students who join later, but it stores no answers.
+ */
 import {
   type FromInstructor,
   MAX_PARTICIPANTS,
@@ -23,9 +26,9 @@ export class Room {
   #instructorLeftAt = 0;
   /** Participants stay here after they disconnect, so a phone that wakes up gets back into a full room. */
   readonly #participants = new Map<string, Set<Student>>();
-  #broadcast: Buffer | undefined;
+  #lastBroadcast: Buffer | undefined;
   #unsentAnswers: PollAnswer[] = [];
-  #reportedCount: number | undefined;
+  #reportedParticipantCount: number | undefined;
   #reportTimer: NodeJS.Timeout | undefined;
 
   constructor(id: string, code: string) {
@@ -48,7 +51,7 @@ export class Room {
   setInstructor(peer: Instructor, tab: string): void {
     this.#instructor?.peer.closeWith({ type: 'closed', reason: 'replaced' });
     this.#instructor = { peer, tab };
-    this.#reportedCount = undefined;
+    this.#reportedParticipantCount = undefined;
     this.#scheduleReport();
     for (const student of this.#students()) this.#sendJoined(student);
     peer.onClose(() => {
@@ -71,14 +74,14 @@ export class Room {
       this.#scheduleReport();
     });
     this.#sendJoined(peer);
-    if (this.#broadcast) peer.sendBroadcast(this.#broadcast);
+    if (this.#lastBroadcast) peer.sendBroadcast(this.#lastBroadcast);
     this.#scheduleReport();
     return true;
   }
 
   broadcast(message: Extract<FromInstructor, { type: 'broadcast' }>): void {
-    this.#broadcast = Buffer.from(JSON.stringify(message));
-    for (const student of this.#students()) student.sendBroadcast(this.#broadcast);
+    this.#lastBroadcast = Buffer.from(JSON.stringify(message));
+    for (const student of this.#students()) student.sendBroadcast(this.#lastBroadcast);
   }
 
   /** The answer is dropped if the instructor is away, because the phone sends it again. */
@@ -87,6 +90,7 @@ export class Room {
     this.#scheduleReport();
   }
 
+  /** Passes the instructor's acknowledgments of answers on to the students who gave them. */
   forwardReceipts({ receipts }: Extract<FromInstructor, { type: 'receipts' }>): void {
     for (const { participant, ...receipt } of receipts)
       for (const tab of this.#participants.get(participant) ?? []) tab.send({ type: 'receipt', ...receipt });
@@ -112,9 +116,9 @@ export class Room {
   #report(): void {
     const instructor = this.#instructor?.peer;
     const count = [...this.#participants.values()].filter((tabs) => tabs.size > 0).length;
-    if (count !== this.#reportedCount) instructor?.send({ type: 'participants', count });
+    if (count !== this.#reportedParticipantCount) instructor?.send({ type: 'participants', count });
     for (const answers of splitIntoBatches(this.#unsentAnswers)) instructor?.send({ type: 'answers', answers });
-    this.#reportedCount = count;
+    this.#reportedParticipantCount = count;
     this.#unsentAnswers = [];
     this.#reportTimer = undefined;
   }

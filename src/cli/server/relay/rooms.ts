@@ -1,4 +1,4 @@
-/** Decides who may start, control or join which poll. */
+/** Decides who may start, control or join which live poll. Each poll has one room. */
 import type { FromInstructor, FromStudent } from '../../../formats/poll/messages.ts';
 import { GuessQueue } from './guess-queue.ts';
 import { codesOf, isSameKey, participantIdOf, roomIdOf } from './identity.ts';
@@ -14,9 +14,10 @@ type JoinMessage = Extract<FromStudent, { type: 'join' }>;
 export type OnAdmitted<Incoming> = (handle: (message: Incoming) => void) => void;
 
 export interface RoomsOptions {
+  /** The instructor key, which is needed to start a poll. */
   readonly key: string;
   networkUrls(): readonly string[];
-  /** A line never contains an address, a key, a code or an id. */
+  /** For privacy, a line never contains an address, a key, a code or an id. */
   log(line: string): void;
 }
 

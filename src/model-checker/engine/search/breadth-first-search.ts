@@ -50,6 +50,7 @@ export class BreadthFirstSearch {
     this.maxSteps = maxSteps;
     this.maxStates = maxStates;
     this.seen.add(root.low, root.high);
+    // The root has no parent and no step, so these two values are placeholders.
     this.tree.add(0, 0);
     if (root.matchesGoal) this.outcome = { kind: 'found', steps: [] };
     else if (maxSteps === 0) this.outcome = { kind: 'none', isExhaustive: false };

@@ -11,6 +11,7 @@ export class FingerprintSet {
 
   /** Adds the fingerprint, and returns whether it was new. */
   add(low: number, high: number): boolean {
+    // All zeros would look like an empty slot, so that one fingerprint is stored as (0, 1).
     if (!put(this.slots, low, low === 0 && high === 0 ? 1 : high)) return false;
     if (++this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR) this.grow();
     return true;

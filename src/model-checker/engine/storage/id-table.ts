@@ -3,7 +3,7 @@ export const MISSING = -1;
 
 /**
  * A hash table from a pair of ids to an integer, with open addressing in one typed array. It is smaller and faster than
- * a Map for each first id. The first id must not be 0.
+ * a Map for each first id. The first id must not be 0, which marks an empty slot.
  */
 export class IdTable {
   private size = 0;
@@ -31,7 +31,7 @@ export class IdTable {
   }
 }
 
-/** One more than needed, because a power of two lets a bit mask select a slot. */
+/** The integers per slot. This is one more than needed, because a power of two lets a bit mask select a slot. */
 const SLOT_LENGTH = 4;
 
 /** Returns the offset of the slot that has the key, or else of the empty slot in which the key belongs. */

@@ -28,9 +28,10 @@ const set = (word: number, bitField: number, value: number): number =>
 export const TERM = field(0, 3);
 export const LOG = field(3, 6);
 export const COMMIT = field(9, 2);
-// Fields of a server. It refers to a peer by the offset from its own index, modulo 3, which is 1 or 2. A vote for
-// itself is 3.
+// Fields of a server. It refers to a peer by the offset from its own index, modulo 3, which is 1 or 2. In VOTE, 0 means
+// no vote.
 export const VOTE = field(11, 2);
+const VOTE_FOR_SELF = 3;
 export const ROLE = field(13, 2);
 export const nextIndexField = (peer: number): number => field(11 + 4 * peer, 2);
 export const matchIndexField = (peer: number): number => field(13 + 4 * peer, 2);
@@ -55,6 +56,9 @@ export const MessageKind = {
 
 const termAt = (word: number, index: number): number => (index === 0 ? 0 : (word >> (3 * index)) & 7);
 const lengthOf = (word: number): number => (termAt(word, 2) ? 2 : termAt(word, 1) ? 1 : 0);
+/** TERM is the lowest field. */
+const inNextTerm = (server: number): number => server + 1;
+/** Clears ROLE and the leader's fields above it. */
 const asFollower = (server: number): number => server & (encodeField(ROLE, 1) - 1);
 
 function requestOf(server: number, from: number, peer: number): number {
@@ -160,7 +164,7 @@ function visitNextStates(state: PackedState, bounds: PackedBounds, visit: (next:
     const [term, role, length] = [get(server, TERM), get(server, ROLE), lengthOf(server)];
     visit(state.with(i, set(asFollower(server), COMMIT, 0)));
     if (role !== Role.leader && term < bounds.term)
-      visit(state.with(i, set(set(server + 1, VOTE, 3), ROLE, Role.candidate)));
+      visit(state.with(i, set(set(inNextTerm(server), VOTE, VOTE_FOR_SELF), ROLE, Role.candidate)));
     if (role === Role.leader && length < bounds.maxLogLength)
       visit(state.with(i, server | encodeField(LOG, term << (3 * length))));
     for (let peer = 1; peer < 3 && role !== Role.follower; peer++) {
@@ -200,6 +204,7 @@ function isLess(a: PackedState, b: PackedState): boolean {
   return false;
 }
 
+/** Each of these fields spans one peer's nextIndex and matchIndex. */
 const [FIRST_PEER, SECOND_PEER] = [field(15, 4), field(19, 4)];
 
 function withPeersSwapped(server: number): number {

@@ -3,7 +3,7 @@ import { Expander } from '../search/expander.ts';
 import { StateSpace, type StateRow } from '../state-space.ts';
 import type { ModelCluster, RaftModel } from '../types.ts';
 
-/** Runs a full search and returns every state that it sees. */
+/** Runs a full search and returns every state that it sees, each in its compact form as a row of ids. */
 export function rowsOf(space: StateSpace<unknown>): readonly StateRow[] {
   const expander = new Expander(space, {});
   const search = new BreadthFirstSearch(expander.root, { maxSteps: space.model.bounds.steps });

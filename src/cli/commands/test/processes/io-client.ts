@@ -1,4 +1,4 @@
-/** Starts the I/O thread, and calls it synchronously. */
+/** Starts the thread that exchanges lines with the tested servers' processes, and calls it synchronously. */
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import type { IoReplies, IoRequest, IoThreadData } from './io-protocol.ts';
 import source from './io-thread.mjs?raw';

@@ -30,26 +30,26 @@ export class ProcessCluster implements LockstepCluster {
   /** What the server of the last exchange wrote to standard error during that exchange. */
   lastStderr = '';
   readonly #options: ProcessOptions;
-  readonly #call: IoClient;
+  readonly #callIoThread: IoClient;
   /** For each running process, what it wrote to standard error since its last `start` input. */
-  readonly #stderr = new Map<ServerId, string>();
+  readonly #stderrByServer = new Map<ServerId, string>();
   #servers: readonly ServerId[] = [];
   #extraOutput: string[] | null = null;
 
   constructor(options: ProcessOptions) {
     this.#options = options;
-    this.#call = startIoThread(options.command, options.folder);
+    this.#callIoThread = startIoThread(options.command, options.folder);
   }
 
   exchange(server: ServerId, input: LockstepInput): LockstepOutput {
     const { onWait, timeoutMs: usualTimeoutMs } = this.#options;
-    const timeoutMs = usualTimeoutMs * (this.#stderr.has(server) ? 1 : STARTUP_TIMEOUT_FACTOR);
+    const timeoutMs = usualTimeoutMs * (this.#stderrByServer.has(server) ? 1 : STARTUP_TIMEOUT_FACTOR);
     if (input.type === 'start') {
       this.#servers = input.servers;
-      this.#stderr.set(server, '');
+      this.#stderrByServer.set(server, '');
     }
     const request = { type: 'exchange', server, line: JSON.stringify(input), timeoutMs } as const;
-    const { outcome, stdout, stderr } = this.#call(request, () => onWait(server));
+    const { outcome, stdout, stderr } = this.#callIoThread(request, () => onWait(server));
     this.lastStderr = stderr;
     this.#keepStderr(server, stderr);
     if (outcome.type !== 'line') throw this.#explainMissingLine(server, input, outcome, stdout, timeoutMs);
@@ -68,7 +68,7 @@ export class ProcessCluster implements LockstepCluster {
 
   /** Returns the end of the server's standard error under a heading, or no lines if there is none. */
   describeStderr(server: ServerId): string[] {
-    const text = this.#stderr.get(server)?.trimEnd() ?? '';
+    const text = this.#stderrByServer.get(server)?.trimEnd() ?? '';
     if (text === '') return [];
     const lines = text.split(/\r?\n/);
     const heading = `${lines.length > MAX_SHOWN_STDERR_LINES ? 'End of the standard' : 'Standard'} error of S${server}:`;
@@ -80,19 +80,20 @@ export class ProcessCluster implements LockstepCluster {
    * is taken for the answer to the next input, so the results of the checks mean nothing.
    */
   findExtraOutput(): readonly string[] | null {
-    for (const server of this.#stderr.keys()) {
-      this.#noteExtraOutput(server, this.#call({ type: 'stop', server }).stdout);
-      this.#stderr.delete(server);
+    for (const server of this.#stderrByServer.keys()) {
+      this.#noteExtraOutput(server, this.#callIoThread({ type: 'stop', server }).stdout);
+      this.#stderrByServer.delete(server);
     }
     return this.#extraOutput;
   }
 
   close(): void {
-    this.#call({ type: 'close' });
+    this.#callIoThread({ type: 'close' });
   }
 
   #keepStderr(server: ServerId, text: string): void {
-    if (text !== '') this.#stderr.set(server, (this.#stderr.get(server) + text).slice(-MAX_KEPT_STDERR_LENGTH));
+    if (text !== '')
+      this.#stderrByServer.set(server, (this.#stderrByServer.get(server) + text).slice(-MAX_KEPT_STDERR_LENGTH));
   }
 
   #noteExtraOutput(server: ServerId, stdout: string): string[] {
@@ -138,7 +139,7 @@ export class ProcessCluster implements LockstepCluster {
 
   /** Returns what the process printed while it stopped. */
   #stop(server: ServerId): string {
-    const { stdout, stderr } = this.#call({ type: 'stop', server });
+    const { stdout, stderr } = this.#callIoThread({ type: 'stop', server });
     this.#keepStderr(server, stderr);
     return stdout;
   }
@@ -153,7 +154,7 @@ export class ProcessCluster implements LockstepCluster {
   ): ServerFailure {
     this.#stop(server);
     const details = [...quote('Input', JSON.stringify(input)), ...outputLines, ...this.describeStderr(server)];
-    this.#stderr.delete(server);
+    this.#stderrByServer.delete(server);
     return new ServerFailure(message, { kind, server, input, details });
   }
 }
