@@ -1,5 +1,5 @@
-// `--classroom` in a checkout. It serves the production build, which is much smaller than the development server's
-// modules. The build is kept, so that a restart during a lecture takes no time.
+// Runs the live poll server (`--classroom`) from a checkout. It serves the production build, which is much smaller
+// than the development server's modules. The build is kept, so that a restart during a lecture takes no time.
 import { pathToFileURL } from 'node:url';
 import { errorLine } from '../cli/escape-controls.mjs';
 import { readInstructorKey, readListenOptions } from '../cli/server/listen-options.mjs';

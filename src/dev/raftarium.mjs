@@ -35,7 +35,7 @@ else {
   await import(pathToFileURL(bundle).href);
 }
 
-/** A course lab is recorded from its own folder, where npm needs the path of the clone. */
+/** Returns the command that runs this CLI from the user's folder. Outside the clone, npm needs `--prefix`. */
 function commandOfClone() {
   const path = relative(repositoryRoot, process.env['INIT_CWD'] ?? repositoryRoot);
   const isOutside = path.startsWith('..') || isAbsolute(path);

@@ -1,4 +1,7 @@
-/** Infers what the picture of a scenario's step shows from the words in its text, for a step that has no `focus`. */
+/**
+ * Infers a focus from the text of a scenario's step that has none. A focus lists the views, servers, messages and
+ * fields that the step's picture shows.
+ */
 import {
   type Focus,
   FOCUS_LIMITS,
@@ -24,10 +27,10 @@ export interface ScenarioSubject {
 const SERVER_NAME = /\bS(\d\d?)\b/g;
 
 /** With more servers than this, a picture shows only those that the scenario names. */
-const MAX_SERVERS_IN_FULL = 7;
+const MAX_SERVERS_TO_SHOW_ALL = 7;
 
 /** @param text The notes and questions of all steps. */
-export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows']): ScenarioSubject {
+export function scenarioSubjectOf(text: string, run: Run, shows: ScenarioMetadata['shows']): ScenarioSubject {
   const hasCommand = (pattern: RegExp) => run.commands.some(({ name }) => pattern.test(name));
   const namedClients = capturedNumbers(/\bC(\d\d?)\b/g, text);
   const isAboutReads = hasCommand(/^read$/) && namedClients.length > 0;
@@ -36,7 +39,7 @@ export function subjectOf(text: string, run: Run, shows: ScenarioMetadata['shows
     servers: capturedNumbers(SERVER_NAME, text),
     clients: namedClients.length > 0 ? namedClients : [1],
     changesMembership: hasCommand(/^(add|remove|replace)Server$|^(changeMembership|promote|demote)$/),
-    isLargeCluster: run.options.servers > MAX_SERVERS_IN_FULL,
+    isLargeCluster: run.options.servers > MAX_SERVERS_TO_SHOW_ALL,
   };
 }
 
@@ -53,10 +56,10 @@ const ABOUT_TIME =
 const ABOUT_ALL_SERVERS = /\b(all|each) (\w+ )?(server|candidate|follower)/i;
 const ABOUT_STATE = /state machine (still )?has|in (its|their) state machines?|votedFor/i;
 const CHANGES_PARTITION = /partition (separates|isolates|heals)/i;
-/** A tally shows the latest election, so it suits only text about votes that have been cast. */
+/** The votes view shows the latest election, so it suits only text about votes that have been cast. */
 const CAST_VOTES =
   /\bvotes from\b|\bof (the )?\w+ votes\b|(with|and) S\d+[’']s vote\b|Election Safety|\bvote[sd]? for S|their votes|disjoint/;
-/** A tally shows the leader's last entry by default, so it doesn't suit text that goes on to append another one. */
+/** The replicas view counts the leader's last entry, so it doesn't suit text that goes on to append another one. */
 const COUNTED_REPLICAS = /^(?!.*append)(?=.*(commit|store|entry)).*(\b(two|three|four) of (the )?\w+ |majorit)/i;
 
 const FIELD_CUES: Cues<FocusField> = [
@@ -90,7 +93,7 @@ const REPLY_TYPES: Readonly<Partial<Record<FocusMessageType, FocusMessageType>>>
   InstallSnapshot: 'InstallSnapshotResponse',
 };
 
-/** `note` describes the present, and `question` may be about the future. */
+/** The note describes the pictured moment. The question may be about later events, so it affects less of the focus. */
 export function defaultFocus(note: string, question: string, subject: ScenarioSubject): Focus {
   const text = `${note} ${question}`;
   const views = viewsFor(note, text, subject);

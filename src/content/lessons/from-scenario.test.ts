@@ -67,7 +67,7 @@ describe.each(SCENARIO_LIBRARY.map(({ name }) => name))('the slides of %s', (nam
 test('a question about the deciding vote plays until the leader is elected', () => {
   const { lesson } = loadAsLesson('normal-election');
   const { question } = lesson.steps.find((step) => step.question?.text.startsWith('Which reply'))!;
-  expect(question!.decidingMarker).toBe('leads');
+  expect(question!.playUntilMarker).toBe('leads');
   expect(question!.answerSlide!.headline).toContain('S1 becomes the leader');
   expect(lesson.steps.map(({ text }) => text).join(' ')).not.toContain('still a candidate');
 });
@@ -98,7 +98,7 @@ test('an answer is revealed with the picture of the step that decides the questi
   expect(answerTo('three-servers').answerSlide!.headline).toMatch(/^S2 times out and wins/);
   const { lesson, momentAt } = loadAsLesson('figure-11');
   const question = lesson.steps.find((step) => step.question)!.question!;
-  expect(momentAt(question.decidingMarker)).toEqual(momentAt('three-of-five'));
+  expect(momentAt(question.playUntilMarker)).toEqual(momentAt('three-of-five'));
   expect(question).toMatchObject({
     answerSlide: { focus: { views: ['replicas'] } },
   });
@@ -120,6 +120,6 @@ test('the timeline of a stale read begins before the write that the read missed'
   const { steps } = loadAsLesson('stale-read').lesson;
   const write = steps.findIndex(({ text }) => text.startsWith('C2 writes x=2'));
   const beforeWrite = steps[write - 1]!.startMarker;
-  expect(steps[write]!.question!.answerSlide!.since).toBe(beforeWrite);
-  expect(steps[write + 1]!.slide!.since).toBe(beforeWrite);
+  expect(steps[write]!.question!.answerSlide!.pictureStartMarker).toBe(beforeWrite);
+  expect(steps[write + 1]!.slide!.pictureStartMarker).toBe(beforeWrite);
 });

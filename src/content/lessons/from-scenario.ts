@@ -18,7 +18,7 @@ import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/m
 
 type PlayedStory = Pick<ScenarioResult, 'run' | 'story' | 'markers' | 'end'>;
 
-/** A note with fewer new keywords than this only puts an answer's explanation in other words. */
+/** A note that adds fewer keywords than this to the answer before it counts as a repetition of that answer. */
 const MIN_KEYWORDS_OF_NEW_POINT = 7;
 
 /** A question that is shared as a link. The question is the last step of `story`, and the run ends there. */
@@ -80,7 +80,7 @@ export function lessonFromScenario(
     if (repeatsAnswer(i, previousShownStep) && !skippedSteps.includes(stepMarker(previousShownStep!))) return [];
     const lessonStep = toLessonStep(step, i, {
       ...slide,
-      since: findPictureStart(slide.focus, shownSteps.slice(0, position)),
+      pictureStartMarker: findPictureStartMarker(slide.focus, shownSteps.slice(0, position)),
     });
     if (step.question === null) return [lessonStep];
     const question = toLessonQuestion(step.question, findDecidingMarker(i, playedStory));
@@ -88,14 +88,14 @@ export function lessonFromScenario(
     const decidingStep = findDecidingStep(i, playedStory);
     const decidingSlide = slides[decidingStep] ?? slide;
     const focus = withLogsFor(question.because, decidingSlide.focus);
-    const takesHeadline = decidingStep > i && repeatsAnswer(decidingStep, i);
+    const replacesDecidingSlide = decidingStep > i && repeatsAnswer(decidingStep, i);
     const answerSlide = {
-      headline: takesHeadline ? decidingSlide.headline : headlineOfAnswer(step.question),
+      headline: replacesDecidingSlide ? decidingSlide.headline : headlineOfAnswer(step.question),
       caption: question.because,
       focus,
-      since: findPictureStart(focus, shownSteps.slice(0, position + 1)),
+      pictureStartMarker: findPictureStartMarker(focus, shownSteps.slice(0, position + 1)),
     };
-    const speakerNotes = takesHeadline ? story[decidingStep]!.note : '';
+    const speakerNotes = replacesDecidingSlide ? story[decidingStep]!.note : '';
     return [{ ...lessonStep, speakerNotes, question: { ...question, answerSlide } }];
   });
   return {
@@ -124,7 +124,7 @@ function headlineOfAnswer(question: MultipleChoiceQuestion): string {
  * Returns the marker where a picture begins, which is normally the previous step. A timeline of client operations begins
  * one step earlier, because a read is fresh or stale only in comparison with the write before it.
  */
-function findPictureStart({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
+function findPictureStartMarker({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
   const comparesOperations = views.join() === 'timeline' && clients !== undefined && messages === undefined;
   const step = earlierSteps.at(comparesOperations ? -2 : -1);
   return step === undefined ? 'start' : stepMarker(step);
@@ -166,7 +166,7 @@ function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMa
   return {
     text,
     prompt: { kind: 'choice', answers },
-    decidingMarker: decidingPoint,
+    playUntilMarker: decidingPoint,
     observationQuestion: null,
     because: correctExplanation(question),
   };

@@ -7,7 +7,7 @@ const defaultFeedback: WrongAnswerFeedback = { misconception: 'Anything goes.', 
 const specificFeedback: WrongAnswerFeedback = { misconception: 'The first wins.', because: 'It did not.' };
 
 function grade(prompt: AnswerPrompt, answer: LessonAnswer | null) {
-  const question = { text: '', prompt, decidingMarker: 'end', observationQuestion: null, because: '' };
+  const question = { text: '', prompt, playUntilMarker: 'end', observationQuestion: null, because: '' };
   const verdict = gradeAnswer({ id: 's', text: '', question } satisfies LessonStep, answer);
   if (verdict === null) return 'none';
   return verdict.isCorrect ? 'right' : verdict.wrongAnswerFeedback!.misconception;

@@ -90,9 +90,10 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       const { question } = step;
       if (question === undefined) continue;
       expect(step.task, `${name} has both a question and a task`).toBeUndefined();
-      expect(lessonRun.worldAt(question.decidingMarker).events, `${name}: ${question.decidingMarker}`).toBeGreaterThan(
-        startEvent,
-      );
+      expect(
+        lessonRun.worldAt(question.playUntilMarker).events,
+        `${name}: ${question.playUntilMarker}`,
+      ).toBeGreaterThan(startEvent);
       const { lastVisibleMarker } = playbackTargetFor(lesson, {
         step: i,
         phase: 'explaining',
@@ -136,8 +137,8 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
     for (const { step, i, name } of steps) {
       if (step.question === undefined) continue;
       const lessonRun = runOfStep(i);
-      const { prompt, observationQuestion, decidingMarker } = step.question;
-      const [before, after] = [lessonRun.worldAt(markerOfStep(lesson, i)), lessonRun.worldAt(decidingMarker)];
+      const { prompt, observationQuestion, playUntilMarker } = step.question;
+      const [before, after] = [lessonRun.worldAt(markerOfStep(lesson, i)), lessonRun.worldAt(playUntilMarker)];
       expect(
         observationQuestion?.answers.filter(({ right }) => right),
         `${name}: the observation question needs one correct answer`,
@@ -171,7 +172,7 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
           }
           break;
         case 'log':
-          expect(logTermsOf(after, prompt.server), `${name}: the log of S${prompt.server} at ${decidingMarker}`).toBe(
+          expect(logTermsOf(after, prompt.server), `${name}: the log of S${prompt.server} at ${playUntilMarker}`).toBe(
             prompt.correctAnswer,
           );
           break;

@@ -34,7 +34,10 @@ export function findSequenceId(
   return lessonId === TOUR_ID ? CORE_COURSE_ID : ([followedSequenceId, CORE_COURSE_ID].find(containsLesson) ?? topicId);
 }
 
-/** A topic leads to the next, past any review. */
+/**
+ * Without a plan, the next lesson is the next one in the syllabus that is not an optional review, even in another
+ * topic.
+ */
 export function findNextLesson(syllabus: LessonsAndPlans, lessonId: string, followedSequenceId: string): NextLesson {
   const { lessons, plans } = syllabus;
   const sequenceId = findSequenceId(syllabus, lessonId, followedSequenceId);

@@ -19,21 +19,23 @@ function textBeforeAmount({ text }: AnswerOption): string | null {
   return start < 0 ? null : text.slice(0, start);
 }
 
-/** Options are ordered if two of them lead up to an amount in the same words. */
-function areOrdered(options: readonly AnswerOption[]): boolean {
+/** Whether the options form a scale, such as "Term 1" and "Term 2": two of them have the same text before an amount. */
+function formsScale(options: readonly AnswerOption[]): boolean {
   const leadIns = options.flatMap((option) => textBeforeAmount(option) ?? []);
   return new Set(leadIns).size < leadIns.length;
 }
 
 export function placeCorrectOption({ text, answers }: MultipleChoiceQuestion): readonly AnswerOption[] {
-  if (areOrdered(answers)) return answers;
-  const closingOption = answers.findIndex((option, i) => i > 0 && REFERS_TO_EARLIER_OPTIONS.test(option.text));
-  const last = (closingOption < 0 ? answers.length : closingOption) - 1;
+  if (formsScale(answers)) return answers;
+  // An option such as "Both" refers to the options before it, so the correct option must not move past it.
+  const referringOptionIndex = answers.findIndex((option, i) => i > 0 && REFERS_TO_EARLIER_OPTIONS.test(option.text));
+  const lastPosition = (referringOptionIndex < 0 ? answers.length : referringOptionIndex) - 1;
   const writtenPosition = answers.findIndex(({ right }) => right);
-  if (writtenPosition > last) return answers;
+  if (writtenPosition > lastPosition) return answers;
   const correctOption = answers[writtenPosition]!;
-  // Among ordered options, the correct one is usually in the middle. Both ends count twice here, to make up for that.
-  const positions = [0, ...answers.slice(0, last + 1).keys(), last];
+  // Options that form a scale keep their order, and their correct one is usually in the middle. To even that out, the
+  // first and the last position are twice as likely here.
+  const positions = [0, ...answers.slice(0, lastPosition + 1).keys(), lastPosition];
   const position = positions[textHash(text + optionText(correctOption)) % positions.length]!;
   return answers.toSpliced(writtenPosition, 1).toSpliced(position, 0, correctOption);
 }

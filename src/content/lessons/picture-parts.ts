@@ -1,9 +1,10 @@
-/** Divides a slide's picture into parts for a screen that has room for only one, and finds the part that matters. */
+/** Divides a slide's picture into parts, for a screen that has room for only one, and picks the part to show first. */
 import type { Focus, FocusView } from '../../formats/focus.ts';
 import { ABOUT_LOGS } from './default-focus.ts';
 import type { LessonPhase } from './player.ts';
 import type { Slide } from './slides.ts';
 
+/** `argument` is the diagram of the safety argument, and the two runs are the halves of a split view. */
 type PicturePartName = FocusView | 'argument' | 'firstRun' | 'secondRun';
 
 const LABELS: Readonly<Record<PicturePartName, string>> = {
@@ -28,17 +29,17 @@ interface PicturePart {
   readonly half?: number;
 }
 
-const RUNS = ['firstRun', 'secondRun'] as const;
+const SPLIT_VIEW_HALVES = ['firstRun', 'secondRun'] as const;
 const TALLY_VIEWS: ReadonlySet<FocusView> = new Set(['votes', 'replicas', 'acknowledgments']);
 
 /** Lists the parts in the order in which a slide draws them. */
 export function picturePartsOf({ focus, comparison }: Pick<Slide, 'focus' | 'comparison'>): readonly PicturePart[] {
   if (comparison) {
     const titles = 'names' in comparison ? comparison.names : undefined;
-    return RUNS.map((name, half) => ({ name, label: titles?.[half] ?? LABELS[name], focus, half }));
+    return SPLIT_VIEW_HALVES.map((name, half) => ({ name, label: titles?.[half] ?? LABELS[name], focus, half }));
   }
   const { argument, views, ...details } = focus;
-  // Two tallies share their columns, so they are one part.
+  // Views that count votes, replicas or replies share their columns, so together they are one part.
   const groups = views.every((view) => TALLY_VIEWS.has(view)) ? [views] : views.map((view) => [view]);
   const partOf = (name: PicturePartName, partFocus: Focus) => ({ name, label: LABELS[name], focus: partFocus });
   return [
@@ -52,17 +53,17 @@ const CUES: readonly (readonly [words: RegExp, part: PicturePartName])[] = [
   [/\belect|\bvote/i, 'votes'],
 ];
 
-/** Returns the part that the open question mentions, or else the headline. By default, that is the first view. */
+/** Returns the part that the open question or the headline mentions, and otherwise the first view. */
 export function relevantPartOf(slide: Slide, phase: LessonPhase): PicturePartName {
   const names = picturePartsOf(slide).map(({ name }) => name);
   // If no property is being explained, the step is about the argument as a whole.
   if (slide.focus.argument?.every(({ status }) => status !== 'current')) return 'argument';
-  const subject = subjectOf(slide, phase);
+  const subject = currentSlideText(slide, phase);
   const cue = CUES.find(([words, name]) => names.includes(name) && words.test(subject));
   return cue?.[1] ?? names.find((name) => name !== 'argument')!;
 }
 
-function subjectOf({ kind, headline, question }: Slide, phase: LessonPhase): string {
+function currentSlideText({ kind, headline, question }: Slide, phase: LessonPhase): string {
   if (question !== null && kind === 'question') return question.text;
   const observation = question?.observationQuestion;
   if (!observation || phase === 'explaining' || phase === 'ended') return headline;

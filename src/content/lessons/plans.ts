@@ -74,7 +74,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'PreVote and log compaction',
     goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
     classMinutes: 50,
-    follows: 'one-class',
+    prerequisitePlanId: 'one-class',
     lessonIds: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
     skippedSteps: {
       'back-with-term-17': ['who-can-win'],
@@ -89,7 +89,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'Adding and removing servers',
     goal: 'This class covers why majorities must overlap, joint consensus, and how to add, replace and remove servers.',
     classMinutes: 50,
-    follows: 'one-class',
+    prerequisitePlanId: 'one-class',
     lessonIds: [
       'two-majorities',
       'both-must-agree',
@@ -111,7 +111,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'ReadIndex, sessions and leases',
     goal: 'This class covers stale reads, ReadIndex, duplicate commands, client sessions and leader leases.',
     classMinutes: 50,
-    follows: 'one-class',
+    prerequisitePlanId: 'one-class',
     lessonIds: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
     skippedSteps: {
       'stale-read': ['properties', 'your-turn'],
@@ -126,7 +126,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
     summary: 'A short demo',
     goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
     classMinutes: 10,
-    follows: 'one-class',
+    prerequisitePlanId: 'one-class',
     lessonIds: ['members-in-two-minutes'],
   },
 ];

@@ -13,7 +13,7 @@ const question: LessonQuestion = {
     correctAnswer: [2],
     defaultFeedback: { misconception: 'All lead.', because: 'One leads.' },
   },
-  decidingMarker: 'decided',
+  playUntilMarker: 'decided',
   observationQuestion: { text: 'Who did?', answers: [{ text: 'S1' }, { text: 'S2', right: true }] },
   because: 'It has the votes.',
 };
@@ -141,7 +141,7 @@ test('plays to a step’s marker, jumps there from a link, and stays put for a s
   const lesson = lessonOf(
     { startMarker: 'a' },
     { startMarker: 'b' },
-    { startMarker: 'c', jumpsToMarker: true },
+    { startMarker: 'c', jumpsToStartMarker: true },
     {},
     { run: 'two' },
   );

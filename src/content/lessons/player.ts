@@ -142,19 +142,19 @@ export function markerOfStep(lesson: Lesson, step: number): RunMarker {
   const { startMarker } = lesson.steps[step]!;
   if (startMarker !== undefined) return startMarker;
   if (step === 0 || runNameOfStep(lesson, step - 1) !== runNameOfStep(lesson, step)) return 'start';
-  return lesson.steps[step - 1]!.question?.decidingMarker ?? markerOfStep(lesson, step - 1);
+  return lesson.steps[step - 1]!.question?.playUntilMarker ?? markerOfStep(lesson, step - 1);
 }
 
 export function playbackTargetFor(lesson: Lesson, position: LessonPosition): PlaybackTarget {
   const { step, phase, enteredByJump } = position;
-  const { startMarker, jumpsToMarker = false, question } = lesson.steps[step]!;
+  const { startMarker, jumpsToStartMarker = false, question } = lesson.steps[step]!;
   const runName = runNameOfStep(lesson, step);
   const stepStart = markerOfStep(lesson, step);
   switch (phase) {
     case 'movingToStep': {
       const entersNewRun = step === 0 || runNameOfStep(lesson, step - 1) !== runName;
       const staysInPlace = startMarker === undefined && !enteredByJump && !entersNewRun;
-      const mode = enteredByJump || jumpsToMarker || startMarker === undefined ? 'jump' : 'play';
+      const mode = enteredByJump || jumpsToStartMarker || startMarker === undefined ? 'jump' : 'play';
       return {
         runName,
         toMarker: staysInPlace ? null : stepStart,
@@ -167,13 +167,13 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
     case 'replaying':
       return {
         runName,
-        toMarker: question!.decidingMarker,
+        toMarker: question!.playUntilMarker,
         mode: phase === 'watching' ? 'playAndLinger' : 'slowReplay',
         fromMarker: stepStart,
-        lastVisibleMarker: question!.decidingMarker,
+        lastVisibleMarker: question!.playUntilMarker,
       };
     case 'observing':
-      return { runName, toMarker: null, mode: 'jump', fromMarker: null, lastVisibleMarker: question!.decidingMarker };
+      return { runName, toMarker: null, mode: 'jump', fromMarker: null, lastVisibleMarker: question!.playUntilMarker };
     case 'reading':
     case 'doingTask':
     case 'asking':
@@ -189,7 +189,7 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
       return {
         runName,
         // A presenter can go back directly to an answer.
-        toMarker: phase === 'explaining' ? question!.decidingMarker : null,
+        toMarker: phase === 'explaining' ? question!.playUntilMarker : null,
         mode: 'jump',
         fromMarker: null,
         lastVisibleMarker: playbackLimit(lesson, step + 1, runName),

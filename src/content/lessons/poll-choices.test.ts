@@ -79,7 +79,7 @@ test.each([
 
 test('the question for a class has no instruction to click', () => {
   const prompt = { kind: 'server', correctAnswer: [1], defaultFeedback } as const;
-  const question = { prompt, decidingMarker: 'end', observationQuestion: null, because: '' };
+  const question = { prompt, playUntilMarker: 'end', observationQuestion: null, because: '' };
   expect(pollQuestionText({ ...question, text: 'Which servers vote? Select all that apply.' })).toBe(
     'Which servers vote?',
   );

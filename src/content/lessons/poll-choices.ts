@@ -9,7 +9,7 @@ type PromptOf<Kind extends AnswerPrompt['kind']> = Extract<AnswerPrompt, { kind:
 /** The options have the letters A to E. */
 const MAX_OPTIONS = 5;
 /** A question with fewer anticipated answers gets generated options up to this number. */
-const USUAL_OPTIONS = 4;
+const TARGET_OPTION_COUNT = 4;
 
 /** The full text of the chosen option; empty if the prompt has no such option. */
 export function chosenOptionText(prompt: AnswerPrompt, option: number): string {
@@ -38,11 +38,14 @@ export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): reado
       );
     }
     case 'number':
-      return (prompt.pollOptions ?? fillUp(listedAnswers(prompt), countUpTo(USUAL_OPTIONS), USUAL_OPTIONS)).map(
-        (number) => option(String(number), { kind: 'number', number }),
-      );
+      return (
+        prompt.pollOptions ??
+        padAndSort(correctAndWrongAnswers(prompt), countUpTo(TARGET_OPTION_COUNT), TARGET_OPTION_COUNT)
+      ).map((number) => option(String(number), { kind: 'number', number }));
     case 'log':
-      return (prompt.pollOptions ?? listedAnswers(prompt).toSorted()).map((log) => option(log, { kind: 'log', log }));
+      return (prompt.pollOptions ?? correctAndWrongAnswers(prompt).toSorted()).map((log) =>
+        option(log, { kind: 'log', log }),
+      );
     case 'message':
       return messageChoices(prompt, clusterSize).map((message) =>
         option(`S${message.from}`, { kind: 'message', message }),
@@ -70,7 +73,7 @@ const toOption = (text: string, feedback: WrongAnswerFeedback | null): AnswerOpt
 const countUpTo = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
 
 /** The correct answer, followed by as many anticipated wrong answers as fit. */
-function listedAnswers<Answer>(prompt: {
+function correctAndWrongAnswers<Answer>(prompt: {
   readonly correctAnswer: Answer;
   readonly wrongAnswerFeedback?: readonly { readonly answer: Answer }[];
 }): readonly Answer[] {
@@ -79,17 +82,18 @@ function listedAnswers<Answer>(prompt: {
 }
 
 /** Adds fillers until there are `count` numbers, and sorts the result. */
-const fillUp = (numbers: readonly number[], fillers: readonly number[], count: number): readonly number[] =>
+const padAndSort = (numbers: readonly number[], fillers: readonly number[], count: number): readonly number[] =>
   [...new Set([...numbers, ...fillers])].slice(0, Math.max(count, numbers.length)).sort((a, b) => a - b);
 
 function serverChoices(prompt: PromptOf<'server'>, clusterSize: number): readonly (readonly number[])[] {
-  const sets = listedAnswers<number | readonly number[]>(prompt).map((answer) => [answer].flat());
-  if (!allowsSeveralServers(prompt)) return fillUp(sets.flat(), countUpTo(clusterSize), MAX_OPTIONS).map((id) => [id]);
-  // Near misses keep the correct set from being the only plausible one.
+  const sets = correctAndWrongAnswers<number | readonly number[]>(prompt).map((answer) => [answer].flat());
+  if (!allowsSeveralServers(prompt))
+    return padAndSort(sets.flat(), countUpTo(clusterSize), MAX_OPTIONS).map((id) => [id]);
+  // Add two plausible wrong sets: the union of the first two sets, and the correct set without its last server.
   const { correctAnswer } = prompt;
   const nearMisses = [[...new Set(sets.slice(0, 2).flat())].sort((a, b) => a - b), correctAnswer.slice(0, -1)];
   for (const nearMiss of nearMisses)
-    if (sets.length < USUAL_OPTIONS && !sets.some((set) => isSameSet(set, nearMiss))) sets.push([...nearMiss]);
+    if (sets.length < TARGET_OPTION_COUNT && !sets.some((set) => isSameSet(set, nearMiss))) sets.push([...nearMiss]);
   return sets.sort((a, b) => a.length - b.length || a.join().localeCompare(b.join()));
 }
 
@@ -106,7 +110,7 @@ function messageChoices(
   const [first] = correctAnswer;
   if (first === undefined || correctAnswer.some(({ from, to }) => to !== first.to || from === CLIENT)) return [];
   const senders = countUpTo(clusterSize).filter((id) => id !== first.to);
-  return fillUp([first.from], senders, MAX_OPTIONS).map((from) => ({ ...first, from }));
+  return padAndSort([first.from], senders, MAX_OPTIONS).map((from) => ({ ...first, from }));
 }
 
 function entryChoices({ correctAnswer, wrongOptions = [] }: PromptOf<'entry'>): PromptOf<'entry'>['correctAnswer'] {

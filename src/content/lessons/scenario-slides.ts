@@ -3,7 +3,7 @@ import { withoutRuleIds } from '../../formats/prose.ts';
 import type { StoryStep } from '../../formats/scenario/index.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { Run } from '../../sim/index.ts';
-import { defaultFocus, subjectOf } from './default-focus.ts';
+import { defaultFocus, scenarioSubjectOf } from './default-focus.ts';
 import type { SlideContent } from './types.ts';
 
 export type NarratedStep = Omit<StoryStep, 'index'>;
@@ -12,11 +12,11 @@ export type NarratedStep = Omit<StoryStep, 'index'>;
 const MAX_HEADLINE_LENGTH = 64;
 const SENTENCE_BREAK = /(?<=\.)\s+(?=\p{Lu}|\w=)/u;
 const STARTS_WITH_NAME = /^[SC]\d/;
-/** Such a sentence would seem to be about the wrong thing without the sentence before it. */
+/** A sentence that starts with a pronoun is misleading once the sentence before it has moved to the headline. */
 const REFERS_BACK = /^(?:It|Its|They|Their|This|That|These|Those)\b/;
-/** A sentence stays true without such a clause. That doesn't hold for "but", "unless" or "if". */
-const EXPLAINED_CLAUSE = /^(.*), (because|which|even though|although) ([^,]*)$/;
-/** A part of such a sentence may not be a fact. */
+/** A final clause that can be dropped without making the sentence false, unlike one with "but", "unless" or "if". */
+const DROPPABLE_CLAUSE = /^(.*), (because|which|even though|although) ([^,]*)$/;
+/** A conditional sentence isn't split at its consequence, which would then read as a fact. */
 const CONDITION = /\b(?:if|unless|would|could|may|might|suppose)\b/i;
 /** The last clause can stand by itself if it starts with a name and has no pronoun. */
 const CONSEQUENCE = /^(.*), (?:and|so) ([SC]\d(?!.*\b(?:it|them|that)\b).*)$/;
@@ -30,7 +30,11 @@ export function slidesOfStory(
   run: Run,
   { title, shows }: Pick<ScenarioMetadata, 'title' | 'shows'>,
 ): readonly SlideContent[] {
-  const subject = subjectOf(story.map((step) => `${step.note} ${step.question?.text ?? ''}`).join(' '), run, shows);
+  const subject = scenarioSubjectOf(
+    story.map((step) => `${step.note} ${step.question?.text ?? ''}`).join(' '),
+    run,
+    shows,
+  );
   return story.map(({ note, question, headline, focus }) => ({
     ...(headline === undefined ? splitNote(withoutRuleIds(note), title) : { headline, caption: note }),
     focus: focus ?? defaultFocus(note, question?.text ?? '', subject),
@@ -48,7 +52,9 @@ function splitNote(note: string, title: string): Pick<SlideContent, 'headline' |
     0,
     sentences.findLastIndex((sentence) => STARTS_WITH_NAME.test(sentence)),
   );
-  const split = splitsOf(sentences[position]!.replace(/\.$/, '')).find(({ headline }) => fitsHeadline(headline));
+  const split = headlineCandidatesOf(sentences[position]!.replace(/\.$/, '')).find(({ headline }) =>
+    fitsHeadline(headline),
+  );
   if (split === undefined) return { headline: title, caption: note };
   const rest = split.rest.filter(Boolean).map((clause) => `${clause}.`);
   const captionSentences = sentences.toSpliced(position, 1, ...rest);
@@ -57,8 +63,10 @@ function splitNote(note: string, title: string): Pick<SlideContent, 'headline' |
 }
 
 /** Lists the parts of a sentence that are true by themselves, longest first, each with the rest as separate sentences. */
-function splitsOf(sentence: string): readonly { readonly headline: string; readonly rest: readonly string[] }[] {
-  const [, mainClause = sentence, conjunction, clause = ''] = EXPLAINED_CLAUSE.exec(sentence) ?? [];
+function headlineCandidatesOf(
+  sentence: string,
+): readonly { readonly headline: string; readonly rest: readonly string[] }[] {
+  const [, mainClause = sentence, conjunction, clause = ''] = DROPPABLE_CLAUSE.exec(sentence) ?? [];
   const [, cause = '', consequence = ''] = CONDITION.test(mainClause) ? [] : (CONSEQUENCE.exec(mainClause) ?? []);
   // A clause with "which" can't stand by itself, so its sentence stays whole.
   const restWith = (...clauses: readonly string[]) =>
@@ -73,7 +81,7 @@ function splitsOf(sentence: string): readonly { readonly headline: string; reado
 /** Leaves names such as x=1 and commitIndex as they are. */
 const capitalizeWord = (text: string): string => text.replace(/^[a-z](?=[a-z]+ )/, (letter) => letter.toUpperCase());
 
-/** Short words say little, unless they are names or numbers. */
+/** Returns the words of four or more letters, and the names and numbers, such as S1 and x=2. */
 const keywordsOf = (text: string): readonly string[] => text.toLowerCase().match(/\p{L}*=?\d+|\p{L}{4,}/gu) ?? [];
 
 /** Counts the different keywords of a text that `earlierText` doesn't have. */

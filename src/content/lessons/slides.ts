@@ -18,7 +18,7 @@ export interface Slide {
   /** The moment that the picture shows. */
   readonly marker: RunMarker;
   /** The picture shows the messages and the timeline from this moment on. */
-  readonly since: RunMarker;
+  readonly pictureStartMarker: RunMarker;
   readonly comparison?: SlideComparison;
 }
 
@@ -54,15 +54,23 @@ function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
     runName,
     runNotice: step === 0 || continuesRun ? '' : describeRunSwitch(lesson, step),
     marker,
-    since: continuesRun ? markerOfStep(lesson, step - 1) : 'start',
+    pictureStartMarker: continuesRun ? markerOfStep(lesson, step - 1) : 'start',
     ...content,
   };
   if (question === null || question.isUngraded) return [slide];
-  const { decidingMarker, because, answerSlide } = question;
-  const since = content?.since ?? marker;
+  const { playUntilMarker, because, answerSlide } = question;
+  const pictureStartMarker = content?.pictureStartMarker ?? marker;
   return [
     slide,
-    { ...slide, kind: 'answer', runNotice: '', caption: because, marker: decidingMarker, since, ...answerSlide },
+    {
+      ...slide,
+      kind: 'answer',
+      runNotice: '',
+      caption: because,
+      marker: playUntilMarker,
+      pictureStartMarker,
+      ...answerSlide,
+    },
   ];
 }
 

@@ -74,7 +74,7 @@ export type RunMarker = string;
 export interface LessonStep {
   /** Unique within the lesson. The id appears in links, so it must never change. */
   readonly id: string;
-  /** Mentions of servers (S3), terms (term 4) and rules (RV-3) get special formatting. */
+  /** Mentions of servers (S3), terms (term 4) and rule ids get special formatting. */
   readonly text: string;
   /** Self-study shows the slide's headline and picture next to `text`. Only the tour has steps without a slide. */
   readonly slide?: SlideContent;
@@ -83,9 +83,9 @@ export interface LessonStep {
   /** The run plays to this marker and pauses. By default, the run stays where it is. */
   readonly startMarker?: RunMarker;
   /** Jumps to `startMarker` instead of playing there, to skip a long and uninteresting part of the run. */
-  readonly jumpsToMarker?: boolean;
+  readonly jumpsToStartMarker?: boolean;
   /** The control that the step's text or task mentions. The page draws a ring around it. */
-  readonly pointsAt?: TourTarget;
+  readonly highlightedControl?: TourTarget;
   /** A prediction that the student must make before the run continues. */
   readonly question?: LessonQuestion;
   /** A task that the student carries out by controlling the run. */
@@ -113,7 +113,7 @@ export interface SlideContent {
    * The picture shows the messages and the timeline from this marker on. The default is the start of the previous step,
    * or of the run. On an answer slide, it is the moment of the question.
    */
-  readonly since?: RunMarker;
+  readonly pictureStartMarker?: RunMarker;
   /** The concepts that the headline and the caption define. A plan must show this slide before any other that uses them. */
   readonly introduces?: readonly Concept[];
   /** Splits the picture. The step's run and `caption` are on the left, so that run must be the one without the feature. */
@@ -129,7 +129,7 @@ export type SlideComparison = { readonly caption: string } &
     | {
         readonly run: string;
         readonly marker: RunMarker;
-        readonly since?: RunMarker;
+        readonly pictureStartMarker?: RunMarker;
         readonly names?: readonly [string, string];
       }
   );
@@ -140,8 +140,8 @@ export interface LessonQuestion {
   readonly text: string;
   readonly prompt: AnswerPrompt;
   readonly hint?: string;
-  /** The marker of the deciding event. After the answer is submitted, the run plays up to and including this event. */
-  readonly decidingMarker: RunMarker;
+  /** The event that decides the question. After the answer is submitted, the run plays up to and including it. */
+  readonly playUntilMarker: RunMarker;
   /**
    * The "What did you see?" question. It comes before the explanation, after a wrong answer or a class poll, and a
    * wrong observation starts a slow replay. It is null only for a question that comes from a scenario.
@@ -153,7 +153,7 @@ export interface LessonQuestion {
   readonly because: string;
   /** The slide that reveals the answer. By default, it keeps the focus of the question's slide. */
   readonly answerSlide?: Omit<SlideContent, 'focus'> & Partial<SlideContent>;
-  /** The marker of the event that proves the answer. The default is `decidingMarker`. */
+  /** The event that the student can revisit as evidence for the correct answer. The default is `playUntilMarker`. */
   readonly proofMarker?: RunMarker;
 }
 
@@ -227,8 +227,8 @@ export interface LessonPlan {
   readonly goal: string;
   /** The length of the class that the plan fits into, or 0 if it is not meant for one. */
   readonly classMinutes: number;
-  /** The id of a plan that the class must have seen. Without it, the plan introduces every concept that it uses. */
-  readonly follows?: string;
+  /** Without a prerequisite, the plan introduces every concept that it uses. */
+  readonly prerequisitePlanId?: string;
   readonly lessonIds: readonly string[];
   /** The ids of the steps that a presentation leaves out, by lesson id. */
   readonly skippedSteps?: Readonly<Record<string, readonly string[]>>;

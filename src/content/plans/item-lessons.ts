@@ -57,7 +57,12 @@ async function lessonOfScenario(
 ): Promise<Lesson | null> {
   const scenario = await play(source);
   if (scenario === null) return null;
-  const end: PicturedMoment = { source, marker: 'end', since: 'end', focus: { views: ['cluster', 'logs'] } };
+  const end: PicturedMoment = {
+    source,
+    marker: 'end',
+    pictureStartMarker: 'end',
+    focus: { views: ['cluster', 'logs'] },
+  };
   return (
     lessonFromScenario(scenario, scenario.text, scenario.result, skippedSteps) ?? oneStepLesson(scenario.title, end)
   );
@@ -71,6 +76,7 @@ async function lessonOfRun(
   const target = await readLink(link);
   const sharedRun = target.kind === 'run' ? target.sharedRun : null;
   const title = sharedRun?.title || planContentText.untitledRun;
+  // A run without notes or questions becomes a single slide.
   if (typeof sharedRun?.story !== 'object' || sharedRun.story.length === 0) {
     const picture = await findLinkedMoment(link, play);
     return 'problem' in picture ? picture : oneStepLesson(title, picture);
@@ -88,7 +94,7 @@ async function lessonOfRun(
 }
 
 function oneStepLesson(title: string, picture: PicturedMoment, question?: MultipleChoiceQuestion): Lesson {
-  const { source, marker, since, focus } = picture;
+  const { source, marker, pictureStartMarker, focus } = picture;
   return {
     id: 'plan-item',
     topic: 'first-steps',
@@ -103,9 +109,9 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
       {
         id: stepMarker(0),
         text: '',
-        slide: { headline: question?.text ?? title, caption: '', focus, since },
+        slide: { headline: question?.text ?? title, caption: '', focus, pictureStartMarker },
         startMarker: marker,
-        jumpsToMarker: true,
+        jumpsToStartMarker: true,
         ...(question && { question: questionAt(marker, question) }),
       },
     ],
@@ -114,10 +120,10 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
 }
 
 /** The answer's slide shows the same moment as the question's. */
-const questionAt = (decidingMarker: string, question: MultipleChoiceQuestion): LessonQuestion => ({
+const questionAt = (playUntilMarker: string, question: MultipleChoiceQuestion): LessonQuestion => ({
   text: question.text,
   prompt: { kind: 'choice', answers: question.answers },
-  decidingMarker,
+  playUntilMarker,
   observationQuestion: null,
   because: correctExplanation(question),
 });

@@ -21,7 +21,7 @@ export type ScenarioPlayer = (
 export interface PicturedMoment {
   readonly source: Lesson['runs'][string];
   readonly marker: RunMarker;
-  readonly since: RunMarker;
+  readonly pictureStartMarker: RunMarker;
   readonly focus: Focus;
 }
 
@@ -51,7 +51,7 @@ export async function findLinkedMoment(link: string, play: ScenarioPlayer): Prom
 /** A slide without a picture still needs a run, because a lesson always has one. */
 export const NO_PICTURE: PicturedMoment = { ...startOfRun(defaultRun(DEFAULT_SEED)), focus: { views: [] } };
 
-/** This version of the simulator replays the run. The last marker must be the end of the run. */
+/** Marks the run for replay by the current simulator version. The last marker must be the end of the run. */
 export function inlineRun(title: string, run: Run, markers: Readonly<Record<RunMarker, Moment>>): InlineLessonRun {
   return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, markers };
 }
@@ -69,10 +69,12 @@ function momentOfRun(source: InlineLessonRun): PicturedMoment {
     views: hasEntries ? ['cluster', 'logs'] : ['cluster'],
     messages: clock === 'manual' ? [] : [{ only: 'inFlight' }],
   };
-  return { source, marker: PICTURE_MARKER, since: PICTURE_MARKER, focus };
+  return { source, marker: PICTURE_MARKER, pictureStartMarker: PICTURE_MARKER, focus };
 }
 
-/** A link gives a time, but a picture needs the number of events. A scenario that ends at that time supplies it. */
+/**
+ * A link gives a time, but a picture needs an event count, so this simulates a copy of the scenario that ends there.
+ */
 async function momentOfScenario(
   name: string,
   position: LinkPosition | null,
@@ -87,15 +89,18 @@ async function momentOfScenario(
     (command) => command.at < at || (command.at === at && command.eventsAtTime < eventsAtTime),
   );
   const recording = recordScenario({ run: { ...result.run, commands }, end: { at, eventsAtTime }, title });
-  const beginning = await play({ text: writeScenario(recording) });
-  if (beginning === null) return { problem: planContentText.invalidScenario };
-  return momentOfRun(inlineRun(title, beginning.result.run, { [PICTURE_MARKER]: beginning.result.end }));
+  const truncatedScenario = await play({ text: writeScenario(recording) });
+  if (truncatedScenario === null) return { problem: planContentText.invalidScenario };
+  return momentOfRun(
+    inlineRun(title, truncatedScenario.result.run, { [PICTURE_MARKER]: truncatedScenario.result.end }),
+  );
 }
 
 function momentOfLessonStep(id: string, stepId: string): PicturedMoment | Problem {
   const lesson = LESSONS.find((candidate) => candidate.id === id);
   if (lesson === undefined) return { problem: planContentText.unknown('lesson', id) };
   const slides = slidesOf(lesson);
-  const { runName, marker, since, focus } = slides.find(({ step }) => lesson.steps[step]!.id === stepId) ?? slides[0]!;
-  return { source: lesson.runs[runName]!, marker, since, focus };
+  const { runName, marker, pictureStartMarker, focus } =
+    slides.find(({ step }) => lesson.steps[step]!.id === stepId) ?? slides[0]!;
+  return { source: lesson.runs[runName]!, marker, pictureStartMarker, focus };
 }

@@ -9,7 +9,7 @@ function lessonsOfPlan(planId: string | undefined): readonly Lesson[] {
   const plan = LESSON_PLANS.find(({ id }) => id === planId);
   if (plan === undefined) return [];
   const ownLessons = plan.lessonIds.map((id) => trimLesson(findLesson(id)!, plan.skippedSteps?.[id] ?? []));
-  return [...lessonsOfPlan(plan.follows), ...ownLessons];
+  return [...lessonsOfPlan(plan.prerequisitePlanId), ...ownLessons];
 }
 
 const describeMissing = (lessons: readonly Lesson[]) =>

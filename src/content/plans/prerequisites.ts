@@ -21,15 +21,15 @@ interface Passage {
 
 /** Returns one list for each lesson. A concept is reported only where it is first used. */
 export function findMissingConcepts(lessons: readonly (Lesson | null)[]): readonly (readonly MissingConcept[])[] {
-  const seen = new Set<Concept>();
+  const introducedOrReported = new Set<Concept>();
   return lessons.map((lesson) => {
     // Only the lessons of the syllabus say what they introduce.
     const wholeLesson = LESSONS.find(({ id }) => id === lesson?.id);
     if (lesson === null || wholeLesson === undefined) return [];
     return lesson.steps.flatMap(passagesOf).flatMap(({ step, text, introduces }) => {
-      for (const concept of introduces) seen.add(concept);
-      const missingConcepts = findConcepts(text).filter((concept) => !seen.has(concept));
-      for (const concept of missingConcepts) seen.add(concept);
+      for (const concept of introduces) introducedOrReported.add(concept);
+      const missingConcepts = findConcepts(text).filter((concept) => !introducedOrReported.has(concept));
+      for (const concept of missingConcepts) introducedOrReported.add(concept);
       return missingConcepts.map((concept) => ({
         concept,
         step,

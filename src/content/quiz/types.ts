@@ -7,7 +7,7 @@ export interface QuizItem {
   /** Such as "q07". It is stored with the reader's answers. */
   readonly id: string;
   readonly variants: readonly [MultipleChoiceQuestion, MultipleChoiceQuestion, ...MultipleChoiceQuestion[]];
-  /** Most people get it wrong, so it is asked three times. */
+  /** Most people get a hard item wrong, so it takes three correct answers to finish instead of two. */
   readonly isHard?: true;
   /** The moment of a run that proves the answer. */
   readonly proof: { readonly run: LessonRunSource; readonly marker: RunMarker };

@@ -1,4 +1,7 @@
-/** The topic and the variants of each scenario. Learn lists a variant that no lesson runs with its main scenario. */
+/**
+ * The topic and the variants of each scenario. If no lesson runs a variant, the Learn page lists it with its main
+ * scenario.
+ */
 import type { SyllabusTopicId } from '../lessons/types.ts';
 
 /** The name of a main scenario, followed by the names of its variants. */

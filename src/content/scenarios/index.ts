@@ -99,7 +99,10 @@ import snapshotReplacesLog from './snapshots/snapshot-replaces-log.json?raw';
 export { SCENARIO_FAMILIES } from './families.ts';
 export type { LibraryScenario } from './types.ts';
 
-/** Each `name` is released, because links use it. It therefore doesn't always match the name of the file. */
+/**
+ * Links use each `name`, so it can't change, and it doesn't always match the name of the file. Related scenarios share
+ * a `number`, `group` is the file's folder, and `claims` are the model checker claims that back the scenario's text.
+ */
 export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   {
     name: 'normal-election',

@@ -1,4 +1,7 @@
-/** The sample logs of the Your Raft page. A sample's files load when it is opened. */
+/**
+ * The sample logs of the Your Raft page, which analyzes real implementations' logs. A sample's files load when it is
+ * opened.
+ */
 
 export interface LogSample {
   /** Appears in links, as in `#your-raft/etcd`, so it must never change. */

@@ -59,7 +59,10 @@ export const findStraightApostrophes = (path: string, texts: readonly string[]):
     .filter((text) => /\w'/.test(text.replaceAll(/(?<!\w)'[^']*'/g, '')))
     .map((text) => `${path}: write the apostrophe as ’ in "${text}"`);
 
-/** The name is not registered, so a command that asks a registry for it would fail, or run someone else's code. */
+/**
+ * The package `raftarium` is not published on npm, so a command that asks a registry for it would fail, or run someone
+ * else's code.
+ */
 const REGISTRY_COMMAND =
   /\b(npx|bunx|(npm|pnpm|yarn|bun) (i|install|add|exec|x|dlx))( +-\S*)*( +| +--package=)raftarium(?![\w/-]|\.\w)/g;
 

@@ -64,7 +64,7 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
   { name: 'rules', files: ['src/raft/catalog/index.ts'] },
   { name: 'deferred-slices', files: ['src/ui/store/deferred-slices.ts'] },
   { name: 'links', files: ['src/ui/store/links/link-target.ts', 'src/formats/link/writer.ts'] },
-  // Details shares this with the pictures, but must not download the pictures.
+  // The Details tab shares this with the slides' pictures, but must not download their code.
   { name: 'server-fields', files: ['src/ui/components/fields/server-fields.ts'] },
   { name: 'picture', files: ['src/ui/components/picture/Picture.tsx'] },
   // Dialogs and handouts use these parts of the side panel.

@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that renders the app bar and the welcome into index.html, so that they appear before the app has loaded.
- * Those components can't use `style` attributes, because the Content Security Policy blocks them in HTML.
+ * A Vite plugin that renders the app bar and the welcome panel into index.html, so that they appear before the app has
+ * loaded. Those components can't use `style` attributes, because the Content Security Policy blocks them in HTML.
  */
 import { build, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';

@@ -24,6 +24,8 @@ import { trialText } from './text.ts';
 
 const SERVER_COUNT = 5;
 const FIRST_LEADER = 1;
+/** All servers except the crashed leader and the new leader. */
+const FINAL_FOLLOWER_COUNT = SERVER_COUNT - 2;
 /** The heartbeat interval is half of the minimum election timeout, as in the paper. */
 const HEARTBEAT_INTERVAL = 75 * MS;
 /** The id of the random stream that picks the time of the crash. The simulator uses no stream with this id. */
@@ -34,7 +36,7 @@ const CRASH_STREAM = 0x7fff_0000;
  * can win: they deny their votes to S2 and S3, whose logs are shorter. S1's heartbeats carry no entries and pass every
  * consistency check, so they don't change these logs.
  */
-const LOGS: readonly (readonly number[])[] = [[1], [1], [1], [1, 1], [1, 1, 1]];
+const INITIAL_LOG_TERMS: readonly (readonly number[])[] = [[1], [1], [1], [1, 1], [1, 1, 1]];
 
 export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting, seed: number): Run {
   const { options, ...run } = defaultRun(seed, SERVER_COUNT);
@@ -42,10 +44,11 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
     ...run,
     options: {
       ...options,
+      // A new leader appends no no-op entry.
       noop: false,
-      // The paper measured a local network with SSDs. A disk write takes up to `writeJitter` longer than usual, and a
-      // candidate sends RequestVote within `requestVoteWithin`, even if its own disk write is still in progress.
+      // The paper measured a local network with SSDs. Each disk write takes up to 5 ms longer than `diskLatency`.
       writeJitter: 5 * MS,
+      // A candidate sends RequestVote within 6 ms, even if it is still writing its new term to disk.
       requestVoteWithin: 6 * MS,
       // The times are in microseconds.
       settings: {
@@ -59,7 +62,7 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
         timerJitter,
       },
     },
-    initial: LOGS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: NOBODY, log })),
+    initial: INITIAL_LOG_TERMS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: NOBODY, log })),
     // S1 times out at time 0, after the boot event of each server.
     commands: [{ at: 0, eventsAtTime: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
   };
@@ -101,6 +104,7 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
  */
 function worldBeforeCrash(setting: TimeoutRangeSetting, seed: number): World {
   const world = createWorld(createTrialRun(setting, seed), { runsSafetyChecks: false });
+  // Run until the leader's heartbeat timer first expires.
   while (processNextEvent(world)!.timer !== 'heartbeat');
   advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH_STREAM, 0), HEARTBEAT_INTERVAL - 1));
   return world;
@@ -123,7 +127,7 @@ function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
       leader = event.server;
       term = event.after.persistent.currentTerm;
       followerCount = 0;
-    } else if (startsFollowing(event, leader, term) && ++followerCount === SERVER_COUNT - 2) return true;
+    } else if (startsFollowing(event, leader, term) && ++followerCount === FINAL_FOLLOWER_COUNT) return true;
   }
   return false;
 }

@@ -3,6 +3,8 @@ import { startLesson, reduceLesson, type LessonPosition, playbackTargetFor } fro
 import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
 import { playLessonRuns } from './lesson-runs.ts';
 
+const MAX_POSITIONS_PER_STEP = 50;
+
 export interface ScriptedStudent {
   answer(question: LessonQuestion, clusterSize: number): LessonAnswer;
   /** Returns the option to choose for the observation question. `attempt` counts from 0. */
@@ -21,7 +23,7 @@ export function playThrough(lesson: Lesson, student: ScriptedStudent): readonly 
   let runName = '';
   while (position.phase !== 'ended') {
     path.push(position);
-    if (path.length > 50 * lesson.steps.length)
+    if (path.length > MAX_POSITIONS_PER_STEP * lesson.steps.length)
       throw new Error(`${describePosition(lesson, position)}: the lesson does not end.`);
     const target = playbackTargetFor(lesson, position);
     const lessonRun = runs.get(target.runName)!;

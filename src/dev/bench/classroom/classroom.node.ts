@@ -1,4 +1,7 @@
-/** Runs lectures with the page's own clients, against the built CLI in a separate process. Prints the results as JSON. */
+/**
+ * Simulates live polls with the page's own clients, and prints the results as JSON. The relay, which forwards slides
+ * and answers between an instructor and the phones, is the built CLI in a separate process.
+ */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -23,20 +26,21 @@ export interface LectureResult {
   readonly relayBytes: number;
 }
 
-const QUESTIONS = 10;
+const QUESTION_COUNT = 10;
 /** The students answer this question while the relay is down. */
 const RESTART_AT_QUESTION = 7;
 /** This is larger than every slide of the built-in lessons. */
 const SLIDE_LENGTH = 5000;
 const BYTES_PER_BASE64_CHARACTER = 0.75;
 
+const cliPath = process.argv[2]!;
 const key = createSecret();
 const port = await freePort();
 const transport = { pageUrl: `http://127.0.0.1:${port}/`, WebSocket };
 
 /** Returns a function that stops the relay and returns its peak memory in bytes. */
 async function startRelay(): Promise<() => Promise<number>> {
-  const args = [...PRINT_USAGE_ON_EXIT, process.argv[2]!, '--classroom', '--host=127.0.0.1', `--port=${port}`];
+  const args = [...PRINT_USAGE_ON_EXIT, cliPath, '--classroom', '--host=127.0.0.1', `--port=${port}`];
   const relay = spawn(process.execPath, args, { env: { ...process.env, RAFTARIUM_INSTRUCTOR_KEY: key } });
   process.once('exit', () => relay.kill());
   const stderr = text(relay.stderr);
@@ -99,7 +103,7 @@ async function runLecture(roomCount: number, studentsPerRoom: number): Promise<L
   );
   const students = rooms.flatMap((room) => room.students);
 
-  for (let question = 1; question <= QUESTIONS; question++) {
+  for (let question = 1; question <= QUESTION_COUNT; question++) {
     await waitFor('the students', () => rooms.every(({ participants }) => participants === studentsPerRoom));
     const round = `question ${question}`;
     const slide = randomBytes(SLIDE_LENGTH * BYTES_PER_BASE64_CHARACTER).toString('base64url');
@@ -125,7 +129,7 @@ async function runLecture(roomCount: number, studentsPerRoom: number): Promise<L
     rooms: roomCount,
     studentsPerRoom,
     slideMs,
-    givenAnswers: students.length * QUESTIONS,
+    givenAnswers: students.length * QUESTION_COUNT,
     countedAnswers: rooms.flatMap(({ answers }) => [...answers.values()]).filter(({ option }) => option === 1).length,
     relayBytes: Math.max(relayBytes, await stopRelay()),
   };

@@ -1,8 +1,8 @@
 /** The engine benchmark in Node: prints its result as one line of JSON. */
 import { compareEngines, measureSlowdownOverTime } from './throughput.ts';
-import { ENGINE_WORKLOADS } from '../harness/workloads.ts';
+import { ENGINE_WORKLOADS, SLOWDOWN_SERVER_COUNT } from '../harness/workloads.ts';
 
 const comparisons = ENGINE_WORKLOADS.map(({ servers, simulatedSeconds, rounds }) =>
   compareEngines(servers, simulatedSeconds, rounds),
 );
-console.log(JSON.stringify({ comparisons, slowdown: measureSlowdownOverTime(5) }));
+console.log(JSON.stringify({ comparisons, slowdown: measureSlowdownOverTime(SLOWDOWN_SERVER_COUNT) }));

@@ -1,10 +1,10 @@
 /** Runs the engine benchmark in a Web Worker, which is where the app runs the simulator. */
 import { compareEngines, measureSlowdownOverTime } from './throughput.ts';
-import { ENGINE_WORKLOADS } from '../harness/workloads.ts';
+import { ENGINE_WORKLOADS, SLOWDOWN_SERVER_COUNT } from '../harness/workloads.ts';
 
 self.onmessage = () => {
   const comparisons = ENGINE_WORKLOADS.map(({ servers, simulatedSeconds, rounds }) =>
     compareEngines(servers, simulatedSeconds, rounds),
   );
-  self.postMessage({ comparisons, slowdown: measureSlowdownOverTime(5) });
+  self.postMessage({ comparisons, slowdown: measureSlowdownOverTime(SLOWDOWN_SERVER_COUNT) });
 };

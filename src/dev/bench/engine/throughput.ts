@@ -99,13 +99,14 @@ export interface EngineComparison {
 export function compareEngines(servers: number, simulatedSeconds: number, rounds: number): EngineComparison {
   const variants = ['reference', 'withoutHistory', 'withHistory'] as const;
   const rates: Record<EngineVariant, number[]> = { reference: [], withoutHistory: [], withHistory: [] };
-  const paces: number[] = [];
+  const simulationSpeeds: number[] = [];
+  // Round -1 is the warm-up.
   for (let round = -1; round < rounds; round++) {
     for (const variant of variants) {
       const timing = timeEngine(createEngine(variant, servers, simulatedSeconds), simulatedSeconds, 0);
       if (round < 0) continue;
       rates[variant].push(rateOf(timing));
-      if (variant === 'withHistory') paces.push((timing.simulatedSeconds / timing.milliseconds) * 1000);
+      if (variant === 'withHistory') simulationSpeeds.push((timing.simulatedSeconds / timing.milliseconds) * 1000);
     }
   }
   const ratio = (variant: EngineVariant) => median(rates[variant].map((rate, round) => rate / rates.reference[round]!));
@@ -116,7 +117,7 @@ export function compareEngines(servers: number, simulatedSeconds: number, rounds
     rateWithHistory: median(rates.withHistory),
     ratioWithoutHistory: ratio('withoutHistory'),
     ratioWithHistory: ratio('withHistory'),
-    simulatedSecondsPerSecond: median(paces),
+    simulatedSecondsPerSecond: median(simulationSpeeds),
   };
 }
 

@@ -1,4 +1,4 @@
-// Measures the built app in Chromium. In a paired run, it measures another build in alternation.
+// Measures the built app in Chromium. With `--against`, it alternates between this build (`own`) and another one.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { runnerImport } from 'vite';

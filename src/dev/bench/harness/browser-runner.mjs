@@ -11,7 +11,7 @@ import { showProgress } from './progress.mjs';
  * @param {(page: import('playwright').Page) => Promise<T>} use
  * @returns {Promise<T>}
  */
-export async function measureInWorkers(name, use) {
+export async function measureOnBenchPage(name, use) {
   showProgress('Building the benchmark page');
   const folder = await withTimeout(LONG_WAIT_MS, 'the benchmarks to build', buildBench());
   showProgress('Measuring in Chromium');

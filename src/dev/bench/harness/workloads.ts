@@ -8,6 +8,9 @@ export const ENGINE_WORKLOADS = [
   { servers: 51, simulatedSeconds: 120, rounds: 5 },
 ] as const;
 
+/** The cluster size for comparing the throughput early and late in a long run. */
+export const SLOWDOWN_SERVER_COUNT = 5;
+
 /** Each kind of navigation (seek, drag, step back) is repeated `repetitions` times in a run of `events` events. */
 export const NAVIGATION_WORKLOADS = [
   { servers: 5, events: 1_000_000, repetitions: 10_000 },

@@ -22,16 +22,16 @@ export function createFaultyRun(servers: number, duration: Micros, roundsPerFaul
     addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
     const round = Math.floor(at / ROUND_DURATION);
     if (round % roundsPerFaultyRound !== 0) continue;
-    const victim = 1 + ((round / roundsPerFaultyRound) % servers);
+    const faultyServer = 1 + ((round / roundsPerFaultyRound) % servers);
     switch (at % ROUND_DURATION) {
       case 5 * SECOND:
-        addCommand(at, 'crash', { server: victim });
+        addCommand(at, 'crash', { server: faultyServer });
         break;
       case 8 * SECOND:
-        addCommand(at, 'restart', { server: victim });
+        addCommand(at, 'restart', { server: faultyServer });
         break;
       case 12 * SECOND:
-        addCommand(at, 'partition', { sides: [minorityWith(victim, servers)] });
+        addCommand(at, 'partition', { sides: [minorityWith(faultyServer, servers)] });
         break;
       case 15 * SECOND:
         addCommand(at, 'healAll', {});

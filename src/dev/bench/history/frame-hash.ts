@@ -11,7 +11,6 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
  */
 export function hashKeyframe(frame: Frame): number {
   if (!frame.isFullState || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
-  // `manual` is true under the manual clock.
   const {
     now,
     events,

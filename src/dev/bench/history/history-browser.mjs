@@ -1,6 +1,6 @@
 // Measures the navigation speed and memory use of a long run in Chromium.
 import { heapRow, navigationRows } from './rows.mjs';
-import { measureInWorkers } from '../harness/browser-runner.mjs';
+import { measureOnBenchPage } from '../harness/browser-runner.mjs';
 
 export const title = 'History, worker in Chromium';
 
@@ -8,7 +8,7 @@ export const title = 'History, worker in Chromium';
 const SIMULATED_HOURS = 8;
 
 export async function measure() {
-  return measureInWorkers(title, async (page) => {
+  return measureOnBenchPage(title, async (page) => {
     const workerTimes = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
     // The same benchmark, requested from the page, so that the times include messaging with the worker.
     const pageTimes = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));

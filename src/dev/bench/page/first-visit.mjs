@@ -35,7 +35,7 @@ const LONG_TASK_MS = 50;
 export async function measureFirstVisit(page, { url, responseSizes }) {
   await page.addInitScript(recordStartupTimes);
   const startTime = performance.now();
-  // A busy page starts recording late, so the downloads have their own timer.
+  // Count the downloads at a fixed time, because the frame recording below ends late on a busy page.
   const pendingDownloads = sleep(VISIT_MS).then(() => [...responseSizes]);
   await page.goto(url, { waitUntil: 'commit' });
   await sleep(PLAYING_FROM_MS - (performance.now() - startTime));

@@ -1,4 +1,4 @@
-// Compares `raftarium swarm` on all cores with the same command on one.
+// Times `raftarium swarm`, which checks many random runs, on all cores and on one.
 import { availableParallelism } from 'node:os';
 import { measureCli } from '../harness/node-process.mjs';
 import { showProgress } from '../harness/progress.mjs';

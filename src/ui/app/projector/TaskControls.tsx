@@ -24,14 +24,16 @@ export function TaskControls() {
   const { runCommand, rejection } = useCommand();
   const hasSelection = useStore((state) => state.selection.kind !== 'none');
   if (openLesson === null) return null;
-  const { task, pointsAt } = currentLessonStep(openLesson);
+  const { task, highlightedControl } = currentLessonStep(openLesson);
   const isAboutMembership = slideAt(openLesson.lesson, openLesson.position).focus.fields?.includes('configuration');
   return (
     <div className={styles.panel} role="group" aria-label={labels.group}>
       <div className={styles.enlarged}>
         <div className={styles.buttons}>
           <Button onClick={() => actions.togglePlay()}>{isPlaying ? labels.pause : labels.play}</Button>
-          {pointsAt === 'write' && <Button onClick={() => actions.openDialog('write')}>{labels.write}</Button>}
+          {highlightedControl === 'write' && (
+            <Button onClick={() => actions.openDialog('write')}>{labels.write}</Button>
+          )}
           {isAboutMembership && <Button onClick={() => void runCommand('addServer', {})}>{labels.addServer}</Button>}
         </div>
         <RejectionMessage text={rejection} />

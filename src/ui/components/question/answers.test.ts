@@ -62,7 +62,7 @@ test('distinguishes options with the same first line by their second line', () =
   const question = {
     text: '',
     prompt: { kind: 'choice', answers },
-    decidingMarker: 'x',
+    playUntilMarker: 'x',
     observationQuestion: null,
     because: '',
   } as const;
@@ -74,7 +74,7 @@ test('formats number and server answers as text', () => {
   const question = {
     text: '',
     prompt: { kind: 'number', correctAnswer: 3, unit: 'servers', defaultFeedback: { misconception: '', because: '' } },
-    decidingMarker: 'x',
+    playUntilMarker: 'x',
     observationQuestion: null,
     because: '',
   } as const;

@@ -12,9 +12,9 @@ const control = (name: string): string => `[data-tour="${name}"]`;
 export function selectTourTargets(state: State): string {
   const { lesson, dialog, page } = state;
   if (lesson === null || dialog !== 'none' || page !== 'run') return '';
-  const { pointsAt } = currentLessonStep(lesson);
-  if (pointsAt === undefined || lesson.position.phase !== 'doingTask') return '';
-  return selectorsOf(pointsAt, state).join('\n');
+  const { highlightedControl } = currentLessonStep(lesson);
+  if (highlightedControl === undefined || lesson.position.phase !== 'doingTask') return '';
+  return selectorsOf(highlightedControl, state).join('\n');
 }
 
 function selectorsOf(target: TourTarget, state: State): readonly string[] {

@@ -305,10 +305,10 @@ export function createLessonPlayer({
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
-    const { proofMarker, decidingMarker } = step.question;
+    const { proofMarker, playUntilMarker } = step.question;
     const marker =
       (evidence === 'disprovesUserAnswer' ? lesson.grade?.wrongAnswerFeedback?.proofMarker : proofMarker) ??
-      decidingMarker;
+      playUntilMarker;
     void driver.locateMarker(marker).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });

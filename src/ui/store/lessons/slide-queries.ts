@@ -6,19 +6,27 @@ import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
 import type { LoadedLessonRuns } from './lesson-runs.ts';
 
 /** Returns a query that follows the open run, so the picture moves while the run plays toward the slide. */
-export function liveSceneQuery({ focus, runName, since, comparison }: Slide, runs: LoadedLessonRuns): SceneQuery {
+export function liveSceneQuery(
+  { focus, runName, pictureStartMarker, comparison }: Slide,
+  runs: LoadedLessonRuns,
+): SceneQuery {
   return {
     focus,
-    since: runs[runName]!.momentOf(since)!,
+    since: runs[runName]!.momentOf(pictureStartMarker)!,
     ...(comparison && { comparison: comparisonQuery(comparison, runs) }),
   };
 }
 
 function comparisonQuery(comparison: SlideComparison, runs: LoadedLessonRuns): ComparisonQuery {
   if ('enabled' in comparison) return { enabled: comparison.enabled };
-  const { run, marker, since = 'start', names } = comparison;
+  const { run, marker, pictureStartMarker = 'start', names } = comparison;
   const { storedRun, momentOf } = runs[run]!;
-  return { run: storedRun.run, moment: momentOf(marker)!, since: momentOf(since)!, ...(names && { names }) };
+  return {
+    run: storedRun.run,
+    moment: momentOf(marker)!,
+    since: momentOf(pictureStartMarker)!,
+    ...(names && { names }),
+  };
 }
 
 /** Returns a query for the slide's own moment, whichever run is open. */

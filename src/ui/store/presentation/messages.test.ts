@@ -37,7 +37,7 @@ const lesson: Lesson = {
             { text: 'Nobody', misconception: 'Votes are denied.', because: 'S3 grants it.' },
           ],
         },
-        decidingMarker: 'end',
+        playUntilMarker: 'end',
         observationQuestion: null,
         because: 'It is free to.',
       },

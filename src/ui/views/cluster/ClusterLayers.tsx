@@ -13,7 +13,7 @@ import { DisjointMajorityLabels, type DisjointLabelPlacements } from './membersh
 import type { ServerGroup } from './membership/groups.ts';
 import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx';
 import type { ClusterAnimator } from './layout/animator.ts';
-import { useQuorumResponses } from './servers/QuorumRing.tsx';
+import { useQuorumReplyCounts } from './servers/QuorumRing.tsx';
 import { ServerBackdrops, ServerIcons } from './servers/server-layers.tsx';
 import type { SnapshotLabel } from './servers/snapshot-labels.ts';
 import styles from './ClusterView.module.css';
@@ -34,7 +34,7 @@ export interface ClusterViewContent {
 }
 
 export interface ClusterLayersProps extends ClusterViewContent {
-  /** All messages in flight, including those that are collapsed into piles. */
+  /** All messages in flight, including old ones that are collapsed into a count. */
   readonly allMessagesInFlight: readonly MessageInFlight[];
   /** The selected message, if it has been delivered or lost. */
   readonly endedMessage: MessageRecord | null;
@@ -83,7 +83,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
     };
   }, [unansweredLayout, endedMessage]);
   const groupOutlines = useMemo(() => groupOutlinesOf(groups, clusterLayout), [groups, clusterLayout]);
-  const replyCounts = useQuorumResponses(cluster);
+  const replyCounts = useQuorumReplyCounts(cluster);
   const { viewpointServer } = perspective;
   const serverLayerProps = { clusterLayout, cluster, roles, perspective, replyCounts };
   return (

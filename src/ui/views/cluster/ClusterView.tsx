@@ -120,7 +120,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     useStore(selectDisplayedClientCount),
     ...allMessages.map(({ client = 0 }) => client),
   );
-  // The welcome introduces only the servers.
+  // The welcome panel of a first visit introduces only the servers, so clients are hidden while it is open.
   const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
   const clientCount = isWelcomeOpen ? 0 : knownClientCount;
   const toolbar = chooseToolbar(width, height, { presenting, embedded });
@@ -139,8 +139,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     network,
     useTimerRingLayout(baseLayout, servers, roles),
   );
-  // Each of these hooks reserves space in the layout. A pile is a group of old messages that is collapsed into a
-  // button.
+  // Each of these hooks reserves space in the layout. A pile is a button that stands for several old messages.
   const { snapshotLabels, clusterLayout: layoutWithSnapshots } = useSnapshotLabels(
     layoutWithFaults,
     cluster,
@@ -281,17 +280,17 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
 }
 
 /** How long the servers animate to their new positions after the cluster size changes, in real milliseconds. */
-const RESIZE_DURATION = 700;
+const RESIZE_DURATION_MS = 700;
 
 /** Whether the number of servers has just changed. */
-function useIsResizing(size: number): boolean {
-  // The size is 0 until the run has loaded, and the servers then appear without an animation.
-  const [settledSize, setSettledSize] = useState(size);
+function useIsResizing(serverCount: number): boolean {
+  // The count is 0 until the run has loaded, and the servers then appear without an animation.
+  const [settledCount, setSettledCount] = useState(serverCount);
   useEffect(() => {
-    const timer = setTimeout(() => setSettledSize(size), settledSize === 0 ? 0 : RESIZE_DURATION);
+    const timer = setTimeout(() => setSettledCount(serverCount), settledCount === 0 ? 0 : RESIZE_DURATION_MS);
     return () => clearTimeout(timer);
-  }, [size, settledSize]);
-  return settledSize !== 0 && settledSize !== size;
+  }, [serverCount, settledCount]);
+  return settledCount !== 0 && settledCount !== serverCount;
 }
 
 const pointsOf = (line: readonly Point[]): string => line.map(({ x, y }) => `${x},${y}`).join(' ');

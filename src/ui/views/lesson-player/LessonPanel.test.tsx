@@ -32,7 +32,7 @@ const lesson: Lesson = {
             { text: 'No', misconception: 'S3 is still led by S1.', because: 'Term 4 is newer.' },
           ],
         },
-        decidingMarker: 'answered',
+        playUntilMarker: 'answered',
         observationQuestion: {
           text: 'What did S3 send?',
           answers: [{ text: 'A vote', right: true }, { text: 'Nothing' }],

@@ -24,7 +24,7 @@ const lesson: Lesson = {
         text: 'Can S1 commit?',
         prompt: { kind: 'choice', answers: [] },
         // After the answer, the run plays to its end.
-        decidingMarker: 'end',
+        playUntilMarker: 'end',
         observationQuestion: null,
         because: '',
       },

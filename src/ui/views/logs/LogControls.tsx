@@ -16,9 +16,9 @@ interface LogControlsProps {
 /** The buttons for long logs: they bring back the commands, and scroll through the entries. */
 export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogControlsProps) {
   const { columnCount, termsOnly } = layout;
-  const { last, mergedColumnCount, window } = visible;
-  const isScrollable = window.longestLogLength > columnCount;
-  const isAtEnd = last >= window.longestLogLength;
+  const { last, mergedColumnCount, logWindow } = visible;
+  const isScrollable = logWindow.longestLogLength > columnCount;
+  const isAtEnd = last >= logWindow.longestLogLength;
   const pageSize = Math.max(1, columnCount - mergedColumnCount - 1);
   return (
     <span className={styles.controls}>

@@ -1,4 +1,5 @@
 import { type CSSProperties, memo, type MouseEvent, useRef } from 'react';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP, entryAt } from '../../geometry/logs/cells.ts';
 import type { LogRowLayout } from '../../geometry/logs/rows.ts';
@@ -19,7 +20,7 @@ export interface LogGridProps {
   readonly headerHeight: number;
   readonly left: number;
   readonly availableWidth: number;
-  /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
+  /** The leader whose nextIndex and matchIndex are shown, or `NO_SERVER`. */
   readonly leader?: number;
   /** Whether to draw the line below applied entries. */
   readonly showsApplied?: boolean;
@@ -43,13 +44,13 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     rows,
     left,
     availableWidth,
-    leader = 0,
+    leader = NO_SERVER,
     showsApplied = true,
     hasNotes = false,
   } = props;
-  const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
+  const { logWindow, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const { columnCount, columnPitch } = layout;
-  /** All merged entries together count as one cell at the start of the row. */
+  /** Entries that have scrolled out of view are merged into one cell at the start of the row. */
   const prefixCells = mergedColumnCount > 0 ? 1 : 0;
   const cellCount = Math.max(0, last - first + 1) + prefixCells;
   const view = useRef<HTMLDivElement>(null);
@@ -62,7 +63,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     const server = serverIds[at.row - 1];
     if (server === undefined) return;
     const index = first + at.column - 1 - prefixCells;
-    const entry = index < first ? undefined : entryAt(window, server, index);
+    const entry = index < first ? undefined : entryAt(logWindow, server, index);
     actions.select(entry ? { kind: 'entry', server, index, term: entry.term } : { kind: 'server', server });
   };
   const { activeCell, gridProps, cellProps } = useRovingGrid(
@@ -82,7 +83,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the merged entries.
-  const drawnFirst = mergedColumnCount > 0 ? first : Math.max(window.first, first - 1);
+  const drawnFirst = mergedColumnCount > 0 ? first : Math.max(logWindow.first, first - 1);
   const viewStart = (first - mergedColumnCount - originIndex) * columnPitch - MARGIN;
   const rowProps = { visible, drawnFirst, originIndex, layout, rows, leader, showsApplied };
   const hasSpareColumn = last < columnCount && !hasNotes;

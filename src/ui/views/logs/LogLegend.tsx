@@ -33,7 +33,7 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
   const items = form === 'minimal' ? allItems.filter(({ item }) => item !== 'missing') : allItems;
   const labelOf = (item: LegendItem): string =>
     item === 'match' || item === 'next' ? logsText.legend[item](source.leader) : logsText.legend[item];
-  // If the lines suffice, the entries go in the first column and the progress marks in the second.
+  // If both groups fit in the reserved lines, entries go in the first column and progress marks in the second.
   const entryCount = items.filter(({ item }) => !PROGRESS_ITEMS.some((other) => other === item)).length;
   const lineCount =
     Math.max(entryCount, items.length - entryCount) <= RESERVED_LINES ? entryCount : Math.ceil(items.length / 2);

@@ -32,7 +32,7 @@ interface LogRowProps {
   readonly originIndex: number;
   readonly layout: LogColumns;
   readonly rows: LogRowLayout;
-  /** The leader whose nextIndex and matchIndex for this server are shown, or 0 for none. */
+  /** The leader whose nextIndex and matchIndex for this server are shown, or `NO_SERVER`. */
   readonly leader: number;
   readonly showsApplied: boolean;
 }
@@ -54,8 +54,8 @@ const selectIsOutsideViewpoint = (id: number) => (state: State) => isOutsideView
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, rows, leader } = props;
-  const { window, first, last, mergedColumnCount, snapshotIndexes } = visible;
-  const progress = useLogProgress(id, window);
+  const { logWindow, first, last, mergedColumnCount, snapshotIndexes } = visible;
+  const progress = useLogProgress(id, logWindow);
   const { commitIndex, lastApplied, status, isCommitUnsafe, isShown } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
   const lessonMarks = useStore(createEntryMarksSelector(id)).split(',');
@@ -66,7 +66,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const isDown = status === 'down';
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
   const snapshotIndex = snapshotIndexes[id] ?? 0;
-  const cells = logRowCells(logOfServer(window, id, snapshotIndex), { first: drawnFirst, last }, showsVerdicts);
+  const cells = logRowCells(logOfServer(logWindow, id, snapshotIndex), { first: drawnFirst, last }, showsVerdicts);
   const showsApplied = props.showsApplied && isShown;
   // A pointer that has to overlap its cell moves to the corner, away from the text.
   const pointerOffset = spaceBelowCells(rows) >= POINTER_HEIGHT ? cellWidth / 2 : cellWidth - 5;
@@ -107,7 +107,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             lessonMarks.includes(`chosen ${index}`) ||
             (index >= first &&
               index === selectedEntry?.index &&
-              entryAt(window, id, index)?.term === selectedEntry.term),
+              entryAt(logWindow, id, index)?.term === selectedEntry.term),
         };
         // The entry is covered by the server's snapshot.
         if (state === 'snapshot')

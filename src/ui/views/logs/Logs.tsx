@@ -20,7 +20,7 @@ import { selectHasSnapshot, useVisibleLogs } from './use-visible-logs.ts';
 /** All lengths are in pixels. These sizes are assumed until the elements have been measured. */
 const DEFAULT_SIZE = { width: 400, height: 553 };
 const DEFAULT_TABLE_SIZE = { width: 400, height: 406 };
-/** A lower box gets the compact form, which has no header and a legend in one line. */
+/** A shorter box gets the compact form, which has no header and a legend in one line. */
 const MIN_FULL_HEIGHT = 330;
 /** A narrower compact box is a phone's, which has room for only the main marks and controls. */
 const MIN_WIDE_WIDTH = 480;
@@ -28,15 +28,15 @@ const MARGINS = {
   full: { inset: 20, left: 73, right: 12, indexRow: 21 },
   compact: { inset: 16, left: 66, right: 12, indexRow: 18 },
 };
-/** The space that the applied line needs below the cells. */
+/** The space for the line that is drawn below applied entries. */
 const APPLIED_LINE_SPACE = 5;
 const MAX_TERM_CELL_HEIGHT = 36;
 const MIN_ENTRIES_WIDTH = 60;
 
-/** Returns the leader whose nextIndex and matchIndex are shown, or 0 for none. */
+/** Returns the leader whose nextIndex and matchIndex are shown, or `NO_SERVER`. */
 function selectInspectedLeader({ selection, servers, viewpointServer }: State): number {
   const server = servers[viewpointServer || (selection.kind === 'server' ? selection.server : NO_SERVER)];
-  return server?.role === 'leader' && server.status !== 'down' ? server.id : 0;
+  return server?.role === 'leader' && server.status !== 'down' ? server.id : NO_SERVER;
 }
 
 /** The logs of all servers, with their legend. They fill the box that they get, and adapt their form to its size. */
@@ -49,40 +49,40 @@ export const Logs = memo(function Logs() {
   const isMinimal = isCompact && box.width < MIN_WIDE_WIDTH;
   const { inset, left, right, indexRow } = MARGINS[isCompact ? 'compact' : 'full'];
 
-  const { serverCount, logs: window, isWelcomeOpen } = useStoreFields('serverCount', 'logs', 'isWelcomeOpen');
+  const { serverCount, logs: logWindow, isWelcomeOpen } = useStoreFields('serverCount', 'logs', 'isWelcomeOpen');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const sideColumn = useSideColumn();
-  const notes = useRowNotes(window);
+  const notes = useRowNotes(logWindow);
   const hasSnapshot = useStore(selectHasSnapshot);
-  const [chosenCommands, setChosenCommands] = useState<CommandPolicy | null>(null);
-  // Terms alone explain neither a membership change nor a client's response.
-  const commands = chosenCommands ?? (sideColumn ? 'preferred' : 'ifAllFit');
+  const [chosenPolicy, setChosenPolicy] = useState<CommandPolicy | null>(null);
+  // A side column shows configurations or stored values, which make sense only next to the entries' commands.
+  const commands = chosenPolicy ?? (sideColumn ? 'preferred' : 'ifAllFit');
   const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - left - right - (sideColumn?.width ?? 0));
   const fullRows = useMemo(() => logRows(height - indexRow, serverCount), [height, indexRow, serverCount]);
   const { isStacked } = fullRows;
   const reservedWidth = notes.size > 0 && !isMinimal ? ROW_NOTE_WIDTH : 0;
   const layout = useMemo(
-    () => logColumns(availableWidth, window, { commands, isStacked, reservedWidth, hasSnapshot }),
-    [availableWidth, window, commands, isStacked, reservedWidth, hasSnapshot],
+    () => logColumns(availableWidth, logWindow, { commands, isStacked, reservedWidth, hasSnapshot }),
+    [availableWidth, logWindow, commands, isStacked, reservedWidth, hasSnapshot],
   );
-  const visible = useVisibleLogs(window, layout);
+  const visible = useVisibleLogs(logWindow, layout);
 
   const isInLesson = useStore((state) => state.lesson !== null);
   const rows = useMemo(() => adjustCells(fullRows, layout.termsOnly, isInLesson), [fullRows, layout, isInLesson]);
   const showsApplied = spaceBelowCells(rows) >= APPLIED_LINE_SPACE;
   const inspectedLeader = useStore(selectInspectedLeader);
-  const leader = isMinimal ? 0 : inspectedLeader;
+  const leader = isMinimal ? NO_SERVER : inspectedLeader;
 
   const selectedServer = useStore(({ selection }) => ('server' in selection ? selection.server : NO_SERVER));
   useEffect(() => {
-    if (selectedServer > 0) revealRow(scroller.current!, selectedServer, rows.rowHeight, indexRow);
+    if (selectedServer !== NO_SERVER) revealRow(scroller.current!, selectedServer, rows.rowHeight, indexRow);
   }, [selectedServer, rows.rowHeight, indexRow]);
 
-  const isScrollable = window.longestLogLength > layout.columnCount;
-  const controls = (isScrollable || layout.termsOnly || chosenCommands !== null) && (
+  const isScrollable = logWindow.longestLogLength > layout.columnCount;
+  const controls = (isScrollable || layout.termsOnly || chosenPolicy !== null) && (
     <LogControls
       {...{ visible, layout, isMinimal }}
-      onShowCommands={(isShown) => setChosenCommands(isShown ? 'always' : 'never')}
+      onShowCommands={(isShown) => setChosenPolicy(isShown ? 'always' : 'never')}
     />
   );
   return (
@@ -104,18 +104,18 @@ export const Logs = memo(function Logs() {
             {...{ notes, rows, left, availableWidth }}
             top={indexRow}
             entriesWidth={(visible.last - visible.first + 1 + visible.mergedColumnCount) * layout.columnPitch}
-            hasMarksBelow={leader > 0}
+            hasMarksBelow={leader !== NO_SERVER}
           />
         </LogTable>
       </div>
       <div className={styles.footer}>
-        {window.longestLogLength === 0 ? (
+        {logWindow.longestLogLength === 0 ? (
           <p className={styles.empty}>{isInLesson ? logsText.emptyInLesson : logsText.empty}</p>
         ) : (
           <LogLegend
             {...{ visible, layout, serverIds, leader, showsApplied }}
             form={isMinimal ? 'minimal' : isCompact ? 'line' : 'columns'}
-            // The compact legend is too low for a touch target, and a first visit shows as few controls as possible.
+            // The compact legend is too short for a touch target, and a first visit shows as few controls as possible.
             linksToHelp={!isCompact && !isWelcomeOpen}
           />
         )}
@@ -125,7 +125,7 @@ export const Logs = memo(function Logs() {
   );
 });
 
-/** Lowers cells that show only a term, and makes room for the applied line in a lesson, whose text may refer to it. */
+/** Shortens cells that show only a term, and makes room for the applied line, which a lesson may refer to. */
 function adjustCells(rows: LogRowLayout, termsOnly: boolean, needsAppliedLine: boolean): LogRowLayout {
   const cellHeight = Math.min(
     rows.cellHeight,

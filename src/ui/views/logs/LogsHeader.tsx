@@ -7,11 +7,11 @@ import { logsText } from './text.ts';
 
 /** Returns the last committed entry that is beyond the commitIndex of every running server, or 0 if there is none. */
 function committedAheadOfServers({ servers, logs }: State): number {
-  const known = Math.max(
+  const maxCommitIndex = Math.max(
     0,
     ...servers.slice(1).map(({ status, commitIndex }) => (status === 'down' ? 0 : commitIndex)),
   );
-  return Math.max(0, ...logs.entries.map(({ index, committed }) => (committed && index > known ? index : 0)));
+  return Math.max(0, ...logs.entries.map(({ index, committed }) => (committed && index > maxCommitIndex ? index : 0)));
 }
 
 /** Selects a note about the current moment or branch, or '' if there is none. */

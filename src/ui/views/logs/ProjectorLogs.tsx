@@ -1,5 +1,6 @@
 import { range } from 'd3';
 import { type CSSProperties, memo, useMemo, useRef } from 'react';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { projectorLogColumns, projectorLogRows } from '../../geometry/logs/projector.ts';
@@ -57,7 +58,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
         {logWindow.longestLogLength === 0 ? (
           logsText.empty
         ) : (
-          <LogLegend {...{ visible, layout, serverIds }} leader={0} showsApplied form="line" />
+          <LogLegend {...{ visible, layout, serverIds }} leader={NO_SERVER} showsApplied form="line" />
         )}
       </div>
     </section>

@@ -1,4 +1,4 @@
-/** The cells of the log grid: an entry, a place without one, and a place that a block covers. */
+/** The cells of the log grid: an entry, an index without one, and entries in a snapshot or out of view. */
 import { memo } from 'react';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';

@@ -26,7 +26,7 @@ export interface LegendSource {
   readonly visible: VisibleLogs;
   readonly layout: LogColumns;
   readonly serverIds: readonly number[];
-  /** The leader whose nextIndex and matchIndex are shown, or 0 for none. */
+  /** The leader whose nextIndex and matchIndex are shown, or `NO_SERVER`. */
   readonly leader: number;
   readonly showsApplied: boolean;
 }
@@ -35,16 +35,18 @@ const selectRowMarks =
   ({ serverIds, visible, leader, showsApplied }: LegendSource) =>
   (state: State): Partial<Record<LegendItem, boolean>> => {
     const servers = serverIds.flatMap((id) => state.servers[id] ?? []).filter((s) => showsProgressOf(state, s.status));
-    const withBar = servers.filter(
+    const withCommitBar = servers.filter(
       ({ commitIndex }) => commitIndex >= Math.max(1, visible.first - 1) && commitIndex <= visible.last,
     );
     const leaderState = state.servers[leader];
     const pointsInView = (indexes: readonly number[] | undefined, last: number) =>
       serverIds.some((id) => id !== leader && (indexes?.[id] ?? 0) >= visible.first && indexes![id]! <= last);
     return {
-      commitIndex: withBar.length > 0,
-      unsafeCommitIndex: withBar.some(({ id, commitIndex }) => hasUnsafeCommitIndex(visible.window, id, commitIndex)),
-      lostInCrash: withBar.some(({ status }) => status === 'down'),
+      commitIndex: withCommitBar.length > 0,
+      unsafeCommitIndex: withCommitBar.some(({ id, commitIndex }) =>
+        hasUnsafeCommitIndex(visible.logWindow, id, commitIndex),
+      ),
+      lostInCrash: withCommitBar.some(({ status }) => status === 'down'),
       applied: showsApplied && servers.some(({ lastApplied }) => lastApplied >= visible.first),
       arriving: serverIds.some((id) => findIncomingSnapshot(state, id) !== null),
       match: pointsInView(leaderState?.matchIndex, visible.last),
@@ -65,7 +67,7 @@ export function useLegend(source: LegendSource): readonly { readonly item: Legen
     const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, visible.first) : null;
     // A snapshot block needs a legend item only if it is too narrow for the word "snapshot".
     if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).fitsFullLabel) add('snapshot');
-    const log = logOfServer(visible.window, id, snapshotIndex);
+    const log = logOfServer(visible.logWindow, id, snapshotIndex);
     for (const { state, entry } of logRowCells(log, visible, showsVerdicts)) {
       if (state !== 'snapshot') add(state, entry?.term);
       if (!entry) continue;

@@ -48,26 +48,26 @@ function useComparedServers(): readonly number[] {
   return isVote && areLogsUnchanged ? [request.from, request.to] : [];
 }
 
-function noteOf(state: State, server: ServerState, window: LogWindow, isCompared: boolean): RowNote | null {
+function noteOf(state: State, server: ServerState, logWindow: LogWindow, isCompared: boolean): RowNote | null {
   const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
   if (isOutsideViewpoint(id, state.viewpointServer)) return null;
   if (isCompared) return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
   if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
   if (state.violations.length > 0) {
     const lines = logsText.notes.progress(commitIndex, lastApplied);
-    return hasUnsafeCommitIndex(window, id, commitIndex) ? { lines, tone: 'danger' } : { lines };
+    return hasUnsafeCommitIndex(logWindow, id, commitIndex) ? { lines, tone: 'danger' } : { lines };
   }
   return selectShowsDiskStatus(state) ? { lines: diskStatusLines(server) } : null;
 }
 
 /** Returns the notes by server id. The map keeps its identity while the notes are unchanged. */
-export function useRowNotes(window: LogWindow): ReadonlyMap<number, RowNote> {
+export function useRowNotes(logWindow: LogWindow): ReadonlyMap<number, RowNote> {
   const comparedServers = useComparedServers();
   // The selector returns a string, so that equal notes compare as equal.
   const json = useStore((state) =>
     JSON.stringify(
       state.servers.slice(1).flatMap((server) => {
-        const note = noteOf(state, server, window, comparedServers.includes(server.id));
+        const note = noteOf(state, server, logWindow, comparedServers.includes(server.id));
         return note ? [[server.id, note]] : [];
       }),
     ),

@@ -32,12 +32,12 @@ export const selectShowsStateMachines = (state: State): boolean =>
   state.clientVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
 
 /** Returns the key to show: the key of a linearizability violation, or otherwise the last key in a manual command. */
-const selectKey = (state: State): string =>
+const selectShownKey = (state: State): string =>
   selectLinearizabilityConflict(state)?.offendingOperation.key ??
   String(state.run?.commands.findLast(({ args }) => 'key' in args)?.args['key'] ?? 'x');
 
 /**
- * Returns a server's value for the shown key, such as `x=1`, or '' if it is unknown. A frame contains only the first
+ * Returns a server's value for the shown key, such as `x=1`, or '' if it is unknown. The worker sends only the first
  * keys of a large store.
  */
 export function storedValueText(state: State, id: number): string {
@@ -45,7 +45,7 @@ export function storedValueText(state: State, id: number): string {
   if (!server || server.status === 'down' || isOutsideViewpoint(id, state.viewpointServer)) return '';
   // The value could give away the answer to a lesson question.
   if (!selectShowsVerdicts(state)) return '';
-  const key = selectKey(state);
+  const key = selectShownKey(state);
   const pair = server.store.find(([name]) => name === key);
   const hasAllKeys = server.store.length === server.storeSize;
   return pair?.join('=') ?? (hasAllKeys ? logsText.noValue(key) : '');
@@ -57,17 +57,17 @@ const selectStoredValues = (state: State): readonly string[] | null =>
 const selectChangedMembership = (state: State): State['membership'] | null =>
   selectHasMembershipChanged(state) ? state.membership : null;
 
-/** Each server normally uses the latest configuration in its log, committed or not (MC-2). */
+/** Each server normally uses the latest configuration in its log, committed or not (§6). */
 function configurationCells(membership: State['membership']): SideColumn['cells'] {
   const { configurationsInUse, configurationByServer } = membership;
   const newestIndex = Math.max(...configurationsInUse.map(({ index }) => index));
   return configurationByServer.slice(1).map((position, i) => {
-    const known = configurationsInUse[position];
-    const voterCount = known?.configuration.voters.length ?? 0;
+    const inUse = configurationsInUse[position];
+    const voterCount = inUse?.configuration.voters.length ?? 0;
     const name = shortConfiguration(configurationName(membership, i + 1));
     return {
       text: firstThatFits([name, logsText.voterCount(voterCount)], MAX_TEXT_WIDTH, 1, true),
-      isBold: known?.index === newestIndex && voterCount > 0,
+      isBold: inUse?.index === newestIndex && voterCount > 0,
     };
   });
 }

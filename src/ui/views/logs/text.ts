@@ -60,7 +60,7 @@ export const logsText = {
   usesLatest: 'Each server uses its latest configuration',
   usesApplied: 'Each server uses its applied configuration',
   server: (id: number, commitIndex: number, lastApplied: number, status: string) =>
-    // A crash loses both indexes (PS-4).
+    // A crash loses commitIndex and lastApplied.
     status === 'down'
       ? `S${id}, down.`
       : `S${id}, ${status === 'up' ? '' : `${status}, `}commitIndex ${commitIndex}, lastApplied ${lastApplied}.`,

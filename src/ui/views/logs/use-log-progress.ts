@@ -18,9 +18,9 @@ const selectProgress = (id: number) => (state: State) => {
 };
 
 /** Returns a server's log indexes and status, and whether its commitIndex covers an uncommitted entry. */
-export function useLogProgress(id: number, window: LogWindow) {
+export function useLogProgress(id: number, logWindow: LogWindow) {
   const progress = useStore(useShallow(selectProgress(id)));
   const { commitIndex } = progress;
-  const isCommitUnsafe = useMemo(() => hasUnsafeCommitIndex(window, id, commitIndex), [window, id, commitIndex]);
+  const isCommitUnsafe = useMemo(() => hasUnsafeCommitIndex(logWindow, id, commitIndex), [logWindow, id, commitIndex]);
   return { ...progress, isCommitUnsafe };
 }

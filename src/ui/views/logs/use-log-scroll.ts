@@ -19,17 +19,17 @@ export function useLogScroll(view: RefObject<HTMLElement | null>, columnPitch: n
   useEffect(() => {
     const element = view.current;
     if (!element) return;
-    let remainder = 0;
+    let unusedPixels = 0;
     // The listener isn't passive, so that it can stop a horizontal swipe from triggering the browser's Back.
     const onWheel = (event: WheelEvent) => {
       const { last, longestLogLength } = useStore.getState().logs;
       const delta = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.shiftKey ? event.deltaY : 0;
       if (delta === 0 || longestLogLength <= columns) return;
       event.preventDefault();
-      remainder += delta;
-      const columnCount = Math.trunc(remainder / columnPitch);
+      unusedPixels += delta;
+      const columnCount = Math.trunc(unusedPixels / columnPitch);
       if (columnCount === 0) return;
-      remainder -= columnCount * columnPitch;
+      unusedPixels -= columnCount * columnPitch;
       scrollLogsTo(last + columnCount, columns);
     };
     element.addEventListener('wheel', onWheel, { passive: false });

@@ -6,7 +6,7 @@ import { type LogWindow, type State, useStore } from '../../store/index.ts';
 
 /** The part of the logs that is on the screen. */
 export interface VisibleLogs extends VisibleColumns {
-  readonly window: LogWindow;
+  readonly logWindow: LogWindow;
   /** The last index in each server's snapshot, indexed by server id. 0 means no snapshot. */
   readonly snapshotIndexes: readonly number[];
   /** The font size of commands and index ranges, in pixels. */
@@ -26,7 +26,7 @@ const selectSnapshots = ({ servers }: State): readonly number[] =>
 
 /** Chooses the columns to show, and reserves enough pixels for the label of a snapshot. */
 export function useVisibleLogs(
-  window: LogWindow,
+  logWindow: LogWindow,
   layout: LogColumnLayout,
   fontSize = DEFAULT_FONT_SIZE,
   minSnapshotWidth = SNAPSHOT_LABEL_WIDTH * fontSize,
@@ -34,11 +34,11 @@ export function useVisibleLogs(
   const snapshotIndexes = useStore(useShallow(selectSnapshots));
   return useMemo(
     () => ({
-      window,
+      logWindow,
       snapshotIndexes,
       fontSize,
-      ...visibleColumnsWithSnapshots(window, layout, snapshotIndexes, minSnapshotWidth),
+      ...visibleColumnsWithSnapshots(logWindow, layout, snapshotIndexes, minSnapshotWidth),
     }),
-    [window, layout, snapshotIndexes, fontSize, minSnapshotWidth],
+    [logWindow, layout, snapshotIndexes, fontSize, minSnapshotWidth],
   );
 }

@@ -169,7 +169,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
       ...horizontalPlacement,
     }));
   // For the labels of leadership transfers: how long the cluster had no leader, by event id.
-  const gaps = leaderlessTimesAfterTransfers(
+  const leaderlessTimes = leaderlessTimesAfterTransfers(
     props.diagram.marks,
     (server) => props.diagram.lifelines.get(server) ?? [],
   );
@@ -183,13 +183,13 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
       (mark) =>
         mark.kind !== 'client' &&
         !isManualStep(mark) &&
-        (viewpointServer === NO_SERVER || rowOf(mark) === viewpointServer),
+        (viewpointServer === NO_SERVER || serverOfMark(mark) === viewpointServer),
     )
     .map((mark) => ({
       key: `mark ${mark.event} ${mark.kind}`,
       isEmphasized: false,
-      text: markLabel(mark, gaps.get(mark.event)),
-      at: pointAt(rowOf(mark), mark.at),
+      text: markLabel(mark, leaderlessTimes.get(mark.event)),
+      at: pointAt(serverOfMark(mark), mark.at),
       shapeRadius: bulletRadius,
       ...horizontalPlacement,
     }));
@@ -270,12 +270,10 @@ const isClientEvent = ({ server, outcomes }: EventRow): boolean =>
 /** Whether a mark is a step of the manual clock. Such a step needs no label, because its effect has one. */
 const isManualStep = ({ name, args }: TimelineMark): boolean => 'message' in args || name === 'completeWrite';
 
-/**
- * Returns the row for a mark's label: its server's row, or 0 for a network command, which is labeled above all rows.
- */
-const rowOf = ({ server, args }: TimelineMark): number => {
+/** Returns the server whose row gets a mark's label. A network command has none, and is labeled above all rows. */
+const serverOfMark = ({ server, args }: TimelineMark): number => {
   const serverArg = args['server'];
-  return server || (typeof serverArg === 'number' ? serverArg : 0);
+  return server || (typeof serverArg === 'number' ? serverArg : NO_SERVER);
 };
 
 /** Returns the positions of the bullets that mark a new term or a pre-vote. */

@@ -28,15 +28,13 @@ interface Props {
   /** The server ids, plus `CLIENT_ROW_ID` if the client has a row. */
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
-  /**
-   * Whether to label each row with its side of a partition, because the sides can't be separated by a hatched band.
-   */
+  /** Whether to label each row with its side of a partition, because no hatched band can separate the sides. */
   readonly showsSideLetters: boolean;
   /** Reports the focused event, so that the plot can draw a focus ring. */
   readonly onFocusEvent: (focusedEvent: DiagramEvent | null) => void;
 }
 
-/** If a row has more events than this, only its key events get cells. */
+/** If a row has more events than this, only its most important events get cells. */
 const MAX_CELLS = 150;
 /** The limit during playback is lower, because the cells change too quickly to navigate. */
 const MAX_CELLS_WHILE_PLAYING = 24;

@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { useEventRow } from '../../hooks/use-event-row.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
@@ -9,13 +10,13 @@ const selectTerm = (server: number) => (state: State) => state.servers[server]?.
 
 /** Shows the selected event in the headline, or `placeholder` until the event has loaded. */
 export function EventHeadline({ event, placeholder }: { readonly event: number; readonly placeholder: ReactNode }) {
-  const row = useEventRow(event);
-  const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));
-  if (!row) return placeholder;
+  const eventRow = useEventRow(event);
+  const term = useStore(useMemo(() => selectTerm(eventRow?.server ?? NO_SERVER), [eventRow]));
+  if (!eventRow) return placeholder;
   return (
     <StatusHeadline
       term={term}
-      text={spaceTimeText.title(plainText(sentenceOf(row).headline))}
+      text={spaceTimeText.title(plainText(sentenceOf(eventRow).headline))}
       detail={spaceTimeText.subtitle}
     />
   );

@@ -117,7 +117,7 @@ export const RunThumbnail = memo(function RunThumbnail({
   const timeline = useWholeRunTimeline(MAX_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: endTime }] : []), [timeline, endTime]);
   const placement = { diagram, ids, rowHeight, originTime: 0, scale };
-  const { bands, placed } = useStrokePlacement({
+  const { partitionBands, placedStrokes } = useStrokePlacement({
     ...placement,
     collapsesHeartbeats: false,
     tickHalfHeight: rowHeight * 0.3,
@@ -129,9 +129,9 @@ export const RunThumbnail = memo(function RunThumbnail({
         {ids.map((id) => (
           <path key={id} className={shapeStyles.dotted} d={`M${endTime * scale},${(id - 0.5) * rowHeight}H${width}`} />
         ))}
-        <PartitionBands bands={bands} from={0} to={width / scale} scale={scale} rowHeight={rowHeight} />
+        <PartitionBands bands={partitionBands} from={0} to={width / scale} scale={scale} rowHeight={rowHeight} />
         <g className={styles.strokes}>
-          <MessageStrokes strokes={placed.strokes} emphasis="plain" isAfterPlayhead={false} />
+          <MessageStrokes strokes={placedStrokes.strokes} emphasis="plain" isAfterPlayhead={false} />
         </g>
         <Lifelines
           diagram={diagram}

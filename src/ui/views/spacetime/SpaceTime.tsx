@@ -88,7 +88,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
       hasClient || layout.clients.length > 0 ? clientMessageY(layout, serverCount, client) : undefined,
     [hasClient, layout, serverCount],
   );
-  const { bands: partitionBands, placed: placedStrokes } = useStrokePlacement({
+  const { partitionBands, placedStrokes } = useStrokePlacement({
     diagram,
     ids,
     rowHeight,
@@ -100,7 +100,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
     nextDeliveryAt: nextStepTime,
   });
   const sides = useStore((state) => state.network.sides);
-  // Letters name the sides of the current partition if no band between the rows shows it.
+  // Letters name the sides of the current partition if no hatched band between the rows shows it.
   const showsSideLetters = sides.length > 0 && !partitionBands.some(({ until }) => until === Infinity);
   const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
 

@@ -88,7 +88,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
       : NO_BANDS;
   // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
   const drawnTo = Math.max(diagram.to, visibleTo + (visibleTo - visibleFrom));
-  const bandLayer = (
+  const partitionLayer = (
     <g
       transform={`translate(${(diagram.from - originTime) * scale} 0)`}
       data-outside-viewpoint={viewpointServer !== NO_SERVER || undefined}
@@ -125,7 +125,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
       </SlidingStrip>
       <div className={styles.clip} ref={pastClip}>
         <SlidingStrip stripRef={pastStrip} top={headerHeight}>
-          {bandLayer}
+          {partitionLayer}
           {strokeLayers(false)}
           <Lifelines {...layerProps} endTime={drawnTo} />
           {firstWriteTime !== null && (
@@ -139,7 +139,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
       </div>
       <div className={styles.clip} ref={futureClip} data-future="">
         <SlidingStrip stripRef={futureStrip} top={headerHeight}>
-          {bandLayer}
+          {partitionLayer}
           {hasRecordedFuture && (
             <g className={styles.recordedFuture}>
               <Lifelines {...layerProps} endTime={Math.min(end, drawnTo)} />
@@ -221,13 +221,13 @@ function useStrips({ originTime, axis, fixedOrigin }: SpaceTimePlotProps) {
   return useTranslateX(STRIPS, getOffsets);
 }
 
-/** In lower rows, a partition's label would cover the lifeline above it. */
+/** In shorter rows, a partition's label would cover the lifeline above it. */
 const MIN_ROW_HEIGHT_FOR_PARTITION_LABEL = 52;
 /** A label at the left edge starts after the term bullets there. */
 const EDGE_BULLET_WIDTH = 22;
 const NO_BANDS: readonly TimelinePartitionBand[] = [];
 
-/** Labels each partition at its start, or at the left edge if it started earlier. */
+/** Labels the hatched band of each partition at its start, or at the left edge if it started earlier. */
 function PartitionLabels({
   bands,
   x,
@@ -301,9 +301,7 @@ function isInView(
   );
 }
 
-/**
- * Groups the messages into those in the causal chain, those that `viewpointServer` can't know about, and the others.
- */
+/** Groups the messages into those in the causal chain, those that `viewpointServer` can't know about, and the others. */
 function groupStrokes(
   strokes: readonly PlacedStroke[],
   chain: HighlightedChain | null,

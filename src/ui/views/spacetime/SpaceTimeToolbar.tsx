@@ -27,7 +27,7 @@ export function SpaceTimeToolbar() {
       <Button
         unavailable={query === null}
         tooltip={query === null ? spaceTimeText.zoomToCausesUnavailable : ''}
-        onClick={() => query && void fitCauses(query)}
+        onClick={() => query && void zoomToCausalChain(query)}
       >
         {spaceTimeText.zoomToCauses}
       </Button>
@@ -46,7 +46,7 @@ export function BackToNow() {
 }
 
 /** Zooms to the range from the first cause to the last effect. */
-async function fitCauses(query: NonNullable<ReturnType<typeof chainQueryFor>>): Promise<void> {
+async function zoomToCausalChain(query: NonNullable<ReturnType<typeof chainQueryFor>>): Promise<void> {
   const explanation = await actions.fetchExplanation(query);
   if (!explanation) return;
   const { causes, event, effects, inFlight } = explanation;

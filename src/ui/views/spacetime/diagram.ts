@@ -205,7 +205,7 @@ export function useStrokePlacement({
   nextDeliveryAt,
 }: StrokePlacementOptions) {
   const bands = useMemo(() => partitionBandsOf(diagram.partitions, ids, rowHeight), [diagram, ids, rowHeight]);
-  const placed = useMemo(() => {
+  const placedStrokes = useMemo(() => {
     const rowY = (server: number, client = 0) =>
       server === CLIENT_ROW_ID ? clientY?.(client) : ids.includes(server) ? (server - 0.5) * rowHeight : undefined;
     return placeStrokes({
@@ -219,5 +219,5 @@ export function useStrokePlacement({
       nextDeliveryAt,
     });
   }, [diagram, ids, rowHeight, clientY, bands, originTime, scale, collapsesHeartbeats, tickHalfHeight, nextDeliveryAt]);
-  return { bands, placed };
+  return { partitionBands: bands, placedStrokes };
 }

@@ -76,7 +76,7 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly chain: HighlightedChain | null; readonly at: Micros },
 ) {
   const { ids, layout, originTime, scale, chain, at } = props;
-  const selectedServer = useStore(selectServer) || (chain?.event?.server ?? 0);
+  const selectedServer = useStore(selectServer) || (chain?.event?.server ?? NO_SERVER);
   const runningTimer = useRunningTimer(selectedServer, at);
   const timers = useMemo(
     () => [

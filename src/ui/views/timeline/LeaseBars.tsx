@@ -26,7 +26,7 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
   const showsVerdicts = useStore(selectShowsVerdicts);
   const pausedTime = useStore(selectPausedTime);
   const leases = leasesOf(tiles);
-  // The last tile may be followed by the time that has passed since it was fetched.
+  // A tile is the cached data for one span of time. Draw one tile past the last, because time passes after a fetch.
   const [first, last] = [tiles[0]!.from, 2 * tiles.at(-1)!.to - tiles.at(-1)!.from];
   const x = (at: number) => (Math.max(first, Math.min(last, at)) - originTime) * scale;
   const barHeight = Math.min(22, rowHeight - 2);
@@ -39,8 +39,8 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
         const y = timelineRowY(ids, rowHeight, server);
         if (y === undefined) return null;
         const name = timelineText.leaseName(server);
-        const rival = showsVerdicts ? leases.find((other) => other.event < event && other.until > at) : undefined;
-        const texts = [...(rival ? [`${name} overlaps S${rival.server}’s`] : []), name];
+        const overlapped = showsVerdicts ? leases.find((other) => other.event < event && other.until > at) : undefined;
+        const texts = [...(overlapped ? [`${name} overlaps S${overlapped.server}’s`] : []), name];
         // While paused, a name ends before the playhead.
         const fits = (text: string, left: number) =>
           left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <=

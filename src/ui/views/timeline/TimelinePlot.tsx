@@ -75,7 +75,7 @@ const BULLET_WIDTH = 20;
 
 /** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
 const FLAG_CLEARANCE = 34;
-/** A lower axis has no room for the labels of ticks. */
+/** A shorter axis has no room for the labels of ticks. */
 const MIN_RULER_HEIGHT = 20;
 
 /**
@@ -101,7 +101,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   const from = tiles[0]?.from ?? 0;
   const to = (tiles.at(-1)?.to ?? 0) + tileDuration;
   const originTime = stripOrigin(from, tileDuration);
-  const bands = useMemo(
+  const partitionBands = useMemo(
     () => partitionBandsOf(linkCutIntervalsOf(tiles), serverIds, rowHeight),
     [tiles, serverIds, rowHeight],
   );
@@ -154,7 +154,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       ),
     [tiles, pausedTime, scale],
   );
-  const flag = useMemo(() => {
+  const flagExtent = useMemo(() => {
     if (pausedTime === null) return null;
     const nowX = (pausedTime - originTime) * scale;
     const flagX = nowX + playheadFlagOffset(layout, flagMovesAside);
@@ -171,9 +171,9 @@ export const TimelinePlot = memo(function TimelinePlot({
       labelSide="below"
     />
   );
-  const partitionBands = (
+  const partitionLayer = (
     <g transform={`translate(${x(from)} 0)`}>
-      <PartitionBands bands={bands} from={from} to={to} scale={scale} rowHeight={rowHeight} />
+      <PartitionBands bands={partitionBands} from={from} to={to} scale={scale} rowHeight={rowHeight} />
     </g>
   );
   const layerStyle = { left: 0, width };
@@ -199,10 +199,10 @@ export const TimelinePlot = memo(function TimelinePlot({
             height={headerHeight}
             rowsHeight={rowsHeight}
             hidesLabels={layout.screen === 'phone'}
-            playheadFlag={flag}
+            playheadFlag={flagExtent}
           />
           <g transform={`translate(0 ${headerHeight})`}>
-            {partitionBands}
+            {partitionLayer}
             {messageTiles.map((tile) => (
               <TileLines key={tile.index} {...tileProps(tile)} />
             ))}
@@ -228,7 +228,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         <SlidingStrip stripRef={strips.pendingStrip}>
           {ruler}
           <g transform={`translate(0 ${headerHeight})`}>
-            {partitionBands}
+            {partitionLayer}
             {messageTiles.map((tile) => (
               <TilePendingArrivals key={tile.index} {...tileProps(tile)} />
             ))}

@@ -1,6 +1,4 @@
-/**
- * Layers that are drawn on top of the timeline's tiles: commits, the selection's causal chain, rings and the fork line.
- */
+/** Layers on top of the timeline: commits, the selection's causal chain, focus rings, and where branches diverge. */
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { chooseLabeledFlags } from '../../geometry/timeline/commit-flags.ts';

@@ -13,7 +13,7 @@ import {
 } from '../../components/timeline/tiles.ts';
 import { MANUAL_STEP_TIME } from '../../geometry/time-axis/units.ts';
 
-/** A tile with more messages than this is drawn without them. */
+/** A tile is the cached data for one fixed span of time. A tile with more messages than this is drawn without them. */
 const MAX_MESSAGES = 1000;
 
 const isSameMoment = (a: State, b: State) =>

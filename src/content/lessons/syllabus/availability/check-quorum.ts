@@ -18,7 +18,7 @@ export const checkQuorumLesson: Lesson = {
       id: 'cut-off',
       run: 'isolated',
       startMarker: 'taken',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended a client’s write, x=1, to its log.',
       slide: {
         headline: 'An isolated leader still accepts writes',
@@ -63,7 +63,7 @@ export const checkQuorumLesson: Lesson = {
           ],
         },
         hint: 'Counting itself, how many of the five servers has S1 heard from since the partition began?',
-        decidingMarker: 'steps-down',
+        playUntilMarker: 'steps-down',
         observationQuestion: {
           text: 'Which term was S1 in when it stepped down?',
           answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
@@ -105,7 +105,7 @@ export const checkQuorumLesson: Lesson = {
           },
         },
         hint: 'Which server is the leader of the majority side of the partition?',
-        decidingMarker: 'done',
+        playUntilMarker: 'done',
         observationQuestion: {
           text: 'What did S1 do with the write y=2?',
           answers: [
@@ -134,14 +134,14 @@ export const checkQuorumLesson: Lesson = {
     {
       id: 'summary',
       startMarker: 'follows',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'When a leader is completely isolated, the other servers replace it just as quickly without CheckQuorum. The benefit of CheckQuorum is that it makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
       slide: {
         headline: 'CheckQuorum frees the clients of an isolated leader',
         caption:
           'The majority elects S4 with or without CheckQuorum. The benefit is that S1 steps down, so its clients can retry with another server.',
         focus: { views: ['timeline'], servers: [1, 4], clients: [1] },
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
     },
   ],

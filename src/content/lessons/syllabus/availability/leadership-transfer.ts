@@ -25,13 +25,13 @@ export const leadershipTransfer: Lesson = {
       id: 'maintenance',
       run: 'main',
       startMarker: 'asked',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Leadership transfer lets a leader pass its role to a chosen server, called the target (dissertation §3.10). S1 needs to be shut down for an upgrade, so it has been asked to transfer leadership to S2. S2 was briefly isolated and is missing two entries. A client is about to send the write z=3 to S1.',
       slide: {
         headline: 'S1 is asked to transfer leadership to S2',
         caption: 'S2, the target, is missing two entries. A client is about to send z=3 to S1.',
         focus: { views: ['cluster', 'logs'], servers: [1, 2], clients: [1] },
-        since: 's2-lags',
+        pictureStartMarker: 's2-lags',
       },
       question: {
         text: 'What will S2’s log be when S2 starts its election? Enter the term of each entry.',
@@ -59,7 +59,7 @@ export const leadershipTransfer: Lesson = {
           },
         },
         hint: 'Which entries does S2 need in order to win an election? Does S1 still accept writes?',
-        decidingMarker: 'told',
+        playUntilMarker: 'told',
         observationQuestion: {
           text: 'What did S1 do with the write z=3?',
           answers: [{ text: 'S1 appended the write to its log.' }, { text: 'S1 rejected the write.', right: true }],
@@ -100,19 +100,19 @@ export const leadershipTransfer: Lesson = {
             { type: 'RequestVote', from: 2, to: 1 },
           ],
         },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
     },
     {
       id: 'long-gap',
       startMarker: 's2-crashes',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'For comparison, the new leader, S2, now crashes. This time, no server receives TimeoutNow.',
       slide: {
         headline: 'For comparison, the new leader crashes',
         caption: 'This time, no server receives TimeoutNow.',
         focus: { views: ['timeline'], servers: [1, 2] },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
       question: {
         text: 'How long will the cluster be without a leader after the crash, compared with the transfer?',
@@ -134,7 +134,7 @@ export const leadershipTransfer: Lesson = {
           ],
         },
         hint: 'What has to happen before any follower starts an election?',
-        decidingMarker: 'next-leader',
+        playUntilMarker: 'next-leader',
         observationQuestion: {
           text: 'What took most of the time?',
           answers: [
@@ -148,7 +148,7 @@ export const leadershipTransfer: Lesson = {
         answerSlide: {
           headline: 'A crash leaves no leader for about 155 ms',
           caption: 'Most of that time passes before a follower’s election timer expires.',
-          since: 'asked',
+          pictureStartMarker: 'asked',
         },
       },
     },
@@ -156,13 +156,13 @@ export const leadershipTransfer: Lesson = {
       id: 'no-successor',
       run: 'crashed',
       startMarker: 's2-crashes',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, S1 is again asked to transfer leadership to S2, so it stops accepting writes. This time, S2 crashes before TimeoutNow arrives.',
       slide: {
         headline: 'The target crashes before TimeoutNow arrives',
         caption: 'S1 was asked to transfer leadership to S2, so it has stopped accepting writes.',
         focus: { views: ['cluster'], messages: [{ type: 'TimeoutNow', from: 1, to: 2 }] },
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
       question: {
         text: 'Which server will be the leader half a second from now?',
@@ -182,7 +182,7 @@ export const leadershipTransfer: Lesson = {
           },
         },
         hint: 'At what point in a leadership transfer does the old leader step down?',
-        decidingMarker: 'leads-on',
+        playUntilMarker: 'leads-on',
         observationQuestion: {
           text: 'Which term is S1 in now?',
           answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
@@ -194,7 +194,7 @@ export const leadershipTransfer: Lesson = {
           caption:
             'S1 keeps sending heartbeats. After an election timeout, it gives up the transfer and accepts writes again.',
           focus: { views: ['timeline'], servers: [1, 2], clients: [1] },
-          since: 's1-leads',
+          pictureStartMarker: 's1-leads',
         },
       },
     },
@@ -202,14 +202,14 @@ export const leadershipTransfer: Lesson = {
       id: 'ignored',
       run: 'ignored',
       startMarker: 'ignored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Leadership transfer can conflict with leader stickiness, which makes a server ignore RequestVote if it has recently heard from a leader (dissertation §4.2.3). Normally, the target’s RequestVote is exempt from that rule. In this run, there is no such exemption. The other servers ignore S2’s RequestVote, even though S1 chose S2 as the next leader.',
       slide: {
         headline: 'Leader stickiness can block the chosen target',
         caption:
           'In this run, the target’s RequestVote is not exempt from leader stickiness. The other servers have just heard from S1, so they ignore S2.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 2, fields: ['term'] }] },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
     },
     {
@@ -226,20 +226,20 @@ export const leadershipTransfer: Lesson = {
           messages: [{ type: 'AppendEntriesResponse', from: 2, to: 1, only: 'rejected', fields: ['term'] }],
           spacing: 'time',
         },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
     },
     {
       id: 'your-turn',
       run: 'main',
       startMarker: 'end',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Now try it yourself, with all rules turned on. S1 is the leader of term 3, and S2 is down.',
       slide: {
         headline: 'Transfer leadership yourself',
         caption: 'S1 is the leader of term 3, and S2 is down. Choose a running server as the target.',
         focus: { views: ['cluster'], messages: [{ type: 'TimeoutNow' }] },
-        since: 'end',
+        pictureStartMarker: 'end',
       },
       task: {
         instruction: 'Select S1 and choose More. Choose “Transfer leadership”, and then choose the target server.',
@@ -251,7 +251,7 @@ export const leadershipTransfer: Lesson = {
     {
       id: 'summary',
       startMarker: 's2-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'To transfer leadership, the leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow (dissertation §3.10). The target’s RequestVote carries a flag that exempts it from leader stickiness (dissertation §4.2.3, LT-3). A transfer therefore takes a few messages instead of an election timeout.',
       slide: {
         headline: 'A transfer takes a few messages, not a timeout',
@@ -266,7 +266,7 @@ export const leadershipTransfer: Lesson = {
             { type: 'RequestVote', from: 2, to: 1 },
           ],
         },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
     },
   ],

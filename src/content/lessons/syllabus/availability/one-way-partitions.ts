@@ -24,7 +24,7 @@ export const oneWayPartitions: Lesson = {
       id: 'deaf',
       run: 'basicRaft',
       startMarker: 'stored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In a one-way partition, messages get through in one direction but not in the other. S1 is the leader of term 1, and its messages still reach the followers, but no message from a follower reaches S1. A client has sent the write x=1 to S1, and all four followers have stored it.',
       slide: {
         headline: 'S1’s messages arrive, but no reply reaches S1',
@@ -37,7 +37,7 @@ export const oneWayPartitions: Lesson = {
             { type: 'AppendEntriesResponse', from: 2, to: 1 },
           ],
         },
-        since: 'deaf',
+        pictureStartMarker: 'deaf',
       },
       question: {
         text: 'What value will S1’s commitIndex reach during the one-way partition?',
@@ -60,7 +60,7 @@ export const oneWayPartitions: Lesson = {
           },
         },
         hint: 'How does S1 find out that a follower has stored an entry?',
-        decidingMarker: 'no-election',
+        playUntilMarker: 'no-election',
         observationQuestion: {
           text: 'Which servers have started an election?',
           answers: [{ text: 'Just S2.' }, { text: 'No server.', right: true }, { text: 'Every server except S1.' }],
@@ -76,28 +76,28 @@ export const oneWayPartitions: Lesson = {
     {
       id: 'no-way-out',
       startMarker: 'still-deaf',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Three seconds into the partition, the cluster is still unavailable. The followers do not time out, because they keep receiving heartbeats, and S1 does not step down, because it has not seen a higher term.',
       slide: {
         headline: 'The cluster stays unavailable',
         caption:
           'Heartbeats keep the followers from timing out, and S1 sees no higher term. Three seconds later, S1 is still the leader, and the client has given up.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 2], clients: [1] },
-        since: 'deaf',
+        pictureStartMarker: 'deaf',
       },
     },
     {
       id: 'check-quorum',
       run: 'checkQuorumOnly',
       startMarker: 's3-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'This run has CheckQuorum turned on: a leader steps down if an election timeout passes without replies from a majority (dissertation §6.2). S1 has stepped down, and S3 has won term 2. S1 is now a follower, but it still receives no messages from the other servers.',
       slide: {
         headline: 'With CheckQuorum, S1 steps down and S3 takes over',
         caption: 'Under CheckQuorum, a leader that hears from no majority steps down. S1 still receives no messages.',
         introduces: ['CheckQuorum'],
         focus: { views: ['cluster'] },
-        since: 'deaf',
+        pictureStartMarker: 'deaf',
       },
       question: {
         text: 'Which server will cause S3 to step down?',
@@ -120,7 +120,7 @@ export const oneWayPartitions: Lesson = {
           },
         },
         hint: 'Which server’s election timer can expire?',
-        decidingMarker: 's3-deposed',
+        playUntilMarker: 's3-deposed',
         observationQuestion: {
           text: 'Did S1 win the election?',
           answers: [
@@ -147,14 +147,14 @@ export const oneWayPartitions: Lesson = {
       // S1 keeps starting elections.
       id: 'restless',
       startMarker: 'three-deposed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The cycle keeps repeating. In just over a second, S1 has deposed three leaders: S3, S4 and S5. CheckQuorum made S1 step down when it could not make progress. But with no other option turned on, S1 now keeps disrupting the cluster.',
       slide: {
         headline: 'With CheckQuorum by itself, S1 deposes every leader',
         caption:
           'S1 keeps timing out, and its rising term forces one leader after another to step down. S1 loses each election, because no vote reaches it.',
         focus: { views: ['timeline'], servers: [1, 3, 4, 5] },
-        since: 's3-leads',
+        pictureStartMarker: 's3-leads',
       },
       speakerNotes: 'This cycle does not occur in etcd, because its CheckQuorum option includes leader stickiness.',
     },
@@ -162,7 +162,7 @@ export const oneWayPartitions: Lesson = {
       id: 'loyal-voters',
       run: 'withStickiness',
       startMarker: 'ignored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'One fix is to combine CheckQuorum with leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). In this run, S1 has started ten elections and reached term 11, but S3 is still the leader of term 2. The one-way partition is about to heal.',
       slide: {
         headline: 'With leader stickiness, the others ignore S1',
@@ -173,7 +173,7 @@ export const oneWayPartitions: Lesson = {
           views: ['cluster'],
           messages: [{ type: 'RequestVote', from: 1, only: 'delivered', fields: ['term'] }],
         },
-        since: 's3-leads',
+        pictureStartMarker: 's3-leads',
       },
       question: {
         text: 'How many more times will S1 depose a leader?',
@@ -196,7 +196,7 @@ export const oneWayPartitions: Lesson = {
           ],
         },
         hint: 'How does S1 reply to a heartbeat from term 2?',
-        decidingMarker: 'next-leader',
+        playUntilMarker: 'next-leader',
         observationQuestion: {
           text: 'Why did S3 step down?',
           answers: [
@@ -223,40 +223,40 @@ export const oneWayPartitions: Lesson = {
       id: 'prevote',
       run: 'withPreVote',
       startMarker: 'quiet',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A second fix is to combine CheckQuorum with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S1 keeps sending PreVote requests but receives no pre-votes, so it is still in term 1.',
       slide: {
         headline: 'With PreVote, S1’s term does not grow',
         caption:
           'S1 keeps sending PreVote requests but receives no pre-votes. It stays in term 1, and S3 remains the leader of term 2.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 3] },
-        since: 'deaf',
+        pictureStartMarker: 'deaf',
       },
     },
     {
       // The partition has healed without a new election.
       id: 'peace',
       startMarker: 'peace',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'When the partition heals, S1 accepts S3’s next heartbeat and becomes a follower in term 2. S3 remains the leader, and no election is needed.',
       slide: {
         headline: 'After the partition heals, S1 simply follows S3',
         caption: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. No election is needed.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'delivered' }] },
-        since: 'quiet',
+        pictureStartMarker: 'quiet',
       },
     },
     {
       id: 'summary',
       run: 'checkQuorumOnly',
       startMarker: 'three-deposed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Without CheckQuorum, a leader that receives no messages remains the leader and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. With leader stickiness added, there is just one extra election, when the partition heals. PreVote avoids even that election. In etcd, the CheckQuorum option includes leader stickiness.',
       slide: {
         headline: 'CheckQuorum works best together with PreVote',
         caption: 'CheckQuorum makes S1 step down, but S1 then deposes one leader after another.',
         focus: { views: ['cluster'] },
-        since: 'deaf',
+        pictureStartMarker: 'deaf',
         comparison: {
           caption: 'S1 steps down and stays in term 1, so the next leader remains in place.',
           enabled: 'preVote',

@@ -20,7 +20,7 @@ export const partialConnectivity: Lesson = {
       id: 'five-links',
       run: 'partialConnectivity',
       startMarker: 'commits',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'With partial connectivity, some pairs of servers can communicate and other pairs cannot. In this cluster, five of the ten links are down. S3, the leader of term 1, can still reach a majority, so x=1 has just been committed. S4 can reach only S2.',
       slide: {
         headline: 'Five of the ten links are down',
@@ -59,7 +59,7 @@ export const partialConnectivity: Lesson = {
           },
         },
         hint: 'Which server can S4 reach, and does that server exchange messages with S3?',
-        decidingMarker: 's3-steps-down',
+        playUntilMarker: 's3-steps-down',
         observationQuestion: {
           text: 'Did S2 vote for S4?',
           answers: [
@@ -113,7 +113,7 @@ export const partialConnectivity: Lesson = {
           },
         },
         hint: 'Which server does not receive S2’s heartbeats?',
-        decidingMarker: 's2-steps-down',
+        playUntilMarker: 's2-steps-down',
         observationQuestion: {
           text: 'By which path does S5’s higher term reach S2?',
           answers: [{ text: 'Directly from S5.' }, { text: 'Through S3.', right: true }, { text: 'Through S4.' }],
@@ -137,14 +137,14 @@ export const partialConnectivity: Lesson = {
     {
       id: 'restless',
       startMarker: 'three-deposed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so elections keep occurring. In just over a second, a leader has been deposed three times.',
       slide: {
         headline: 'No leader lasts, so elections keep occurring',
         caption:
           'Whichever server leads, S4 or S5 misses its heartbeats and starts an election. The higher term then deposes the leader.',
         focus: { views: ['timeline'], servers: [4, 2, 3, 5] },
-        since: 'five-links',
+        pictureStartMarker: 'five-links',
       },
     },
     {
@@ -155,7 +155,7 @@ export const partialConnectivity: Lesson = {
         headline: 'PreVote keeps S3 in place despite the broken links',
         caption: 'A timeout of S4 or S5 raises the term, which deposes the leader.',
         focus: { views: ['timeline'], servers: [4, 2, 3] },
-        since: 'five-links',
+        pictureStartMarker: 'five-links',
         comparison: {
           caption: 'S2 still hears from S3, so it denies S4’s PreVote requests. No term grows.',
           enabled: 'preVote',
@@ -166,13 +166,13 @@ export const partialConnectivity: Lesson = {
       id: 'another-fault',
       run: 'preVoteOnly',
       startMarker: 's2-alone',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Now consider a different failure, with PreVote turned on. S5 is down, and the leader, S4, can reach only S2, so no new entry can be committed. S1, S2 and S3 can all reach each other. S1 is about to time out and send PreVote requests.',
       slide: {
         headline: 'With PreVote on, the leader can reach only S2',
         caption: 'S5 is down. S1, S2 and S3 can reach each other, and S1 is about to request pre-votes.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 4, to: 2, only: 'delivered' }] },
-        since: 's5-down',
+        pictureStartMarker: 's5-down',
       },
       question: {
         text: 'Which other servers will grant S1 a pre-vote? Select all that apply.',
@@ -200,7 +200,7 @@ export const partialConnectivity: Lesson = {
           },
         },
         hint: 'Which server still receives heartbeats from S4?',
-        decidingMarker: 's2-says-no',
+        playUntilMarker: 's2-says-no',
         observationQuestion: {
           text: 'Which term is S1 in after the PreVote replies arrive?',
           answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
@@ -218,14 +218,14 @@ export const partialConnectivity: Lesson = {
     {
       id: 'stuck',
       startMarker: 'no-progress',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'More than three seconds later, S4 is still the leader, and no entry has been committed. As long as S5 is down and S2 keeps hearing from S4, no server can collect three pre-votes.',
       slide: {
         headline: 'S4 makes no progress, but it is not replaced',
         caption:
           'S4 reaches no majority, so x=1 stays uncommitted. As long as S2 hears from S4, no server can collect three pre-votes.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 2, 3, 4], clients: [1] },
-        since: 's2-alone',
+        pictureStartMarker: 's2-alone',
       },
     },
     {
@@ -236,7 +236,7 @@ export const partialConnectivity: Lesson = {
         headline: 'CheckQuorum removes the leader that has no majority',
         caption: 'S4’s heartbeats keep reaching S2, so S2 denies every pre-vote.',
         focus: { views: ['cluster'] },
-        since: 's5-down',
+        pictureStartMarker: 's5-down',
         comparison: {
           caption: 'S4 steps down and stops sending heartbeats. S2 then wins term 2.',
           enabled: 'checkQuorum',
@@ -250,7 +250,7 @@ export const partialConnectivity: Lesson = {
         headline: 'Use PreVote and CheckQuorum together',
         caption: 'PreVote protects a leader, even one that has lost its majority.',
         focus: { views: ['timeline'], servers: [1, 2, 4] },
-        since: 's5-down',
+        pictureStartMarker: 's5-down',
         comparison: {
           caption: 'CheckQuorum makes that leader step down, so that it can be replaced.',
           enabled: 'checkQuorum',

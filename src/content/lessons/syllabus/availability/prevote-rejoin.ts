@@ -19,7 +19,7 @@ export const preVoteRejoin: Lesson = {
       id: 'cut-off',
       run: 'withoutPreVote',
       startMarker: 's5-misses',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed, and the other four servers have stored it.',
       slide: {
         headline: 'A partition isolates S5',
@@ -42,13 +42,13 @@ export const preVoteRejoin: Lesson = {
     {
       id: 'term-17',
       startMarker: 'term-17',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S5 starts a new election after every timeout, and each election increments its term. About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
       slide: {
         headline: 'Every timeout increments S5’s term',
         caption: 'S5 has started 16 elections and is in term 17. S1 and the other servers are still in term 1.',
         focus: { views: ['timeline'], servers: [1, 5] },
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
     },
     {
@@ -87,7 +87,7 @@ export const preVoteRejoin: Lesson = {
           ],
         },
         hint: 'What does a server do with a request from a lower term? What does a leader do with a reply from a higher term?',
-        decidingMarker: 's1-steps-down',
+        playUntilMarker: 's1-steps-down',
         observationQuestion: {
           text: 'How did S5 reply to the heartbeat?',
           answers: [
@@ -121,7 +121,7 @@ export const preVoteRejoin: Lesson = {
         headline: 'The cluster has no leader',
         caption: 'S5’s log is empty, and the other four servers have x=1.',
         focus: { views: ['logs'] },
-        since: 's1-steps-down',
+        pictureStartMarker: 's1-steps-down',
       },
       question: {
         text: 'Which servers could win the next election? Select all that apply.',
@@ -153,7 +153,7 @@ export const preVoteRejoin: Lesson = {
           },
         },
         hint: 'A server denies its vote to a candidate whose log is less up-to-date than its own.',
-        decidingMarker: 'next-leader',
+        playUntilMarker: 'next-leader',
         observationQuestion: {
           text: 'How many of the other servers voted for S5?',
           answers: [{ text: 'None of them.', right: true }, { text: 'Two of them.' }, { text: 'All four of them.' }],
@@ -181,7 +181,7 @@ export const preVoteRejoin: Lesson = {
       id: 'prevote',
       run: 'withPreVote',
       startMarker: 's5-misses',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own. In this run, PreVote is turned on, and S5 is isolated again.',
       slide: {
         headline: 'With PreVote, S5 is isolated again',
@@ -189,7 +189,7 @@ export const preVoteRejoin: Lesson = {
           'After a timeout, a server first requests pre-votes. It starts an election once a majority grants them.',
         introduces: ['PreVote'],
         focus: { views: ['cluster'] },
-        since: 'cut-off',
+        pictureStartMarker: 'cut-off',
       },
       question: {
         text: 'What will S5’s term be after its third election timeout?',
@@ -218,7 +218,7 @@ export const preVoteRejoin: Lesson = {
           },
         },
         hint: 'How many pre-votes can S5 collect if no other server receives its requests?',
-        decidingMarker: 'third-try',
+        playUntilMarker: 'third-try',
         observationQuestion: {
           text: 'What did S5 do while it was isolated?',
           answers: [
@@ -237,7 +237,7 @@ export const preVoteRejoin: Lesson = {
             servers: [1, 5],
             messages: [{ type: 'PreVote', from: 5, to: 1, only: 'lost' }],
           },
-          since: 'cut-off',
+          pictureStartMarker: 'cut-off',
         },
       },
       modelCheckerClaims: [],
@@ -246,7 +246,7 @@ export const preVoteRejoin: Lesson = {
       id: 'side-by-side',
       run: 'withoutPreVote',
       startMarker: 's1-steps-down',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Compare the two runs just after S5 rejoins, with the same partition and the same timing. Without PreVote, S5’s reply carries term 17, so S1 steps down. With PreVote, every server is still in term 1, and S1 is still the leader.',
       slide: {
         headline: 'PreVote keeps S5 from deposing the leader',
@@ -256,7 +256,7 @@ export const preVoteRejoin: Lesson = {
           servers: [1, 5],
           messages: [{ type: 'AppendEntriesResponse', from: 5, to: 1, only: 'delivered', fields: ['term'] }],
         },
-        since: 'cut-off',
+        pictureStartMarker: 'cut-off',
         comparison: {
           caption: 'S5 gets no majority of pre-votes, so it stays in term 1 and follows S1 again.',
           enabled: 'preVote',
@@ -266,13 +266,13 @@ export const preVoteRejoin: Lesson = {
     {
       id: 'summary',
       startMarker: 'caught-up',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In basic Raft, a higher term forces a leader to step down, even if that term comes from a server with an out-of-date log. With PreVote, a partitioned server does not get a majority of pre-votes, so its term does not grow. PreVote does not prevent every unnecessary election: a delayed pre-vote can still let a server start an election that it then loses.',
       slide: {
         headline: 'PreVote stops an isolated server’s term from growing',
         caption: 'A higher term forces an election, even if it comes from a server with an outdated log.',
         focus: { views: ['timeline'], servers: [1, 5] },
-        since: 'cut-off',
+        pictureStartMarker: 'cut-off',
         comparison: { caption: 'S5’s term does not grow, so S5 rejoins without an election.', enabled: 'preVote' },
       },
     },

@@ -21,7 +21,7 @@ export const followerReads: Lesson = {
       id: 'any',
       run: 'any',
       startMarker: 'reads-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
         'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
@@ -30,7 +30,7 @@ export const followerReads: Lesson = {
         headline: 'Any server may serve reads in this run',
         caption: 'The write x=2 has completed, and C1 has just read 2 from S1.',
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex'] },
-        since: 'reads-2',
+        pictureStartMarker: 'reads-2',
       },
       modelCheckerClaims: ['followers-learn-of-commits'],
       question: {
@@ -55,7 +55,7 @@ export const followerReads: Lesson = {
           },
         },
         hint: 'Which servers know that x=2 is committed?',
-        decidingMarker: 'stale',
+        playUntilMarker: 'stale',
         observationQuestion: {
           text: 'C1 sent its next read to S3. Which values did its two reads return?',
           answers: [{ text: 'First 1, then 2.' }, { text: 'First 2, then 1.', right: true }, { text: '2 both times.' }],
@@ -68,7 +68,7 @@ export const followerReads: Lesson = {
           caption:
             'When C1 got 2, neither follower had applied x=2. S2 did so soon after, but C1’s next read went to S3.',
           focus: { views: ['timeline'], servers: [1, 2, 3], clients: [1], fields: ['lastApplied'] },
-          since: 'slow',
+          pictureStartMarker: 'slow',
         },
       },
     },
@@ -76,7 +76,7 @@ export const followerReads: Lesson = {
       id: 'monotonic',
       run: 'monotonic',
       startMarker: 'reads-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Monotonic reads guarantee that a client does not read older state than it has already seen ' +
         '(dissertation §6.4.1). Each response includes the server’s last applied index, and each request ' +
@@ -92,7 +92,7 @@ export const followerReads: Lesson = {
           fields: ['stateMachine'],
           messages: [{ type: 'ClientResponse', fields: ['index'] }],
         },
-        since: 'slow',
+        pictureStartMarker: 'slow',
       },
       question: {
         text: 'C1 and C3 both read x from S3. Which values do they get?',
@@ -114,7 +114,7 @@ export const followerReads: Lesson = {
           ],
         },
         hint: 'Which index does C3 include in its request?',
-        decidingMarker: 'fresh',
+        playUntilMarker: 'fresh',
         observationQuestion: {
           text: 'Which client had to wait for S3 to catch up?',
           answers: [{ text: 'C1.', right: true }, { text: 'C3.' }, { text: 'Both clients.' }],
@@ -138,7 +138,7 @@ export const followerReads: Lesson = {
       id: 'follower',
       run: 'follower',
       startMarker: 'asked',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'A follower can also serve linearizable reads (dissertation §6.4). In a follower read, the follower ' +
         'requests a readIndex from the leader and responds once it has applied the log up to that index (RI-5). ' +
@@ -148,7 +148,7 @@ export const followerReads: Lesson = {
         headline: 'Followers ask their leader for a readIndex',
         caption: 'C1 reads x from S2, and C2 reads x from S4.',
         focus: { views: ['cluster'], clients: [1, 2] },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
       question: {
         text: 'Which servers return a value to a client while the network is partitioned? Select all that apply.',
@@ -176,7 +176,7 @@ export const followerReads: Lesson = {
           },
         },
         hint: 'What must a leader do before it provides a readIndex?',
-        decidingMarker: 'waits',
+        playUntilMarker: 'waits',
         observationQuestion: {
           text: 'What did C2’s read return?',
           answers: [{ text: 'Nothing yet.' }, { text: '1.' }, { text: '2.', right: true }],
@@ -218,7 +218,7 @@ export const followerReads: Lesson = {
             { type: 'ReadIndexResponse', fields: ['readIndex'] },
           ],
         },
-        since: 'asked',
+        pictureStartMarker: 'asked',
       },
     },
   ],

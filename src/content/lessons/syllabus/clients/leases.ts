@@ -28,7 +28,7 @@ export const leases: Lesson = {
       id: 'lease',
       run: 'accurateClocks',
       startMarker: 'parted',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
         'acknowledges a heartbeat, the leader holds a lease: a period in which it expects no other leader to be ' +
@@ -39,7 +39,7 @@ export const leases: Lesson = {
           'A lease is a period in which S1 expects followers to ignore RequestVote after its heartbeat (leader stickiness). All clocks are accurate.',
         introduces: ['lease', 'leader stickiness'],
         focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
       question: {
         text: 'What happens when C1 immediately reads x from S1?',
@@ -62,7 +62,7 @@ export const leases: Lesson = {
           ],
         },
         hint: 'How soon can the other servers elect a new leader?',
-        decidingMarker: 'leased',
+        playUntilMarker: 'leased',
         observationQuestion: {
           text: 'Which server was the leader on the majority side when S1 responded?',
           answers: [{ text: 'S3.' }, { text: 'No server.', right: true }],
@@ -75,7 +75,7 @@ export const leases: Lesson = {
           headline: 'No leader can be elected during S1’s lease',
           caption:
             'The followers ignore RequestVote until after the lease expires, so S1 can respond without contacting them.',
-          since: 'parted',
+          pictureStartMarker: 'parted',
         },
       },
     },
@@ -90,14 +90,14 @@ export const leases: Lesson = {
         caption:
           'S1 falls back to ReadIndex for the second read. It reaches no majority, so C1 waits instead of getting a stale value.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
     },
     {
       id: 'slow',
       run: 'slowLeaderClock',
       startMarker: 'x-is-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'This run has the same partition, but S1’s clock has been running at a quarter of normal speed since the ' +
         'partition began. About 240 ms have passed, and the write x=2 has completed on S3.',
@@ -105,7 +105,7 @@ export const leases: Lesson = {
         headline: 'S1’s clock runs at a quarter of normal speed',
         caption: 'S1’s clock has been slow since the partition began.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
       question: {
         text: 'Which servers now believe that they hold a lease? Select all that apply.',
@@ -132,7 +132,7 @@ export const leases: Lesson = {
           },
         },
         hint: 'How much time has passed according to S1’s clock?',
-        decidingMarker: 'stale',
+        playUntilMarker: 'stale',
         observationQuestion: {
           text: 'C1 read x from S1. What did the read return?',
           answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'Nothing yet.' }],
@@ -143,7 +143,7 @@ export const leases: Lesson = {
         answerSlide: {
           headline: 'A slow clock causes a stale read at S1',
           caption: 'S1 still uses its lease after S3 is elected, so C1 reads x=1 although the write x=2 has completed.',
-          since: 'parted',
+          pictureStartMarker: 'parted',
         },
       },
     },
@@ -151,7 +151,7 @@ export const leases: Lesson = {
       id: 'fast',
       run: 'fastFollowerClocks',
       startMarker: 'stale',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'In this run, S1’s clock is accurate, but the followers’ clocks run at four times normal speed. Leader ' +
         'stickiness ends too early, so the followers elect a new leader during S1’s lease, and C1 again reads ' +
@@ -161,14 +161,14 @@ export const leases: Lesson = {
         caption:
           'The followers’ clocks end leader stickiness too early, so S2 is elected while S1’s lease is still valid.',
         focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
     },
     {
       id: 'paused',
       run: 'paused',
       startMarker: 'stale',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'A clock that stops causes the same problem. In this run, S1 was paused together with its clock, like a ' +
         'suspended virtual machine. When S1 resumed, its lease still appeared valid, so it returned the stale ' +
@@ -178,14 +178,14 @@ export const leases: Lesson = {
         caption:
           'S1 was paused together with its clock, like a suspended virtual machine. When S1 resumes, its lease still appears valid.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        since: 'stands',
+        pictureStartMarker: 'stands',
       },
     },
     {
       id: 'stalled',
       run: 'stalled',
       startMarker: 'expired',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'In this run, S1 stalled for the same length of time, but its clock kept running. S1 sees that its ' +
         'lease has expired, so it makes C1 wait. The dissertation lists garbage collection pauses as a threat to ' +
@@ -196,14 +196,14 @@ export const leases: Lesson = {
         caption:
           'S1’s clock keeps running, so S1 sees that its lease has expired. A garbage collection pause is still a threat to a clock that stops with the process.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
-        since: 'stands',
+        pictureStartMarker: 'stands',
       },
     },
     {
       id: 'disloyal',
       run: 'withoutStickiness',
       startMarker: 'campaigns',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'In this run, every clock is accurate, but S1 uses a lease even though leader stickiness is turned off. ' +
         'S2’s reply has just renewed the lease. S3 has lost its link to S1 and starts an election.',
@@ -216,7 +216,7 @@ export const leases: Lesson = {
           clients: [],
           messages: [{ type: 'RequestVote', to: 2 }],
         },
-        since: 'campaigns',
+        pictureStartMarker: 'campaigns',
       },
       question: {
         text: 'Which servers will be leaders after S3 receives S2’s reply? Select all that apply.',
@@ -244,7 +244,7 @@ export const leases: Lesson = {
           },
         },
         hint: 'Do the rules in Figure 2 of the paper give S2 any reason to deny its vote?',
-        decidingMarker: 's3-leads',
+        playUntilMarker: 's3-leads',
         observationQuestion: {
           text: 'What did S2 do?',
           answers: [{ text: 'It voted for S3.', right: true }, { text: 'It ignored S3.' }],
@@ -261,7 +261,7 @@ export const leases: Lesson = {
             clients: [],
             messages: [{ type: 'RequestVote', to: 2 }, { type: 'RequestVoteResponse' }],
           },
-          since: 'campaigns',
+          pictureStartMarker: 'campaigns',
         },
       },
     },
@@ -273,14 +273,14 @@ export const leases: Lesson = {
         headline: 'A stale read occurs without any clock drift',
         caption: 'C2 writes x=2 through S3. S1 still holds its lease, so it returns the old value to C1.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        since: 'campaigns',
+        pictureStartMarker: 'campaigns',
       },
     },
     {
       id: 'restarted',
       run: 'restarted',
       startMarker: 'stale',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'A follower that restarts forgets when it last heard from the leader. In this run, S2 restarted and ' +
         'immediately voted for S3, which caused another stale read. To keep leases safe, a restarted server must ' +
@@ -290,14 +290,14 @@ export const leases: Lesson = {
         caption:
           'S2 restarts and immediately votes for S3 during S1’s lease. To keep leases safe, a restarted server must wait 150 ms before it votes.',
         focus: { views: ['timeline'], servers: [1, 2, 3], clients: [2, 1], fields: ['votedFor'] },
-        since: 'restarted',
+        pictureStartMarker: 'restarted',
       },
     },
     {
       id: 'summary',
       run: 'accurateClocks',
       startMarker: 'x-is-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'A lease saves a round of heartbeats on every read, but it depends on bounded clock drift and on leader ' +
         'stickiness, even across restarts. A leadership transfer, in which the leader tells a follower to start ' +
@@ -308,7 +308,7 @@ export const leases: Lesson = {
         caption:
           'That requires bounded clock drift, and leader stickiness even across restarts. ReadIndex depends on neither assumption.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
     },
   ],

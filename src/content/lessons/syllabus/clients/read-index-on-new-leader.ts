@@ -18,7 +18,7 @@ export const readIndexOnNewLeader: Lesson = {
       id: 'crash',
       run: 'ruleDisabled',
       startMarker: 'x-is-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'The link between S1 and S3 is down. S1 and S2 store the write x=2, so it is committed. S1 has reported ' +
         'success to client C2. S1 then crashed before it could send its next heartbeat.',
@@ -59,7 +59,7 @@ export const readIndexOnNewLeader: Lesson = {
           },
         },
         hint: 'The readIndex is S2’s current commitIndex.',
-        decidingMarker: 'stale',
+        playUntilMarker: 'stale',
         observationQuestion: {
           text: 'What did C1’s read return?',
           answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'Nothing yet.' }],
@@ -83,13 +83,13 @@ export const readIndexOnNewLeader: Lesson = {
       id: 'rule',
       run: 'ruleEnabled',
       startMarker: 'held',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'This is the same run, but now a new leader delays reads until an entry from its own term is committed (RI-1). C1’s read has reached S2, and S2 is delaying it.',
       slide: {
         headline: 'With the rule on, S2 delays the read',
         caption: 'C1’s read has reached the new leader, S2.',
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex', 'pendingReads'] },
-        since: 'held',
+        pictureStartMarker: 'held',
       },
       modelCheckerClaims: ['earlier-entries-commit-indirectly'],
       question: {
@@ -110,7 +110,7 @@ export const readIndexOnNewLeader: Lesson = {
           },
         },
         hint: 'For which entries does the commit rule let a leader count replicas?',
-        decidingMarker: 'commits',
+        playUntilMarker: 'commits',
         observationQuestion: {
           text: 'How did S2’s commitIndex change?',
           answers: [
@@ -149,7 +149,7 @@ export const readIndexOnNewLeader: Lesson = {
           fields: ['pendingReads'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        since: 's2-leads',
+        pictureStartMarker: 's2-leads',
       },
     },
   ],

@@ -23,7 +23,7 @@ export const readIndexLesson: Lesson = {
       id: 'log',
       run: 'log',
       startMarker: 'x-is-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'S1 and S2 are again partitioned from the other servers, and the write x=2 has completed on the new ' +
         'leader, S3. The simplest way to prevent stale reads is to send each read through the log. The leader ' +
@@ -32,7 +32,7 @@ export const readIndexLesson: Lesson = {
         headline: 'A read can go through the log like a write',
         caption: 'Each leader appends the read to its log. C1 will read x from S1, and C2 from S3.',
         focus: { views: ['logs'], clients: [1, 2] },
-        since: 'x-is-2',
+        pictureStartMarker: 'x-is-2',
       },
       question: {
         text: 'Which leaders respond while the network is partitioned? Select all that apply.',
@@ -56,7 +56,7 @@ export const readIndexLesson: Lesson = {
           },
         },
         hint: 'Which leader can replicate an entry to a majority?',
-        decidingMarker: 'served',
+        playUntilMarker: 'served',
         observationQuestion: {
           text: 'What happened to the read that S1 received?',
           answers: [
@@ -85,7 +85,7 @@ export const readIndexLesson: Lesson = {
       id: 'read-index',
       run: 'readIndex',
       startMarker: 'noted',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). C1’s read has just reached ' +
         'S1, which records its current commitIndex as the readIndex (RI-2) and sends a round of heartbeats. If a ' +
@@ -101,7 +101,7 @@ export const readIndexLesson: Lesson = {
           clients: [1],
           messages: [{ type: 'ClientRequest' }, { type: 'AppendEntries', from: 1 }],
         },
-        since: 'x-is-2',
+        pictureStartMarker: 'x-is-2',
       },
       question: {
         text: 'What does C1 receive while the network is partitioned?',
@@ -123,7 +123,7 @@ export const readIndexLesson: Lesson = {
           ],
         },
         hint: 'Which servers can S1 reach?',
-        decidingMarker: 'waits',
+        playUntilMarker: 'waits',
         observationQuestion: {
           text: 'Which followers replied to S1?',
           answers: [{ text: 'None of them.' }, { text: 'Just S2.', right: true }, { text: 'All four.' }],
@@ -145,7 +145,7 @@ export const readIndexLesson: Lesson = {
         headline: 'C2 reads x from S3 with ReadIndex',
         caption: 'S3’s log has four entries.',
         focus: { views: ['logs'], servers: [3, 4, 5], clients: [2] },
-        since: 'waits',
+        pictureStartMarker: 'waits',
       },
       question: {
         text: 'What will S3’s log be when C2 receives its response? Enter the term of each entry.',
@@ -168,7 +168,7 @@ export const readIndexLesson: Lesson = {
           },
         },
         hint: 'Does a heartbeat carry any entries?',
-        decidingMarker: 'served',
+        playUntilMarker: 'served',
         observationQuestion: {
           text: 'What did S3 wait for before it responded?',
           answers: [
@@ -207,14 +207,14 @@ export const readIndexLesson: Lesson = {
           clients: [1],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        since: 'x-is-2',
+        pictureStartMarker: 'x-is-2',
       },
     },
     {
       id: 'without',
       run: 'unconfirmed',
       startMarker: 'stale',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'This run turns off the heartbeat round in ReadIndex (RI-3), and S1 returns a stale value again. Nothing ' +
         'in S1’s own state shows that S1 has been replaced as leader.',
@@ -222,14 +222,14 @@ export const readIndexLesson: Lesson = {
         headline: 'Without the heartbeat round, the read is stale',
         caption: 'Nothing in S1’s own state shows that S1 has been replaced as leader.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
     },
     {
       id: 'summary',
       run: 'readIndex',
       startMarker: 'served',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'In both read modes, the leader must hear from a majority after the read arrives (§8). Replies to earlier ' +
         'heartbeats are not enough, because a new leader may have been elected since then. Neither read mode ' +
@@ -250,7 +250,7 @@ export const readIndexLesson: Lesson = {
             { type: 'AppendEntriesResponse', to: 3, only: 'delivered' },
           ],
         },
-        since: 'waits',
+        pictureStartMarker: 'waits',
       },
     },
   ],

@@ -27,7 +27,7 @@ export const retriesAndSessions: Lesson = {
       id: 'lost',
       run: 'withoutSessions',
       startMarker: 'lost',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. S1 executed the ' +
         'command, but its response was lost. To C1, a lost response looks exactly like a lost request.',
@@ -41,7 +41,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['stateMachine', 'lastApplied'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        since: 'sent',
+        pictureStartMarker: 'sent',
       },
     },
     {
@@ -58,7 +58,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['stateMachine'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        since: 'sent',
+        pictureStartMarker: 'sent',
       },
       question: {
         text: 'Which value of x will C1 receive in the response?',
@@ -81,7 +81,7 @@ export const retriesAndSessions: Lesson = {
           },
         },
         hint: 'Does S2 have any way to distinguish a retry from a new command?',
-        decidingMarker: 'twice',
+        playUntilMarker: 'twice',
         observationQuestion: {
           text: 'How many times does x+1 appear in S2’s log?',
           answers: [{ text: 'Not at all.' }, { text: 'Once.' }, { text: 'Twice.', right: true }],
@@ -99,7 +99,7 @@ export const retriesAndSessions: Lesson = {
             clients: [1],
             fields: ['stateMachine'],
           },
-          since: 's2-leads',
+          pictureStartMarker: 's2-leads',
         },
       },
     },
@@ -107,7 +107,7 @@ export const retriesAndSessions: Lesson = {
       id: 'session',
       run: 'session',
       startMarker: 'again',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Client sessions prevent duplicate execution (§8, dissertation §6.3). In this run, C1 registered a ' +
         'session in entry 2 (CL-2), and it gives each command a sequence number. When a server applies a ' +
@@ -125,7 +125,7 @@ export const retriesAndSessions: Lesson = {
           entries: [{ index: 4 }, { index: 6 }],
           fields: ['sessions'],
         },
-        since: 'again',
+        pictureStartMarker: 'again',
       },
       question: {
         text: 'Which entry’s execution produced the response? Click it in S2’s log.',
@@ -139,7 +139,7 @@ export const retriesAndSessions: Lesson = {
           },
         },
         hint: 'Which entry changed x to 1?',
-        decidingMarker: 'once',
+        playUntilMarker: 'once',
         observationQuestion: {
           text: 'The command x+1 appears twice in S2’s log. Which value did C1 receive?',
           answers: [{ text: '1.', right: true }, { text: '2.' }],
@@ -164,7 +164,7 @@ export const retriesAndSessions: Lesson = {
       id: 'two-copies',
       run: 'duplicateEntries',
       startMarker: 'again',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Why doesn’t the leader simply check for duplicates when a request arrives? In this run, the retry ' +
         'arrives before S1 has applied the original request, so the session has no record of that sequence ' +
@@ -179,13 +179,13 @@ export const retriesAndSessions: Lesson = {
           entries: [{ index: 4 }, { index: 5 }],
           fields: ['lastApplied', 'sessions'],
         },
-        since: 'again',
+        pictureStartMarker: 'again',
       },
     },
     {
       id: 'at-applying',
       startMarker: 'end',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Servers therefore check for duplicates when they apply an entry. Every server executes the command in ' +
         'entry 4 and skips the duplicate in entry 5.',
@@ -199,7 +199,7 @@ export const retriesAndSessions: Lesson = {
       id: 'snapshot',
       run: 'snapshot',
       startMarker: 'once',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Sessions are part of the state machine, so a snapshot includes them (CL-6). In this run, S3 received a ' +
         'snapshot instead of the original x+1 entry, and it still recognized the retry as a duplicate.',
@@ -208,14 +208,14 @@ export const retriesAndSessions: Lesson = {
         caption:
           'S3 received a snapshot, a saved copy of the state machine, instead of the original x+1 entry. It still recognizes the retry as a duplicate.',
         focus: { views: ['logs'], servers: [3], entries: [{ index: 6 }], fields: ['stateMachine', 'sessions'] },
-        since: 'once',
+        pictureStartMarker: 'once',
       },
     },
     {
       id: 'expired',
       run: 'expired',
       startMarker: 'expired',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Sessions use memory, so old sessions eventually expire (CL-5). In this run, the servers have room for a ' +
         'single session. The response to C1 has been lost again, and C2’s new session has since evicted C1’s ' +
@@ -230,7 +230,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['sessions'],
           messages: [{ type: 'ClientResponse', only: 'lost' }],
         },
-        since: 'sent',
+        pictureStartMarker: 'sent',
       },
       question: {
         text: 'What will C1 learn about its command when it retries?',
@@ -251,7 +251,7 @@ export const retriesAndSessions: Lesson = {
           ],
         },
         hint: 'What information do the servers still have about C1?',
-        decidingMarker: 'refused',
+        playUntilMarker: 'refused',
         observationQuestion: {
           text: 'What response did C1 receive?',
           answers: [
@@ -273,7 +273,7 @@ export const retriesAndSessions: Lesson = {
             fields: ['sessions'],
             messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
           },
-          since: 'sent',
+          pictureStartMarker: 'sent',
         },
       },
     },
@@ -281,7 +281,7 @@ export const retriesAndSessions: Lesson = {
       id: 'summary',
       run: 'session',
       startMarker: 'once',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'A client can safely retry a command if it uses the same session and the same sequence number. If the ' +
         'client receives a result, the command was executed exactly once. Without a result, the command may have ' +
@@ -297,7 +297,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['sessions', 'stateMachine'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        since: 'sent',
+        pictureStartMarker: 'sent',
       },
     },
   ],

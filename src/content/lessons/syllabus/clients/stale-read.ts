@@ -18,7 +18,7 @@ export const staleRead: Lesson = {
       id: 'bars',
       run: 'main',
       startMarker: 'overlap',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
         'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
@@ -27,7 +27,7 @@ export const staleRead: Lesson = {
         headline: 'A read overlaps a write',
         caption: 'Each bar runs from a request to its response. The key x had no value before this write.',
         focus: { views: ['timeline'], servers: [], clients: [1, 2], spacing: 'events' },
-        since: 'overlap',
+        pictureStartMarker: 'overlap',
       },
       question: {
         text: 'Which result would be correct for C2’s read?',
@@ -52,7 +52,7 @@ export const staleRead: Lesson = {
           ],
         },
         hint: 'Can the two clients tell which request was processed first?',
-        decidingMarker: 'x-is-1',
+        playUntilMarker: 'x-is-1',
         observationQuestion: {
           text: 'Which client received its response first?',
           answers: [{ text: 'C1, the writer.' }, { text: 'C2, the reader.', right: true }],
@@ -63,7 +63,7 @@ export const staleRead: Lesson = {
         answerSlide: {
           headline: 'Overlapping operations can take effect in any order',
           caption: 'In this run, the read took effect first, so it returned “no value”.',
-          since: 'overlap',
+          pictureStartMarker: 'overlap',
         },
       },
     },
@@ -81,7 +81,7 @@ export const staleRead: Lesson = {
           'A history is linearizable if each operation appears to take effect on a single copy of the data at one instant between its request and its response.',
         introduces: ['linearizability'],
         focus: { views: ['timeline'], servers: [], clients: [1, 2] },
-        since: 'overlap',
+        pictureStartMarker: 'overlap',
       },
       speakerNotes:
         'A history consists of the requests and responses and the times at which they occurred. Point out that ' +
@@ -111,7 +111,7 @@ export const staleRead: Lesson = {
         caption:
           'S3 is now the leader of term 2, and S1 has not responded. The write x=5 may take effect later, or not at all.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
     },
     {
@@ -151,7 +151,7 @@ export const staleRead: Lesson = {
           },
         },
         hint: 'Which entries has S1 applied?',
-        decidingMarker: 'stale',
+        playUntilMarker: 'stale',
         observationQuestion: {
           text: 'Which server did S1 contact before it responded?',
           answers: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'No server.', right: true }],
@@ -168,7 +168,7 @@ export const staleRead: Lesson = {
             clients: [2, 1],
             fields: ['stateMachine'],
           },
-          since: 'unknown',
+          pictureStartMarker: 'unknown',
         },
       },
     },
@@ -183,7 +183,7 @@ export const staleRead: Lesson = {
         caption:
           'The write x=2 ends before the read begins. Wherever you place the linearization points, the read comes after the write, so it must not return 1.',
         focus: { views: ['timeline'], servers: [], clients: [2, 1] },
-        since: 'unknown',
+        pictureStartMarker: 'unknown',
       },
     },
     {
@@ -216,7 +216,7 @@ export const staleRead: Lesson = {
           ],
         },
         hint: 'Did the read change any log?',
-        decidingMarker: 'repaired',
+        playUntilMarker: 'repaired',
         observationQuestion: {
           text: 'Which entry did S1 delete from its log?',
           answers: [
@@ -237,7 +237,7 @@ export const staleRead: Lesson = {
     {
       id: 'your-turn',
       startMarker: 'x-is-2',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'The run is now back at the point where the write x=2 has just completed. Even on the majority side of ' +
         'the partition, some servers have not applied x=2 yet. Try to get a stale read from one of those servers.',
@@ -245,7 +245,7 @@ export const staleRead: Lesson = {
         headline: 'Followers lag even on the majority side',
         caption: 'The write x=2 has completed, but S4 and S5 have not applied it yet.',
         focus: { views: ['logs'], servers: [3, 4, 5], clients: [1], fields: ['stateMachine'] },
-        since: 'x-is-2',
+        pictureStartMarker: 'x-is-2',
       },
       task: {
         instruction:
@@ -259,7 +259,7 @@ export const staleRead: Lesson = {
     {
       id: 'summary',
       startMarker: 'stale',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Linearizability requires a read to reflect every write that completed before the read began. A leader ' +
         'may have been replaced without knowing it, so it is not safe for a leader to serve reads from its state ' +
@@ -269,7 +269,7 @@ export const staleRead: Lesson = {
         caption:
           'A leader may have been replaced without knowing it, so reading from its state machine without further checks is not safe.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
-        since: 'parted',
+        pictureStartMarker: 'parted',
       },
     },
   ],

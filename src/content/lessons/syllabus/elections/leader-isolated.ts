@@ -19,12 +19,12 @@ export const leaderIsolated: Lesson = {
       id: 'two-committed',
       run: 'isolated',
       startMarker: 'two-committed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
       slide: {
         headline: 'All five servers store two committed entries',
         caption: 'S1 is the leader of term 1, and every server knows that entries 1 and 2 are committed.',
-        since: 'two-committed',
+        pictureStartMarker: 'two-committed',
         focus: { views: ['logs'], fields: ['commitIndex'] },
       },
     },
@@ -65,7 +65,7 @@ export const leaderIsolated: Lesson = {
           },
         },
         hint: 'How many servers can store the three new entries?',
-        decidingMarker: 'three-more',
+        playUntilMarker: 'three-more',
         observationQuestion: {
           text: 'What did S1 do with the three writes?',
           answers: [
@@ -101,7 +101,7 @@ export const leaderIsolated: Lesson = {
         caption:
           'S2 stops receiving heartbeats and wins with votes from S3 and S4. S1 still considers itself the leader.',
         focus: { views: ['cluster'] },
-        since: 'three-more',
+        pictureStartMarker: 'three-more',
       },
       speakerNotes:
         'Two servers are now labeled as leaders. Ask whether this is a bug. Raft allows two leaders as long as their terms differ.',
@@ -110,7 +110,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 'both-sides',
       startMarker: 'both-sides',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S2 accepts two new writes as entries 3 and 4. Four servers store these entries, so both entries are committed.',
       slide: {
         headline: 'S2’s entries 3 and 4 are committed',
@@ -136,7 +136,7 @@ export const leaderIsolated: Lesson = {
           servers: [1, 2],
           messages: [{ type: 'AppendEntries', from: 2, to: 1, only: 'inFlight' }],
         },
-        since: 'healed',
+        pictureStartMarker: 'healed',
       },
       question: {
         text: 'What will S1’s log be after S2’s AppendEntries arrives? Enter the term of each entry.',
@@ -176,7 +176,7 @@ export const leaderIsolated: Lesson = {
           },
         },
         hint: 'Find the first index at which the two logs differ.',
-        decidingMarker: 's1-follows',
+        playUntilMarker: 's1-follows',
         observationQuestion: {
           text: 'Which entries did S1 delete?',
           answers: [{ text: 'Entries 1 to 5.' }, { text: 'Entries 3 to 5.', right: true }, { text: 'None.' }],
@@ -201,7 +201,7 @@ export const leaderIsolated: Lesson = {
         caption:
           'A leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
         focus: { views: ['cluster'], servers: [1], clients: [1], messages: [{ type: 'ClientResponse', from: 1 }] },
-        since: 's1-follows',
+        pictureStartMarker: 's1-follows',
       },
       modelCheckerClaims: [],
     },
@@ -212,7 +212,7 @@ export const leaderIsolated: Lesson = {
         headline: 'Raft does not merge logs after a partition',
         caption: 'The committed entries survived. The three entries that only S1 stored were deleted.',
         focus: { views: ['logs'] },
-        since: 'both-sides',
+        pictureStartMarker: 'both-sides',
       },
       modelCheckerClaims: ['committed-entries-never-conflict'],
     },

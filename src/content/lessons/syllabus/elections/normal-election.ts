@@ -59,7 +59,7 @@ export const normalElection: Lesson = {
           },
         },
         hint: 'The ring around each server shows how much time is left on its election timer.',
-        decidingMarker: 'candidate',
+        playUntilMarker: 'candidate',
         observationQuestion: {
           text: 'What caused S4 to become a candidate?',
           answers: [
@@ -84,7 +84,7 @@ export const normalElection: Lesson = {
         headline: 'S4 votes for itself and requests votes',
         caption: 'S4 increments its currentTerm to 1 and sends RequestVote to all the other servers in parallel.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', fields: ['term'] }], fields: ['votedFor'] },
-        since: 'nearly',
+        pictureStartMarker: 'nearly',
       },
     },
     {
@@ -101,7 +101,7 @@ export const normalElection: Lesson = {
           messages: [{ type: 'RequestVote', to: 5, fields: ['term'] }],
           fields: ['votedFor'],
         },
-        since: 'nearly',
+        pictureStartMarker: 'nearly',
       },
       speakerNotes:
         'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up-to-date as its own.',
@@ -130,7 +130,7 @@ export const normalElection: Lesson = {
           },
         },
         hint: 'A majority of five is three, and S4 has already voted for itself.',
-        decidingMarker: 'third-vote',
+        playUntilMarker: 'third-vote',
         observationQuestion: {
           text: 'How many votes did S4 have when it became leader?',
           answers: [
@@ -158,7 +158,7 @@ export const normalElection: Lesson = {
         headline: 'The last two votes change nothing',
         caption: 'The votes from S1 and S3 arrive after S4 has already won.',
         focus: { views: ['cluster'], servers: [1, 3, 4], messages: [{ type: 'RequestVoteResponse' }] },
-        since: 'third-vote',
+        pictureStartMarker: 'third-vote',
       },
     },
     {
@@ -168,7 +168,7 @@ export const normalElection: Lesson = {
         headline: 'The leader sends periodic heartbeats',
         caption: 'No timeout is longer than 300 ms, and nothing fails.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries' }], fields: ['electionTimer'] },
-        since: 'all-voted',
+        pictureStartMarker: 'all-voted',
       },
       question: {
         text: 'How many new elections will start in the next 350 ms?',
@@ -196,7 +196,7 @@ export const normalElection: Lesson = {
           ],
         },
         hint: 'Watch what happens to a follower’s election timer ring when a heartbeat arrives.',
-        decidingMarker: 'quiet',
+        playUntilMarker: 'quiet',
         observationQuestion: {
           text: 'Which term are the servers in now?',
           answers: [
@@ -218,14 +218,14 @@ export const normalElection: Lesson = {
             fields: ['electionTimer'],
             spacing: 'time',
           },
-          since: 'late-votes',
+          pictureStartMarker: 'late-votes',
         },
       },
     },
     {
       id: 'summary',
       startMarker: 'third-vote',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Election timeouts determine which server becomes a candidate first, and a majority vote determines which candidate becomes leader. The next lesson shows what happens when two servers become candidates at the same time.',
       slide: {
         headline: 'A timeout starts an election, and a majority ends it',
@@ -236,7 +236,7 @@ export const normalElection: Lesson = {
           servers: [5, 4, 2],
           messages: [{ type: 'RequestVote' }, { type: 'RequestVoteResponse' }],
         },
-        since: 'nearly',
+        pictureStartMarker: 'nearly',
       },
     },
   ],

@@ -81,7 +81,7 @@ export const randomTimeouts: Lesson = {
           },
         },
         hint: 'Compare the election timer rings of the four followers.',
-        decidingMarker: 'all-ask',
+        playUntilMarker: 'all-ask',
         observationQuestion: {
           text: 'Which server did S2 vote for?',
           answers: [
@@ -107,7 +107,7 @@ export const randomTimeouts: Lesson = {
         headline: 'Four candidates each need three votes',
         caption: 'Every message takes exactly the same time to arrive.',
         focus: { views: ['cluster'], fields: ['electionTimer'] },
-        since: 'all-ask',
+        pictureStartMarker: 'all-ask',
       },
       question: {
         text: 'When will the four remaining servers elect a leader?',
@@ -145,7 +145,7 @@ export const randomTimeouts: Lesson = {
           ],
         },
         hint: 'Will anything be different when term 3 starts?',
-        decidingMarker: 'term-3',
+        playUntilMarker: 'term-3',
         observationQuestion: {
           text: 'How did term 2 end?',
           answers: [
@@ -160,7 +160,7 @@ export const randomTimeouts: Lesson = {
           headline: 'With equal timeouts, the split vote repeats',
           caption: 'No server gets a head start.',
           focus: { views: ['timeline'] },
-          since: 'together',
+          pictureStartMarker: 'together',
         },
       },
       speakerNotes: 'Pause here, and ask students what they would change before the next step reveals the fix.',
@@ -169,13 +169,13 @@ export const randomTimeouts: Lesson = {
     {
       id: 'try',
       startMarker: 'term-4',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Term 3 has also ended in a split vote. Try to break the tie yourself by making the election timeouts random again.',
       slide: {
         headline: 'Term 3 also ends in a split vote',
         caption: 'Break the tie by making the election timeouts random again.',
         focus: { views: ['timeline'] },
-        since: 'together',
+        pictureStartMarker: 'together',
       },
       task: {
         instruction: 'Raise “Maximum election timeout” above 150 ms, and let the simulation run.',
@@ -188,27 +188,27 @@ export const randomTimeouts: Lesson = {
       id: 'chance',
       run: 'random',
       startMarker: 'tie-broken',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, the maximum is 300 ms again. With randomized election timeouts, one server timed out early enough that its RequestVote RPCs arrived while a majority could still vote for it. Raft relies on this randomness to make split votes rare and to resolve them quickly (§5.2, rule EL-2).',
       slide: {
         headline: 'Random timeouts break the tie',
         caption:
           'The servers pick different timeouts again. S4 times out first, and its requests arrive while a majority can still vote for it.',
         focus: { views: ['timeline'] },
-        since: 'together',
+        pictureStartMarker: 'together',
       },
     },
     {
       id: 'how-much',
       startMarker: 'term-5',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in the top graph of Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
       slide: {
         headline: 'A wider range means fewer ties but longer waits',
         caption:
           'These timeouts were picked between 150 and 300 ms. The experiment in Figure 16 of the paper measures the trade-off for six ranges.',
         focus: { views: ['timeline'], servers: [1, 2, 4, 5], fields: ['electionTimer'] },
-        since: 'term-5',
+        pictureStartMarker: 'term-5',
       },
       relatedPage: 'experiment',
       speakerNotes:

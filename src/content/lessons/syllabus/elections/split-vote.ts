@@ -79,7 +79,7 @@ export const splitVote: Lesson = {
           ],
         },
         hint: 'Count the servers that have not voted in term 1 yet.',
-        decidingMarker: 'nobody-wins',
+        playUntilMarker: 'nobody-wins',
         observationQuestion: {
           text: 'How did S4 respond when S1 asked for its vote?',
           answers: [
@@ -110,7 +110,7 @@ export const splitVote: Lesson = {
         headline: 'S1 and S3 remain candidates until they time out',
         caption: 'Each candidate picked a new random timeout when it started its election.',
         focus: { views: ['cluster'], fields: ['electionTimer'] },
-        since: 'nobody-wins',
+        pictureStartMarker: 'nobody-wins',
       },
     },
     {
@@ -146,7 +146,7 @@ export const splitVote: Lesson = {
           },
         },
         hint: 'Which server’s election timer ring is almost empty?',
-        decidingMarker: 'term-2-led',
+        playUntilMarker: 'term-2-led',
         observationQuestion: {
           text: 'In which term did S1 become leader?',
           answers: [
@@ -173,7 +173,7 @@ export const splitVote: Lesson = {
         headline: 'A split vote only delays the election',
         caption: 'Term 1 will never have a leader. The next timeout started term 2, and no log entries were lost.',
         focus: { views: ['timeline'] },
-        since: 'start',
+        pictureStartMarker: 'start',
       },
       modelCheckerClaims: ['a-tie-has-no-leader'],
     },

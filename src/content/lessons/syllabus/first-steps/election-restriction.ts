@@ -24,7 +24,7 @@ export const electionRestriction: Lesson = {
       id: 'committed',
       text: 'S1 is the leader of term 1. Its entry x=1 is committed because S1, S2 and S3 have stored it, and the client knows that the write succeeded. S4 and S5 have not received the entry yet.',
       startMarker: 'done',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'x=1 is committed on three of five servers',
         caption: 'The client knows that the write succeeded. S4 and S5 don’t have the entry yet.',
@@ -91,7 +91,7 @@ export const electionRestriction: Lesson = {
               'S2 and S3 deny their votes because they have x=1 and S5 does not. S1 is down, and S4 votes for S5 because S4’s log is empty too.',
           },
         },
-        decidingMarker: 'all-asked',
+        playUntilMarker: 'all-asked',
         observationQuestion: {
           text: 'How did S2 and S3 handle S5’s RequestVote?',
           answers: [
@@ -179,7 +179,7 @@ export const electionRestriction: Lesson = {
               'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log counts as up-to-date.',
           },
         },
-        decidingMarker: 'all-asked-again',
+        playUntilMarker: 'all-asked-again',
         observationQuestion: {
           text: 'What did S5, the candidate from term 2, do?',
           answers: [
@@ -233,7 +233,7 @@ export const electionRestriction: Lesson = {
       id: 'two-majorities',
       text: 'Look again at S2’s election. The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
       startMarker: 's2-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'The replicas and the voters always overlap',
         caption:
@@ -250,7 +250,7 @@ export const electionRestriction: Lesson = {
       text: 'In this three-server cluster, S1 appended three entries in term 1 that reached no other server, and then crashed. S2 won term 2 and replicated y=5 to S3. Now S2 is down, and S1 has restarted and is a candidate in term 3.',
       run: 'longerLog',
       startMarker: 's1-asks',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'S1 has the longest log, and asks S3 for its vote',
         caption:
@@ -292,7 +292,7 @@ export const electionRestriction: Lesson = {
             },
           ],
         },
-        decidingMarker: 's3-denies',
+        playUntilMarker: 's3-denies',
         observationQuestion: {
           text: 'What did S3 do?',
           answers: [{ text: 'It voted for S1.' }, { text: 'It moved to term 3 but denied its vote.', right: true }],
@@ -328,7 +328,7 @@ export const electionRestriction: Lesson = {
             { server: 3, index: 2 },
           ],
         },
-        since: 's3-asks',
+        pictureStartMarker: 's3-asks',
       },
     },
     {
@@ -336,7 +336,7 @@ export const electionRestriction: Lesson = {
       text: 'An old leader can even finish committing an entry after a new election. Here, S2 has won term 2, and S1 then stores the third copy of x=1 on S3, which is still in term 1. That is safe. The two majorities share a server, which must have stored x=1 before it voted, so the election restriction gave the win to a server with x=1.',
       run: 'oldLeader',
       startMarker: 's1-commits',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'An old leader can safely finish a commit',
         caption:

@@ -24,7 +24,7 @@ export const failureRecovery: Lesson = {
         focus: { views: ['logs'] },
       },
       startMarker: 'all-well',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
     },
     {
       id: 'the-leader-crashes',
@@ -33,7 +33,7 @@ export const failureRecovery: Lesson = {
         headline: 'S1, the leader, has crashed',
         caption: '',
         focus: { views: ['cluster'] },
-        since: 'leader-crashes',
+        pictureStartMarker: 'leader-crashes',
       },
       startMarker: 'leader-crashes',
       question: {
@@ -65,7 +65,7 @@ export const failureRecovery: Lesson = {
             },
           ],
         },
-        decidingMarker: 'next-leader',
+        playUntilMarker: 'next-leader',
         observationQuestion: {
           text: 'What happened first after the crash?',
           answers: [
@@ -81,7 +81,7 @@ export const failureRecovery: Lesson = {
           headline: 'A follower times out and wins an election',
           caption: 'No more heartbeats arrived, so S4’s election timer expired. S4 then won the election for term 2.',
           focus: { views: ['timeline'], servers: [1, 4], fields: ['electionTimer'] },
-          since: 'all-well',
+          pictureStartMarker: 'all-well',
         },
       },
       speakerNotes: 'Point to the clock and ask how long the cluster was without a leader.',
@@ -99,7 +99,7 @@ export const failureRecovery: Lesson = {
           clients: [1],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        since: 'next-leader',
+        pictureStartMarker: 'next-leader',
       },
       startMarker: 'writes-again',
     },
@@ -138,7 +138,7 @@ export const failureRecovery: Lesson = {
             because: 'S4’s next AppendEntries reaches S1 before S1’s election timer expires, so no election starts.',
           },
         },
-        decidingMarker: 'old-leader-follows',
+        playUntilMarker: 'old-leader-follows',
         observationQuestion: {
           text: 'What did S1 receive from S4?',
           answers: [
@@ -197,7 +197,7 @@ export const failureRecovery: Lesson = {
               'Three of the first four AppendEntries messages were lost, but S4 sent x=3 again, and now all five servers have it.',
           },
         },
-        decidingMarker: 'committed-3',
+        playUntilMarker: 'committed-3',
         observationQuestion: {
           text: 'How many followers received x=3 on S4’s first attempt?',
           answers: [{ text: 'One.', right: true }, { text: 'Three.' }, { text: 'All four.' }],
@@ -249,7 +249,7 @@ export const failureRecovery: Lesson = {
         caption:
           'Timeouts, votes and retries handled every failure. An operator has to step in if a majority stays down or a server loses its disk.',
         focus: { views: ['timeline'] },
-        since: 'all-well',
+        pictureStartMarker: 'all-well',
       },
     },
   ],

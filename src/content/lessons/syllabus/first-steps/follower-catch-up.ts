@@ -20,7 +20,7 @@ export const followerCatchUp: Lesson = {
       id: 'level',
       text: 'S1 is the leader. All five servers have stored entry 1, which is committed.',
       startMarker: 'all-have-x',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'All five servers have entry 1',
         caption: 'S1 is the leader, and entry 1 is committed.',
@@ -81,7 +81,7 @@ export const followerCatchUp: Lesson = {
             because: 'Entries flow only from the leader to the followers, and the leader is S1.',
           },
         },
-        decidingMarker: 'entries-arrive',
+        playUntilMarker: 'entries-arrive',
         observationQuestion: {
           text: 'How did entries 2 and 3 reach S5?',
           answers: [
@@ -179,7 +179,7 @@ export const followerCatchUp: Lesson = {
             because: 'S5 does not have entry 4, so it rejects the message and keeps its three entries.',
           },
         },
-        decidingMarker: 'refused',
+        playUntilMarker: 'refused',
         observationQuestion: {
           text: 'What did S5 do with entry 5?',
           answers: [
@@ -218,7 +218,7 @@ export const followerCatchUp: Lesson = {
             { server: 5, index: 5 },
           ],
         },
-        since: 'refused',
+        pictureStartMarker: 'refused',
       },
     },
     {

@@ -84,7 +84,7 @@ export const majorities: Lesson = {
             because: 'Three of the five servers must store x=2, and only S1, S2 and S3 are up.',
           },
         },
-        decidingMarker: 'committed-2',
+        playUntilMarker: 'committed-2',
         observationQuestion: {
           text: 'When did S1 learn that x=2 was committed?',
           answers: [
@@ -157,7 +157,7 @@ export const majorities: Lesson = {
             },
           ],
         },
-        decidingMarker: 'waiting',
+        playUntilMarker: 'waiting',
         observationQuestion: {
           text: 'What happened to x=3?',
           answers: [
@@ -194,7 +194,7 @@ export const majorities: Lesson = {
       text: 'Raft requires more than half of the servers because any two majorities overlap in at least one server. Once a majority has stored an entry, every later majority includes a server that stored that entry. In this new run, S1, S2 and S3 stored x=1. Later, S3, S4 and S5 elected the next leader, so S3 is in both majorities.',
       run: 'overlap',
       startMarker: 's3-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Any two majorities share at least one server',
         caption:

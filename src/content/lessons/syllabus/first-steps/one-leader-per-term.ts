@@ -83,7 +83,7 @@ export const oneLeaderPerTerm: Lesson = {
             },
           ],
         },
-        decidingMarker: 's3-refuses',
+        playUntilMarker: 's3-refuses',
         observationQuestion: {
           text: 'Which candidate has S3’s vote now?',
           answers: [{ text: 'S1.' }, { text: 'S5.', right: true }, { text: 'Both S1 and S5.' }],
@@ -143,7 +143,7 @@ export const oneLeaderPerTerm: Lesson = {
               'Only a candidate can be elected, and the candidates here are S1 and S5. S5 has three votes, and S1 has two.',
           },
         },
-        decidingMarker: 's5-leads',
+        playUntilMarker: 's5-leads',
         observationQuestion: {
           text: 'How many votes did S5 have when it became leader?',
           answers: [
@@ -175,7 +175,7 @@ export const oneLeaderPerTerm: Lesson = {
           'A heartbeat is an AppendEntries message with no entries. Regular heartbeats keep the others from timing out, and S1 goes back to being a follower.',
         introduces: ['heartbeat'],
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 5, only: 'delivered' }] },
-        since: 's5-leads',
+        pictureStartMarker: 's5-leads',
       },
       startMarker: 'all-follow',
     },
@@ -186,7 +186,7 @@ export const oneLeaderPerTerm: Lesson = {
         headline: 'S5, the leader of term 1, has crashed',
         caption: 'S1 will be the first follower to time out.',
         focus: { views: ['cluster'], fields: ['votedFor'] },
-        since: 's5-crashes',
+        pictureStartMarker: 's5-crashes',
       },
       startMarker: 's5-crashes',
       question: {
@@ -214,7 +214,7 @@ export const oneLeaderPerTerm: Lesson = {
             because: 'A new candidate adds one to its current term, and S1’s current term was 1.',
           },
         },
-        decidingMarker: 'next-term',
+        playUntilMarker: 'next-term',
         observationQuestion: {
           text: 'Which servers are in term 2 right now?',
           answers: [
@@ -250,7 +250,7 @@ export const oneLeaderPerTerm: Lesson = {
           fields: ['votedFor'],
           messages: [{ type: 'RequestVoteResponse', to: 1, only: 'delivered', fields: ['term'] }],
         },
-        since: 'next-term',
+        pictureStartMarker: 'next-term',
       },
       startMarker: 's1-leads',
     },

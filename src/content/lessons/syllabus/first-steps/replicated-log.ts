@@ -19,14 +19,14 @@ export const replicatedLog: Lesson = {
       id: 'logs',
       text: 'S1 is the leader of this three-server cluster. Each server keeps a log, a numbered list of entries with one write in each entry. An entry’s position in the log is called its index. All three logs are still empty.',
       startMarker: 'ready',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Each server keeps a log of writes',
         caption:
           'A log is a numbered list of entries, and an entry’s position is called its index. All three logs are still empty.',
         introduces: ['index'],
         focus: { views: ['logs'] },
-        since: 'ready',
+        pictureStartMarker: 'ready',
       },
     },
     {
@@ -61,7 +61,7 @@ export const replicatedLog: Lesson = {
             },
           ],
         },
-        decidingMarker: 'same-order',
+        playUntilMarker: 'same-order',
         observationQuestion: {
           text: 'Which write is at index 1 in S1’s log?',
           answers: [{ text: 'x=1' }, { text: 'x=2', right: true }, { text: 'Both writes' }],
@@ -80,7 +80,7 @@ export const replicatedLog: Lesson = {
             messages: [{ type: 'ClientRequest' }],
             entries: [{ index: 1 }],
           },
-          since: 'ready',
+          pictureStartMarker: 'ready',
         },
       },
       speakerNotes: 'Emphasize that the leader’s log is the only thing that determines the order of the two writes.',
@@ -95,7 +95,7 @@ export const replicatedLog: Lesson = {
         caption: 'The state machine holds the value of x. To apply an entry is to execute its write, in log order.',
         introduces: ['state machine'],
         focus: { views: ['logs'], fields: ['stateMachine'] },
-        since: 'same-order',
+        pictureStartMarker: 'same-order',
       },
       question: {
         text: 'Which entry determines the final value of x? Select that entry in any server’s log.',
@@ -113,7 +113,7 @@ export const replicatedLog: Lesson = {
             because: 'On every server, entry 1 sets x to 2, and then entry 2 sets x to 1.',
           },
         },
-        decidingMarker: 'applied',
+        playUntilMarker: 'applied',
         observationQuestion: {
           text: 'What is the value of x on the three servers now?',
           answers: [
@@ -144,7 +144,7 @@ export const replicatedLog: Lesson = {
           servers: [1, 3],
           messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'inFlight', fields: ['entries'] }],
         },
-        since: 'quiet',
+        pictureStartMarker: 'quiet',
       },
       question: {
         text: 'What will S3’s log be after the duplicate message arrives? Enter the term of each entry.',
@@ -172,7 +172,7 @@ export const replicatedLog: Lesson = {
             because: 'S3 already has entry 1, and it keeps entry 2.',
           },
         },
-        decidingMarker: 'old-message',
+        playUntilMarker: 'old-message',
         observationQuestion: {
           text: 'How did the duplicate message affect S3’s log?',
           answers: [
@@ -205,7 +205,7 @@ export const replicatedLog: Lesson = {
           'Each server applies (executes) the committed entries in order on its state machine, here the value of x. If that is deterministic, all reach the same state.',
         introduces: ['state machine'],
         focus: { views: ['logs'], fields: ['stateMachine'] },
-        since: 'old-message',
+        pictureStartMarker: 'old-message',
       },
       speakerNotes:
         'Make sure that students can explain the term “replicated state machine”. The next lesson shows how the leader is chosen.',

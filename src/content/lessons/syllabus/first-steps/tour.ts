@@ -19,7 +19,7 @@ export const tour: Lesson = {
       id: 'first-election',
       text: 'These five servers form a Raft cluster, and they all start as followers. The ring around each server is its election timer. When the timer expires, that server asks the others to elect it leader.',
       startMarker: 'start',
-      pointsAt: 'play',
+      highlightedControl: 'play',
       task: {
         instruction: 'Press Play, and watch until a leader is elected.',
         completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
@@ -32,7 +32,7 @@ export const tour: Lesson = {
     {
       id: 'crash',
       text: 'Selecting a server shows its state and what you can do to it.',
-      pointsAt: 'leader',
+      highlightedControl: 'leader',
       task: {
         instruction: 'Select the leader, and choose Crash.',
         completedWhen: { condition: 'serverCrashes', args: { server: ANY_SERVER } },
@@ -44,7 +44,7 @@ export const tour: Lesson = {
     {
       id: 'new-leader',
       text: 'Without heartbeats from the leader, a follower’s election timer expires. That follower starts a new term and requests votes from the other servers.',
-      pointsAt: 'play',
+      highlightedControl: 'play',
       task: {
         instruction: 'Press Play again, and watch until a new leader is elected.',
         completedWhen: { condition: 'leaderElected', args: { server: ANY_SERVER } },
@@ -57,7 +57,7 @@ export const tour: Lesson = {
     {
       id: 'restart',
       text: 'Any three of the five servers form a majority, so the cluster keeps working while one server is down.',
-      pointsAt: 'crashedServer',
+      highlightedControl: 'crashedServer',
       task: {
         instruction: 'Select the crashed server, and choose Restart.',
         completedWhen: { condition: 'serverRestarts', args: { server: ANY_SERVER } },
@@ -69,7 +69,7 @@ export const tour: Lesson = {
     {
       id: 'write',
       text: 'Clients send their writes to the leader, which replicates each write to the followers. On a small screen, Write is under Tools.',
-      pointsAt: 'write',
+      highlightedControl: 'write',
       task: {
         instruction: 'Choose Write, send x=1, and watch the leader replicate it.',
         completedWhen: { condition: 'requestEnds', args: { outcome: 'done' } },

@@ -30,7 +30,7 @@ export const unreachableLeader: Lesson = {
         },
       },
       startMarker: 'committed-7',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
     },
     {
       id: 'the-cut',
@@ -40,7 +40,7 @@ export const unreachableLeader: Lesson = {
         caption: 'No message can cross the partition.',
         introduces: ['partition'],
         focus: { views: ['cluster'], fields: ['electionTimer'] },
-        since: 'cut',
+        pictureStartMarker: 'cut',
       },
       startMarker: 'cut',
       question: {
@@ -78,7 +78,7 @@ export const unreachableLeader: Lesson = {
               'No heartbeat crosses the partition to S3, S4 or S5. S2 is on the same side as S1, so S2 receives every heartbeat.',
           },
         },
-        decidingMarker: 'one-round',
+        playUntilMarker: 'one-round',
         observationQuestion: {
           text: 'Which followers received S1’s heartbeats?',
           answers: [{ text: 'None of them.' }, { text: 'Only S2.', right: true }, { text: 'All four.' }],
@@ -100,7 +100,7 @@ export const unreachableLeader: Lesson = {
         caption:
           'S4 votes for itself and sends RequestVote to the other servers. The partition stops two of the four requests.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 4, fields: ['term'] }] },
-        since: 'one-round',
+        pictureStartMarker: 'one-round',
       },
       startMarker: 's4-starts',
       speakerNotes:
@@ -161,7 +161,7 @@ export const unreachableLeader: Lesson = {
             },
           ],
         },
-        decidingMarker: 'not-committed',
+        playUntilMarker: 'not-committed',
         observationQuestion: {
           text: 'Which servers have x=8 in their logs now?',
           answers: [{ text: 'Only S1.' }, { text: 'S1 and S2.', right: true }, { text: 'S1, S2 and S4.' }],
@@ -243,7 +243,7 @@ export const unreachableLeader: Lesson = {
             because: 'S1’s log ends up identical to S4’s: x=7 from term 3, followed by x=9 from term 4.',
           },
         },
-        decidingMarker: 's1-follows',
+        playUntilMarker: 's1-follows',
         observationQuestion: {
           text: 'What happened to x=8 in S1’s log?',
           answers: [
@@ -278,7 +278,7 @@ export const unreachableLeader: Lesson = {
         caption:
           'During the partition, S1 was the leader of term 3 and S4 the leader of term 4. Only S4 could get a new write committed.',
         focus: { views: ['timeline'], servers: [1, 4], fields: ['commitIndex'] },
-        since: 'cut',
+        pictureStartMarker: 'cut',
       },
       startMarker: 'whole-again',
       modelCheckerClaims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],

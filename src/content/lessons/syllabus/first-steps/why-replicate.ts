@@ -27,7 +27,7 @@ export const whyReplicate: Lesson = {
           'Clients send their writes to the leader, the server in charge. The small circle shows its term, a number that grows whenever a server tries to become leader.',
         introduces: ['leader', 'term'],
         focus: { views: ['cluster'], clients: [1] },
-        since: 'leads',
+        pictureStartMarker: 'leads',
       },
     },
     {
@@ -55,7 +55,7 @@ export const whyReplicate: Lesson = {
         headline: 'The only server has crashed',
         caption: 'A client now sends the write x=6.',
         focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
-        since: 'crashed',
+        pictureStartMarker: 'crashed',
       },
       question: {
         text: 'What happens to the write x=6 while S1 is down?',
@@ -79,7 +79,7 @@ export const whyReplicate: Lesson = {
             },
           ],
         },
-        decidingMarker: 'waiting',
+        playUntilMarker: 'waiting',
         observationQuestion: {
           text: 'What happened while S1 was down?',
           answers: [
@@ -112,7 +112,7 @@ export const whyReplicate: Lesson = {
           messages: [{ type: 'ClientResponse' }],
           entries: [{ index: 2 }],
         },
-        since: 'restarted',
+        pictureStartMarker: 'restarted',
       },
       modelCheckerClaims: [],
     },
@@ -121,14 +121,14 @@ export const whyReplicate: Lesson = {
       text: 'Now the service runs on a cluster of three servers. S1 is the leader, and S2 and S3 are called followers. A client sends x=5 to S1.',
       run: 'three',
       startMarker: 'sent',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Three servers: one leader and two followers',
         caption:
           'In this cluster, or group of servers, S2 and S3 are called followers. A client sends x=5 to the leader, S1.',
         introduces: ['follower'],
         focus: { views: ['cluster', 'logs'], clients: [1], messages: [{ type: 'ClientRequest' }] },
-        since: 'leads',
+        pictureStartMarker: 'leads',
       },
       question: {
         text: 'Which servers will store x=5? Select all that apply.',
@@ -165,7 +165,7 @@ export const whyReplicate: Lesson = {
             because: 'Every server has its own log, and S1, S2 and S3 all store x=5.',
           },
         },
-        decidingMarker: 'three-stored',
+        playUntilMarker: 'three-stored',
         observationQuestion: {
           text: 'Which server stored x=5 first?',
           answers: [
@@ -206,7 +206,7 @@ export const whyReplicate: Lesson = {
             { server: 3, index: 1 },
           ],
         },
-        since: 'three-copies',
+        pictureStartMarker: 'three-copies',
       },
     },
     {
@@ -257,7 +257,7 @@ export const whyReplicate: Lesson = {
           'Messages can be lost, delayed, duplicated or reordered, and a partition can split the servers into groups. To S2, a crashed S1 looks like a slow one.',
         introduces: ['partition'],
         focus: { views: ['cluster'], messages: [{ from: 2, to: 1 }] },
-        since: 'leads-again',
+        pictureStartMarker: 'leads-again',
       },
     },
   ],

@@ -24,7 +24,7 @@ export const addingAServer: Lesson = {
       id: 'catches-up',
       run: 'withCatchUp',
       startMarker: 's3-down',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A new server starts with an empty log, so the leader uses AppendEntries to catch it up (dissertation §4.2.1). S1 has been asked to add S4 to the cluster {S1, S2, S3}, and S4 has received three of the nine entries so far. S3 has just crashed, and a client is about to send the write y=1 to S1.',
       slide: {
         headline: 'S3 crashes while the new server is catching up',
@@ -57,7 +57,7 @@ export const addingAServer: Lesson = {
           },
         },
         hint: 'Is S4 in the configuration yet?',
-        decidingMarker: 'y-committed',
+        playUntilMarker: 'y-committed',
         observationQuestion: {
           text: 'How many entries did S4 have when y=1 was committed?',
           answers: [{ text: 'Three entries.', right: true }, { text: 'All of the entries.' }],
@@ -85,7 +85,7 @@ export const addingAServer: Lesson = {
       id: 'counts-at-once',
       run: 'withoutCatchUp',
       startMarker: 'waits',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, the leader does not wait for a new server to catch up, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
       slide: {
         headline: 'Without catch-up, S4 is a voter with an empty log',
@@ -118,7 +118,7 @@ export const addingAServer: Lesson = {
           },
         },
         hint: 'What is the index of the entry for y=1?',
-        decidingMarker: 'y-committed',
+        playUntilMarker: 'y-committed',
         observationQuestion: {
           text: 'Was any entry committed while S4 was catching up?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
@@ -136,7 +136,7 @@ export const addingAServer: Lesson = {
       id: 'learner',
       run: 'learner',
       startMarker: 'two-copies',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A server can also stay in the cluster as a non-voting member (dissertation §4.2.1), which etcd calls a learner. In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
       slide: {
         headline: 'S4 is a learner: a member that does not vote',
@@ -164,7 +164,7 @@ export const addingAServer: Lesson = {
           },
         },
         hint: 'Which of the servers that have x=1 are voters?',
-        decidingMarker: 'committed',
+        playUntilMarker: 'committed',
         observationQuestion: {
           text: 'How many voters have x=1 now?',
           answers: [{ text: 'Two of three voters.', right: true }, { text: 'Three of four voters.' }],
@@ -182,7 +182,7 @@ export const addingAServer: Lesson = {
       id: 'does-not-know',
       run: 'promoted',
       startMarker: 's2-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A learner still replies to RequestVote, because it may have been promoted to voter without knowing it. In this run, S1 promoted S3 and crashed before S3 received the new configuration. S2 then won the election with S3’s vote. The candidate’s configuration decides whether a vote counts (dissertation §4.1).',
       slide: {
         headline: 'The candidate’s configuration decides who counts',
@@ -195,7 +195,7 @@ export const addingAServer: Lesson = {
       id: 'your-turn',
       run: 'studentTask',
       startMarker: 'four',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
       slide: {
         headline: 'Add a fifth server to tolerate two crashes',
@@ -214,7 +214,7 @@ export const addingAServer: Lesson = {
       id: 'summary',
       run: 'learner',
       startMarker: 'four-voters',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A new server first catches up with the leader’s log, and then a configuration entry makes it a voter. A learner receives the log too, but it does not count toward majorities unless it is promoted to voter.',
       slide: {
         headline: 'A new server counts once it becomes a voter',

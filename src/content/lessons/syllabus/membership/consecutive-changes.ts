@@ -19,7 +19,7 @@ export const consecutiveChanges: Lesson = {
       id: 'single-server-change',
       run: 'tooEarly',
       startMarker: 'first',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A single-server change adds or removes one server. It needs no joint consensus, because every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). Here, S1 removes S2 by appending the configuration {S1, S3} as entry 2. A majority of {S1, S3} is both servers, and any two of the original three include one of them.',
       slide: {
         headline: 'A single-server change adds or removes one server',
@@ -59,7 +59,7 @@ export const consecutiveChanges: Lesson = {
           ],
         },
         hint: 'Which configuration do S2 and S3 use, and how do their logs compare?',
-        decidingMarker: 's2-leads',
+        playUntilMarker: 's2-leads',
         observationQuestion: {
           text: 'Which servers have x=1 after the election?',
           answers: [{ text: 'Only S1.', right: true }, { text: 'S1 and S2.' }, { text: 'All three.' }],
@@ -78,7 +78,7 @@ export const consecutiveChanges: Lesson = {
       id: 'the-rule',
       run: 'waiting',
       startMarker: 'first-committed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Raft therefore allows one change at a time: a leader does not start a membership change until the previous one is committed (dissertation §4.1, MC-4). In this second run, S1 received the same two requests, but it held back the second one. Entry 2 was committed when S3 stored it, and then S1 appended entry 3.',
       slide: {
         headline: 'Wait until the previous change is committed',

@@ -17,7 +17,7 @@ export const disjointMajorities: Lesson = {
     {
       id: 'three',
       startMarker: 'three',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. In this run, S1 adds both servers in a single step, which Raft does not allow.',
       slide: {
         headline: 'The configuration defines who forms a majority',
@@ -57,7 +57,7 @@ export const disjointMajorities: Lesson = {
           },
         },
         hint: 'Which configuration does S2 use?',
-        decidingMarker: 's2-leads',
+        playUntilMarker: 's2-leads',
         observationQuestion: {
           text: 'Which other servers voted for S2?',
           answers: [{ text: 'Only S3.', right: true }, { text: 'S1 and S3.' }, { text: 'No other server.' }],
@@ -110,7 +110,7 @@ export const disjointMajorities: Lesson = {
           },
         },
         hint: 'Which servers have not voted for S2?',
-        decidingMarker: 'two-leaders',
+        playUntilMarker: 'two-leaders',
         observationQuestion: {
           text: 'How many leaders does term 2 have now?',
           answers: [{ text: 'None.' }, { text: 'One.' }, { text: 'Two.', right: true }],
@@ -157,7 +157,7 @@ export const disjointMajorities: Lesson = {
     {
       id: 'with-the-rule',
       startMarker: 'two-leaders',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The two runs in the picture are the same, except that one uses joint consensus (§6). With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
       slide: {
         headline: 'Joint consensus prevents the second leader',
@@ -174,7 +174,7 @@ export const disjointMajorities: Lesson = {
       id: 'summary',
       run: 'singleServerChange',
       startMarker: 's2-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. A single-server change adds or removes one voter (dissertation §4.1), as in this run. That guarantees the overlap if the leader first waits until the previous change (MC-4) and an entry from its own term (MC-5) are committed. Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
       slide: {
         headline: 'Old and new majorities must overlap',

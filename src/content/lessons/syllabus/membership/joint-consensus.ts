@@ -24,7 +24,7 @@ export const jointConsensus: Lesson = {
       id: 'both',
       run: 'main',
       startMarker: 'both',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: under this configuration, winning an election or committing an entry requires separate majorities of C_old and C_new.',
       slide: {
         headline: 'C_old,new needs a majority of each configuration',
@@ -64,7 +64,7 @@ export const jointConsensus: Lesson = {
           },
         },
         hint: 'Make a separate count for the servers in C_new, which are S3, S4 and S5.',
-        decidingMarker: 'agreed',
+        playUntilMarker: 'agreed',
         observationQuestion: {
           text: 'What did S1 do as soon as S4 acknowledged entry 2?',
           answers: [{ text: 'S1 stepped down.' }, { text: 'S1 appended C_new.', right: true }],
@@ -109,7 +109,7 @@ export const jointConsensus: Lesson = {
           },
         },
         hint: 'Is S1 in C_new?',
-        decidingMarker: 's1-leaves',
+        playUntilMarker: 's1-leaves',
         observationQuestion: {
           text: 'What did S1 do when S5 acknowledged entry 3?',
           answers: [{ text: 'S1 remained the leader.' }, { text: 'S1 stepped down.', right: true }],
@@ -128,7 +128,7 @@ export const jointConsensus: Lesson = {
       id: 'leader-crashes',
       run: 'lateCrash',
       startMarker: 'crashed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
       slide: {
         headline: 'The leader crashes during joint consensus',
@@ -151,7 +151,7 @@ export const jointConsensus: Lesson = {
           ],
         },
         hint: 'Count the votes from C_old separately: S1, S2 and S3.',
-        decidingMarker: 'not-yet',
+        playUntilMarker: 'not-yet',
         observationQuestion: {
           text: 'What is S2’s role now?',
           answers: [{ text: 'Candidate.', right: true }, { text: 'Leader.' }],
@@ -181,7 +181,7 @@ export const jointConsensus: Lesson = {
       id: 'earlier',
       run: 'earlyCrash',
       startMarker: 's1-back',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, S1 crashed earlier, before it had replicated C_old,new to any other server. S2 was elected under C_old and is the leader of term 2. S1 has now restarted, and it still has the uncommitted C_old,new as entry 2.',
       slide: {
         headline: 'S1 restarts with an uncommitted C_old,new',
@@ -214,7 +214,7 @@ export const jointConsensus: Lesson = {
           },
         },
         hint: 'The terms of the entries in S2’s log are 1 and 2.',
-        decidingMarker: 'undone',
+        playUntilMarker: 'undone',
         observationQuestion: {
           text: 'How many servers are in S1’s configuration now?',
           answers: [{ text: 'Three.', right: true }, { text: 'Five.' }],
@@ -232,7 +232,7 @@ export const jointConsensus: Lesson = {
       id: 'summary',
       run: 'main',
       startMarker: 's1-leaves',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Joint consensus moves a cluster from C_old to C_old,new and then to C_new, so there is no point at which both C_old and C_new can make decisions on their own (§6). If the leader crashes partway through, the next leader either overwrites the change or completes it. Keep the old servers running until C_new is committed, because an election may still need their votes.',
       slide: {
         headline: 'First C_old decides, then both, then C_new',

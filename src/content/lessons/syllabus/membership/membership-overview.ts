@@ -26,7 +26,7 @@ export const membershipOverview: Lesson = {
       id: 'one-by-one',
       run: 'singleServerChanges',
       startMarker: 'five',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A cluster’s configuration is the set of servers that belong to it, and Raft stores each new configuration as a log entry (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
       slide: {
         headline: 'Each new configuration is an entry in the log',
@@ -46,7 +46,7 @@ export const membershipOverview: Lesson = {
       id: 'both-agree',
       run: 'jointConsensus',
       startMarker: 'three-of-five',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'To add two servers at the same time, Raft uses joint consensus (§6). Entry 2 is the joint configuration C_old,new, which needs separate majorities of the old configuration (three servers) and the new configuration (five servers). S1, S4 and S5 have entry 2, but it is not committed yet, because S2 or S3 must also store it.',
       slide: {
         headline: 'Joint consensus needs two separate majorities',
@@ -71,7 +71,7 @@ export const membershipOverview: Lesson = {
       id: 'crash-before',
       run: 'crashBefore',
       startMarker: 's1-back',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The leader can crash in the middle of a membership change. In this run, S1 crashed before it had replicated C_old,new to any other server. The new leader, S2, never received that entry, so it still uses the old configuration {S1, S2, S3}.',
       slide: {
         headline: 'An early crash abandons the change',
@@ -85,7 +85,7 @@ export const membershipOverview: Lesson = {
       id: 'crash-between',
       run: 'crashBetween',
       startMarker: 'finishes',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, S1 crashed after C_old,new was committed. The new leader, S2, found C_old,new in its log and appended C_new to complete the membership change.',
       slide: {
         headline: 'After a later crash, the next leader continues',
@@ -98,7 +98,7 @@ export const membershipOverview: Lesson = {
       id: 'crash-late',
       run: 'crashLate',
       startMarker: 's4-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, S1 crashed even later, after it had replicated C_new to S4. A server uses the latest configuration in its log, so S4 won the next election with votes from three of the five servers in C_new.',
       slide: {
         headline: 'A candidate uses its own latest configuration',
@@ -111,7 +111,7 @@ export const membershipOverview: Lesson = {
       id: 'leader-leaves',
       run: 'removedLeader',
       startMarker: 'steps-down',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A leader can also remove itself from the cluster (dissertation §4.2.2). S1 appended the configuration {S2, S3}, remained the leader until that entry was committed, and then stepped down.',
       slide: {
         headline: 'A leader can remove itself from the cluster',
@@ -124,7 +124,7 @@ export const membershipOverview: Lesson = {
       id: 'two-leaders',
       run: 'directSwitch',
       startMarker: 's2-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to ask S1 and S5 for their votes in the same term.',
       slide: {
         headline: 'Without joint consensus, S4 runs for term 2 as well',
@@ -159,7 +159,7 @@ export const membershipOverview: Lesson = {
           },
         },
         hint: 'Have S1 and S5 voted in term 2?',
-        decidingMarker: 'two-leaders',
+        playUntilMarker: 'two-leaders',
         observationQuestion: {
           text: 'Which server voted for both S2 and S4?',
           answers: [{ text: 'S1.' }, { text: 'S3.' }, { text: 'No server.', right: true }],

@@ -24,7 +24,7 @@ export const removingTheLeader: Lesson = {
       id: 'one-copy',
       run: 'main',
       startMarker: 'removed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 is the leader of a three-server cluster and has been asked to remove itself. S1 has appended entry 2, which contains the new configuration C_new = {S2, S3}. So far, only S1 has stored entry 2.',
       slide: {
         headline: 'The leader, S1, is removing itself',
@@ -52,7 +52,7 @@ export const removingTheLeader: Lesson = {
           },
         },
         hint: 'Which servers are in C_new?',
-        decidingMarker: 'steps-down',
+        playUntilMarker: 'steps-down',
         observationQuestion: {
           text: 'When did S1 step down?',
           answers: [{ text: 'When it appended entry 2.' }, { text: 'When entry 2 was committed.', right: true }],
@@ -71,7 +71,7 @@ export const removingTheLeader: Lesson = {
       id: 'too-early',
       run: 'tooEarly',
       startMarker: 's2-refused',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Why does the leader wait until C_new is committed? In this run, that rule is turned off, so S1 stepped down as soon as it appended C_new, and no other server received the entry. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
       slide: {
         headline: 'In this run, S1 steps down as soon as it is removed',
@@ -102,7 +102,7 @@ export const removingTheLeader: Lesson = {
           ],
         },
         hint: 'In this run, what does S1 do when it is the leader but is not in its own configuration?',
-        decidingMarker: 'and-again',
+        playUntilMarker: 'and-again',
         observationQuestion: {
           text: 'Which server is the leader after two more elections?',
           answers: [{ text: 'S1.' }, { text: 'S2.' }, { text: 'No server.', right: true }],
@@ -126,7 +126,7 @@ export const removingTheLeader: Lesson = {
       id: 'a-follower',
       run: 'follower',
       startMarker: 'removed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Removing a follower causes a different problem. In this four-server cluster, the leader, S2, has just removed S1. S1 is still running, but the leader no longer sends it AppendEntries.',
       slide: {
         headline: 'The leader, S2, has just removed a follower',
@@ -145,7 +145,7 @@ export const removingTheLeader: Lesson = {
           },
         },
         hint: 'Which server no longer receives heartbeats?',
-        decidingMarker: 'asks',
+        playUntilMarker: 'asks',
         observationQuestion: {
           text: 'Does S1 know that it has been removed?',
           answers: [{ text: 'Yes, the leader sent it C_new.' }, { text: 'No, C_new is not in its log.', right: true }],
@@ -162,7 +162,7 @@ export const removingTheLeader: Lesson = {
     {
       id: 'restless',
       startMarker: 'restless',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 has become a disruptive server (dissertation §4.2.3, MC-12). S1 cannot win an election, because its log is missing a committed entry. But the higher terms in its RequestVote RPCs force one leader after another to step down.',
       slide: {
         headline: 'The removed server deposes one leader after another',
@@ -176,7 +176,7 @@ export const removingTheLeader: Lesson = {
       id: 'ignored',
       run: 'ignored',
       startMarker: 'quiet',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Raft’s solution is commonly called leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). This run has leader stickiness turned on. S1 has been starting elections for three seconds, and S2 is still the leader of term 1.',
       slide: {
         headline: 'With leader stickiness, the others ignore S1',
@@ -184,20 +184,20 @@ export const removingTheLeader: Lesson = {
           'A server ignores RequestVote if it has heard from a leader within the minimum election timeout. S2 is still the leader of term 1.',
         introduces: ['leader stickiness'],
         focus: { views: ['timeline'], servers: [1, 2] },
-        since: 'removed',
+        pictureStartMarker: 'removed',
       },
     },
     {
       id: 'summary',
       run: 'follower',
       startMarker: 'restless',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A leader that removes itself remains the leader until C_new is committed, and then steps down. A removed follower is not notified, so it keeps starting elections until an operator shuts it down. Leader stickiness prevents those elections from deposing a leader whose heartbeats are reaching its followers.',
       slide: {
         headline: 'Leader stickiness stops a disruptive server',
         caption: 'A removed follower is not notified, so it keeps starting elections.',
         focus: { views: ['timeline'], servers: [1, 2] },
-        since: 'removed',
+        pictureStartMarker: 'removed',
         comparison: {
           enabled: 'stickiness',
           caption: 'Servers that hear from their leader ignore those elections.',

@@ -26,7 +26,7 @@ export const replacingAServer: Lesson = {
       id: 'dead',
       run: 'main',
       startMarker: 'asked',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S3 has failed permanently. Replacing it takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
       slide: {
         headline: 'S3 has failed, and S4 will replace it',
@@ -60,7 +60,7 @@ export const replacingAServer: Lesson = {
           },
         },
         hint: 'Which servers are in the configuration once S2 appends the entry?',
-        decidingMarker: 'added',
+        playUntilMarker: 'added',
         observationQuestion: {
           text: 'Was S3 part of the configuration that has just been committed?',
           answers: [{ text: 'Yes.', right: true }, { text: 'No.' }],
@@ -88,7 +88,7 @@ export const replacingAServer: Lesson = {
       id: 'other-order',
       run: 'removeFirst',
       startMarker: 's1-down',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The order matters when the old server is still healthy. In this run, S1 removed S3 first, which left the configuration {S1, S2}. S1 then crashed before it could add S4. S2 and S3 are still running.',
       slide: {
         headline: 'S1 removes the healthy S3 first, and then crashes',
@@ -117,7 +117,7 @@ export const replacingAServer: Lesson = {
           ],
         },
         hint: 'How many votes does a candidate need in a two-server configuration?',
-        decidingMarker: 'stuck',
+        playUntilMarker: 'stuck',
         observationQuestion: {
           text: 'What is S2’s role now?',
           answers: [{ text: 'Candidate.', right: true }, { text: 'Leader.' }],
@@ -136,7 +136,7 @@ export const replacingAServer: Lesson = {
       id: 'right-order',
       run: 'addFirst',
       startMarker: 's2-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this run, S4 was added first, and S1 crashed at the same point. Three of the four servers in the configuration are still running, so S2 wins the election with votes from S3 and S4.',
       slide: {
         headline: 'With S4 added first, the cluster survives the crash',
@@ -148,7 +148,7 @@ export const replacingAServer: Lesson = {
       id: 'old-name',
       run: 'oldName',
       startMarker: 'empty',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Why not give the old server a new disk instead? In this run, S1 and S3 stored x=1, so it was committed. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
       slide: {
         headline: 'S3 restarts under its old ID with an empty disk',
@@ -175,7 +175,7 @@ export const replacingAServer: Lesson = {
           },
         },
         hint: 'Which server no longer has x=1?',
-        decidingMarker: 's2-leads',
+        playUntilMarker: 's2-leads',
         observationQuestion: {
           text: 'Has the new leader stored x=1?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
@@ -193,17 +193,17 @@ export const replacingAServer: Lesson = {
       id: 'summary',
       run: 'removeFirst',
       startMarker: 'stuck',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'If the old server is still running, add the new server before you remove the old one. If the old server has failed, either order works, and etcd recommends removing it first. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
       slide: {
         headline: 'Add the new server before removing a healthy one',
         caption: 'With two voters, one crash stops the cluster. If the old server has failed, either order works.',
         focus: { views: ['votes'] },
-        since: 's1-down',
+        pictureStartMarker: 's1-down',
         comparison: {
           run: 'addFirst',
           marker: 's2-leads',
-          since: 's1-down',
+          pictureStartMarker: 's1-down',
           names: ['Remove S3 first', 'Add S4 first'],
           caption: 'Four voters survive the same crash. Give the new server a new ID.',
         },

@@ -21,7 +21,7 @@ export const singleServerChangeBug: Lesson = {
       id: 'first-change',
       run: 'main',
       startMarker: 's2-removed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A single-server change adds or removes one server, so that every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). This run follows the algorithm as it was published in 2014. S1, the leader of four servers, removes S2 by appending the configuration {S1, S3, S4}. No other server has received that entry.',
       slide: {
         headline: 'S1 removes S2, but no other server hears of it',
@@ -68,7 +68,7 @@ export const singleServerChangeBug: Lesson = {
           },
         },
         hint: 'Which server has no entry from term 2?',
-        decidingMarker: 's1-leads-again',
+        playUntilMarker: 's1-leads-again',
         observationQuestion: {
           text: 'Does the new leader have x=1 in its log?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
@@ -140,7 +140,7 @@ export const singleServerChangeBug: Lesson = {
           },
         },
         hint: 'After S1 appends x=3, the terms of the entries in its log are 1 and 3.',
-        decidingMarker: 'lost',
+        playUntilMarker: 'lost',
         observationQuestion: {
           text: 'Which servers still have x=1 in their logs?',
           answers: [{ text: 'Only S2.', right: true }, { text: 'S3 and S4.' }],
@@ -158,7 +158,7 @@ export const singleServerChangeBug: Lesson = {
       id: 'cure',
       run: 'withFix',
       startMarker: 'asked',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The fix, announced in 2015, adds one rule: a leader must not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, which has no command. S2 has just been asked to remove S1.',
       slide: {
         headline: 'The fix: S2 must wait for an entry of its term',
@@ -191,7 +191,7 @@ export const singleServerChangeBug: Lesson = {
           },
         },
         hint: 'How many servers form a majority of four?',
-        decidingMarker: 'own-term',
+        playUntilMarker: 'own-term',
         observationQuestion: {
           text: 'What did S2 append as soon as the no-op entry was committed?',
           answers: [{ text: 'The new configuration.', right: true }, { text: 'Nothing.' }],

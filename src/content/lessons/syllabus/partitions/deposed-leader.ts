@@ -19,7 +19,7 @@ export const deposedLeader: Lesson = {
       id: 'two-copies',
       run: 'deposed',
       startMarker: 'two-copies',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry, so x=1 is on two of the five servers.',
       slide: {
         headline: 'x=1 is on two of the five servers',
@@ -45,7 +45,7 @@ export const deposedLeader: Lesson = {
         headline: 'The deposed leader is still replicating x=1',
         caption: 'S1’s AppendEntries is about to reach S3, which is still in term 1.',
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'entries' }] },
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
       question: {
         text: 'What will happen to x=1?',
@@ -77,7 +77,7 @@ export const deposedLeader: Lesson = {
           ],
         },
         hint: 'Which servers will have x=1 once S3 has stored it? Is S2 one of them?',
-        decidingMarker: 's1-commits',
+        playUntilMarker: 's1-commits',
         observationQuestion: {
           text: 'Which copies of x=1 did S1 count?',
           answers: [
@@ -156,7 +156,7 @@ export const deposedLeader: Lesson = {
           },
         },
         hint: 'Look at each server’s current term.',
-        decidingMarker: 's4-refuses',
+        playUntilMarker: 's4-refuses',
         observationQuestion: {
           text: 'How did S3 and S4 handle S1’s AppendEntries RPCs?',
           answers: [
@@ -190,7 +190,7 @@ export const deposedLeader: Lesson = {
           servers: [1, 4],
           messages: [{ type: 'AppendEntriesResponse', from: 4, to: 1, fields: ['term'] }],
         },
-        since: 's4-refuses',
+        pictureStartMarker: 's4-refuses',
       },
     },
     {
@@ -205,7 +205,7 @@ export const deposedLeader: Lesson = {
           servers: [2, 3],
           messages: [{ type: 'AppendEntries', from: 2, to: 3, only: 'inFlight' }],
         },
-        since: 's1-steps-down',
+        pictureStartMarker: 's1-steps-down',
       },
       question: {
         text: 'What will S3’s log be after S2’s AppendEntries RPCs arrive? Enter the term of each entry.',
@@ -237,7 +237,7 @@ export const deposedLeader: Lesson = {
           },
         },
         hint: 'Which entry in S3’s log conflicts with S2’s log?',
-        decidingMarker: 's3-follows',
+        playUntilMarker: 's3-follows',
         observationQuestion: {
           text: 'Which entry did S3 delete?',
           answers: [{ text: 'x=1.' }, { text: 'y=2.', right: true }, { text: 'None.' }],
@@ -261,7 +261,7 @@ export const deposedLeader: Lesson = {
         caption:
           'A majority stored x=1 in term 1, so the new leader has it. S1 appended y=2 after the election, too late to commit it in term 1.',
         focus: { views: ['logs'], entries: [{ index: 1 }] },
-        since: 'takes-z',
+        pictureStartMarker: 'takes-z',
       },
       modelCheckerClaims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },

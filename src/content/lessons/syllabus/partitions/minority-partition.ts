@@ -22,7 +22,7 @@ export const minorityPartition: Lesson = {
       id: 'one-leader',
       run: 'cut',
       startMarker: 's1-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1, and all five servers voted for it.',
       slide: {
         headline: 'S1 is the leader of term 1',
@@ -48,7 +48,7 @@ export const minorityPartition: Lesson = {
         headline: 'No message can cross the partition',
         caption: 'Suppose that any follower could time out next.',
         focus: { views: ['cluster'] },
-        since: 's1-takes',
+        pictureStartMarker: 's1-takes',
       },
       question: {
         text: 'Which servers could win an election now? Select all that apply.',
@@ -85,7 +85,7 @@ export const minorityPartition: Lesson = {
           },
         },
         hint: 'How many votes can a candidate collect on each side of the partition?',
-        decidingMarker: 's3-leads',
+        playUntilMarker: 's3-leads',
         observationQuestion: {
           text: 'What is S1’s role now?',
           answers: [
@@ -114,7 +114,7 @@ export const minorityPartition: Lesson = {
         caption:
           'Election Safety allows at most one leader per term. The danger would be split brain, in which both sides commit conflicting writes.',
         focus: { views: ['cluster'] },
-        since: 's3-leads',
+        pictureStartMarker: 's3-leads',
       },
       modelCheckerClaims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
     },
@@ -159,7 +159,7 @@ export const minorityPartition: Lesson = {
           },
         },
         hint: 'Committing an entry requires a majority of the whole cluster, just as winning an election does.',
-        decidingMarker: 's3-commits',
+        playUntilMarker: 's3-commits',
         observationQuestion: {
           text: 'How many servers have stored x=2?',
           answers: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
@@ -196,7 +196,7 @@ export const minorityPartition: Lesson = {
           servers: [1, 3],
           messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'inFlight' }],
         },
-        since: 'healed',
+        pictureStartMarker: 'healed',
       },
       question: {
         text: 'Which entry will be deleted when S3’s AppendEntries reaches S1? Select that entry.',
@@ -211,7 +211,7 @@ export const minorityPartition: Lesson = {
           },
         },
         hint: 'Two entries conflict at index 1. Which of the two is committed?',
-        decidingMarker: 's1-follows',
+        playUntilMarker: 's1-follows',
         observationQuestion: {
           text: 'What did S1 do when S3’s AppendEntries arrived?',
           answers: [
@@ -241,7 +241,7 @@ export const minorityPartition: Lesson = {
         caption:
           'S3 confirms its committed write. S1 stepped down before x=1 was committed, so it cannot tell whether a later leader keeps x=1.',
         focus: { views: ['cluster'], servers: [1, 3], clients: [1], messages: [{ type: 'ClientResponse' }] },
-        since: 's1-follows',
+        pictureStartMarker: 's1-follows',
       },
       modelCheckerClaims: [],
     },
@@ -253,7 +253,7 @@ export const minorityPartition: Lesson = {
         caption:
           'A stale leader that cannot reach a majority cannot get any new entries committed. Its uncommitted entry is replaced.',
         focus: { views: ['logs'] },
-        since: 's3-commits',
+        pictureStartMarker: 's3-commits',
       },
       modelCheckerClaims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
     },

@@ -25,7 +25,7 @@ export const clusterSizes: Lesson = {
       id: 'two-work',
       run: 'two',
       startMarker: 'first-write',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A cluster’s fault tolerance is the number of servers that can fail without stopping the service. We start with a cluster of two servers. S1 is the leader, and x=1 is committed because both servers have stored it.',
       slide: {
         headline: 'Two servers: a majority is both of them',
@@ -42,7 +42,7 @@ export const clusterSizes: Lesson = {
         headline: 'One of the two servers crashes',
         caption: 'A client sends x=2 to S1, which is still the leader.',
         focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
-        since: 's2-down',
+        pictureStartMarker: 's2-down',
       },
       question: {
         text: 'Can x=2 be committed while S2 is down?',
@@ -78,7 +78,7 @@ export const clusterSizes: Lesson = {
           ],
         },
         hint: 'How many servers make up more than half of a two-server cluster?',
-        decidingMarker: 'not-stored',
+        playUntilMarker: 'not-stored',
         observationQuestion: {
           text: 'Which servers have stored x=2?',
           answers: [{ text: 'Both servers.' }, { text: 'Only S1.', right: true }, { text: 'Neither server.' }],
@@ -96,7 +96,7 @@ export const clusterSizes: Lesson = {
     {
       id: 'two-stop',
       startMarker: 'gave-up',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The client gives up after one second. S1 is still the leader of term 1, but x=2 remains uncommitted.',
       slide: {
         headline: 'S1 is still the leader, but the write is stuck',
@@ -108,13 +108,13 @@ export const clusterSizes: Lesson = {
       id: 'three',
       run: 'three',
       startMarker: 's1-down',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The next cluster has three servers, and all three have stored x=1. The leader, S1, now crashes and stays down.',
       slide: {
         headline: 'Three servers: the leader crashes',
         caption: 'All three servers have stored x=1, and S1 stays down.',
         focus: { views: ['logs'] },
-        since: 'first-write',
+        pictureStartMarker: 'first-write',
       },
       question: {
         text: 'Which servers could become the next leader? Select all that apply.',
@@ -146,7 +146,7 @@ export const clusterSizes: Lesson = {
           },
         },
         hint: 'Which servers are running and have an up-to-date log?',
-        decidingMarker: 'next-leader',
+        playUntilMarker: 'next-leader',
         observationQuestion: {
           text: 'How many votes did S2 have when it became leader?',
           answers: [
@@ -180,7 +180,7 @@ export const clusterSizes: Lesson = {
       id: 'four',
       run: 'four',
       startMarker: 'three-copies',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'The last cluster has four servers, and S4 is down. A write still succeeds because the other three servers store it, so a four-server cluster also tolerates one failure.',
       slide: {
         headline: 'Four servers also tolerate one failure',
@@ -196,7 +196,7 @@ export const clusterSizes: Lesson = {
         headline: 'A partition splits four servers in half',
         caption: 'S4 has restarted, and a client sends a write to S1.',
         focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
-        since: 'halves',
+        pictureStartMarker: 'halves',
       },
       question: {
         text: 'Which half of the cluster can make progress?',
@@ -225,7 +225,7 @@ export const clusterSizes: Lesson = {
           ],
         },
         hint: 'How many servers make up a majority of four?',
-        decidingMarker: 'two-of-four',
+        playUntilMarker: 'two-of-four',
         observationQuestion: {
           text: 'How many copies of the new entry does S1 know about?',
           answers: [
@@ -247,7 +247,7 @@ export const clusterSizes: Lesson = {
     {
       id: 'no-winner',
       startMarker: 'no-winner',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'S3 and S4 request each other’s votes, but neither candidate can collect three of the four votes. The cluster avoids split brain, but it makes no progress.',
       slide: {
         headline: 'The other half cannot elect a leader either',
@@ -263,17 +263,17 @@ export const clusterSizes: Lesson = {
       id: 'summary',
       run: 'three',
       startMarker: 'second-write',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they tolerate 0, 1, 1 and 2 failures. Adding one server to an odd-sized cluster does not improve its fault tolerance, which is why clusters usually have three or five servers.',
       slide: {
         headline: 'A fourth server adds no fault tolerance',
         caption: 'Three servers need a majority of two, so they tolerate one failure.',
         focus: { views: ['replicas'] },
-        since: 'sent',
+        pictureStartMarker: 'sent',
         comparison: {
           run: 'four',
           marker: 'three-copies',
-          since: 'sent',
+          pictureStartMarker: 'sent',
           names: ['Three servers', 'Four servers'],
           caption: 'Four servers need three, so they also tolerate just one. It takes five to tolerate two.',
         },

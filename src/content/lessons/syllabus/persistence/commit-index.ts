@@ -21,7 +21,7 @@ export const commitIndexAndRestarts: Lesson = {
       id: 'two-on-the-way',
       run: 'late',
       startMarker: 'm13-sent',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A server’s commitIndex is the highest log index that it knows to be committed, and the leader sends its own commitIndex to the followers as leaderCommit (§5.3). The leader, S1, sends S3 an AppendEntries RPC with leaderCommit 1, but the network delays this message.',
       slide: {
         headline: 'AppendEntries carries the leader’s commitIndex',
@@ -75,7 +75,7 @@ export const commitIndexAndRestarts: Lesson = {
           },
         },
         hint: 'Can a committed entry ever become uncommitted?',
-        decidingMarker: 'late',
+        playUntilMarker: 'late',
         observationQuestion: {
           text: 'How did the delayed message affect S3’s log and commitIndex?',
           answers: [
@@ -103,14 +103,14 @@ export const commitIndexAndRestarts: Lesson = {
       id: 'all-know',
       run: 'restart',
       startMarker: 'known-everywhere',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'In this second cluster, each new leader starts its term by appending a no-op, an entry that changes no data (§8). Entry 1 is S1’s no-op, and entry 2 is x=1. All three servers know that both entries are committed.',
       slide: {
         headline: 'Second run: every server has commitIndex 2',
         caption:
           'Each new leader first appends a no-op, an entry that changes no data. All three servers know that the no-op and x=1 are committed.',
         focus: RESTART_FOCUS,
-        since: 'known-everywhere',
+        pictureStartMarker: 'known-everywhere',
       },
     },
     {
@@ -121,7 +121,7 @@ export const commitIndexAndRestarts: Lesson = {
         headline: 'All three servers crash',
         caption: 'Each server had commitIndex 2, and will restart with only its persistent state.',
         focus: { views: ['timeline'], fields: ['commitIndex'] },
-        since: 's1-takes',
+        pictureStartMarker: 's1-takes',
       },
       question: {
         text: 'What will S1’s commitIndex be after the restart?',
@@ -145,7 +145,7 @@ export const commitIndexAndRestarts: Lesson = {
           },
         },
         hint: 'A server stores three things on disk: currentTerm, votedFor and the log.',
-        decidingMarker: 'restarted',
+        playUntilMarker: 'restarted',
         observationQuestion: {
           text: 'What did the servers still have after the restart?',
           answers: [
@@ -161,7 +161,7 @@ export const commitIndexAndRestarts: Lesson = {
           headline: 'The logs survive, but commitIndex restarts at 0',
           caption: 'commitIndex and the state machine are volatile, so a crash erases them.',
           focus: RESTART_FOCUS,
-          since: 'known-everywhere',
+          pictureStartMarker: 'known-everywhere',
         },
       },
       speakerNotes:
@@ -176,7 +176,7 @@ export const commitIndexAndRestarts: Lesson = {
         headline: 'S2 wins term 2 and appends a no-op',
         caption: 'S2 does not know yet which entries are committed.',
         focus: RESTART_FOCUS,
-        since: 's2-leads',
+        pictureStartMarker: 's2-leads',
       },
       question: {
         text: 'Which entry’s replicas will S2 count to advance commitIndex?',
@@ -194,7 +194,7 @@ export const commitIndexAndRestarts: Lesson = {
           },
         },
         hint: 'Which entry is from S2’s current term?',
-        decidingMarker: 'committed-again',
+        playUntilMarker: 'committed-again',
         observationQuestion: {
           text: 'How did S2’s commitIndex change in that one event?',
           answers: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],

@@ -29,7 +29,7 @@ export const persistentState: Lesson = {
           'With its own vote and S2’s, S1 wins term 1. Raft assumes that the persistent state (currentTerm, votedFor and the log) survives a crash.',
         introduces: ['persistent state'],
         focus: STATE_ON_DISK,
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
     },
     {
@@ -66,7 +66,7 @@ export const persistentState: Lesson = {
           },
         },
         hint: 'Which variable does S2 check to see whether it has already voted?',
-        decidingMarker: 'two-leaders',
+        playUntilMarker: 'two-leaders',
         observationQuestion: {
           text: 'In which terms are S1 and S3 leaders?',
           answers: [
@@ -159,7 +159,7 @@ export const persistentState: Lesson = {
           ],
         },
         hint: 'Compare the logs of S2 and S3.',
-        decidingMarker: 's3-leads',
+        playUntilMarker: 's3-leads',
         observationQuestion: {
           text: 'Why did S2 vote for S3?',
           answers: [
@@ -206,7 +206,7 @@ export const persistentState: Lesson = {
           },
         },
         hint: 'Which leader has the higher term, S1 or S3?',
-        decidingMarker: 'erased',
+        playUntilMarker: 'erased',
         observationQuestion: {
           text: 'What was the client told about x=1?',
           answers: [
@@ -228,14 +228,14 @@ export const persistentState: Lesson = {
     {
       id: 'summary',
       startMarker: 's2-down',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'A server must write currentTerm, votedFor and its log to stable storage before it replies to an RPC (Figure 2). It saves a new term and its vote together, because a crash between two writes could pair a term with the wrong vote. A leader saves an entry before it counts its own copy. A server that has lost any of this state must not rejoin under its old identity (dissertation §3.8). After a restart, a server relearns commitIndex and, if its state machine was in memory, applies the committed entries again.',
       slide: {
         headline: 'currentTerm, votedFor and the log must be on disk',
         caption:
           'A server saves all three before it replies to an RPC. After a restart, it relearns commitIndex and rebuilds its in-memory state machine from the log.',
         focus: { views: ['state'], fields: ['votedFor', 'disk', 'commitIndex', 'stateMachine'] },
-        since: 'client-told',
+        pictureStartMarker: 'client-told',
       },
     },
   ],

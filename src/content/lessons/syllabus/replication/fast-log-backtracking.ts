@@ -35,7 +35,7 @@ export const fastLogBacktracking: Lesson = {
     {
       id: 'refusals-tell-more',
       startMarker: 'a-repaired',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'This run starts from the logs of Figure 7 again, and S1 is the leader of term 8. The servers use an optimization ' +
         'called fast log backtracking (§5.3, LR-6). A follower that rejects AppendEntries now reports the term ' +
@@ -46,7 +46,7 @@ export const fastLogBacktracking: Lesson = {
         caption:
           'With fast log backtracking, a follower reports where its log ends or where its conflicting term begins. S2 reports that it needs index 10 next.',
         focus: repairOf(2, ['conflictIndex']),
-        since: 'elected',
+        pictureStartMarker: 'elected',
       },
       speakerNotes:
         'In the previous lesson, a rejection carried no information about the follower’s log. Ask the class how ' +
@@ -61,7 +61,7 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S3’s log ends at index 4',
         caption: 'Without fast log backtracking, S3 rejected six AppendEntries RPCs.',
         focus: repairOf(3, ['conflictIndex']),
-        since: 'a-repaired',
+        pictureStartMarker: 'a-repaired',
       },
       question: {
         text: 'How many times will S3 reject AppendEntries now?',
@@ -94,7 +94,7 @@ export const fastLogBacktracking: Lesson = {
           },
         },
         hint: 'What does S1 learn from the first rejection?',
-        decidingMarker: 'b-repaired',
+        playUntilMarker: 'b-repaired',
         observationQuestion: {
           text: 'What did S1 send right after S3’s rejection?',
           answers: [
@@ -122,7 +122,7 @@ export const fastLogBacktracking: Lesson = {
         caption:
           'The first rejection reported where S6’s log ends. The second reported that its entries from term 4 begin at index 4.',
         focus: repairOf(6),
-        since: 'b-repaired',
+        pictureStartMarker: 'b-repaired',
       },
     },
     {
@@ -132,7 +132,7 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S7’s log differs from S1’s after index 3',
         caption: 'S7 has eleven entries, one more than S1.',
         focus: repairOf(7),
-        since: 'e-repaired',
+        pictureStartMarker: 'e-repaired',
       },
       question: {
         text: 'What will S7’s log be after S1 repairs it? Enter the term of each entry.',
@@ -167,7 +167,7 @@ export const fastLogBacktracking: Lesson = {
           },
         },
         hint: 'What is the last index at which the logs of S1 and S7 match?',
-        decidingMarker: 'f-repaired',
+        playUntilMarker: 'f-repaired',
         observationQuestion: {
           text: 'How many times did S7 reject AppendEntries?',
           answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }, { text: 'Seven times.' }],
@@ -191,7 +191,7 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S1 sends its first entry of term 8',
         caption: 'S1 has appended a new write as entry 11.',
         focus: { ...NEW_ENTRY, entries: [{ server: 1, index: 11 }] },
-        since: 'written',
+        pictureStartMarker: 'written',
       },
       question: {
         text: 'Which servers will delete entries when entry 11 arrives? Select all that apply.',
@@ -226,7 +226,7 @@ export const fastLogBacktracking: Lesson = {
           },
         },
         hint: 'Which followers already have an entry at index 11?',
-        decidingMarker: 'all-equal',
+        playUntilMarker: 'all-equal',
         observationQuestion: {
           text: 'S5 had twelve entries. How many entries does it have now?',
           answers: [{ text: 'Ten.' }, { text: 'Eleven.', right: true }, { text: 'Thirteen.' }],
@@ -244,7 +244,7 @@ export const fastLogBacktracking: Lesson = {
     {
       id: 'summary',
       startMarker: 'f-repaired',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Fast log backtracking produced the same logs with 6 rejections instead of 19. With or without this ' +
         'optimization, a leader only appends to its own log, and the followers ' +
@@ -254,7 +254,7 @@ export const fastLogBacktracking: Lesson = {
         caption:
           'With or without fast log backtracking, the leader only appends to its log, and the followers change their logs to match it.',
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', only: 'entries', fields: ['prevLogIndex'] }] },
-        since: 'elected',
+        pictureStartMarker: 'elected',
       },
       modelCheckerClaims: ['leaders-only-append'],
     },

@@ -96,7 +96,7 @@ export const figure7: Lesson = {
           },
         },
         hint: 'Compare the last entry of each log with S1’s last entry, first by term and then by index.',
-        decidingMarker: 'elected',
+        playUntilMarker: 'elected',
         observationQuestion: {
           text: 'How many votes did S1 get, including its own?',
           answers: [{ text: 'Four.' }, { text: 'Five.', right: true }, { text: 'Seven.' }],
@@ -123,7 +123,7 @@ export const figure7: Lesson = {
         caption:
           'S2 had no entry 10, so it rejected prevLogIndex 10. S1 retried with prevLogIndex 9, which matched, and S2 appended the missing entry.',
         focus: repairOf(2),
-        since: 'elected',
+        pictureStartMarker: 'elected',
       },
     },
     {
@@ -137,7 +137,7 @@ export const figure7: Lesson = {
         caption:
           'Heartbeats get the consistency check too. S1 starts with prevLogIndex 10 and moves back one entry after each rejection.',
         focus: repairOf(3),
-        since: 'a-repaired',
+        pictureStartMarker: 'a-repaired',
       },
       question: {
         text: 'How many times will S3 reject AppendEntries?',
@@ -172,7 +172,7 @@ export const figure7: Lesson = {
           },
         },
         hint: 'What is the last index at which the logs of S1 and S3 match?',
-        decidingMarker: 'b-repaired',
+        playUntilMarker: 'b-repaired',
         observationQuestion: {
           text: 'At which prevLogIndex did the consistency check succeed?',
           answers: [{ text: 'Index 0.' }, { text: 'Index 4.', right: true }, { text: 'Index 10.' }],
@@ -197,7 +197,7 @@ export const figure7: Lesson = {
         headline: 'S4 has an entry that the leader doesn’t have',
         caption: 'S1’s heartbeat, an AppendEntries with no entries, is about to reach S4.',
         focus: { ...repairOf(4), entries: [{ server: 4, index: 11 }] },
-        since: 'b-repaired',
+        pictureStartMarker: 'b-repaired',
       },
       question: {
         text: 'What will S4’s log be after the heartbeat? Enter the term of each entry.',
@@ -221,7 +221,7 @@ export const figure7: Lesson = {
           },
         },
         hint: 'Does the heartbeat carry an entry for index 11?',
-        decidingMarker: 'c-heartbeat',
+        playUntilMarker: 'c-heartbeat',
         observationQuestion: {
           text: 'How did S4 reply to the heartbeat?',
           answers: [
@@ -251,7 +251,7 @@ export const figure7: Lesson = {
         caption:
           'S5 keeps its two extra entries. S6’s entries 6 and 7 conflicted with the leader’s, so S6 replaced them after five rejections.',
         focus: repairOf(5, 6),
-        since: 'c-heartbeat',
+        pictureStartMarker: 'c-heartbeat',
       },
     },
     {
@@ -263,7 +263,7 @@ export const figure7: Lesson = {
         caption:
           'The logs match up to index 3. After seven rejections, S7 deletes its eight conflicting entries and appends the leader’s.',
         focus: repairOf(7),
-        since: 'e-repaired',
+        pictureStartMarker: 'e-repaired',
       },
     },
     {
@@ -277,7 +277,7 @@ export const figure7: Lesson = {
         caption:
           'S1’s new entry 11 conflicts with the extra entries of S4 and S5, so both servers finally delete them.',
         focus: NEW_ENTRY,
-        since: 'f-repaired',
+        pictureStartMarker: 'f-repaired',
       },
       modelCheckerClaims: ['conflict-deletes-later-entries'],
     },

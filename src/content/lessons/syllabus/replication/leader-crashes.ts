@@ -62,7 +62,7 @@ export const leaderCrashes: Lesson = {
         headline: 'S1 restarts with a different entry 1',
         caption: 'S2 is now the leader of term 2, and its entry y=2 is committed.',
         focus: { ...replication(2, 1), servers: [1, 2] },
-        since: 's1-restarts',
+        pictureStartMarker: 's1-restarts',
       },
       question: {
         text: 'What will S1’s log be after S2’s entry arrives? Enter the term of each entry.',
@@ -89,7 +89,7 @@ export const leaderCrashes: Lesson = {
           },
         },
         hint: 'S1 and S2 have different entries at index 1.',
-        decidingMarker: 'x-removed',
+        playUntilMarker: 'x-removed',
         observationQuestion: {
           text: 'What happened to x=1?',
           answers: [
@@ -151,7 +151,7 @@ export const leaderCrashes: Lesson = {
             },
           ],
         },
-        decidingMarker: 'on-majority',
+        playUntilMarker: 'on-majority',
         observationQuestion: {
           text: 'How far has S2 advanced commitIndex?',
           answers: [
@@ -180,7 +180,7 @@ export const leaderCrashes: Lesson = {
         caption:
           'A majority stores y=2, from S2’s own term, so both entries are committed. The write x=1 took effect although its client never got a response.',
         focus: { ...replication(2, 3, 4), fields: ['commitIndex'] },
-        since: 'on-majority',
+        pictureStartMarker: 'on-majority',
       },
       modelCheckerClaims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
     },
@@ -233,7 +233,7 @@ export const leaderCrashes: Lesson = {
           },
         },
         hint: 'What does a heartbeat contain?',
-        decidingMarker: 'heartbeat',
+        playUntilMarker: 'heartbeat',
         observationQuestion: {
           text: 'What did S2 get from the heartbeat?',
           answers: [
@@ -260,7 +260,7 @@ export const leaderCrashes: Lesson = {
         caption:
           'S3 appends y=2 at index 1 in term 2 and sends it to S2. The entry conflicts with x=1, so S2 replaces x=1.',
         focus: replication(3, 2),
-        since: 'heartbeat',
+        pictureStartMarker: 'heartbeat',
       },
       modelCheckerClaims: [],
     },
@@ -272,11 +272,11 @@ export const leaderCrashes: Lesson = {
         headline: 'With no response, the write’s outcome is unknown',
         caption: 'The write x=1 is deleted, as in case 1. Its client gets no response.',
         focus: { views: ['logs'] },
-        since: 'heartbeat',
+        pictureStartMarker: 'heartbeat',
         comparison: {
           run: 'survives',
           marker: 'answered',
-          since: 'answered',
+          pictureStartMarker: 'answered',
           names: ['Case 3', 'Case 2'],
           caption: 'The write x=1 is committed. Its client gets no response either.',
         },

@@ -37,7 +37,7 @@ export const logReplication: Lesson = {
         caption:
           'Log replication is how the leader copies its entries to the followers. This lesson follows one write from the client to every server.',
         focus: WRITE,
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
     },
     {
@@ -96,7 +96,7 @@ export const logReplication: Lesson = {
           },
         },
         hint: 'The servers that store the entry must overlap with any group that could elect a new leader.',
-        decidingMarker: 'committed',
+        playUntilMarker: 'committed',
         observationQuestion: {
           text: 'Which follower’s reply caused S1 to advance commitIndex to 1?',
           answers: [{ text: 'S2’s reply.' }, { text: 'S3’s reply.', right: true }, { text: 'S5’s reply.' }],
@@ -120,7 +120,7 @@ export const logReplication: Lesson = {
         headline: 'S1 has sent its response to the client',
         caption: 'A server applies an entry by executing its command.',
         focus: WRITE,
-        since: 'committed',
+        pictureStartMarker: 'committed',
       },
       question: {
         text: 'Which servers will have applied x=1 when the client receives the response? Select all that apply.',
@@ -145,7 +145,7 @@ export const logReplication: Lesson = {
           },
         },
         hint: 'Which servers know that entry 1 is committed?',
-        decidingMarker: 'answered',
+        playUntilMarker: 'answered',
         observationQuestion: {
           text: 'Which servers have a commitIndex of 1?',
           answers: [{ text: 'Only S1.', right: true }, { text: 'S1, S2 and S3.' }, { text: 'None of the servers.' }],
@@ -156,7 +156,7 @@ export const logReplication: Lesson = {
           headline: 'Only the leader has applied x=1',
           caption: 'S2 and S3 have stored the entry, but they don’t know yet that it is committed.',
           focus: APPLIED,
-          since: 'appended',
+          pictureStartMarker: 'appended',
         },
       },
       modelCheckerClaims: ['followers-learn-of-commits'],
@@ -170,7 +170,7 @@ export const logReplication: Lesson = {
         caption:
           'The followers’ commitIndex is still 0. A server applies an entry only after it learns that the entry is committed.',
         focus: APPLIED,
-        since: 'answered',
+        pictureStartMarker: 'answered',
       },
       modelCheckerClaims: [],
     },
@@ -181,7 +181,7 @@ export const logReplication: Lesson = {
         headline: 'S1 is about to send a heartbeat',
         caption: 'A heartbeat is an AppendEntries RPC with no entries.',
         focus: HEARTBEAT,
-        since: 'everywhere',
+        pictureStartMarker: 'everywhere',
       },
       question: {
         text: 'What will the followers do when the heartbeat arrives?',
@@ -204,7 +204,7 @@ export const logReplication: Lesson = {
             },
           ],
         },
-        decidingMarker: 'applied',
+        playUntilMarker: 'applied',
         observationQuestion: {
           text: 'How many followers applied x=1?',
           answers: [{ text: 'None.' }, { text: 'Two.' }, { text: 'All four.', right: true }],
@@ -222,14 +222,14 @@ export const logReplication: Lesson = {
     {
       id: 'summary',
       startMarker: 'answered',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Look back at the moment when the client received its response. Storing an entry, committing it, learning that it is committed and applying it are four separate events. A server applies an entry only after it has stored the entry and learned that the entry is committed.',
       slide: {
         headline: 'An entry is stored, then committed, then applied',
         caption:
           'When the client got its response, entry 1 was committed. Three servers had stored it, but only S1 knew that it was committed and had applied it.',
         focus: APPLIED,
-        since: 'appended',
+        pictureStartMarker: 'appended',
       },
       modelCheckerClaims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
     },

@@ -31,7 +31,7 @@ export const slowFollower: Lesson = {
         headline: 'All five servers are up, and S1 is the leader',
         caption: 'S1 is the leader of term 1 and handles the client’s writes. One of the followers is about to crash.',
         focus: CLUSTER,
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
     },
     {
@@ -67,7 +67,7 @@ export const slowFollower: Lesson = {
           ],
         },
         hint: 'S1’s own copy counts toward the majority.',
-        decidingMarker: 'first-commit',
+        playUntilMarker: 'first-commit',
         observationQuestion: {
           text: 'How many copies of x=1 did S1 know about when it learned that x=1 was committed?',
           answers: [{ text: 'Two.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
@@ -91,7 +91,7 @@ export const slowFollower: Lesson = {
         caption:
           'S1 and two followers were enough for each write. S5 is still down, so it has missed all five entries.',
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', to: 5 }] },
-        since: 'first-commit',
+        pictureStartMarker: 'first-commit',
       },
     },
     {
@@ -102,7 +102,7 @@ export const slowFollower: Lesson = {
         headline: 'S5 restarts with an empty log',
         caption: 'The clients send no more writes.',
         focus: CATCH_UP,
-        since: 's5-restarts',
+        pictureStartMarker: 's5-restarts',
       },
       question: {
         text: 'What will S5’s log be after S1’s next AppendEntries arrives? Enter the term of each entry.',
@@ -123,7 +123,7 @@ export const slowFollower: Lesson = {
           },
         },
         hint: 'Which server keeps track of the entries that S5 has acknowledged?',
-        decidingMarker: 'caught-up',
+        playUntilMarker: 'caught-up',
         observationQuestion: {
           text: 'Which term are the servers in now?',
           answers: [
@@ -150,7 +150,7 @@ export const slowFollower: Lesson = {
         caption:
           'A write waits only until a majority has stored it. Slow or crashed followers receive the entry later.',
         focus: { views: ['timeline'], servers: [1, 5], fields: ['commitIndex'] },
-        since: 's1-leads',
+        pictureStartMarker: 's1-leads',
       },
       modelCheckerClaims: ['commit-needs-only-a-majority'],
     },

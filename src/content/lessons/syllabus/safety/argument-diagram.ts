@@ -12,36 +12,38 @@ type Property = (typeof PROPERTIES)[number];
 
 /** What the properties rest on, in the order in which the lesson adds it. A premise is a rule or another property. */
 const PREMISES = [
-  { of: 'Election Safety', rule: 'Majorities overlap' },
-  { of: 'Election Safety', rule: 'One vote per term' },
-  { of: 'Leader Append-Only', rule: 'Only followers delete' },
-  { of: 'Log Matching', property: 'Election Safety' },
-  { of: 'Log Matching', property: 'Leader Append-Only' },
-  { of: 'Log Matching', rule: 'Consistency check' },
-  { of: 'Leader Completeness', rule: 'Majorities overlap' },
-  { of: 'Leader Completeness', rule: 'Stale terms rejected' },
-  { of: 'Leader Completeness', rule: 'Election restriction' },
-  { of: 'Leader Completeness', property: 'Log Matching' },
-  { of: 'Leader Completeness', rule: 'Commit rule' },
-  { of: 'State Machine Safety', property: 'Leader Completeness' },
-  { of: 'State Machine Safety', rule: 'Apply after commit' },
+  { supports: 'Election Safety', rule: 'Majorities overlap' },
+  { supports: 'Election Safety', rule: 'One vote per term' },
+  { supports: 'Leader Append-Only', rule: 'Only followers delete' },
+  { supports: 'Log Matching', property: 'Election Safety' },
+  { supports: 'Log Matching', property: 'Leader Append-Only' },
+  { supports: 'Log Matching', rule: 'Consistency check' },
+  { supports: 'Leader Completeness', rule: 'Majorities overlap' },
+  { supports: 'Leader Completeness', rule: 'Stale terms rejected' },
+  { supports: 'Leader Completeness', rule: 'Election restriction' },
+  { supports: 'Leader Completeness', property: 'Log Matching' },
+  { supports: 'Leader Completeness', rule: 'Commit rule' },
+  { supports: 'State Machine Safety', property: 'Leader Completeness' },
+  { supports: 'State Machine Safety', rule: 'Apply after commit' },
 ] as const satisfies readonly Premise[];
 
 interface Premise {
-  readonly of: Property;
+  readonly supports: Property;
   readonly rule?: string;
   readonly property?: Property;
 }
 
-/** The diagram up to and including one premise of `current`. With `isAsked`, a question replaces that premise. */
-export function diagramThrough(current: Property, premise: string, isAsked = false): readonly ArgumentRow[] {
+/** The diagram up to and including one premise of `current`. A hidden premise is shown as a question. */
+export function diagramThrough(current: Property, premise: string, hidesLastPremise = false): readonly ArgumentRow[] {
   const last = PREMISES.findIndex(
-    ({ of, rule, property }: Premise) => of === current && (rule ?? property) === premise,
+    ({ supports, rule, property }: Premise) => supports === current && (rule ?? property) === premise,
   );
   return PROPERTIES.map((name, row) => {
-    const premises = PREMISES.flatMap((candidate: Premise, i) => (candidate.of === name ? { ...candidate, i } : []));
+    const premises = PREMISES.flatMap((candidate: Premise, i) =>
+      candidate.supports === name ? { ...candidate, i } : [],
+    );
     const ruleText = (rule: string, i: number): string =>
-      i > last ? '' : i === last && isAsked ? 'Which rule?' : rule;
+      i > last ? '' : i === last && hidesLastPremise ? 'Which rule?' : rule;
     return {
       property: name,
       rules: premises.flatMap(({ rule, i }) => (rule === undefined ? [] : ruleText(rule, i))),

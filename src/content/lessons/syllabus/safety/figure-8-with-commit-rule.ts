@@ -21,7 +21,7 @@ export const figure8WithCommitRule: Lesson = {
       id: 'a',
       run: 'ruleEnabled',
       startMarker: 'two-copies',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Figure 8 of the paper follows one entry through five stages, (a) to (e). In stage (a), S1 is the leader of term 2, and it has replicated entry 2 (x=A) to S2.',
       slide: {
         headline: '(a) S1 replicates x=A to one follower',
@@ -35,13 +35,13 @@ export const figure8WithCommitRule: Lesson = {
             { server: 2, index: 2 },
           ],
         },
-        since: 'two-copies',
+        pictureStartMarker: 'two-copies',
       },
     },
     {
       id: 'b',
       startMarker: 's5-appends',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: '(b) S1 crashes. S5 has no chance in term 2, because a majority already voted for S1 in that term. S5 wins term 3 with votes from S3 and S4, and appends x=B at index 2.',
       slide: {
         headline: '(b) S5 appends x=B at the same index',
@@ -53,7 +53,7 @@ export const figure8WithCommitRule: Lesson = {
     {
       id: 'rule-on',
       startMarker: 'third-copy',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: '(c) S5 crashes. S1 restarts, wins term 4 and continues to replicate its log. Entry 2 (x=A, from term 2) is now stored on S1, S2 and S3, while S5 has a different entry 2 (x=B, from term 3).',
       slide: {
         headline: '(c) S1 returns and puts x=A on a majority',
@@ -86,7 +86,7 @@ export const figure8WithCommitRule: Lesson = {
           ],
           fields: ['commitIndex'],
         },
-        since: 'third-copy',
+        pictureStartMarker: 'third-copy',
       },
       question: {
         text: 'What will S1 do when S2’s reply arrives?',
@@ -111,7 +111,7 @@ export const figure8WithCommitRule: Lesson = {
           ],
         },
         hint: 'Is S5’s log more up-to-date than the logs of S2 and S3?',
-        decidingMarker: 'on-majority',
+        playUntilMarker: 'on-majority',
         observationQuestion: {
           text: 'Did S1 tell the client that the write x=A succeeded?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
@@ -144,14 +144,14 @@ export const figure8WithCommitRule: Lesson = {
       id: 'side-by-side',
       run: 'ruleDisabled',
       startMarker: 'applied-twice',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text: 'Compare stage (d) with a run in which S1 counts replicas anyway. In that run, S1 applies x=A at index 2, and S5 later applies x=B there. That violates State Machine Safety, the guarantee that no two servers apply different commands at the same index.',
       slide: {
         headline: 'State Machine Safety: one entry applied per index',
         caption: 'S1 counted replicas and applied x=A at index 2. S5 later did the same with x=B.',
         introduces: ['State Machine Safety'],
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
-        since: 'applied-twice',
+        pictureStartMarker: 'applied-twice',
         comparison: { caption: 'S1 did not apply x=A, so overwriting it is harmless.', enabled: 'rule' },
       },
     },
@@ -159,7 +159,7 @@ export const figure8WithCommitRule: Lesson = {
       id: 'e',
       run: 'ownTermEntry',
       startMarker: 'c-appended',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         '(e) This run shows a different way to continue from stage (c). Before it crashes, S1 appends y=C as ' +
         'entry 3, in its current term, term 4.',
@@ -167,7 +167,7 @@ export const figure8WithCommitRule: Lesson = {
         headline: '(e) S1 appends an entry from its own term',
         caption: 'This is another way to continue from (c). Entry 3, y=C, is from term 4.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
-        since: 'c-appended',
+        pictureStartMarker: 'c-appended',
       },
     },
     {
@@ -177,7 +177,7 @@ export const figure8WithCommitRule: Lesson = {
         headline: 'S1 is about to replicate entry 3 to S2 and S3',
         caption: 'S2 and S3 already have entry 2.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
-        since: 'c-appended',
+        pictureStartMarker: 'c-appended',
       },
       question: {
         text: 'What will S1’s commitIndex be after S2 and S3 reply?',
@@ -210,7 +210,7 @@ export const figure8WithCommitRule: Lesson = {
           },
         },
         hint: 'Which term is entry 3 from, and which entries come before it in the log?',
-        decidingMarker: 'both-committed',
+        playUntilMarker: 'both-committed',
         observationQuestion: {
           text: 'Which commands did S1 apply when it advanced commitIndex?',
           answers: [{ text: 'Only y=C.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'Only x=1 and x=A.' }],
@@ -264,7 +264,7 @@ export const figure8WithCommitRule: Lesson = {
           },
         },
         hint: 'In which term does each server’s log end?',
-        decidingMarker: 's5-refused',
+        playUntilMarker: 's5-refused',
         observationQuestion: {
           text: 'How many votes did S5 get, including its own?',
           answers: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Four.' }],

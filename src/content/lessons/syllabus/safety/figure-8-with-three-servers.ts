@@ -20,7 +20,7 @@ export const figure8WithThreeServers: Lesson = {
     {
       id: 'start',
       startMarker: 'entry-1',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'This cluster has three servers, and all three have entry 1. The current-term check in the commit rule ' +
         '(§5.4.2) is turned off again, so a leader treats any entry that a majority stores as committed. Can such a small ' +
@@ -92,7 +92,7 @@ export const figure8WithThreeServers: Lesson = {
           },
         },
         hint: 'Which server’s log ends in the latest term?',
-        decidingMarker: 's2-leads-again',
+        playUntilMarker: 's2-leads-again',
         observationQuestion: {
           text: 'Which other server voted for S2?',
           answers: [{ text: 'S1.' }, { text: 'S3, which has x=A.', right: true }, { text: 'No other server.' }],
@@ -118,7 +118,7 @@ export const figure8WithThreeServers: Lesson = {
         headline: 'S2 leads term 5 after the fourth election',
         caption: 'S2 now sends its own entry 2 to S3.',
         focus: { views: ['logs'] },
-        since: 's2-leads-again',
+        pictureStartMarker: 's2-leads-again',
       },
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
@@ -139,7 +139,7 @@ export const figure8WithThreeServers: Lesson = {
               'A log has exactly one entry at each index. When two entries conflict, the follower replaces its own entry with the leader’s.',
           },
         },
-        decidingMarker: 's3-overwritten',
+        playUntilMarker: 's3-overwritten',
         observationQuestion: {
           text: 'Which commands were applied at index 2?',
           answers: [
@@ -183,7 +183,7 @@ export const figure8WithThreeServers: Lesson = {
             { candidate: 2, term: 5 },
           ],
         },
-        since: 'entry-1',
+        pictureStartMarker: 'entry-1',
       },
       modelCheckerClaims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },
@@ -191,7 +191,7 @@ export const figure8WithThreeServers: Lesson = {
       id: 'four-copies',
       run: 'four',
       startMarker: 'four-copies',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'This second run has five servers, and every rule is turned on. The entry x=A is from term 1 and is ' +
         'stored on four servers. S1 is now the leader of term 3. Because x=A is from an earlier term, it is still not committed.',
@@ -212,7 +212,7 @@ export const figure8WithThreeServers: Lesson = {
     {
       id: 'four-against-one',
       startMarker: 's5-fails',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'S1 crashes, and S5 restarts. S5 loses the election for term 3, because S2 and S3 already voted for S1 ' +
         'in that term. S5 will try again in term 4.',
@@ -242,7 +242,7 @@ export const figure8WithThreeServers: Lesson = {
           },
         },
         hint: 'In which term does S5’s log end, and in which term do the other logs end?',
-        decidingMarker: 's5-leads-again',
+        playUntilMarker: 's5-leads-again',
         observationQuestion: {
           text: 'How many of the servers that voted for S5 have x=A?',
           answers: [{ text: 'None.' }, { text: 'One.' }, { text: 'Three.', right: true }],
@@ -271,13 +271,13 @@ export const figure8WithThreeServers: Lesson = {
         caption:
           'No safety property is violated: x=A was not committed, and no client was told that the write succeeded.',
         focus: { views: ['logs'] },
-        since: 's5-leads-again',
+        pictureStartMarker: 's5-leads-again',
       },
     },
     {
       id: 'summary',
       startMarker: 'four-copies',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'An entry from an earlier term can be overwritten even when four of the five servers store it. The ' +
         'commit rule prevents a leader from reporting such an entry as committed just because it has enough ' +
@@ -287,7 +287,7 @@ export const figure8WithThreeServers: Lesson = {
         caption:
           'An entry from an earlier term can be overwritten even if four of five servers store it, so the commit rule doesn’t count its replicas.',
         focus: { views: ['replicas'], entries: [{ server: 1, index: 1 }] },
-        since: 'four-copies',
+        pictureStartMarker: 'four-copies',
       },
       modelCheckerClaims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },

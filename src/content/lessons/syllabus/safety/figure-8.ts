@@ -21,7 +21,7 @@ export const figure8: Lesson = {
     {
       id: 'rule-off',
       startMarker: 'entry-1',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'This run follows Figure 8 of the paper with part of the commit rule turned off. Under that rule, a ' +
         'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
@@ -96,7 +96,7 @@ export const figure8: Lesson = {
           ],
           fields: ['stateMachine'],
         },
-        since: 'third-copy',
+        pictureStartMarker: 'third-copy',
       },
       question: {
         text: 'What will S1 do, given that the current-term check is turned off?',
@@ -125,7 +125,7 @@ export const figure8: Lesson = {
           ],
         },
         hint: 'In this run, a leader does not check which term an entry is from.',
-        decidingMarker: 'counted',
+        playUntilMarker: 'counted',
         observationQuestion: {
           text: 'What did S1 do with x=A?',
           answers: [
@@ -150,7 +150,7 @@ export const figure8: Lesson = {
         headline: 'x=A is on a majority, and S1 has applied it',
         caption: 'Next, S1 will crash. Any server that is down can restart.',
         focus: { views: ['logs'], fields: ['stateMachine'] },
-        since: 'counted',
+        pictureStartMarker: 'counted',
       },
       question: {
         text: 'Which server could win an election and overwrite x=A at index 2? Select that server.',
@@ -192,7 +192,7 @@ export const figure8: Lesson = {
           },
         },
         hint: 'Which server’s log ends in the latest term?',
-        decidingMarker: 's5-leads-again',
+        playUntilMarker: 's5-leads-again',
         observationQuestion: {
           text: 'Which servers voted for S5 even though they have x=A?',
           answers: [{ text: 'S2 and S3.', right: true }, { text: 'None of them.' }, { text: 'S1.' }],
@@ -222,7 +222,7 @@ export const figure8: Lesson = {
         headline: '(d) The leader of term 5 does not have x=A',
         caption: 'S5 now replicates its log to S2 and S3.',
         focus: { views: ['logs'], entries: [{ server: 5, index: 2 }] },
-        since: 's5-leads-again',
+        pictureStartMarker: 's5-leads-again',
       },
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
@@ -248,7 +248,7 @@ export const figure8: Lesson = {
           },
         },
         hint: 'What does a follower do when its entry conflicts with the leader’s entry at the same index?',
-        decidingMarker: 'applied-twice',
+        playUntilMarker: 'applied-twice',
         observationQuestion: {
           text: 'What has S5 applied at index 2?',
           answers: [{ text: 'x=A, the same command as S1.' }, { text: 'x=B.', right: true }, { text: 'Nothing.' }],
@@ -281,7 +281,7 @@ export const figure8: Lesson = {
         caption:
           'Even S1 deletes x=A when it restarts. Counting replicas does not make an entry from an earlier term safe.',
         focus: { views: ['logs'] },
-        since: 's5-leads-again',
+        pictureStartMarker: 's5-leads-again',
       },
       modelCheckerClaims: ['entry-on-four-of-five-can-be-lost'],
     },

@@ -19,7 +19,7 @@ export const logMatching: Lesson = {
       id: 'property',
       text: 'Raft guarantees a property called Log Matching (§5.3). If two logs have an entry with the same index and term, then the logs are identical up to and including that entry. The logs of S2 and S3 are an example at index 2. S1’s entry 2 has a different term, so the property says nothing about that entry.',
       startMarker: 'second-stored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'One matching entry means a matching prefix',
         caption:
@@ -32,7 +32,7 @@ export const logMatching: Lesson = {
             { server: 3, index: 2 },
           ],
         },
-        since: 'second-stored',
+        pictureStartMarker: 'second-stored',
       },
       modelCheckerClaims: ['same-entry-same-log'],
     },
@@ -40,13 +40,13 @@ export const logMatching: Lesson = {
       id: 'same-command',
       text: 'To see why, go back to the start. First, an index and a term identify one command. A term has at most one leader, that leader creates at most one entry at each index, and an entry never moves. Every entry with index 1 and term 1 is therefore a copy of S1’s x=1.',
       startMarker: 'first-entry',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'An index and a term identify one command',
         caption:
           'Go back to entry 1 and its command, the write x=1. A term has at most one leader, which creates at most one entry at each index, and an entry never moves.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 1 }] },
-        since: 'first-entry',
+        pictureStartMarker: 'first-entry',
       },
       modelCheckerClaims: ['one-leader-per-term', 'leaders-only-append'],
     },
@@ -66,7 +66,7 @@ export const logMatching: Lesson = {
       id: 'inductive-step',
       text: 'S1 appends x=2 and crashes before any follower stores it. S2 wins term 2 and sends its own entry 2. For the inductive step, assume that Log Matching holds so far. The consistency check compares just the previous entry, and the assumption covers all earlier ones. S3 then appends the same entry as S2, so their logs are identical through index 2.',
       startMarker: 'second-stored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Inductive step: each append extends the match',
         caption:
@@ -77,14 +77,14 @@ export const logMatching: Lesson = {
           messages: [{ type: 'AppendEntries', from: 2, to: 3, fields: PREVIOUS_ENTRY, only: 'entries' }],
           entries: [{ server: 3, index: 2 }],
         },
-        since: 'second-entry',
+        pictureStartMarker: 'second-entry',
       },
     },
     {
       id: 'different-term',
       text: 'S3 becomes the leader of term 3 and appends entry 3. S1 restarts, and S3 sends it entry 3 with prevLogIndex 2 and prevLogTerm 2.',
       startMarker: 'third-entry',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'S3, the leader of term 3, sends entry 3 to S1',
         caption: 'S1 has restarted, and its log has an entry at index 2.',
@@ -117,7 +117,7 @@ export const logMatching: Lesson = {
             because: 'S1 rejects the message and leaves its log as it is.',
           },
         },
-        decidingMarker: 'rejected',
+        playUntilMarker: 'rejected',
         observationQuestion: {
           text: 'How did S1 reply?',
           answers: [{ text: 'It rejected the message.', right: true }, { text: 'It reported success.' }],
@@ -142,7 +142,7 @@ export const logMatching: Lesson = {
         headline: 'The terms in S3’s log are 1, 2 and 3',
         caption: 'S3 is about to retry from entry 2.',
         focus: { views: ['logs'] },
-        since: 'rejected',
+        pictureStartMarker: 'rejected',
       },
       startMarker: 'rejected',
       question: {
@@ -169,7 +169,7 @@ export const logMatching: Lesson = {
             },
           ],
         },
-        decidingMarker: 'repaired',
+        playUntilMarker: 'repaired',
         observationQuestion: {
           text: 'What happened to S1’s entry 2 when S1 stored entry 3?',
           answers: [{ text: 'S1 kept it.' }, { text: 'S1 replaced it with S3’s entry 2.', right: true }],
@@ -200,7 +200,7 @@ export const logMatching: Lesson = {
         caption:
           'A leader appends in its current term, which is at least as high as any term in its log. A log can skip a term, because a term can end without any entries.',
         focus: { views: ['logs'] },
-        since: 'end',
+        pictureStartMarker: 'end',
       },
       modelCheckerClaims: ['terms-grow-along-a-log'],
     },

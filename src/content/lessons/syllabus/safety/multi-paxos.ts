@@ -20,7 +20,7 @@ export const multiPaxos: Lesson = {
       id: 'similarities',
       text: 'Paxos is an older consensus algorithm that agrees on one value, and Multi-Paxos extends it to a log. It tolerates the same failures as Raft. Both use a leader, overlapping majorities and rising numbers, which Paxos calls proposal numbers instead of terms. Both commit an entry in one round trip from a stable leader to a majority.',
       startMarker: 'first-stored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Multi-Paxos, an older algorithm, works similarly',
         caption:
@@ -32,13 +32,13 @@ export const multiPaxos: Lesson = {
       id: 'who-can-lead',
       text: 'The greatest difference is Raft’s strong leader (§10). In Paxos, a leader is an optimization for speed. Any server can become leader, and it then learns the entries that it lacks from a majority. In Raft, S1 could not win even after a restart, because its log is out of date. Raft’s entries therefore flow only from the leader to the followers.',
       startMarker: 'second-stored',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'A new Raft leader has all committed entries',
         caption:
           'In Raft, S1 could not win with this log, even after a restart. In Multi-Paxos, any server can become leader, and it then learns the missing entries from a majority.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
-        since: 'second-stored',
+        pictureStartMarker: 'second-stored',
       },
       modelCheckerClaims: ['no-vote-for-outdated-log', 'only-leaders-change-logs'],
     },
@@ -46,12 +46,12 @@ export const multiPaxos: Lesson = {
       id: 'old-entries',
       text: 'The second difference concerns entries from earlier terms. A new Multi-Paxos leader proposes again, under its own number, every entry that it does not know to be committed. In this Raft cluster, S3 leads term 3 and is about to send S1 entry 2, which S2 created.',
       startMarker: 'rejected',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'A new leader resends an entry from an earlier term',
         caption: 'In this Raft cluster, S3 leads term 3 and is about to send entry 2 to S1.',
         focus: { views: ['logs'], entries: [{ server: 3, index: 2 }] },
-        since: 'rejected',
+        pictureStartMarker: 'rejected',
       },
       question: {
         text: 'Which term will that entry have in S1’s log?',
@@ -72,7 +72,7 @@ export const multiPaxos: Lesson = {
             because: 'S1 stores the entry exactly as S3 sends it, with term 2.',
           },
         },
-        decidingMarker: 'repaired',
+        playUntilMarker: 'repaired',
         observationQuestion: {
           text: 'Which terms does S1’s log have now?',
           answers: [{ text: '1 2 3', right: true }, { text: '1 3 3' }],
@@ -96,7 +96,7 @@ export const multiPaxos: Lesson = {
         caption:
           'Multi-Paxos can commit entries out of order, and it has many variants. Raft gives up that flexibility to be easier to understand, at similar speed.',
         focus: { views: ['logs'] },
-        since: 'end',
+        pictureStartMarker: 'end',
       },
     },
   ],

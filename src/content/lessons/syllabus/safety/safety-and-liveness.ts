@@ -20,7 +20,7 @@ export const safetyAndLiveness: Lesson = {
       text: 'In this four-server cluster, S1 and S3 time out together and get two votes each. An election in which the votes are divided and no candidate wins a majority is called a split vote (§5.2).',
       run: 'tie',
       startMarker: 'nobody-wins',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'A split vote leaves a term without a leader',
         caption:
@@ -50,7 +50,7 @@ export const safetyAndLiveness: Lesson = {
         caption:
           'Each server picks a new election timeout between 150 and 300 ms. S1 times out first and wins term 2 before another server can compete.',
         focus: { views: ['timeline'] },
-        since: 'clock-runs',
+        pictureStartMarker: 'clock-runs',
       },
       modelCheckerClaims: ['a-later-term-ends-a-tie'],
     },
@@ -59,7 +59,7 @@ export const safetyAndLiveness: Lesson = {
       text: 'In this three-server cluster, x=1 is committed. The network then slows down, so that every message takes about 200 ms, and the leader crashes. Election timeouts are still between 150 and 300 ms.',
       run: 'slow',
       startMarker: 'crashed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Messages now take 200 ms, and the leader crashes',
         caption: 'x=1 is committed. Election timeouts are still between 150 and 300 ms.',
@@ -85,7 +85,7 @@ export const safetyAndLiveness: Lesson = {
             { text: 'No candidate wins', right: true },
           ],
         },
-        decidingMarker: 'no-leader',
+        playUntilMarker: 'no-leader',
         observationQuestion: {
           text: 'What happened to the terms of S2 and S3?',
           answers: [{ text: 'They kept rising.', right: true }, { text: 'They stopped at term 2.' }],
@@ -127,7 +127,7 @@ export const safetyAndLiveness: Lesson = {
             },
           ],
         },
-        decidingMarker: 'elected',
+        playUntilMarker: 'elected',
         observationQuestion: {
           text: 'With timeouts between 2 and 4 seconds, did a candidate win?',
           answers: [{ text: 'Yes.', right: true }, { text: 'No.' }],
@@ -151,7 +151,7 @@ export const safetyAndLiveness: Lesson = {
         caption:
           'The timeout must be much longer than a round trip to all servers (broadcastTime), and much shorter than the mean time between a server’s failures (MTBF).',
         focus: { views: ['timeline'] },
-        since: 'crashed',
+        pictureStartMarker: 'crashed',
       },
     },
     {

@@ -33,7 +33,7 @@ export const safetyArgument: Lesson = {
       id: 'election-safety',
       text: 'Election Safety says that a term has at most one leader. S1 has won term 1, and S5 is a candidate in the same term. Any two majorities overlap, so S5 also needs a vote from one of S1’s voters, and it asks S3.',
       startMarker: 's1-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Election Safety: at most one leader per term',
         caption: 'S1 has won term 1. To win it too, S5 needs one of S1’s voters, so it asks S3.',
@@ -62,7 +62,7 @@ export const safetyArgument: Lesson = {
             { text: 'One vote per term', right: true },
           ],
         },
-        decidingMarker: 'one-vote',
+        playUntilMarker: 'one-vote',
         observationQuestion: {
           text: 'How many votes does S5 have now?',
           answers: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Three.' }],
@@ -86,7 +86,7 @@ export const safetyArgument: Lesson = {
       id: 'append-only',
       text: 'Leader Append-Only says that a leader never overwrites or deletes entries in its own log. Only a follower deletes entries, when they conflict with those of its leader (§5.3).',
       startMarker: 'appended',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Leader Append-Only: a leader’s log only grows',
         caption:
@@ -120,7 +120,7 @@ export const safetyArgument: Lesson = {
       id: 'overlap',
       text: 'Leader Completeness says that if an entry is committed in some term, the leaders of all later terms have it (§5.4.3). A majority stored x=1 in term 1, and any later leader needs votes from a majority, so some voter is in both majorities.',
       startMarker: 's5-asks',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'Leader Completeness: later leaders have x=1',
         caption:
@@ -175,7 +175,7 @@ export const safetyArgument: Lesson = {
             },
           ],
         },
-        decidingMarker: 's5-denied',
+        playUntilMarker: 's5-denied',
         observationQuestion: {
           text: 'Did S5 become the leader of term 2?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
@@ -199,7 +199,7 @@ export const safetyArgument: Lesson = {
       id: 'later-last-term',
       text: 'The second way is a log that ends in a later term than the voter’s. S5 can get such an entry only from a later leader. S2 has won term 3 and appended y=2, and it is about to replicate that entry to S5.',
       startMarker: 's2-appends',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'The second way is a later last term',
         caption: 'S2 has won term 3, and it will replicate y=2 to S5.',
@@ -232,7 +232,7 @@ export const safetyArgument: Lesson = {
             because: 'By Log Matching, S5’s log is identical to S2’s up to y=2.',
           },
         },
-        decidingMarker: 's5-stores',
+        playUntilMarker: 's5-stores',
         observationQuestion: {
           text: 'Which commands did S5 store?',
           answers: [{ text: 'Just y=2.' }, { text: 'Both x=1 and y=2.', right: true }],
@@ -256,7 +256,7 @@ export const safetyArgument: Lesson = {
       id: 'commit-rule',
       text: 'S2 crashes, and S5 wins term 4 with x=1. The argument needs a majority that accepted x=1 in the term that created it. In Figure 8, S3 voted in term 3 and accepted x=A from term 2 only in term 4. Under the commit rule, such an entry is committed only together with an entry from the leader’s current term, and Log Matching then protects both.',
       startMarker: 's5-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'The argument also needs the commit rule',
         caption:
@@ -273,7 +273,7 @@ export const safetyArgument: Lesson = {
       id: 'state-machine-safety',
       text: 'State Machine Safety says that no two servers apply different entries at the same index. A server applies an entry only if it is committed and the server’s log matches the leader’s up to it, and every later leader has that same entry. Servers apply entries in index order, so they all execute the same commands in the same order.',
       startMarker: 'applied',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'State Machine Safety: one command per index',
         caption:
@@ -283,7 +283,7 @@ export const safetyArgument: Lesson = {
           argument: diagramThrough('State Machine Safety', 'Apply after commit'),
           views: ['logs'],
         },
-        since: 'applied',
+        pictureStartMarker: 'applied',
       },
       modelCheckerClaims: ['applies-only-committed-entries', 'committed-entries-never-conflict'],
     },
@@ -291,7 +291,7 @@ export const safetyArgument: Lesson = {
       id: 'whole-argument',
       text: 'The argument is complete. Look again at S5’s election in term 4: the servers that stored x=1 overlap with the voters. Every step assumes that a server remembers its term, its vote and its log after a crash. No step mentions how long anything takes.',
       startMarker: 's5-leads',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       slide: {
         headline: 'A committed entry is never lost or replaced',
         caption:

@@ -27,7 +27,7 @@ export const catchUpAfterCompaction: Lesson = {
       id: 'ten-entries',
       run: 'main',
       startMarker: 'ten-entries',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
         'between the keys a and b have been committed, and S1 and S2 store them.',
@@ -35,7 +35,7 @@ export const catchUpAfterCompaction: Lesson = {
         headline: 'S3 is isolated and misses ten writes',
         caption: 'S1 and S2 are a majority, so all ten entries are committed without S3.',
         focus: LOGS_AND_STATE,
-        since: 'ten-entries',
+        pictureStartMarker: 'ten-entries',
       },
     },
     {
@@ -89,7 +89,7 @@ export const catchUpAfterCompaction: Lesson = {
           ],
         },
         hint: 'What is the first entry that is still in S1’s log?',
-        decidingMarker: 'first-part',
+        playUntilMarker: 'first-part',
         observationQuestion: {
           text: 'What did S1 send to S3?',
           answers: [{ text: 'Entry 1.' }, { text: 'A chunk of its snapshot.', right: true }, { text: 'Entry 9.' }],
@@ -154,7 +154,7 @@ export const catchUpAfterCompaction: Lesson = {
           },
         },
         hint: 'What is the last entry that the snapshot covers?',
-        decidingMarker: 'caught-up',
+        playUntilMarker: 'caught-up',
         observationQuestion: {
           text: 'What is the value of a in S3’s state machine now?',
           answers: [{ text: '4.' }, { text: '5.', right: true }],
@@ -194,7 +194,7 @@ export const catchUpAfterCompaction: Lesson = {
             { type: 'AppendEntries', from: 1, to: 3, only: 'delivered' },
           ],
         },
-        since: 'healed',
+        pictureStartMarker: 'healed',
       },
     },
   ],

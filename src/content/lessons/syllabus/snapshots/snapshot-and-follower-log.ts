@@ -32,7 +32,7 @@ export const snapshotAndFollowerLog: Lesson = {
       id: 'conflict',
       run: 'conflict',
       startMarker: 'healed',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'S3 was the leader of term 1 when it was isolated, and it has since appended entries 5 to 7, which no ' +
         'other server received. S1 is now the leader of term 2 and has a snapshot of entries 1 to 8. The ' +
@@ -41,7 +41,7 @@ export const snapshotAndFollowerLog: Lesson = {
         headline: 'Case 1: S3’s log conflicts with the snapshot',
         caption: 'S3, the old leader, appended entries 5 to 7 while it was isolated.',
         focus: { views: ['logs'], servers: [1, 3], fields: ['snapshot', 'stateMachine'] },
-        since: 'healed',
+        pictureStartMarker: 'healed',
       },
       question: {
         text: 'How many of S3’s seven entries will remain in its log after it installs the snapshot?',
@@ -78,7 +78,7 @@ export const snapshotAndFollowerLog: Lesson = {
           },
         },
         hint: 'At which index does the snapshot end, and at which index does S3’s log end?',
-        decidingMarker: 'installed',
+        playUntilMarker: 'installed',
         observationQuestion: {
           text: 'What is the value of a in S3’s state machine now?',
           answers: [{ text: '9, from S3’s own entries.' }, { text: '4, from S1’s snapshot.', right: true }],
@@ -100,7 +100,7 @@ export const snapshotAndFollowerLog: Lesson = {
       id: 'further',
       run: 'longerLog',
       startMarker: 'on-its-way',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'In this second run, S3 has stored five entries, but its reply to S1 is delayed. S1 assumes that S3’s ' +
         'log is still empty, so it sends S3 a snapshot of entries 1 to 3.',
@@ -114,7 +114,7 @@ export const snapshotAndFollowerLog: Lesson = {
             { server: 3, index: 5 },
           ],
         },
-        since: 'snapshot',
+        pictureStartMarker: 'snapshot',
       },
       question: {
         text: 'What happens to entries 4 and 5 in S3’s log?',
@@ -139,7 +139,7 @@ export const snapshotAndFollowerLog: Lesson = {
           ],
         },
         hint: 'Does S3’s log contain the last entry that the snapshot covers?',
-        decidingMarker: 'kept',
+        playUntilMarker: 'kept',
         observationQuestion: {
           text: 'How many entries has S3 applied now?',
           answers: [{ text: 'None.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
@@ -175,14 +175,14 @@ export const snapshotAndFollowerLog: Lesson = {
         caption:
           'S1 counted S3’s delayed reply and advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those committed entries.',
         focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }] },
-        since: 'kept',
+        pictureStartMarker: 'kept',
       },
     },
     {
       id: 'late',
       run: 'lateSnapshot',
       startMarker: 'own-snapshot',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'In this third run, the network has duplicated all four chunks of an old snapshot that contains a=1 and ' +
         'b=1. S3 has since applied entries up to index 4, so its state machine contains a=2 and b=2. The ' +
@@ -191,7 +191,7 @@ export const snapshotAndFollowerLog: Lesson = {
         headline: 'Case 3: an old snapshot arrives late',
         caption: 'The network has duplicated the chunks of an old snapshot with a=1 and b=1.',
         focus: LATE_SNAPSHOT,
-        since: 'own-snapshot',
+        pictureStartMarker: 'own-snapshot',
       },
       question: {
         text: 'What will the value of b be in S3’s state machine after the duplicates arrive?',
@@ -215,7 +215,7 @@ export const snapshotAndFollowerLog: Lesson = {
           },
         },
         hint: 'Compare the old snapshot’s lastIncludedIndex with S3’s commitIndex.',
-        decidingMarker: 'left-aside',
+        playUntilMarker: 'left-aside',
         observationQuestion: {
           text: 'How did S3 respond to the duplicate chunks?',
           answers: [
@@ -239,7 +239,7 @@ export const snapshotAndFollowerLog: Lesson = {
       id: 'summary',
       run: 'longerLog',
       startMarker: 'kept',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'A follower ignores a snapshot that ends at or before its commitIndex. Otherwise, the follower looks in ' +
         'its log for an entry that matches lastIncludedIndex and lastIncludedTerm (§7). If there is no such ' +
@@ -256,7 +256,7 @@ export const snapshotAndFollowerLog: Lesson = {
             { server: 3, index: 5 },
           ],
         },
-        since: 'on-its-way',
+        pictureStartMarker: 'on-its-way',
       },
     },
   ],

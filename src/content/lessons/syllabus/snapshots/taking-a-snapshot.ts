@@ -22,7 +22,7 @@ export const takingASnapshot: Lesson = {
       id: 'four-applied',
       run: 'main',
       startMarker: 'four-applied',
-      jumpsToMarker: true,
+      jumpsToStartMarker: true,
       text:
         'Every write makes the log longer, so the log would eventually fill the disk. Here, all three servers ' +
         'have applied four entries, and each state machine (a key-value store) contains a=2 and b=2. The state ' +
@@ -33,7 +33,7 @@ export const takingASnapshot: Lesson = {
           'Four entries have produced just two values. A server needs its log to rebuild that state after a restart, unless it saves a copy of the state, called a snapshot.',
         introduces: ['snapshot'],
         focus: LOGS_AND_STATE,
-        since: 'four-applied',
+        pictureStartMarker: 'four-applied',
       },
     },
     {
@@ -47,7 +47,7 @@ export const takingASnapshot: Lesson = {
         headline: 'S3 is about to compact its log',
         caption: 'S3 will save its state machine to disk, and then discard the entries that it no longer needs.',
         focus: LOGS_AND_LAST_APPLIED,
-        since: 'five-stored',
+        pictureStartMarker: 'five-stored',
       },
       question: {
         text: 'Which is the last entry that S3 can discard?',
@@ -68,7 +68,7 @@ export const takingASnapshot: Lesson = {
           },
         },
         hint: 'Which entries has S3 applied to its state machine?',
-        decidingMarker: 's3-snapshot',
+        playUntilMarker: 's3-snapshot',
         observationQuestion: {
           text: 'Which entries did S1 and S2 discard?',
           answers: [{ text: 'The same entries as S3.' }, { text: 'No entries.', right: true }],
@@ -121,7 +121,7 @@ export const takingASnapshot: Lesson = {
             { server: 1, index: 5 },
           ],
         },
-        since: 'healed',
+        pictureStartMarker: 'healed',
       },
       question: {
         text: 'How will S3 reply to the resent entries?',
@@ -146,7 +146,7 @@ export const takingASnapshot: Lesson = {
           ],
         },
         hint: 'Did S3 lose the effects of entries 3 and 4 when it discarded them?',
-        decidingMarker: 's1-knows',
+        playUntilMarker: 's1-knows',
         observationQuestion: {
           text: 'What is S1’s commitIndex now?',
           answers: [{ text: '4.' }, { text: '5.', right: true }],
@@ -181,7 +181,7 @@ export const takingASnapshot: Lesson = {
         caption:
           'Each server decides independently when to write a snapshot and discard the applied entries that the snapshot covers.',
         focus: LOGS_AND_STATE,
-        since: 'end',
+        pictureStartMarker: 'end',
       },
     },
   ],

@@ -38,7 +38,7 @@ export const HealButtons = memo(function HealButtons({ clusterLayout, linkFaults
   ));
 });
 
-const NAMES: Readonly<Record<FaultGroup['kind'], (a: number, b: number) => string>> = {
+const ACCESSIBLE_NAMES: Readonly<Record<FaultGroup['kind'], (a: number, b: number) => string>> = {
   partition: () => clusterText.healPartition,
   link: clusterText.healLink,
   degraded: clusterText.healDirection,
@@ -68,7 +68,7 @@ function HealButton({
         width: buttonBox.right - buttonBox.left,
         height: buttonBox.bottom - buttonBox.top,
       }}
-      aria-label={NAMES[kind](...links[0]!)}
+      aria-label={ACCESSIBLE_NAMES[kind](...links[0]!)}
       aria-keyshortcuts={isOnlyFault ? 'H' : undefined}
       onClick={() => {
         wasPressed.current = true;

@@ -56,12 +56,13 @@ export function groupFaults(
   linkFaults: readonly LinkFaultArrow[] = [],
 ): FaultGroup[] {
   const { cuts, sides } = network;
-  const pairs = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
+  // A link that is cut in both directions counts once.
+  const cutLinks = cuts.filter(([a, b]) => a < b || !cuts.some(([c, d]) => c === b && d === a));
   const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
-  const partitionLinks = pairs.filter(([a, b]) => sideOf(a) !== sideOf(b));
-  const otherCutLinks = pairs.filter((pair) => !partitionLinks.includes(pair));
+  const partitionLinks = cutLinks.filter(([a, b]) => sideOf(a) !== sideOf(b));
+  const otherCutLinks = cutLinks.filter((pair) => !partitionLinks.includes(pair));
   const faultGroups: FaultGroup[] = [];
-  const bestOf = (places: readonly Point[]) =>
+  const bestButtonBox = (places: readonly Point[]) =>
     bestPosition(
       places,
       size,
@@ -69,14 +70,16 @@ export function groupFaults(
       faultGroups.map(({ buttonBox }) => buttonBox),
     );
   /** Moves away from the marks until there is room, because a client's links start in a crowded corner. */
-  const bestNear = (marks: readonly Box[]) =>
-    DISTANCES_FROM_MARK.map((gap) => bestOf(marks.flatMap((box) => positionsAround(box, size, gap)))).find(Boolean);
+  const bestButtonBoxNear = (marks: readonly Box[]) =>
+    DISTANCES_FROM_MARK.map((gap) => bestButtonBox(marks.flatMap((box) => positionsAround(box, size, gap)))).find(
+      Boolean,
+    );
   const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], buttonBox: Box | undefined) => {
     if (buttonBox)
       faultGroups.push({
         links: affectedLinks,
         kind,
-        isOnlyFault: affectedLinks.length === pairs.length + linkFaults.length,
+        isOnlyFault: affectedLinks.length === cutLinks.length + linkFaults.length,
         buttonBox,
       });
   };
@@ -84,14 +87,14 @@ export function groupFaults(
     const { bandHealButton } = clusterLayout;
     const buttonBox = bandHealButton
       ? boxAround(boxCenter(bandHealButton), size)
-      : bestOf(partitionLinks.flatMap((pair) => positionsAtLink(pair, clusterLayout, size)));
+      : bestButtonBox(partitionLinks.flatMap((pair) => positionsAtLink(pair, clusterLayout, size)));
     add('partition', partitionLinks, buttonBox);
   }
   if (otherCutLinks.length <= MAX_LINK_BUTTONS)
-    for (const pair of otherCutLinks) add('link', [pair], bestOf(positionsAtLink(pair, clusterLayout, size)));
+    for (const pair of otherCutLinks) add('link', [pair], bestButtonBox(positionsAtLink(pair, clusterLayout, size)));
   const degradedLinks = linkFaults.filter(({ from }) => from !== CLIENT_ENDPOINT);
   for (const { from, to, box } of degradedLinks.slice(0, MAX_LINK_BUTTONS))
-    add('degraded', [[from, to]], bestNear([box]));
+    add('degraded', [[from, to]], bestButtonBoxNear([box]));
   const cutsByClient = groups(
     linkFaults.filter(({ from }) => from === CLIENT_ENDPOINT),
     ({ client }) => client,
@@ -100,7 +103,7 @@ export function groupFaults(
     add(
       'client',
       links.map(({ to }) => [client, to]),
-      bestNear(links.map(({ box }) => box)),
+      bestButtonBoxNear(links.map(({ box }) => box)),
     );
   }
   return faultGroups;
@@ -133,9 +136,7 @@ function positionsAround(box: Box, { width, height }: Size, gap = GAP): Point[] 
   ];
 }
 
-/**
- * Picks the position that is farthest from servers and crosses the fewest links, without covering text or stop signs.
- */
+/** Picks the position that is farthest from servers and crosses the fewest links, without covering text or stop signs. */
 function bestPosition(
   centers: readonly Point[],
   size: Size,

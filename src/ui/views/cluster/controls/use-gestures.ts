@@ -52,7 +52,7 @@ interface Press {
 
 export function useGestures(input: GestureInput) {
   const [stroke, setStroke] = useState<readonly Point[]>([]);
-  const [drawingTool, setDrawing] = useState<'partition' | 'cut' | null>(null);
+  const [drawingTool, setDrawingTool] = useState<'partition' | 'cut' | null>(null);
   const press = useRef<Press | null>(null);
   /** Whether to ignore the click event that follows a drag or a long press. */
   const ignoreClick = useRef(false);
@@ -103,7 +103,7 @@ export function useGestures(input: GestureInput) {
     if (press.current) clearTimeout(press.current.longPressTimer);
     press.current = null;
     setStroke([]);
-    setDrawing(null);
+    setDrawingTool(null);
   };
 
   const handlers = {
@@ -114,7 +114,7 @@ export function useGestures(input: GestureInput) {
       const topTarget = targetsUnder(at, event)[0] ?? null;
       const server = topTarget?.kind === 'server' ? topTarget.server : NO_SERVER;
       const position = positions[server] ?? at;
-      const mode = event.shiftKey
+      const pressedTool = event.shiftKey
         ? 'partition'
         : pointerTool === 'select' || pointerTool === 'members'
           ? null
@@ -123,7 +123,7 @@ export function useGestures(input: GestureInput) {
       press.current = {
         start: at,
         id: event.pointerId,
-        drawingTool: mode,
+        drawingTool: pressedTool,
         server,
         grabOffset: { x: position.x - at.x, y: position.y - at.y },
         moved: false,
@@ -146,7 +146,7 @@ export function useGestures(input: GestureInput) {
         currentPress.moved = true;
         clearTimeout(currentPress.longPressTimer);
         event.currentTarget.setPointerCapture(currentPress.id);
-        if (currentPress.drawingTool) setDrawing(currentPress.drawingTool);
+        if (currentPress.drawingTool) setDrawingTool(currentPress.drawingTool);
       }
       if (currentPress.drawingTool)
         setStroke((points) => [...(points.length === 0 ? [currentPress.start] : points), at]);
@@ -186,8 +186,8 @@ export function useGestures(input: GestureInput) {
       // The Cut tool looks through messages to the link that carries them.
       const targets = targetsUnder(at, event).filter(({ kind }) => pointerTool !== 'cut' || kind !== 'message');
       // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
-      const buttonsOwnTarget = keyboardButtonTarget(event);
-      if (event.detail === 0 && buttonsOwnTarget) return choose(buttonsOwnTarget);
+      const keyboardTarget = keyboardButtonTarget(event);
+      if (event.detail === 0 && keyboardTarget) return choose(keyboardTarget);
       if (event.detail > 1) return;
       const isRepeatClick = lastClick.current !== null && distance(at, lastClick.current.at) < CLICK_TOLERANCE;
       const selectedIndex = targets.findIndex((target) => isSelected(target, selection));

@@ -4,7 +4,7 @@
  * that makes the browser lay out the page or rebuild its layers.
  */
 import { useEffect } from 'react';
-import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { NO_ARGUMENTS, useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { type Box, boxesOverlap, distanceToBox, type Point } from '../../../geometry/plane.ts';
 import { pointOnRoute, routeProgress, trailDashes, type MessageRoute } from '../../../geometry/cluster/routes.ts';
@@ -88,8 +88,8 @@ export function createClusterAnimator(): ClusterAnimator {
   const trails = new Map<number, Trail>();
   const buttons = new Map<number, HTMLElement>();
   const timerRings = createTimerRings();
-  let usesLayers = false;
-  let hasDeferredLines = false;
+  let usesCompositorLayers = false;
+  let hasSkippedLineRepaint = false;
 
   function drawGlyph(entry: MessageEntry, id: number): void {
     const { message, elements } = entry;
@@ -102,7 +102,7 @@ export function createClusterAnimator(): ClusterAnimator {
     setVisible(elements.glyph, isInFlight);
     if (elements.label) setVisible(elements.label, isInFlight && showsLabel);
     if (!isInFlight) return;
-    const usesOwnLayer = usesLayers && message.fixedFraction === null;
+    const usesOwnLayer = usesCompositorLayers && message.fixedFraction === null;
     const button = buttons.get(id);
     entry.button ??= button ? createRouteFollower(button, message.route) : null;
     entry.glyph.moveTo(routeDistance, usesOwnLayer);
@@ -124,12 +124,12 @@ export function createClusterAnimator(): ClusterAnimator {
 
   /** Trails and rings need a repaint, which is most of a frame's cost. Small changes wait for the next frame. */
   function drawLines(): void {
-    hasDeferredLines =
+    hasSkippedLineRepaint =
       live.playing &&
-      !hasDeferredLines &&
+      !hasSkippedLineRepaint &&
       !timerRings.lagsBy(MAX_RING_LAG) &&
       [...entries.values()].every((entry) => isSameDistance(entry.glyphDistance, entry.trailDistance, MAX_TRAIL_LAG));
-    if (hasDeferredLines) return;
+    if (hasSkippedLineRepaint) return;
     entries.forEach(drawTrail);
     timerRings.draw();
   }
@@ -166,10 +166,10 @@ export function createClusterAnimator(): ClusterAnimator {
     }
   }
 
-  function chooseLayers(): void {
+  function updateLayerUse(): void {
     const shouldUseLayers = live.playing && entries.size <= MAX_LAYERED_MESSAGES;
-    if (shouldUseLayers === usesLayers) return;
-    usesLayers = shouldUseLayers;
+    if (shouldUseLayers === usesCompositorLayers) return;
+    usesCompositorLayers = shouldUseLayers;
     for (const entry of entries.values()) entry.glyphDistance = NOT_DRAWN;
   }
 
@@ -186,7 +186,7 @@ export function createClusterAnimator(): ClusterAnimator {
         trailDistance: NOT_DRAWN,
         isLabelCovered: false,
       });
-      chooseLayers();
+      updateLayerUse();
       redraw(id);
     },
     removeMessage(id) {
@@ -208,7 +208,7 @@ export function createClusterAnimator(): ClusterAnimator {
       redraw(id);
     },
     drawFrame() {
-      chooseLayers();
+      updateLayerUse();
       hideCoveredLabels();
       entries.forEach(drawGlyph);
       drawLines();
@@ -242,7 +242,6 @@ function setVisible({ style }: SVGElement, isVisible: boolean): void {
   if (style.visibility !== visibility) style.visibility = visibility;
 }
 
-const NO_ARGUMENTS = {};
 const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null> => {
   const choices = await actions.fetchNextEventChoices();
   return (

@@ -40,7 +40,6 @@ export interface ClusterViewLayoutInput {
   readonly groups?: readonly (readonly number[])[];
   /** Whether the groups are C_old and C_new, which get tallies. */
   readonly hasJointTallies?: boolean;
-  /** The number of clients to place. */
   readonly clientCount?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
   readonly showsClientNumbers?: boolean;
@@ -58,9 +57,7 @@ export interface LinkShape {
   readonly to: number;
   readonly a: Point;
   readonly b: Point;
-  /**
-   * A one-way cut blocks only the direction from `from` to `to`.
-   */
+  /** A one-way cut blocks only the direction from `from` to `to`. */
   readonly state: 'open' | 'cutByPartitionBand' | 'cut' | 'oneWayCut';
   /** The position of the stop sign, or null if the link works or crosses the partition band. */
   readonly stopSign: Point | null;
@@ -89,14 +86,11 @@ export interface ClusterViewLayout {
   readonly bandHealButton: Box | null;
   /** The caption of each side of a partition, or null if it has no room. */
   readonly sideCaptions: readonly (Box | null)[];
-  /** The upper right corner during joint consensus, and otherwise null. */
+  /** The space for the tallies of C_old and C_new, in the upper right corner. Null outside joint consensus. */
   readonly jointTallies: Box | null;
   readonly links: readonly LinkShape[];
-  /**
-   * The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band.
-   */
+  /** The letter of each server's partition side, indexed by id. It is '' without a partition, or if there is a band. */
   readonly sideLetters: readonly string[];
-  /** The font scale of the labels. */
   readonly fontScale: number;
 }
 
@@ -148,7 +142,7 @@ export const serverIconBoxes = ({
 /** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
 export const MAX_OUTLINE_RADIUS = 1.65;
 
-export const sideLetter = (side: number): string => String.fromCharCode(65 + side);
+export const sideLetter = (side: number): string => String.fromCharCode('A'.charCodeAt(0) + side);
 
 export const isCompactWidth = (width: number): boolean => width < COMPACT_MAX_WIDTH;
 
@@ -278,9 +272,9 @@ function layOutText(input: ClusterViewLayoutInput, drawing: Drawing, obstacles: 
   const labelSlots = layOutLabels(input, drawing, obstacles);
   const captions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots)]);
   if (!captions.includes(null)) return { labelSlots, captions };
-  const firstCaptions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots).map(closestLineOf)]);
-  const obstaclesWithCaptions = [...obstacles, ...firstCaptions.filter((box) => box !== null)];
-  return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: firstCaptions };
+  const earlyCaptions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots).map(closestLineOf)]);
+  const obstaclesWithCaptions = [...obstacles, ...earlyCaptions.filter((box) => box !== null)];
+  return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: earlyCaptions };
 }
 
 function layOutLabels(

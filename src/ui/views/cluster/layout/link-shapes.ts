@@ -13,7 +13,7 @@ export function linkShapes(
   positions: readonly Point[],
   occupiedBoxes: readonly Box[],
   band: PartitionBand | null,
-  radius: number,
+  serverRadius: number,
 ): LinkShape[] {
   const sideOf = (id: number) => sides.findIndex((members) => members.includes(id));
   const shapes: LinkShape[] = [];
@@ -37,7 +37,7 @@ export function linkShapes(
     cutShapes.map(({ a, b }) => ({ from: a, to: b })),
     positions.slice(1),
     occupiedBoxes,
-    radius * SERVER_CLEARANCE_RADII,
+    serverRadius * SERVER_CLEARANCE_RADII,
   );
   return shapes.map((shape) => {
     const i = cutShapes.indexOf(shape);

@@ -22,9 +22,7 @@ const OUTWARD_ANGLES = [0, -0.7, 0.7, -1.2, 1.2];
 
 type RouteEnds = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
 
-/**
- * Returns a message's route between two servers, or a server and a client. Returns null if an endpoint doesn't exist.
- */
+/** Returns a message's route between two servers, or a server and a client. Returns null if an endpoint doesn't exist. */
 export function routeBetween(
   { from, to, fate, duplicate, client: clientId = 1 }: RouteEnds,
   clusterLayout: ClusterViewLayout,

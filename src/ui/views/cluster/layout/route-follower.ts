@@ -15,18 +15,18 @@ export interface RouteFollower {
 const translationTo = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
 export function createRouteFollower(element: HTMLElement | SVGElement, route: MessageRoute): RouteFollower {
-  let track: Animation | null = null;
+  let pausedAnimation: Animation | null = null;
 
   function release(): void {
-    track?.cancel();
-    track = null;
+    pausedAnimation?.cancel();
+    pausedAnimation = null;
   }
 
   return {
     moveTo(routeDistance, usesOwnLayer) {
       if (usesOwnLayer) {
-        track ??= createTransformTrack(element, pointsOf(route).map(translationTo), route.length);
-        track.currentTime = routeDistance;
+        pausedAnimation ??= createTransformTrack(element, pointsOf(route).map(translationTo), route.length);
+        pausedAnimation.currentTime = routeDistance;
       } else {
         release();
         element.style.transform = translationTo(pointOnRoute(route, routeDistance));

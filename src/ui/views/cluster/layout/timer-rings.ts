@@ -24,10 +24,11 @@ export interface TimerRings {
   draw(): void;
 }
 
-const MAX_SPEEDS = { ring: 20, grid: 0.5 };
+const MAX_SPEEDS = { smallCluster: 20, largeCluster: 0.5 };
 
 /** The highest speed at which rings are drawn, since they only flicker above it. It is lower for large clusters. */
-const maxSpeed = (ringCount: number): number => (ringCount > MAX_RING_SERVERS ? MAX_SPEEDS.grid : MAX_SPEEDS.ring);
+const maxSpeed = (ringCount: number): number =>
+  ringCount > MAX_RING_SERVERS ? MAX_SPEEDS.largeCluster : MAX_SPEEDS.smallCluster;
 /** A change of fewer percent than this isn't visible. */
 const MIN_CHANGE = 0.3;
 const WARNING_PERCENT = 20;
@@ -50,9 +51,9 @@ export function createTimerRings(): TimerRings {
     const percentLeft = percentLeftOf(server);
     if (Number.isNaN(percentLeft) || Math.abs(percentLeft - ring.drawnPercent) < MIN_CHANGE) return;
     ring.remaining?.setAttribute('stroke-dashoffset', (100 - percentLeft).toFixed(1));
-    const staysHidden = Math.min(percentLeft, ring.drawnPercent) >= WARNING_PERCENT;
+    const warningStaysHidden = Math.min(percentLeft, ring.drawnPercent) >= WARNING_PERCENT;
     const warningOffset = WARNING_PERCENT - (percentLeft < WARNING_PERCENT ? percentLeft : 0);
-    if (!staysHidden) ring.warning?.setAttribute('stroke-dashoffset', warningOffset.toFixed(1));
+    if (!warningStaysHidden) ring.warning?.setAttribute('stroke-dashoffset', warningOffset.toFixed(1));
     ring.drawnPercent = percentLeft;
   }
 

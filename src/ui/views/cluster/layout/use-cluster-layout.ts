@@ -16,7 +16,7 @@ interface ClusterViewLayoutOptions {
   readonly clientCount: number;
 }
 
-/** Below this height in pixels, a narrow view has no room to spell out what a crown already shows. */
+/** Below this height in pixels, a narrow view has no room for the word "Leader". The crown icon still shows it. */
 const MIN_HEIGHT_FOR_LEADER_LABEL = 250;
 
 /** Lays out the cluster view for the state in the store. The result keeps its identity until the layout changes. */

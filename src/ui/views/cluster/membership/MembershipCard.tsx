@@ -1,4 +1,5 @@
 import { Fragment, useEffect, useRef, useState } from 'react';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import type { CommandFunction } from '../../../../sim/index.ts';
 import { currentReplacement, unawareRemovedServers } from '../../../components/membership/replacement.ts';
 import { assessMembershipChange } from '../../../components/membership/change-assessment.ts';
@@ -40,20 +41,19 @@ const selectStatus = (state: State): string => {
   return replacement?.step === 'done' ? membershipCardText.replaced(replacement.oldServer, replacement.newServer) : '';
 };
 
-/** Returns the first removed server that is still running, or 0 if there is none. */
-const selectRunningRemovedServer = (state: State): number => unawareRemovedServers(state)[0] ?? 0;
-const selectLeader = (state: State): number => leaderOf(state)?.id ?? 0;
+const selectRunningRemovedServer = (state: State): number => unawareRemovedServers(state)[0] ?? NO_SERVER;
+const selectLeader = (state: State): number => leaderOf(state)?.id ?? NO_SERVER;
 
-/** Returns the removed server if the change removes exactly one and does nothing else, and 0 otherwise. */
+/** Returns the removed server if the change removes exactly one and does nothing else, and `NO_SERVER` otherwise. */
 function onlyRemovedServer(currentPlan: PlannedConfiguration, draft: PlannedConfiguration): number {
   const allMembers = ({ voters, learners }: PlannedConfiguration) => [...voters, ...learners];
-  const [firstRemoved = 0, ...otherRemoved] = allMembers(currentPlan).filter(
+  const [firstRemoved = NO_SERVER, ...otherRemoved] = allMembers(currentPlan).filter(
     (id) => memberKindOf(draft, id) === 'none',
   );
   return otherRemoved.length === 0 &&
     allMembers(draft).every((id) => memberKindOf(currentPlan, id) === memberKindOf(draft, id))
     ? firstRemoved
-    : 0;
+    : NO_SERVER;
 }
 
 /**
@@ -74,7 +74,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
   const currentPlan = plannedConfiguration(membership);
   const nextServerId = Math.max(serverCount, ...(draft?.voters ?? [])) + 1;
   const assessment = draft && assessMembershipChange(currentPlan, draft, serverCount, skipsJointConsensus);
-  const removedServer = draft ? onlyRemovedServer(currentPlan, draft) : 0;
+  const removedServer = draft ? onlyRemovedServer(currentPlan, draft) : NO_SERVER;
 
   // Discard the chosen configuration when the user switches tools.
   useEffect(() => () => onDraftChange(null), [onDraftChange]);
@@ -120,7 +120,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
           >
             {membershipCardText.change}
           </Button>
-          {removedServer > 0 ? (
+          {removedServer !== NO_SERVER ? (
             <Button onClick={() => void runCommand('replaceServer', { server: removedServer })}>
               {membershipCardText.replace(removedServer, nextServerId)}
             </Button>
@@ -150,7 +150,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
           >
             {membershipCardText.addTwo}
           </Button>
-          {runningRemovedServer > 0 && (
+          {runningRemovedServer !== NO_SERVER && (
             <Button onClick={() => void runCommand('crash', { server: runningRemovedServer })}>
               {membershipCardText.shutDown(runningRemovedServer)}
             </Button>

@@ -26,6 +26,7 @@ interface MessagesInFlightProps {
   readonly messages: readonly MessageInFlight[];
   /** The snapshot transfers that have a label on their link. Their messages get no label of their own. */
   readonly snapshotLabels: readonly SnapshotLabel[];
+  /** 0 if no message is selected. */
   readonly selectedMessageId: number;
   /** The selected message, if it has been delivered or lost. */
   readonly endedPlacement: EndedMessagePlacement | null;
@@ -59,7 +60,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   const { routeFractions, collapsedCounts, collapsedIds } = useMemo(() => {
     const parkedMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
     const list = parkedMessages.map((message) => {
-      // Negative ids give each client its own queues.
+      // All clients share the endpoint id 0, so use the negated client id to give each client its own queues.
       const { id, from, to, client = 0 } = message;
       return {
         id,
@@ -169,4 +170,4 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
 });
 
 const hasSnapshotLabel = ({ kind, from, to }: MessageInFlight, snapshots: readonly SnapshotLabel[]): boolean =>
-  kind === 'snapshot' && snapshots.some((note) => note.from === from && note.to === to);
+  kind === 'snapshot' && snapshots.some((label) => label.from === from && label.to === to);

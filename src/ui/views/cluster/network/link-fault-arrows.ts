@@ -22,7 +22,7 @@ export interface LinkFaultArrow {
 }
 
 export const LINK_FAULT_FONT_SIZE = 13;
-const HALF_HEIGHT = 10;
+const LABEL_HALF_HEIGHT = 10;
 /** Candidate positions as fractions of the route, best first. */
 const CANDIDATE_FRACTIONS = [0.35, 0.5, 0.2, 0.65, 0.8];
 
@@ -46,14 +46,14 @@ export function linkFaultArrows(
   for (const link of faultyLinks) {
     const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, clusterLayout);
     if (!route) continue;
-    const halfWidth = Math.max(HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
+    const halfWidth = Math.max(LABEL_HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
     // Put the label on the outer side of its lane, so that the labels of the two directions don't get confused.
     const [dx, dy] = [-Math.sin(route.angle), Math.cos(route.angle)];
-    const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + HALF_HEIGHT * Math.abs(dy);
+    const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + LABEL_HALF_HEIGHT * Math.abs(dy);
     const boxes = CANDIDATE_FRACTIONS.map((fraction) => {
       const point = pointOnRoute(route, route.length * fraction);
       const [x, y] = [point.x + dx * offset, point.y + dy * offset];
-      return { left: x - halfWidth, right: x + halfWidth, top: y - HALF_HEIGHT, bottom: y + HALF_HEIGHT };
+      return { left: x - halfWidth, right: x + halfWidth, top: y - LABEL_HALF_HEIGHT, bottom: y + LABEL_HALF_HEIGHT };
     });
     linkFaults.push({ ...link, route, box: boxes.find(isFree) ?? boxes[0]! });
   }

@@ -12,7 +12,6 @@ import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { routeBetween, isClientMessage } from '../layout/message-routes.ts';
 
 export interface MessagePile {
-  /** The lower id comes first. */
   readonly lowerServerId: number;
   readonly higherServerId: number;
   readonly count: number;

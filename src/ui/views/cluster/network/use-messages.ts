@@ -26,7 +26,7 @@ export const selectMessageDisplayMode = ({ playing, speed, network: { settings }
 export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !playing || speed <= 4;
 
 /** The minimum real milliseconds between updates when messages are drawn as lines. A slow rate avoids flicker. */
-const LINES_INTERVAL = 250;
+const LINES_INTERVAL_MS = 250;
 
 /** Returns the messages to draw. They update on every frame, or up to four times a second if they are drawn as lines. */
 export function useVisibleMessages(displayMode: MessageDisplayMode): readonly MessageInFlight[] {
@@ -73,7 +73,7 @@ function createMessageSampler(): MessageSource {
     subscribe: (onChange) =>
       useStore.subscribe((state, previousState) => {
         // After a jump in time, the old messages must not be drawn with the new state.
-        if (state.jumpCount === previousState.jumpCount && performance.now() - sampledAt < LINES_INTERVAL) return;
+        if (state.jumpCount === previousState.jumpCount && performance.now() - sampledAt < LINES_INTERVAL_MS) return;
         messages = CURRENT_MESSAGES.getMessages();
         sampledAt = performance.now();
         onChange();

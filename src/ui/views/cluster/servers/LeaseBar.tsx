@@ -10,7 +10,7 @@ interface LeaseProps extends NonNullable<ServerState['lease']> {
   readonly radius: number;
 }
 
-/** A bar that shows the time left on a leader's lease. It refills whenever a majority replies (LL-1). */
+/** A bar that shows the time left on a leader's lease. It refills whenever a majority replies. */
 export function LeaseBar({ endsAt: expiresAt, duration, term, at, radius }: LeaseProps) {
   const fractionLeft = useStore(({ clock }) => Math.max(0, Math.min(1, (expiresAt - clock) / duration)));
   const size = { width: 1.1 * radius, height: 0.18 * radius };

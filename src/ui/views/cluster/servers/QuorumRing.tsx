@@ -1,4 +1,4 @@
-/** A leader's timer ring, which appears with CheckQuorum (CQ-1) and during a leadership transfer (LT-4). */
+/** A leader's timer ring, which appears with CheckQuorum and during a leadership transfer. */
 import { memo, useEffect, useMemo, useState } from 'react';
 import { configurationKnownTo } from '../../../../narration/index.ts';
 import { quorumRingPaths } from '../../../geometry/cluster/quorum-ring.ts';
@@ -18,9 +18,7 @@ interface Props {
   readonly animator: ClusterAnimator;
 }
 
-/**
- * Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer.
- */
+/** Draws an arc for each server, solid if it has replied, and a bar at the majority. The arcs shrink with the timer. */
 export const QuorumRing = memo(function QuorumRing({
   id,
   radius,
@@ -57,12 +55,12 @@ export const QuorumRing = memo(function QuorumRing({
  * During playback, a drop in the count is delayed by this many real milliseconds. Each check resets the count and most
  * servers reply immediately, so the ring would otherwise flicker.
  */
-const DROP_DELAY = 400;
+const COUNT_DROP_DELAY_MS = 400;
 
 /**
  * Returns how many voters have replied to each leader since its last check, indexed by id. Other servers get undefined.
  */
-export function useQuorumResponses(cluster: DisplayedCluster): readonly (number | undefined)[] {
+export function useQuorumReplyCounts(cluster: DisplayedCluster): readonly (number | undefined)[] {
   const playing = useStore((state) => state.playing);
   // A string, so that equal counts compare as equal.
   const currentKey = useMemo(
@@ -79,7 +77,7 @@ export function useQuorumResponses(cluster: DisplayedCluster): readonly (number 
 
   useEffect(() => {
     if (!hasDropped) return;
-    const timer = setTimeout(() => setShownKey(''), DROP_DELAY);
+    const timer = setTimeout(() => setShownKey(''), COUNT_DROP_DELAY_MS);
     return () => clearTimeout(timer);
   }, [hasDropped]);
 
@@ -90,7 +88,7 @@ export function useQuorumResponses(cluster: DisplayedCluster): readonly (number 
 }
 
 /**
- * Only voters count, although learners reply too (LN-1). One ring can't show the two majorities of joint consensus, so
+ * Only voters count, although learners reply too. One ring can't show the two majorities of joint consensus, so
  * a leader then gets no count.
  */
 const serializeReplyCounts = (cluster: DisplayedCluster): string =>

@@ -69,7 +69,7 @@ function rowsOf(props: LabelProps): readonly Row[] {
   const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
   const fit = (variants: string, size = statusSize, isBold = false) =>
     firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
-  // A role, a difference or a tally is drawn even if it is wider than the slot, so it may have to move into the view.
+  // A role, a `diffLabel` or a tally is drawn even if it is wider than the slot, so it may have to move into the view.
   const leftEdgeInView = (width: number) => Math.max(2, Math.min(leftEdgeIn(slot, width), viewWidth - width - 2));
   const textRow = (text: string, fontSize: number, attributes: object): Row[] => {
     if (text === '') return [];
@@ -106,7 +106,7 @@ function rowsOf(props: LabelProps): readonly Row[] {
       <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
     </g>
   );
-  // These rows replace text from the bottom up. A difference can even replace the role, which the icon's shape shows too.
+  // These rows replace text from the bottom up. `diffLabel` can even replace the role, which the icon shows too.
   const diffRows = textRow(diffLabel, statusSize, { className: styles.diffLabel });
   const wantedBoxRows = tallyRows
     .map((_, i) => (i === 0 ? tallyRow : EMPTY_ROW))

@@ -26,7 +26,7 @@ interface Props {
   /** The snapshot transfers that already have a label on their link. */
   readonly snapshotLabels: readonly SnapshotLabel[];
   readonly ignoredRequests: readonly IgnoredRequestMark[];
-  /** The leader that shows the first-visit hint, or 0 for none. */
+  /** The leader that shows the first-visit hint, or `NO_SERVER`. */
   readonly hintedLeader: number;
 }
 
@@ -42,6 +42,7 @@ export function ServerLabels({
   const { labelSlots, fontScale, frame, showsDetails } = clusterLayout;
   const showsVerdicts = useStore(selectShowsVerdicts);
   const { viewpointServer, beliefs, diffLabels } = perspective;
+  // Only leases need the time. Without them, a constant avoids a render on every tick.
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 
   return cluster.servers.slice(1).map((server) => {

@@ -1,6 +1,4 @@
-/**
- * Draws vote requests that were ignored because of leader stickiness (CQ-3), for as long as the candidate is waiting.
- */
+/** Draws vote requests that were ignored because of leader stickiness, for as long as the candidate is waiting. */
 import { memo, type ReactNode, useEffect, useState } from 'react';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import { segmentsPath } from '../../../geometry/paths.ts';
@@ -37,9 +35,7 @@ const selectCandidates = ({ servers, network }: State): string =>
 const MAX_MESSAGES = 300;
 const NONE: readonly TimelineMessage[] = [];
 
-/**
- * Returns the ignored requests of each candidate's current election, which began when its timer was last set.
- */
+/** Returns the ignored requests of each candidate's current election, which began when its timer was last set. */
 export function useUnansweredRequests(): readonly TimelineMessage[] {
   const candidates = useStore(selectCandidates);
   // Skip the query if there are no candidates or playback is fast.

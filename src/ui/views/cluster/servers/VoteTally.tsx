@@ -1,9 +1,11 @@
-/** The boxes that count a candidate's votes. During joint consensus, C_old and C_new each get their own row (JC-1). */
+/** The boxes that count a candidate's votes. During joint consensus, C_old and C_new each get their own row. */
 import { configurationKnownTo, quorumOf, quorumRows } from '../../../../narration/index.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import styles from './VoteTally.module.css';
+
+const VOTE = { granted: 1, denied: 2 };
 
 export interface VoteTallyRow {
   readonly group: 'all' | 'old' | 'new';
@@ -21,9 +23,8 @@ export function voteTallyRows(
   if (status !== 'up' || (role !== 'candidate' && role !== 'preCandidate')) return [];
   return quorumRows(configurationKnownTo(cluster, id).configuration, []).map(({ group, members }) => ({
     group,
-    // `votes` is indexed by server id: 0 for no reply, 1 for granted and 2 for denied.
-    grantedCount: members.filter((voter) => votes[voter] === 1).length,
-    deniedCount: members.filter((voter) => votes[voter] === 2).length,
+    grantedCount: members.filter((voter) => votes[voter] === VOTE.granted).length,
+    deniedCount: members.filter((voter) => votes[voter] === VOTE.denied).length,
     voterCount: members.length,
     quorumSize: quorumOf({ serverCount: members.length, disabledRules: cluster.disabledRules }),
   }));

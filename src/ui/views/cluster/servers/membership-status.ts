@@ -1,4 +1,4 @@
-/** Label text for servers that aren't ordinary voters (MC-2, LN-1). */
+/** Label text for servers that aren't ordinary voters: learners, non-members, and those in joint consensus. */
 import { range } from 'd3';
 import {
   type PlannedConfiguration,
@@ -37,9 +37,7 @@ export function membershipLine(
   return role === 'leader' ? clusterText.membership.leaderWillStepDown : clusterText.membership.onlyInOld;
 }
 
-/**
- * Returns the voters in a server's configuration and the size of its quorum. During joint consensus, it uses C_new.
- */
+/** Returns the voters in a server's configuration and the size of its quorum. During joint consensus, it uses C_new. */
 export function quorumKnownTo(cluster: Membership & Pick<State, 'disabledRules' | 'serverCount'>, id: number) {
   const { voters } = configurationKnownTo(cluster, id).configuration;
   return {

@@ -177,12 +177,10 @@ const MIN_ROLE_DURATION = 400;
 
 interface ShownRole {
   readonly role: GlyphRole;
-  readonly since: number;
+  readonly shownAt: number;
 }
 
-/**
- * Returns the role to draw for each server, indexed by id. It is exact while paused, and throttled during playback.
- */
+/** Returns the role to draw for each server, indexed by id. It is exact while paused, and throttled during playback. */
 export function useThrottledRoles(servers: readonly ServerState[], playing: boolean): readonly GlyphRole[] {
   const currentRoles = useMemo(() => servers.map((server) => server?.role ?? 'follower'), [servers]);
   const [shownRoles, setShownRoles] = useState<readonly ShownRole[]>([]);
@@ -192,11 +190,11 @@ export function useThrottledRoles(servers: readonly ServerState[], playing: bool
     if (!isOutdated) return;
     const delays = currentRoles.flatMap((role, id) => {
       const shownRole = shownRoles[id];
-      return shownRole?.role === role ? [] : (shownRole?.since ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
+      return shownRole?.role === role ? [] : (shownRole?.shownAt ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
     });
-    const settle = () =>
+    const updateShownRoles = () =>
       setShownRoles((previousRoles) => throttleRoles(previousRoles, currentRoles, performance.now()));
-    const timer = setTimeout(settle, Math.max(0, Math.min(...delays)));
+    const timer = setTimeout(updateShownRoles, Math.max(0, Math.min(...delays)));
     return () => clearTimeout(timer);
   }, [isOutdated, currentRoles, shownRoles]);
 
@@ -235,9 +233,9 @@ function throttleRoles(
 ): readonly ShownRole[] {
   return currentRoles.map((role, id) => {
     const shownRole = previousRoles[id];
-    return shownRole && (shownRole.role === role || realTime - shownRole.since < MIN_ROLE_DURATION)
+    return shownRole && (shownRole.role === role || realTime - shownRole.shownAt < MIN_ROLE_DURATION)
       ? shownRole
-      : { role, since: realTime };
+      : { role, shownAt: realTime };
   });
 }
 

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import type { RoleName } from '../../../../raft/core/types.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import type { Selection, ServerState } from '../../../store/index.ts';
-import { isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { isOutsideViewpoint, NO_SERVER } from '../../../geometry/server-ids.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { LeaseBar } from './LeaseBar.tsx';
@@ -68,9 +68,7 @@ export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdr
     ));
 });
 
-/**
- * Returns the counts for a leader's quorum ring. A leadership transfer without CheckQuorum gets a plain timer ring.
- */
+/** Returns the counts for a leader's quorum ring. A leadership transfer without CheckQuorum gets a plain timer ring. */
 function quorumRingCounts(
   { role, transferee, respondedServers }: ServerState,
   replyCount: number | undefined,
@@ -123,7 +121,7 @@ export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
         replyCounts={replyCounts}
         snapshotLabels={snapshotLabels}
         ignoredRequests={ignoredRequests}
-        hintedLeader={hintedLeader?.id ?? 0}
+        hintedLeader={hintedLeader?.id ?? NO_SERVER}
       />
       <SnapshotTransfers
         snapshotLabels={snapshotLabels}

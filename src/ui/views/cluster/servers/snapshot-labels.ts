@@ -26,7 +26,7 @@ export interface SnapshotLabel extends DisplayedSnapshotTransfer {
 }
 
 /** With more servers than this, only a transfer to the selected server gets a label. */
-const MAX_SERVERS = 5;
+const MAX_SERVERS_FOR_ALL_LABELS = 5;
 
 /** Serializes the current transfers, so that equal transfers compare as equal. Returns '' if there are none. */
 export function snapshotTransfersKey(
@@ -36,7 +36,9 @@ export function snapshotTransfersKey(
   const { servers } = cluster;
   if (!servers.some((leader) => leader?.outgoingSnapshots)) return '';
   const selectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
-  const receivers = servers.slice(1).filter(({ id }) => servers.length - 1 <= MAX_SERVERS || id === selectedServer);
+  const receivers = servers
+    .slice(1)
+    .filter(({ id }) => servers.length - 1 <= MAX_SERVERS_FOR_ALL_LABELS || id === selectedServer);
   return receivers
     .flatMap((server) => {
       const transfer = snapshotInFlightTo(server, cluster);
@@ -67,7 +69,7 @@ const parseTransfer = (line: string): DisplayedSnapshotTransfer => {
 };
 
 /** Places the transfers in a key from `snapshotTransfersKey`, omitting those that don't fit. */
-export function placeSnapshotLabels(snapshots: string, clusterLayout: ClusterViewLayout): readonly SnapshotLabel[] {
+export function placeSnapshotLabels(transfersKey: string, clusterLayout: ClusterViewLayout): readonly SnapshotLabel[] {
   const { frame, ring, positions, occupiedBoxes, links } = clusterLayout;
   const labels: SnapshotLabel[] = [];
   const surroundings = {
@@ -77,7 +79,7 @@ export function placeSnapshotLabels(snapshots: string, clusterLayout: ClusterVie
     serverPositions: positions.slice(1),
     serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
   };
-  for (const snapshot of snapshots.split('\n').filter(Boolean).map(parseTransfer)) {
+  for (const snapshot of transfersKey.split('\n').filter(Boolean).map(parseTransfer)) {
     const endpoints = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
     const obstacles = [...occupiedBoxes, ...labels.map(({ box }) => box)];
     for (const isBrief of [false, true]) {

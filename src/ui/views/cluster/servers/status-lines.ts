@@ -116,7 +116,7 @@ function roleLines(
       ];
     return membershipText.length === 0 ? [line, logStart] : [membershipText, line];
   }
-  // Each check restarts the count (CQ-2), so a low count is no problem if a majority can still reply.
+  // Each CheckQuorum check restarts the count, so a low count is no problem if a majority can still reply.
   const isStillCounting = recentReplyCount < quorumSize && whyLeaderIsIsolated(cluster, server) === '';
   const countLine = isStillCounting
     ? clusterText.quorumCheckInProgress(recentReplyCount, voterCount)

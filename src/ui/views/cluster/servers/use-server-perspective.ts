@@ -44,9 +44,9 @@ async function fetchBeliefs(server: number): Promise<((now: number) => ServerPer
 }
 
 async function fetchDiffLabels(branch: number): Promise<ServerPerspective['diffLabels'] | null> {
-  const [{ firstDifferencesOf: firstDifferences }, comparison] = await Promise.all([
+  const [{ firstDifferencesOf }, comparison] = await Promise.all([
     import('./beliefs.ts'),
     actions.fetchBranchComparison(branch),
   ]);
-  return comparison && firstDifferences(comparison);
+  return comparison && firstDifferencesOf(comparison);
 }
