@@ -12,14 +12,16 @@ function gradeOf(score: number, maxScore: number, mistakes: readonly string[]): 
   return { status, score, maxScore, reason: mistakes.join(' ') || 'All answers are correct.' };
 }
 
-export function gradePuzzle(key: PuzzleAnswers, answers: PuzzleAnswers): Grade {
-  const mistake = (label: string, textOf: (answers: PuzzleAnswers) => string): string[] =>
-    textOf(key) === textOf(answers)
+export function gradePuzzle(answerKey: PuzzleAnswers, answers: PuzzleAnswers): Grade {
+  const describeMistake = (label: string, textOf: (answers: PuzzleAnswers) => string): string[] =>
+    textOf(answerKey) === textOf(answers)
       ? []
-      : [`Wrong answer about ${label}: “${textOf(answers)}” instead of “${textOf(key)}”.`];
+      : [`Wrong answer about ${label}: “${textOf(answers)}” instead of “${textOf(answerKey)}”.`];
   const mistakes = [
-    ...mistake('the servers that can win', ({ winners }) => (winners.length === 0 ? 'none' : serverNames(winners))),
-    ...mistake('the last safe index', ({ lastSafeIndex }) => String(lastSafeIndex || 'none')),
+    ...describeMistake('the servers that can win', ({ winners }) =>
+      winners.length === 0 ? 'none' : serverNames(winners),
+    ),
+    ...describeMistake('the last safe index', ({ lastSafeIndex }) => String(lastSafeIndex || 'none')),
   ];
   return gradeOf(PUZZLE_POINTS - mistakes.length, PUZZLE_POINTS, mistakes);
 }
@@ -28,12 +30,12 @@ export function gradeQuiz(questions: readonly MultipleChoiceQuestion[], choices:
   const chosenOptions = questions.map(({ answers }, i) => answers[choices[i] ?? -1]);
   const wrong = chosenOptions.flatMap((option, i) => (option !== undefined && option.right !== true ? `${i + 1}` : []));
   const skipped = chosenOptions.flatMap((option, i) => (option === undefined ? `${i + 1}` : []));
-  const mistake = (label: string, numbers: readonly string[]): string[] =>
+  const describeMistake = (label: string, numbers: readonly string[]): string[] =>
     numbers.length === 0
       ? []
       : [`${label} ${plural(numbers.length, 'question', 'questions')} ${formatList(numbers, 'and')}.`];
   return gradeOf(questions.length - wrong.length - skipped.length, questions.length, [
-    ...mistake('Wrong answer to', wrong),
-    ...mistake('No answer to', skipped),
+    ...describeMistake('Wrong answer to', wrong),
+    ...describeMistake('No answer to', skipped),
   ]);
 }

@@ -15,11 +15,11 @@ export async function gradeSubmission(
   found: FoundSubmission,
   options: GradingOptions = {},
 ): Promise<{ readonly row: GradeRow; readonly outcome: Outcome }> {
-  const read = await readContent(found).catch(describeCrash);
-  const submission = 'work' in read ? read : undefined;
+  const parsed = await readContent(found).catch(describeCrash);
+  const submission = 'work' in parsed ? parsed : undefined;
   const isForOtherTask = submission !== undefined && submission.assignmentId !== assignmentId(task);
   const otherTaskText = `This submission is for another assignment, or another version of it: “${cleanName(submission?.title ?? '')}”.`;
-  let outcome = 'problems' in read ? read : evaluate(task, read, options);
+  let outcome = 'problems' in parsed ? parsed : evaluate(task, parsed, options);
   // A run can be replayed against any task, so it still counts after the instructor has corrected the goals.
   const startsLikeTask = 'history' in outcome && !outcome.hasOtherStart;
   if (isForOtherTask && !startsLikeTask) outcome = { problems: [otherTaskText] };
@@ -28,7 +28,7 @@ export async function gradeSubmission(
     name: found.name || cleanName(submission?.name ?? '') || found.source,
     student: found.student,
     source: found.source,
-    link: found.content.kind === 'link' && !('problems' in read) ? found.content.link : '',
+    link: found.content.kind === 'link' && !('problems' in parsed) ? found.content.link : '',
     notes: ['history' in outcome ? outcome.notice : '', isForOtherTask && startsLikeTask ? otherTaskText : ''].filter(
       Boolean,
     ),
@@ -45,8 +45,8 @@ async function readContent({ source, content }: FoundSubmission): Promise<Submis
       problems: ['This is the link to the assignment. The student has to choose “Hand in” and send that link.'],
     };
   if (path === 'submission') {
-    const read = await readSubmissionLink(packed);
-    return 'problem' in read ? { problems: [read.problem] } : read.submission;
+    const parsed = await readSubmissionLink(packed);
+    return 'problem' in parsed ? { problems: [parsed.problem] } : parsed.submission;
   }
   return readLinkInput(content.link);
 }

@@ -1,6 +1,8 @@
 /**
  * Classifies a conflict, for example as a stale read. When the cause is not obvious, it tests a hypothesis by modifying
  * the history and checking it again.
+ *
+ * A conflict is a set of operations on one key (a register) whose results no order explains.
  */
 import { hasResult, type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -43,7 +45,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
   if (failingInterval.requestWithResult.op === 'get' && missedInterval !== undefined) {
     const { result } = failingInterval.requestWithResult;
     // A value is stale if the key had it before, or if a read that was called earlier could have returned it.
-    const isOld =
+    const isStaleValue =
       result === register.initial ||
       pastIntervals.some(
         (interval) => precedes(interval, missedInterval) && knownValueAfter(interval.requestWithResult) === result,
@@ -51,9 +53,9 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
       isExplainedBy(
         operations.with(pastIntervals.indexOf(failingInterval), { ...failingInterval.operation, call: -Infinity }),
       );
-    if (isOld && missedInterval.requestOnly.op === 'get')
+    if (isStaleValue && missedInterval.requestOnly.op === 'get')
       return { kind: 'backInTime', read, earlierRead: missedInterval.index };
-    if (isOld)
+    if (isStaleValue)
       return isReadOnly(missedInterval.requestWithResult)
         ? { kind: 'other' }
         : { kind: 'staleRead', read, write: missedInterval.index };

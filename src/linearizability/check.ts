@@ -40,7 +40,7 @@ export function checkHistory(
     const failures = failedRegisters.map(([register, suspects]) =>
       firstFailure(register, suspects, new StepBudget(budgetShare / EXPLANATION_BUDGET_DIVISORS.firstFailure)),
     );
-    const earliestFailure = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
+    const earliestFailure = failures.reduce((a, b) => (failureTimeOf(b) < failureTimeOf(a) ? b : a));
     const conflict = conflictOf(earliestFailure, new StepBudget(budget / EXPLANATION_BUDGET_DIVISORS.conflict));
     for (const failure of failures)
       orders.push(
@@ -85,24 +85,25 @@ function registersOf(history: readonly HistoryOperation[], initial: RegisterValu
 function decideAll(registers: readonly Register[], budget: StepBudget): Map<Register, RegisterDecision> {
   const decisions = new Map<Register, RegisterDecision>();
   const registersBySize = registers.toSorted((a, b) => a.intervals.length - b.intervals.length);
-  let intervals = registers.reduce((sum, register) => sum + register.intervals.length, 0);
-  const shares = registersBySize.map((register, i) => {
+  let remainingIntervalCount = registers.reduce((sum, register) => sum + register.intervals.length, 0);
+  const firstRoundBudgets = registersBySize.map((register, i) => {
     // Split the budget half by size and half evenly, because a short history can also be hard.
     const budgetShare =
-      (budget.stepsLeft * (register.intervals.length / intervals + 1 / (registersBySize.length - i))) / 2;
+      (budget.stepsLeft * (register.intervals.length / remainingIntervalCount + 1 / (registersBySize.length - i))) / 2;
     decisions.set(register, decideRegister(register, register.answeredIntervals, budget.subBudget(budgetShare)));
-    intervals -= register.intervals.length;
+    remainingIntervalCount -= register.intervals.length;
     return budgetShare;
   });
   if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
   for (const [i, register] of registersBySize.entries()) {
-    if (decisions.get(register)!.outcome !== 'unknown' || budget.stepsLeft <= shares[i]!) continue;
+    if (decisions.get(register)!.outcome !== 'unknown' || budget.stepsLeft <= firstRoundBudgets[i]!) continue;
     decisions.set(register, decideRegister(register, register.answeredIntervals, budget));
   }
   return decisions;
 }
 
-const timeOf = ({ conflictingIntervals }: RegisterFailure): number => conflictingIntervals.at(-1)!.operation.return!;
+const failureTimeOf = ({ conflictingIntervals }: RegisterFailure): number =>
+  conflictingIntervals.at(-1)!.operation.return!;
 
 function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConflict {
   const { intervals, isMinimal } = shrinkConflict(failure, budget.subBudget(budget.stepsLeft / 2));

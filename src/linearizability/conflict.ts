@@ -50,15 +50,19 @@ export function firstFailure(
   knownSuspects: readonly OperationInterval[],
   budget: StepBudget,
 ): RegisterFailure {
-  const answers = register.answeredIntervals.toSorted(byReturn);
+  const answeredIntervals = register.answeredIntervals.toSorted(byReturn);
   let conflictingIntervals = shortestFailingPrefix(register, knownSuspects, budget.subBudget(budget.stepsLeft / 4));
   let order: readonly OperationInterval[] = [];
   for (let round = 0, correctCount = 0; budget.stepsLeft > 0; round++) {
-    const firstWrongIndex = answers.indexOf(conflictingIntervals.at(-1)!);
+    const firstWrongIndex = answeredIntervals.indexOf(conflictingIntervals.at(-1)!);
     if (correctCount >= firstWrongIndex) break;
     // Bisect, but check all earlier results every third round, because often there is no earlier failure.
     const count = round % 3 === 0 ? firstWrongIndex : Math.ceil((correctCount + firstWrongIndex) / 2);
-    const decision = decideRegister(register, answers.slice(0, count), budget.subBudget(budget.stepsLeft / 2));
+    const decision = decideRegister(
+      register,
+      answeredIntervals.slice(0, count),
+      budget.subBudget(budget.stepsLeft / 2),
+    );
     if (decision.outcome === 'impossible')
       conflictingIntervals = shortestFailingPrefix(
         register,

@@ -92,8 +92,8 @@ function findConflictNear(
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  for (let reach = 1; reach < enforced.all.length && budget.stepsLeft > 0; reach *= 2) {
-    const suspects = intervalsNear(enforced, stuckState, reach);
+  for (let radius = 1; radius < enforced.all.length && budget.stepsLeft > 0; radius *= 2) {
+    const suspects = intervalsNear(enforced, stuckState, radius);
     // The search can stop at this position, because all the suspects have closed by then.
     const lastPosition = suspects.reduce((last, { callPosition }) => Math.max(last, callPosition), 0);
     const search = new OrderSearch(register, suspects, budget.subBudget(budget.stepsLeft / 2));
@@ -103,24 +103,24 @@ function findConflictNear(
 }
 
 /**
- * Returns the intervals near a stuck state: about `reach` each of those placed last, those that close nearby, and those
- * that open next.
+ * Returns the intervals near a stuck state: about `radius` each of those placed last, those that close nearby, and
+ * those that open next.
  */
-function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, reach: number): OperationInterval[] {
+function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, radius: number): OperationInterval[] {
   const { all } = enforced;
   const next = enforced.countClosedBefore(stuckState.position);
   const nearbyIntervals = new Set<OperationInterval>();
   for (
     let state: OrderSearchState | null = stuckState;
-    state !== null && nearbyIntervals.size < reach;
+    state !== null && nearbyIntervals.size < radius;
     state = state.parent
   ) {
     const { placedInterval } = state;
     if (placedInterval !== null && all[enforced.countClosedBefore(placedInterval.callPosition)] === placedInterval)
       nearbyIntervals.add(placedInterval);
   }
-  for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) nearbyIntervals.add(interval);
-  for (let i = next, remainingCount = reach; i < all.length && remainingCount > 0; i++) {
+  for (const interval of all.slice(Math.max(0, next - radius + 1), next + radius)) nearbyIntervals.add(interval);
+  for (let i = next, remainingCount = radius; i < all.length && remainingCount > 0; i++) {
     if (!precedes(all[i]!, all[next]!)) continue;
     nearbyIntervals.add(all[i]!);
     remainingCount--;

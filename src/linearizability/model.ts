@@ -41,7 +41,7 @@ export function matchesRecordedResult(action: RegisterAction, value: RegisterVal
   return result === value || (action.op === 'delete' && result === (value ?? ''));
 }
 
-/** Whether the action is known to have left the value unchanged. */
+/** Whether the action is known to have changed nothing: a get, a failed increment or a failed compare-and-set. */
 export const isReadOnly = (action: RegisterAction): boolean =>
   action.op === 'get' || resultOf(action) === (action.op === 'increment' ? NOT_A_NUMBER : false);
 

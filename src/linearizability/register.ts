@@ -29,27 +29,27 @@ export function createRegister(
 ): Register {
   const sortedIndexes = indexes.toSorted((a, b) => history[b]!.call - history[a]!.call || b - a);
   const calls = sortedIndexes.map((index) => history[index]!.call);
-  const requests = new Map<string, RegisterAction>();
-  const answers = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
+  const requestsByKey = new Map<string, RegisterAction>();
+  const requestsWithResults = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
   const intervals = sortedIndexes.map((index, callPosition): OperationInterval => {
     const operation = history[index]!;
-    const end = operation.return ?? Infinity;
+    const returnTime = operation.return ?? Infinity;
     const parsedRequest = requestOf(operation);
-    const requestOnly = getOrCreate(requests, requestKey(parsedRequest), () => parsedRequest);
+    const requestOnly = getOrCreate(requestsByKey, requestKey(parsedRequest), () => parsedRequest);
     const result = operation.return === undefined ? undefined : resultOf(operation);
     let requestWithResult = requestOnly;
     if (result !== undefined) {
-      const answersByResult = getOrCreate(
-        answers,
+      const requestsByResult = getOrCreate(
+        requestsWithResults,
         requestOnly,
         () => new Map<RegisterValue | boolean, RegisterAction>(),
       );
-      requestWithResult = getOrCreate(answersByResult, result, () => operation);
+      requestWithResult = getOrCreate(requestsByResult, result, () => operation);
     }
     return {
       operation,
       index,
-      returnPosition: firstWhere(callPosition, (i) => calls[i]! <= end),
+      returnPosition: firstWhere(callPosition, (i) => calls[i]! <= returnTime),
       callPosition,
       requestOnly,
       requestWithResult,

@@ -57,18 +57,18 @@ export function generateHistory(
   const plans = Array.from({ length: operations }, (_, n) => {
     const client = clientFreeAt.indexOf(Math.min(...clientFreeAt));
     const call = clientFreeAt[client]! + 1 + randomInt(10);
-    const isLost = randomInt(100) < unansweredPercent;
-    const at = call + delay();
-    const end = (clientFreeAt[client] = at + delay());
+    const isUnanswered = randomInt(100) < unansweredPercent;
+    const effectTime = call + delay();
+    const returnTime = (clientFreeAt[client] = effectTime + delay());
     const operation: HistoryOperation = { client, ...mix(randomInt, n), key: `k${randomInt(keys)}`, call };
-    return { operation, at: isLost ? at + delay() : at, end, isLost };
+    return { operation, effectTime: isUnanswered ? effectTime + delay() : effectTime, returnTime, isUnanswered };
   });
   const store = new Map<string, RegisterValue>();
-  for (const plan of plans.toSorted((a, b) => a.at - b.at)) {
-    const { operation, isLost, end } = plan;
+  for (const plan of plans.toSorted((a, b) => a.effectTime - b.effectTime)) {
+    const { operation, isUnanswered, returnTime } = plan;
     const value = store.has(operation.key) ? store.get(operation.key)! : initial;
-    if (!isLost || randomInt(2) === 0) store.set(operation.key, valueAfter(operation, value));
-    if (!isLost) plan.operation = { ...withResult(operation, value), return: end };
+    if (!isUnanswered || randomInt(2) === 0) store.set(operation.key, valueAfter(operation, value));
+    if (!isUnanswered) plan.operation = { ...withResult(operation, value), return: returnTime };
   }
   return plans.map(({ operation }) => operation);
 }
@@ -88,11 +88,11 @@ export function withResult(operation: HistoryOperation, value: RegisterValue): H
 export function withStaleRead(history: readonly HistoryOperation[], index: number, age: number): HistoryOperation[] {
   const valueRead = (operation: HistoryOperation): RegisterValue | undefined =>
     operation.op === 'get' ? operation.result : undefined;
-  const at = history.findIndex((operation, i) => i >= index && valueRead(operation) !== undefined);
-  const read = history[at]!;
-  const values = history.filter(({ key }, i) => i <= at - age && key === read.key).map(valueRead);
+  const readIndex = history.findIndex((operation, i) => i >= index && valueRead(operation) !== undefined);
+  const read = history[readIndex]!;
+  const values = history.filter(({ key }, i) => i <= readIndex - age && key === read.key).map(valueRead);
   return history.with(
-    at,
+    readIndex,
     withResult(read, values.findLast((oldValue) => oldValue !== undefined && oldValue !== valueRead(read)) ?? null),
   );
 }

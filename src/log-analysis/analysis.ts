@@ -212,12 +212,16 @@ function* analyzeRuns(
   observedRuns: readonly ObservedRun[],
   hasReversedFile: boolean,
 ): Generator<AnalysisProgress, AnalyzedRun[], void> {
-  const total = observedRuns.reduce((sum, { observations }) => sum + observations.length, 1);
+  // The sum starts at 1 so that it is never 0 as a divisor.
+  const totalObservations = observedRuns.reduce((sum, { observations }) => sum + observations.length, 1);
   const runs: AnalyzedRun[] = [];
-  let done = 0;
+  let doneObservations = 0;
   function finishStageOf({ observations }: ObservedRun): AnalysisProgress {
-    done += observations.length / STAGES_PER_RUN;
-    return { stage: 'checking', fraction: READING_SHARE + ((1 - READING_SHARE) * done) / total };
+    doneObservations += observations.length / STAGES_PER_RUN;
+    return {
+      stage: 'checking',
+      fraction: READING_SHARE + ((1 - READING_SHARE) * doneObservations) / totalObservations,
+    };
   }
   for (const observedRun of observedRuns) {
     const run = orderRun(observedRun);

@@ -6,7 +6,8 @@ import type { RecordedFailure } from '../formats/lockstep/recording.ts';
 import type { Index, RoleName, Term } from '../raft/core/types.ts';
 import type { ObservedRpc } from './observed-rpc.ts';
 
-/**
+/** `stateLines` are lines such as `RAFT {"server":0,"term":3,"role":"leader"}`, which people print from their own code.
+ *
  * `recording` is a failed run that `raftarium test` saved. `eventLines` are state lines together with RPCs, saves and
  * faults, as `raftarium record` writes them.
  */

@@ -21,7 +21,10 @@ export interface ObservedRpc {
   readonly replyTerm: Term | undefined;
   /** voteGranted or success. */
   readonly isAccepted: boolean | undefined;
-  /** Positions in the run's observations, or null if the RPC didn't get that far. */
+  /**
+   * These four are positions in the run's observations, not times. They are null if the RPC didn't get that far.
+   * `returnedAt` is where the sender receives the reply.
+   */
   readonly sentAt: number;
   readonly receivedAt: number | null;
   readonly repliedAt: number | null;

@@ -9,6 +9,7 @@ export interface ServerState extends Pick<Observation, StateField> {
   readonly position: number;
 }
 
+/** Returns undefined for the record of a start, which is not a state. */
 const unlessStart = (state: ServerState | undefined): ServerState | undefined =>
   state?.role === undefined ? undefined : state;
 

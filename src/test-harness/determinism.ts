@@ -1,4 +1,4 @@
-/** Detects a server whose output depends on more than its inputs, by comparing two trials of the same plan. */
+/** Detects a server whose output depends on more than its inputs, by comparing two runs (trials) of the same test. */
 import type { RecordedEvent } from '../formats/lockstep/recording.ts';
 import { deepEqual } from '../sim/util/deep-equal.ts';
 import { failedCheck } from './simulation/failures.ts';

@@ -1,4 +1,6 @@
-/** Runs one test once, from its script or from the commands of an earlier run, and applies all checks. */
+/**
+ * A trial runs one test once, from its script or from the commands of an earlier run, and applies all checks.
+ */
 import type { LockstepCluster } from '../formats/lockstep/protocol.ts';
 import { FIRST_EVENT_LINE, type RecordedEvent, type RecordedFailure } from '../formats/lockstep/recording.ts';
 import { ServerFailure } from '../formats/lockstep/server-failure.ts';
@@ -39,6 +41,7 @@ export function runScript(cluster: LockstepCluster, suite: Suite, run: Run, { sc
   return runTrial(cluster, suite, run, { checksProgress: true }, (simulation) => {
     const driver = new TestDriver(simulation);
     if (suite.restartsServers) driver.restartAfterUnsavedChange();
+    // Waiting 0 ms processes the events that are already due.
     driver.wait(0);
     script(driver);
     simulation.afterEvent = null;

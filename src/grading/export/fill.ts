@@ -29,15 +29,15 @@ const WARNINGS = {
   draft: 'Scored, although Moodle has their work only as a draft',
   late: LATE_WARNING,
 };
-type Finding = keyof typeof WARNINGS;
+type WarningId = keyof typeof WARNINGS;
 
 interface FilledEntry {
   readonly hasScore: boolean;
   readonly edits: readonly CellEdit[];
-  readonly findings: readonly Finding[];
+  readonly warningIds: readonly WarningId[];
 }
 
-const leftOut = (finding: Finding): FilledEntry => ({ hasScore: false, edits: [], findings: [finding] });
+const leftOut = (warningId: WarningId): FilledEntry => ({ hasScore: false, edits: [], warningIds: [warningId] });
 
 export function fillGradebook(
   gradebook: Gradebook,
@@ -65,16 +65,18 @@ export function fillGradebook(
     if (rowsByEntry.get(firstEntry.id)!.length > 1) return { ...leftOut('sharedName'), row };
     return entriesOf(row).map((entry) => ({ ...fillEntry(gradebook, entry, row, options), row }));
   });
-  const rowsWith = (finding: Finding): GradeRow[] => [
-    ...new Set(results.filter(({ findings }) => findings.includes(finding)).map(({ row }) => row)),
+  const rowsWith = (warningId: WarningId): GradeRow[] => [
+    ...new Set(results.filter(({ warningIds }) => warningIds.includes(warningId)).map(({ row }) => row)),
   ];
   const count = results.filter(({ hasScore }) => hasScore).length;
-  const isOtherFile = results.every(({ findings }) => findings.includes('missing') || findings.includes('otherName'));
+  const hasNoGradedStudent = results.every(
+    ({ warningIds }) => warningIds.includes('missing') || warningIds.includes('otherName'),
+  );
   const edits = results.flatMap(({ edits }) => edits);
   const students = pluralize(entries.length, 'student', 'students');
   return {
-    bytes: isOtherFile ? null : writeSheet(sheet, edits),
-    summary: isOtherFile
+    bytes: hasNoGradedStudent ? null : writeSheet(sheet, edits),
+    summary: hasNoGradedStudent
       ? 'No graded student is in this file.'
       : `Filled in “${heading}” for ${count} of ${students}, scaled to a maximum of ${parsePoints(maximum)}.`,
     warnings: [
@@ -83,7 +85,7 @@ export function fillGradebook(
         resolvedRows.filter((row, i) => row !== rows[i]),
         'Their file name fits two Canvas IDs, so the one that is in the gradebook was used',
       ),
-      ...Object.entries(WARNINGS).flatMap(([finding, text]) => warnAbout(rowsWith(finding as Finding), text)),
+      ...Object.entries(WARNINGS).flatMap(([warningId, text]) => warnAbout(rowsWith(warningId as WarningId), text)),
     ],
     uploadSteps: lms === 'canvas' ? CANVAS_UPLOAD_STEPS : moodleUploadSteps(sheet),
   };
@@ -110,20 +112,20 @@ function fillEntry(
   if (entry.isLocked || /^(EX|N\/A)$/i.test(cell.value)) return leftOut('locked');
   const points = scaleScore(row, parsePoints(column.maximum));
   const edits: CellEdit[] = [];
-  const findings: Finding[] = [];
+  const warningIds: WarningId[] = [];
   if (parsePoints(cell.value) !== points) {
     if (cell.value !== '' && !overwrite) return leftOut('keptScore');
-    if (cell.value !== '') findings.push('replacedScore');
+    if (cell.value !== '') warningIds.push('replacedScore');
     edits.push({ cell, value: String(points).replace('.', /,\d+$/.test(column.maximum) ? ',' : '.') });
   }
   const feedbackCell = entry.cells[feedbackColumn ?? -1];
   if (feedbackCell !== undefined && !isSameText(feedbackCell.value, row.reason)) {
-    if (feedbackCell.value !== '') findings.push(overwrite ? 'replacedFeedback' : 'keptFeedback');
+    if (feedbackCell.value !== '') warningIds.push(overwrite ? 'replacedFeedback' : 'keptFeedback');
     if (feedbackCell.value === '' || overwrite) edits.push({ cell: feedbackCell, value: formatFeedback(row.reason) });
   }
-  if (entry.isDraft) findings.push('draft');
-  if (entry.isLate || row.student.isLate) findings.push('late');
-  return { hasScore: true, edits, findings };
+  if (entry.isDraft) warningIds.push('draft');
+  if (entry.isLate || row.student.isLate) warningIds.push('late');
+  return { hasScore: true, edits, warningIds };
 }
 
 /** A site can format names differently in its files and its worksheet, so one shared word is enough. */

@@ -21,7 +21,7 @@ export function createGroupFinder(
   return (row) => (isFromMoodleDownload(row) ? (groups.get(groupKey(row.name)) ?? []) : null);
 }
 
-/** In any language, the column of groups has more of the download's names than the column of names does. */
+/** Works in any language: the submissions are named after groups, so more of them match that column than the names. */
 function guessGroupColumn(gradebook: Gradebook, rows: readonly GradeRow[]): number | undefined {
   const countNames = (column: number): number => {
     const groups = groupByColumn(gradebook, column);

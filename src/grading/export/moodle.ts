@@ -61,17 +61,19 @@ export function readMoodleWorksheet(sheet: Sheet): Gradebook | ExportProblem | n
   // In any other language, the columns are known only by their order.
   const isKnownLanguage = columnOf('grade') >= 0 && columnOf('maximum') >= 0;
   const maximumColumn = isKnownLanguage ? columnOf('maximum') : dateColumns[0]! - COLUMNS_FROM_MAXIMUM_TO_DATE;
-  const index = isKnownLanguage ? columnOf('grade') : maximumColumn - 1;
+  const gradeColumn = isKnownLanguage ? columnOf('grade') : maximumColumn - 1;
   const maximums = new Set(rows.flatMap(({ cells }) => cells[maximumColumn]?.value ?? []));
   const [maximum = ''] = maximums;
-  if (index < 1 || maximums.size > 1 || !(parsePoints(maximum) > 0))
+  if (gradeColumn < 1 || maximums.size > 1 || !(parsePoints(maximum) > 0))
     return {
       problem:
         'The worksheet has no maximum grade that is the same number in every row. Set the grade type to Point, and download the worksheet again with Moodle in English.',
     };
-  const followsLastDate = !isKnownLanguage && dateColumns.at(-1) === headings.length - 2;
-  const feedbackColumn = followsLastDate ? headings.length - 1 : columnOf('feedback');
-  const [name, group, status, canChange] = (['name', 'group', 'status', 'canChange'] as const).map(columnOf);
+  const hasColumnAfterLastDate = !isKnownLanguage && dateColumns.at(-1) === headings.length - 2;
+  const feedbackColumn = hasColumnAfterLastDate ? headings.length - 1 : columnOf('feedback');
+  const [nameColumn, groupColumn, statusColumn, canChangeColumn] = (
+    ['name', 'group', 'status', 'canChange'] as const
+  ).map(columnOf);
   const entries = rows.flatMap(({ cells }) => {
     const id = readParticipantId(cells[0]!.value);
     if (id === undefined) return [];
@@ -79,23 +81,23 @@ export function readMoodleWorksheet(sheet: Sheet): Gradebook | ExportProblem | n
       id,
       // An anonymous worksheet has only the identifier, and in another language, any of these cells may be the name.
       name:
-        cells[name!]?.value ??
+        cells[nameColumn!]?.value ??
         cells
-          .slice(0, index)
+          .slice(0, gradeColumn)
           .map(({ value }) => value)
           .join(' '),
-      isLocked: /^(no|nein|non)$/i.test(cells[canChange!]?.value ?? ''),
-      isLate: /\blate\b|zu spät/.test(cells[status!]?.value ?? ''),
-      isDraft: /^(Draft|Entwurf)/.test(cells[status!]?.value ?? ''),
+      isLocked: /^(no|nein|non)$/i.test(cells[canChangeColumn!]?.value ?? ''),
+      isLate: /\blate\b|zu spät/.test(cells[statusColumn!]?.value ?? ''),
+      isDraft: /^(Draft|Entwurf)/.test(cells[statusColumn!]?.value ?? ''),
       cells,
     };
   });
   return {
     lms: 'moodle',
     sheet,
-    columns: [{ index, heading: headings[index]!, maximum }],
+    columns: [{ index: gradeColumn, heading: headings[gradeColumn]!, maximum }],
     feedbackColumn: feedbackColumn < 0 ? null : feedbackColumn,
-    groupColumn: group! < 0 ? null : group!,
+    groupColumn: groupColumn! < 0 ? null : groupColumn!,
     entries,
   };
 }

@@ -7,7 +7,7 @@ import type { ExportProblem } from './types.ts';
 
 export interface Sheet {
   readonly bytes: Uint8Array;
-  /** Otherwise, the file is read as Windows-1252, in which each byte is one character. */
+  /** If false, the file is read as Windows-1252, in which each byte is one character. */
   readonly isUtf8: boolean;
   readonly delimiter: string;
   readonly headings: readonly string[];

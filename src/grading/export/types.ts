@@ -1,4 +1,7 @@
-/** The data of an export: the grades go into a new file, or into a gradebook that the LMS has written. */
+/**
+ * The types for exporting grades to a learning management system (LMS). The grades go into a new file, or into a
+ * gradebook that the LMS has written.
+ */
 import type { ScannedCell } from '../submissions/table.ts';
 import type { GradeRow } from '../types.ts';
 import type { Sheet } from './sheet.ts';
@@ -44,7 +47,10 @@ export interface ScoreColumn {
 /** A student's row. */
 export interface GradebookEntry {
   readonly id: string;
-  /** Shows whether a worksheet is for another assignment. It is '' for Canvas, whose ids are the same in every assignment. */
+  /**
+   * The student's name. Moodle's ids differ for each assignment, so a wrong name reveals another assignment's
+   * worksheet. It is '' for Canvas, whose ids never change.
+   */
   readonly name: string;
   readonly isLocked: boolean;
   readonly isLate: boolean;

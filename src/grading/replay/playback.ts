@@ -48,13 +48,15 @@ export interface PlayOverrides {
 
 /** How long a run continues after its last command if the input specifies no end. */
 const DEFAULT_EXTRA_TIME: Micros = 5 * SECOND;
+/** The `step` of a failure that doesn't belong to one of the scenario's steps. */
+const NO_STEP = -1;
 
 export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): PlayedInput {
   const { seed, enabledOptions, until, task } = overrides;
-  const start = source.kind === 'scenario' ? source.scenario.initialRun : source.run;
+  const initialRun = source.kind === 'scenario' ? source.scenario.initialRun : source.run;
   const optionValues = enabledOptions && Object.fromEntries(OPTIONS.map(({ id }) => [id, enabledOptions.includes(id)]));
-  const options = { ...start.options, ...optionValues };
-  const run = { ...start, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? start.seed, options };
+  const options = { ...initialRun.options, ...optionValues };
+  const run = { ...initialRun, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? initialRun.seed, options };
   const playResult =
     source.kind === 'scenario'
       ? playScenario({ ...source.scenario, initialRun: run }, source.position, overrides)
@@ -66,7 +68,9 @@ export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): P
   return {
     history,
     failures: [...failures, ...unexpectedViolations(history, expectations).map(violationFailure)],
-    notice: [versionNotice(start.simulatorVersion), warning && `Warning: ${warning}`, notice].filter(Boolean).join(' '),
+    notice: [versionNotice(initialRun.simulatorVersion), warning && `Warning: ${warning}`, notice]
+      .filter(Boolean)
+      .join(' '),
     isPartial,
   };
 }
@@ -77,13 +81,13 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
     scenario,
     maxEvents === undefined ? { isOutOfTime } : { maxEvents, isOutOfTime },
   );
-  const whole = { history, failures: result.failures, notice: '', isPartial: false };
-  if (position === undefined) return whole;
+  const playedToEnd = { history, failures: result.failures, notice: '', isPartial: false };
+  if (position === undefined) return playedToEnd;
   const { end } = history;
   // Time doesn't pass under the manual clock, so the page also opens such a link at the end.
   if (position.at > end.now && end.isClockManual) {
     const notice = `The scenario ends at ${timeText(end.now)}, before the time in the link (${timeText(position.at)}).`;
-    return { ...whole, notice };
+    return { ...playedToEnd, notice };
   }
   const replay = createHistory(result.run);
   playToPosition(replay, position, overrides);
@@ -91,9 +95,9 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
   const { events, now } = replay.end;
   const isPartial = events < end.events || now < end.now;
   return {
-    // A fork has none of the later commands.
+    // Forking drops the commands after the link's position.
     history: forkHistory(replay),
-    failures: result.failures.filter(({ step, event }) => !isPartial || (step >= 0 && event < events)),
+    failures: result.failures.filter(({ step, event }) => !isPartial || (step > NO_STEP && event < events)),
     notice: '',
     isPartial,
   };
@@ -145,8 +149,7 @@ export function unexpectedViolations({ end }: History, scenario: Scenario | unde
 }
 
 const violationFailure = (violation: Violation): ScenarioFailure => ({
-  // The violation does not belong to a particular step.
-  step: -1,
+  step: NO_STEP,
   path: [],
   problem: `Unexpected violation of ${checkName(violation.check)}: ${violationSentence(violation)}`,
   event: violation.event,

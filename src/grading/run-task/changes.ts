@@ -29,7 +29,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   const recordChange = (change: string | null, timeLabel: string): void => {
     if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
   };
-  // A task defines the start if it has a cluster or opening steps.
+  // If the task defines the start, `startDifferences` has already compared the rules.
   for (const rule of history.end.run.options.disabledRules ?? []) {
     if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'at the start');
   }
@@ -75,7 +75,7 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
   }
 }
 
-/** A task that expects a safety violation with every rule on can be solved only with an unsafe action. */
+/** A task that expects a safety violation (`breaks`) with every rule on can be solved only with an unsafe action. */
 const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolean =>
   taskWorld.disabledRules.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 

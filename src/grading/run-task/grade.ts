@@ -5,7 +5,7 @@ import type { InputProblems, ReplayInput } from '../replay/input.ts';
 import { forbiddenChanges } from './changes.ts';
 import { explainScore } from './reasons.ts';
 import { startDifferences } from './start.ts';
-import { type HomeworkTask, type TaskFailure, unmetExpectations } from './task.ts';
+import { goalNameOf, type HomeworkTask, type TaskFailure, unmetExpectations } from './task.ts';
 
 export interface GradingOptions extends Pick<PlayOverrides, 'onProgress'> {
   /** The most events after the task's start. The default is the page's limit. */
@@ -44,18 +44,18 @@ export function gradeRun(
   if (history.end.events > maxEvents) return tooLong;
   const differences = startDifferences(history.end, task);
   const deviations = differences.length > 0 ? differences : forbiddenChanges(history, task);
-  const unmet = unmetExpectations(history, task);
-  // An expectation that held from the start rules out a shortcut, so a run that breaks it earns nothing.
+  const unmetGoals = unmetExpectations(history, task);
+  // A goal that was already met at the start is a constraint on the solution, so a run that breaks it earns nothing.
   const earnsCredit =
     failures.length + deviations.length === 0 &&
-    unmet.every(({ path }) => task.initiallyUnmetGoals.includes(String(path[1])));
+    unmetGoals.every((goal) => task.initiallyUnmetGoals.includes(goalNameOf(goal)));
   const hasOtherStart = differences.length > 0;
   return {
     ...played,
     input,
-    taskFailures: [...deviations, ...unmet],
+    taskFailures: [...deviations, ...unmetGoals],
     hasOtherStart,
-    score: earnsCredit ? maxRunScore(task) - unmet.length : 0,
-    reasons: explainScore(task, { history, failures, hasOtherStart, deviations, unmetGoals: unmet }),
+    score: earnsCredit ? maxRunScore(task) - unmetGoals.length : 0,
+    reasons: explainScore(task, { history, failures, hasOtherStart, deviations, unmetGoals }),
   };
 }

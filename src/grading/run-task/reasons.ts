@@ -2,7 +2,7 @@
 import { checkName } from '../../sim/checks/index.ts';
 import { type Violation, violationSentence } from '../../sim/index.ts';
 import { type PlayedInput, unexpectedViolations } from '../replay/playback.ts';
-import { type HomeworkTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
+import { goalNameOf, type HomeworkTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
 
 interface Findings extends Pick<PlayedInput, 'history' | 'failures'> {
   readonly hasOtherStart: boolean;
@@ -18,9 +18,9 @@ export function explainScore(task: HomeworkTask, findings: Findings): string[] {
   const violations = unexpectedViolations(history, task.scenario);
   const openingViolation = violations.find(({ event }) => event < (task.openingWorld?.events ?? 0));
   if (openingViolation) return [describeOpeningViolation(openingViolation)];
-  // An unmet `holds` goal would repeat a violation.
-  const goals = unmetGoals.filter(({ path }) => path[1] !== 'holds' || violations.length === 0);
-  const isInitiallyUnmet = ({ path }: TaskFailure): boolean => task.initiallyUnmetGoals.includes(String(path[1]));
+  // A `holds` goal requires the safety properties, so reporting it would repeat the violation.
+  const goals = unmetGoals.filter((goal) => goalNameOf(goal) !== 'holds' || violations.length === 0);
+  const isInitiallyUnmet = (goal: TaskFailure): boolean => task.initiallyUnmetGoals.includes(goalNameOf(goal));
   return [
     ...deviations.map(problemOf),
     ...(violations.length > 0

@@ -47,7 +47,7 @@ function clusterDifferences(
   const fixesSeed = fieldsSetByTask.has('seed') || openingWorld !== null;
   return settingsOf(initialRun, servers)
     .map((setting, i) => ({ ...setting, submittedValue: submittedSettings[i]!.value }))
-    .filter(({ path, value, submittedValue }) => submittedValue !== value && (path[0] !== 'seed' || fixesSeed));
+    .filter((setting) => setting.submittedValue !== setting.value && (!isSeed(setting) || fixesSeed));
 }
 
 function describeOtherCluster(differences: readonly Difference[], task: HomeworkTask): TaskFailure {
@@ -59,10 +59,9 @@ function describeOtherCluster(differences: readonly Difference[], task: Homework
     );
   const otherCount = differences.length - texts.length;
   if (otherCount > 0) texts.push(pluralize(otherCount, 'other way', 'other ways'));
-  const isDueToSteps =
-    statedCluster(task.text) === undefined ||
-    (!task.fieldsSetByTask.has('seed') && differences.every(({ path }) => path[0] === 'seed'));
-  const note = isDueToSteps ? ` The start is fixed only because the task has steps. ${REQUIRED_STEPS_NOTE}` : '';
+  const isFixedOnlyBySteps =
+    statedCluster(task.text) === undefined || (!task.fieldsSetByTask.has('seed') && differences.every(isSeed));
+  const note = isFixedOnlyBySteps ? ` The start is fixed only because the task has steps. ${REQUIRED_STEPS_NOTE}` : '';
   return {
     path: ['cluster', ...differences[0]!.path],
     problem: `This submission didn’t start from the assignment’s link. Its start differs in ${formatList(texts, 'and')}.${note}`,
@@ -75,6 +74,8 @@ interface Setting {
   readonly label: string;
   readonly value: string;
 }
+
+const isSeed = ({ path: [field] }: Setting): boolean => field === 'seed';
 
 const FIELD_LABELS: Readonly<Record<string, string>> = { seed: 'the seed', clock: 'the clock', reads: 'the read mode' };
 

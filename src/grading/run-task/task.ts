@@ -28,7 +28,10 @@ export interface HomeworkTask extends RunAssignment {
 /** One reason why a submission fails. `path` is the related JSON path in the task's file, or empty. */
 export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 
-/** Plays the opening steps. */
+/** Returns the name of the goal that a failure from `unmetExpectations` is about. Its path is `['expect', name]`. */
+export const goalNameOf = ({ path: [, name] }: TaskFailure): string => String(name);
+
+/** Plays the opening steps, which are the part of the task's scenario that happens before the student acts. */
 export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
   const { scenario, text } = assignment;
   const cluster = statedCluster(text);
@@ -47,7 +50,7 @@ export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
 const mismatchText = (history: History, { name, value }: ScenarioExpectation): string =>
   findExpectation(name)?.check(history, value as never) ?? '';
 
-/** Follows a failure that is due to the task's opening steps. Both students and instructors read it. */
+/** The sentences to add to a failure that is due to the task's opening steps. Both students and instructors read it. */
 export const REQUIRED_STEPS_NOTE =
   'The task’s opening steps are required of every submission. To change that, the instructor can create the task with an earlier choice under “Students start”, or remove steps from task.json.';
 

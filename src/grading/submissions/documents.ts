@@ -162,19 +162,18 @@ function unzip(
 
 /** Some programs write names in UTF-8 without saying so, or with backslashes. */
 function repairFileName(name: string): string {
-  const isBytes = !/[\u0100-\uffff]/.test(name);
-  return (isBytes ? decodeLeniently(Uint8Array.from(name, (character) => character.charCodeAt(0))) : name).replaceAll(
-    '\\',
-    '/',
-  );
+  const mayBeUndecodedBytes = !/[\u0100-\uffff]/.test(name);
+  return (
+    mayBeUndecodedBytes ? decodeLeniently(Uint8Array.from(name, (character) => character.charCodeAt(0))) : name
+  ).replaceAll('\\', '/');
 }
 
 function readDocument(path: string, bytes: Uint8Array, size: number, maxBytes: number): SubmittedDocument {
-  const start = decodeLeniently(bytes.subarray(0, LARGE_FILE_BYTES));
+  const head = decodeLeniently(bytes.subarray(0, LARGE_FILE_BYTES));
   // The first line of a trace is enough to replay it.
-  if (looksLikeTrace(start)) return { path, kind: 'json', text: start.trimStart().split('\n', 1)[0]! };
+  if (looksLikeTrace(head)) return { path, kind: 'json', text: head.trimStart().split('\n', 1)[0]! };
   if (size > maxBytes) return tooLarge(path, maxBytes);
-  const isJson = /^\s*(\{(?!\\rtf)|\/[/*])/.test(start);
+  const isJson = /^\s*(\{(?!\\rtf)|\/[/*])/.test(head);
   if (isJson && size > MAX_PARSED_BYTES) return tooLarge(path, MAX_PARSED_BYTES);
   if (size > (isJson || isSpreadsheet(path) ? MAX_PARSED_BYTES : LARGE_FILE_BYTES)) {
     const linkedLines = scanLinkedLines(bytes);
@@ -182,7 +181,7 @@ function readDocument(path: string, bytes: Uint8Array, size: number, maxBytes: n
       ? unreadable(path, `The file has more than ${MAX_SCANNED_LINKS} links.`)
       : { path, kind: 'text', text: '', linkedLines };
   }
-  const text = size > LARGE_FILE_BYTES ? decodeLeniently(bytes) : start;
+  const text = size > LARGE_FILE_BYTES ? decodeLeniently(bytes) : head;
   if (isJson) return { path, kind: 'json', text };
   // A fixed-width export pads its cells with NUL characters.
   if (isSpreadsheet(path)) return { path, kind: 'text', text: repairLinks(text.replaceAll('\0', '')) };

@@ -19,7 +19,7 @@ const MAX_LIST_CELLS = 30 * MAX_LIST_ROWS;
 const USUAL_MAX_ATTEMPTS = 2;
 const MAX_LINKS_PER_STUDENT = 20;
 
-const missing = (name: string, source: string, problem: string): FoundSubmission => ({
+const missingSubmission = (name: string, source: string, problem: string): FoundSubmission => ({
   name,
   source,
   content: { kind: 'missing', problem },
@@ -56,9 +56,9 @@ export function submissionsInDocuments(
     if (typeof key !== 'string') return submissionsInFile(group.documents[0]!, isOnlyFile);
     // A folder belongs to one student, unless it has so many submissions, or in so many places, that it must be a class.
     const inFolder = submissionsOfStudent(baseName(key), group.documents);
-    const places = new Set(inFolder.map(({ source }) => folderOf(source)));
-    const isStudent = inFolder.length <= USUAL_MAX_ATTEMPTS && places.size === 1 && !/^\.{1,2}\/$/.test(key);
-    return isStudent ? inFolder : submissionsInDocuments(group.documents, false);
+    const sourceFolders = new Set(inFolder.map(({ source }) => folderOf(source)));
+    const isOneStudent = inFolder.length <= USUAL_MAX_ATTEMPTS && sourceFolders.size === 1 && !/^\.{1,2}\/$/.test(key);
+    return isOneStudent ? inFolder : submissionsInDocuments(group.documents, false);
   });
 }
 
@@ -123,10 +123,10 @@ function submissionsInFile(document: SubmittedDocument, isOnlyFile: boolean): Fo
   if (!isList(document, isOnlyFile)) return submissionsOfStudent(baseName(path), [document]);
   if (isTooLargeForList(document)) return [tooManyRows(path)];
   const entries = readList(text, isSpreadsheet(path));
-  if (isGradebook(entries)) return [missing('', path || 'Pasted text', GRADEBOOK_WITHOUT_LINKS)];
+  if (isGradebook(entries)) return [missingSubmission('', path || 'Pasted text', GRADEBOOK_WITHOUT_LINKS)];
   const submissions = submissionsInList(path, entries);
   if (submissions.length > MAX_LIST_ROWS) return [tooManyRows(path)];
-  return submissions.length > 0 ? submissions : [missing('', path || 'Pasted text', NO_LINK_IN_FILE)];
+  return submissions.length > 0 ? submissions : [missingSubmission('', path || 'Pasted text', NO_LINK_IN_FILE)];
 }
 
 const isGradebook = (entries: readonly ListEntry[]): boolean =>
@@ -137,7 +137,7 @@ const isGradebook = (entries: readonly ListEntry[]): boolean =>
 export function runsInDocument(document: SubmittedDocument, isOnlyFile: boolean): FoundSubmission[] {
   const { path, text } = document;
   const links = linksOf(document);
-  // Next to other files, a text with a link to a run and a link to a scenario is a student's, who quotes the task.
+  // Among several files, one that links to both a run and a scenario is probably one student's, and quotes the task.
   const mayQuoteTask = !isOnlyFile && links.some(isPackedLink) && !links.every(isPackedLink);
   // A formatted document repeats a link as the text of its hyperlink.
   const isPlainText = document.title === undefined && !/\.(docx|odt|rtf|pdf|url)$/i.test(path);
@@ -159,11 +159,11 @@ export function runsInDocument(document: SubmittedDocument, isOnlyFile: boolean)
         : { name, source: `${path}:${line}`, content: { kind: 'link', link } };
     }),
   );
-  return runs.length > 0 ? runs : [missing('', path, NO_LINK_IN_FILE)];
+  return runs.length > 0 ? runs : [missingSubmission('', path, NO_LINK_IN_FILE)];
 }
 
 const tooManyRows = (path: string): FoundSubmission =>
-  missing(
+  missingSubmission(
     '',
     path || 'Pasted text',
     `The list is too large. The limit is ${MAX_LIST_ROWS} rows of a few columns each.`,
@@ -173,7 +173,7 @@ function submissionsInList(path: string, entries: readonly ListEntry[]): FoundSu
   const seenEntries = new Set<string>();
   return entries.flatMap(({ line, name, student, links }) => {
     const source = path === '' ? `Line ${line}` : `${path}:${line}`;
-    if (links.length === 0) return { ...missing(name, source, NO_LINK_IN_ROW), student };
+    if (links.length === 0) return { ...missingSubmission(name, source, NO_LINK_IN_ROW), student };
     // Rows without an id may belong to different students, even if they have the same name.
     const owner = student?.id ?? (name !== '' || isSpreadsheet(path) ? source : '');
     return links
@@ -202,11 +202,11 @@ function submissionsOfStudent(rawName: string, documents: readonly SubmittedDocu
   ];
   if (submissions.length > MAX_LINKS_PER_STUDENT) {
     const problem = `Only the first ${MAX_LINKS_PER_STUDENT} of this student’s ${submissions.length} submissions are graded.`;
-    return [...submissions.slice(0, MAX_LINKS_PER_STUDENT), missing(name, documents[0]!.path, problem)];
+    return [...submissions.slice(0, MAX_LINKS_PER_STUDENT), missingSubmission(name, documents[0]!.path, problem)];
   }
   if (submissions.length > 0) return submissions;
   const unreadable = documents.find(({ kind }) => kind === 'unreadable');
-  return [missing(name, (unreadable ?? documents[0]!).path, unreadable?.text ?? NO_LINK_IN_FILE)];
+  return [missingSubmission(name, (unreadable ?? documents[0]!).path, unreadable?.text ?? NO_LINK_IN_FILE)];
 }
 
 /** Maps each link to the file and line where it first appears. */

@@ -39,7 +39,7 @@ export function scanLinkedLines(bytes: Uint8Array, chunkBytes = CHUNK_BYTES): Li
     const text = rest + decoder.decode(bytes.subarray(start, start + chunkBytes), { stream: !isLast });
     const end = isLast ? text.length : endOfWholeLinks(text);
     for (const found of linkedLines(repairLinks(text.slice(0, end).replaceAll('\r\n', '\n')), line)) {
-      // A substring would keep its whole chunk in memory.
+      // Copy the links, because a substring would keep its whole chunk in memory.
       lines.push(JSON.parse(JSON.stringify(found)) as LinkedLine);
       linkCount += found.links.length;
     }

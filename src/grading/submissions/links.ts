@@ -3,11 +3,14 @@ import { cleanUpHash } from '../../formats/link/cleanup.ts';
 import { decodeUint24 } from '../../formats/link/payload/base64url.ts';
 
 /** The base64url digits, and the characters that other programs replace them with or insert between them. */
-const DIGIT = String.raw`[\w%+/\u2010-\u2014\u2212\p{Cf}-]`;
+const PAYLOAD_CHARACTER = String.raw`[\w%+/\u2010-\u2014\u2212\p{Cf}-]`;
 const HASH_SIGN = '(?:#|%(?:25){0,3}23)';
-/** The digit after the version is the first of the link's length. Requiring a letter rules out "#1234567890". */
-const LINK = new RegExp(
-  String.raw`${HASH_SIGN}(?:(submission|assignment)(?:/|%(?:25){0,3}2F))?(1[A-I]${DIGIT}{7}${DIGIT}*)`,
+/**
+ * A packed link holds its data in base64url: the format version 1, four digits for the length, and then the rest.
+ * Requiring a letter as the first digit of the length rules out "#1234567890".
+ */
+const PACKED_LINK = new RegExp(
+  String.raw`${HASH_SIGN}(?:(submission|assignment)(?:/|%(?:25){0,3}2F))?(1[A-I]${PAYLOAD_CHARACTER}{7}${PAYLOAD_CHARACTER}*)`,
   'giu',
 );
 /**
@@ -24,7 +27,7 @@ const CONTINUATION = /(=?\s[\s>]{0,40})([\w-]+)/y;
 const MIN_WRAPPED_LINE = 20;
 const MIN_PAYLOAD_LENGTH = 9;
 
-/** It stands for a line break that was removed from a link, so that the later lines keep their numbers. */
+/** Stands for a line break that was removed from a link, so that the later lines keep their numbers. */
 const REMOVED_LINE_BREAK = '\v';
 
 export const countLineBreaks = (text: string): number => text.match(/[\n\v]/g)?.length ?? 0;
@@ -46,7 +49,7 @@ export function repairLinks(rawText: string): string {
   const text = unwrapRedirects(rawText);
   let repaired = '';
   let position = 0;
-  for (const match of text.matchAll(LINK)) {
+  for (const match of text.matchAll(PACKED_LINK)) {
     let end = match.index + match[0].length;
     const digits = cleanUpHash(match[2]!);
     let missingCount = statedLength(digits) - digits.length;
@@ -71,7 +74,7 @@ export function repairLinks(rawText: string): string {
 export function linksIn(text: string): string[] {
   // Most lines and cells have no link, and `matchAll` is slow to start.
   if (!/[#%]/.test(text)) return [];
-  const links = Array.from(text.matchAll(LINK), packedLink);
+  const links = Array.from(text.matchAll(PACKED_LINK), packedLink);
   for (const match of text.matchAll(READABLE_LINK)) {
     const link = readableLink(match);
     if (link !== null) links.push(link);

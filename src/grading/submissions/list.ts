@@ -30,6 +30,9 @@ const NAME_HEADINGS = [
 ];
 const LINK_HEADING = /^((submission|your)[ _])?(links?|url|lien|enlace|submission)$/i;
 
+/** Without other evidence, the links are taken to follow one column of names. */
+const DEFAULT_LINK_COLUMN = 1;
+
 export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
   const allRows = readTable(text, isSpreadsheet);
   // A title above the header may have a link to the assignment or its scenario.
@@ -49,7 +52,9 @@ export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
     line: row.line,
     student: WORKSHEET_HEADING.test(headings[0] ?? '') ? findParticipant(row) : undefined,
     name: cleanName(
-      nameColumns ? nameInColumns(row, nameColumns, headings.length) : guessName(row, firstLinkRow?.linkColumn ?? 1),
+      nameColumns
+        ? nameInColumns(row, nameColumns, headings.length)
+        : guessName(row, firstLinkRow?.linkColumn ?? DEFAULT_LINK_COLUMN),
     ),
     links: distinctLinks(linksInRow(row)),
   }));
@@ -80,7 +85,10 @@ function findParticipant({ cells: [identifier = ''] }: TableRow): LmsStudent | u
 
 const linksInRow = ({ cells }: TableRow): string[] => cells.flatMap(linksIn);
 
-/** In a text that has a link to a run, a sentence with a link to a scenario quotes the task. A name with one doesn't. */
+/**
+ * If the text has a link to a run, drops each link to a scenario that is in a sentence, because it quotes the task.
+ * A link to a scenario next to just a name is kept.
+ */
 function withoutQuotations(lines: readonly ListEntry[]): readonly ListEntry[] {
   if (!lines.some(({ links }) => links.some(isPackedLink))) return lines;
   const isSentence = ({ name }: ListEntry): boolean => name.split(' ').length > MAX_NAME_WORDS;

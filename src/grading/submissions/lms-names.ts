@@ -41,25 +41,25 @@ export const isAnonymousMoodleName = (name: string): boolean =>
 /** Reads an identifier of Moodle's grading worksheet, such as "Participant 2001" or "Teilnehmer/in2001". */
 export const readParticipantId = (cell: string): string | undefined => /^\p{L}\D{0,40}(\d+)$/u.exec(cell)?.[1];
 
-export function readLmsFileName(part: string): LmsFileName | null {
-  const [moodlePrefix, fullName, moodleId] = MOODLE.exec(part) ?? [];
+export function readLmsFileName(pathSegment: string): LmsFileName | null {
+  const [moodlePrefix, fullName, moodleId] = MOODLE.exec(pathSegment) ?? [];
   if (moodlePrefix !== undefined)
     return { lms: 'moodle', id: moodleId!, isLate: false, attempt: moodlePrefix, name: fullName! };
 
-  const [attempt, prefix, userName] = BLACKBOARD.exec(part) ?? [];
+  const [attempt, prefix, userName] = BLACKBOARD.exec(pathSegment) ?? [];
   // A user name can have an underscore, so only the whole prefix is sure to tell two students apart.
   if (attempt !== undefined) return { lms: 'blackboard', id: prefix!, isLate: false, attempt, name: userName! };
 
-  const [, anonymousLate, anonymousId] = ANONYMOUS_CANVAS.exec(part) ?? [];
+  const [, anonymousLate, anonymousId] = ANONYMOUS_CANVAS.exec(pathSegment) ?? [];
   if (anonymousId !== undefined) return canvasFileName('Anonymous', anonymousId, anonymousLate !== undefined);
 
-  return readCanvasFileName(part);
+  return readCanvasFileName(pathSegment);
 }
 
-function readCanvasFileName(part: string): LmsFileName | null {
-  const [, name, late, id] = CANVAS.exec(part) ?? [];
+function readCanvasFileName(pathSegment: string): LmsFileName | null {
+  const [, name, late, id] = CANVAS.exec(pathSegment) ?? [];
   if (late !== undefined) return canvasFileName(name!, id!, true);
-  const [, stem, number = '', numberedLate, numberedId] = NUMBERED_CANVAS.exec(part) ?? [];
+  const [, stem, number = '', numberedLate, numberedId] = NUMBERED_CANVAS.exec(pathSegment) ?? [];
   if (stem === undefined) return name === undefined ? null : canvasFileName(name, id!, false);
   // `lab_12_10090_55509_a.txt` is either `a.txt` from user 10090 in the group Lab_12, or `55509_a.txt` from user 12.
   const isAmbiguous = numberedLate === undefined && /^[1-9]\d/.test(number);
@@ -90,8 +90,8 @@ export const lettersOf = (text: string): string =>
 /** Identifies the student of a row that was stored without an id, if its source is a file of an LMS's download. */
 export function withStudentFromSource(row: GradeRow): GradeRow {
   if (row.student !== undefined) return row;
-  for (const part of row.source.replace(/:\d+$/, '').split('/')) {
-    const fileName = readLmsFileName(part);
+  for (const pathSegment of row.source.replace(/:\d+$/, '').split('/')) {
+    const fileName = readLmsFileName(pathSegment);
     if (fileName === null) continue;
     const { lms, id, isLate, name } = fileName;
     // The instructor's own name for a folder or an archive can look like one of Canvas's.

@@ -9,6 +9,7 @@ export interface TableRow {
   readonly linkColumn: number;
 }
 
+const NO_DELIMITER = '';
 export const DELIMITERS = ['\t', ';', ',', '|'];
 
 /** Returns the rows that are not blank. Text that is not a table has one cell per line. */
@@ -19,12 +20,14 @@ export function readTable(text: string, isSpreadsheet: boolean): readonly TableR
     const rows = splitRows(text, delimiter);
     const splitLinkRows = rows.filter(({ cells, linkColumn }) => cells.length > 1 && linkColumn >= 0);
     // The right delimiter usually leaves each link by itself in its cell.
-    const exactCount = splitLinkRows.filter(({ cells, linkColumn }) => !/[\s;,]/.test(cells[linkColumn]!)).length;
-    const splitCount = isSpreadsheet ? rows.filter(({ cells }) => cells.length > 1).length : 0;
-    return { rows, score: 2 * exactCount + splitCount };
+    const isolatedLinkCount = splitLinkRows.filter(
+      ({ cells, linkColumn }) => !/[\s;,]/.test(cells[linkColumn]!),
+    ).length;
+    const splitRowCount = isSpreadsheet ? rows.filter(({ cells }) => cells.length > 1).length : 0;
+    return { rows, score: 2 * isolatedLinkCount + splitRowCount };
   });
   const best = candidates.reduce((a, b) => (b.score > a.score ? b : a));
-  return best.score > 0 ? best.rows : splitRows(text, '');
+  return best.score > 0 ? best.rows : splitRows(text, NO_DELIMITER);
 }
 
 function splitRows(text: string, delimiter: string): TableRow[] {
@@ -53,8 +56,8 @@ export interface ScannedRow {
  * can't swallow the following rows.
  */
 export function* scanRows(text: string, delimiter: string): Generator<ScannedRow> {
-  const end = `[${delimiter}\\n]|\\r\\n?`;
-  const cellPattern = new RegExp(`(?: ?"([^"]*(?:""[^"]*)*)" *|([^${delimiter}\\r\\n]*))(${end}|$)`, 'gy');
+  const cellEnd = `[${delimiter}\\n]|\\r\\n?`;
+  const cellPattern = new RegExp(`(?: ?"([^"]*(?:""[^"]*)*)" *|([^${delimiter}\\r\\n]*))(${cellEnd}|$)`, 'gy');
   let cells: ScannedCell[] = [];
   let [line, rowLine] = [1, 1];
   for (const match of text.matchAll(cellPattern)) {

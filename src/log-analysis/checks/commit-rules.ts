@@ -89,12 +89,12 @@ function forEachCommitIndexChange(
   { run, forEachLine }: CheckContext,
   visit: (before: Observation, after: Observation, beforePosition: number, position: number) => void,
 ): void {
-  const lastLines = new Map<ServerKey, number>();
+  const lastPositions = new Map<ServerKey, number>();
   forEachLine((after, position) => {
-    if (after.event?.type === 'start') lastLines.delete(after.server);
+    if (after.event?.type === 'start') lastPositions.delete(after.server);
     if (after.commitIndex === undefined) return;
-    const beforePosition = lastLines.get(after.server);
-    lastLines.set(after.server, position);
+    const beforePosition = lastPositions.get(after.server);
+    lastPositions.set(after.server, position);
     if (beforePosition === undefined) return;
     const before = run.observations[beforePosition]!;
     if (before.commitIndex !== after.commitIndex) visit(before, after, beforePosition, position);

@@ -12,9 +12,9 @@ export function checkElectionRestriction(context: CheckContext): void {
   forEachVote(context, (vote) => {
     const { voter, candidate, term, position } = vote;
     if (candidate === null || candidate === voter) return;
-    const reportVote = (voterEnd: LogEnd, ending: string, candidateEvidence: readonly Evidence[]): void => {
+    const reportVote = (voterEnd: LogEnd, textSuffix: string, candidateEvidence: readonly Evidence[]): void => {
       const { text, fields, ...line } = citeVote(context, vote);
-      const voterText = `${text}, although its own log ${endPhrase(voterEnd)}${ending}`;
+      const voterText = `${text}, although its own log ${endPhrase(voterEnd)}${textSuffix}`;
       report({
         check: 'electionRestriction',
         isProven: !vote.mayOnlyRecordLeader,

@@ -74,7 +74,7 @@ function explainByEarlierReport(context: CheckContext, report: Report, reports: 
   };
 }
 
-/** The reader of a production system's log didn't write its code, so that advice is about the machines. */
+/** For a production system's log, the advice is about the machines, because the user didn't write the code. */
 function adviceFor({ run }: CheckContext, { check, isProven, advice = LOG_CHECKS[check].advice }: Report): string {
   if (check === 'commitIndexNeverDecreases' || check in RPC_RULES || run.format === 'eventLines') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {

@@ -3,7 +3,7 @@ import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { termIn } from '../observed-log.ts';
 
 /** While a server handles one input, its lines are at most this many milliseconds apart. */
-const MAX_UPDATE_DURATION = 20;
+const MAX_UPDATE_DURATION_MS = 20;
 const MAX_LINES_PER_UPDATE = 4;
 
 /** A server's consecutive lines with the same term, role and vote. */
@@ -13,31 +13,31 @@ interface Phase {
   readonly first: Observation;
   last: Observation;
   lastPosition: number;
-  /** Null if there are too many lines for one update. */
+  /** The positions of all its lines, or null if there are too many for one update. */
   positions: number[] | null;
 }
 
 /** Whether a server can have printed both lines while it handled one input. */
 export const isSameUpdate = (earlier: Observation, later: Observation): boolean =>
-  earlier.time === null || later.time === null || Math.abs(later.time - earlier.time) <= MAX_UPDATE_DURATION;
+  earlier.time === null || later.time === null || Math.abs(later.time - earlier.time) <= MAX_UPDATE_DURATION_MS;
 
 /** Returns the positions of the lines. Only state lines come from print statements that a programmer placed. */
 export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set<number> {
-  const found = new Set<number>();
-  if (format !== 'stateLines') return found;
+  const halfUpdatedPositions = new Set<number>();
+  if (format !== 'stateLines') return halfUpdatedPositions;
   const phases = new Map<ServerKey, Phase>();
 
   /** Returns the last line that is not half updated. */
   function endPhase({ previous, first, last, positions }: Phase, next: Observation | null): Observation | null {
     if (previous === null || positions === null || !isSameUpdate(first, last)) return last;
     if (!isSteppingDown(previous, first, next) && !(next !== null && isCompletedBy(previous, first, next))) return last;
-    for (const position of positions) found.add(position);
+    for (const position of positions) halfUpdatedPositions.add(position);
     return previous;
   }
 
   observations.forEach((next, position) => {
     const phase = phases.get(next.server);
-    if (phase !== undefined && isInstallingSnapshot(phase.last, next)) found.add(phase.lastPosition);
+    if (phase !== undefined && isInstallingSnapshot(phase.last, next)) halfUpdatedPositions.add(phase.lastPosition);
     if (phase !== undefined && isSamePhase(phase.last, next)) {
       phase.last = next;
       phase.lastPosition = position;
@@ -48,7 +48,7 @@ export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set
     phases.set(next.server, { previous, first: next, last: next, lastPosition: position, positions: [position] });
   });
   for (const phase of phases.values()) endPhase(phase, null);
-  return found;
+  return halfUpdatedPositions;
 }
 
 const isSamePhase = (a: Observation, b: Observation): boolean =>

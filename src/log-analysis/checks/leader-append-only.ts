@@ -4,11 +4,11 @@ import type { CheckContext } from './context.ts';
 import { differencePhrase, entryPhrase, firstLostIndex } from './log-comparison.ts';
 
 export function checkLeaderAppendOnly({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
-  const lastLeaderLines = new Map<ServerKey, number>();
+  const lastLeaderPositions = new Map<ServerKey, number>();
   forEachLine(({ server, role, term, log, mayBeUnsaved }, position) => {
     if (role !== 'leader' || term === undefined || log === undefined) return;
-    const earlierPosition = lastLeaderLines.get(server);
-    if (mayBeUnsaved !== true) lastLeaderLines.set(server, position);
+    const earlierPosition = lastLeaderPositions.get(server);
+    if (mayBeUnsaved !== true) lastLeaderPositions.set(server, position);
     if (earlierPosition === undefined) return;
     const earlier = run.observations[earlierPosition]!;
     const index = earlier.term === term ? firstLostIndex(earlier.log!, log) : Infinity;

@@ -9,7 +9,7 @@ import type { CheckContext } from './context.ts';
 import { differencePhrase, entriesDiffer, entryPhrase, firstLostIndex, knownValuesDiffer } from './log-comparison.ts';
 
 export function checkLogMatching(context: CheckContext): void {
-  const firstLines = new Map<Term, Map<Index, number>>();
+  const firstPositionsByTerm = new Map<Term, Map<Index, number>>();
   const lastLogs = new Map<ServerKey, ObservedLog>();
   context.forEachLine(({ server, log, mayBeUnsaved }, position) => {
     if (log === undefined || mayBeUnsaved === true) return;
@@ -20,10 +20,10 @@ export function checkLogMatching(context: CheckContext): void {
     let hasReported = false;
     for (let index = Math.max(firstNewIndex, log.snapshotIndex + 1); index <= lastIndexOf(log); index++) {
       const term = termIn(log, index)!;
-      if (!firstLines.has(term)) firstLines.set(term, new Map());
-      const linesOfTerm = firstLines.get(term)!;
-      const firstPosition = linesOfTerm.get(index);
-      if (firstPosition === undefined) linesOfTerm.set(index, position);
+      if (!firstPositionsByTerm.has(term)) firstPositionsByTerm.set(term, new Map());
+      const firstPositionsByIndex = firstPositionsByTerm.get(term)!;
+      const firstPosition = firstPositionsByIndex.get(index);
+      if (firstPosition === undefined) firstPositionsByIndex.set(index, position);
       else hasReported ||= reportMismatch(context, firstPosition, position, index);
     }
   });

@@ -15,19 +15,20 @@ export function checkMinorityCommits({ run, forEachLine, nameOf, cite, report }:
   /** For each server, its first line with a log in each term. */
   const firstLines = new Map<ServerKey, { term: Term; position: number }[]>();
   /** For each term, the first line in which its leader has its highest commitIndex. */
-  const commits = new Map<Term, number>();
+  const commitPositions = new Map<Term, number>();
   forEachLine(({ server, term, role, commitIndex = 0, log }, position) => {
     if (term === undefined || log === undefined) return;
     if (!firstLines.has(server)) firstLines.set(server, []);
     const lines = firstLines.get(server)!;
     if (term > (lines.at(-1)?.term ?? -1)) lines.push({ term, position });
     if (role !== 'leader' || termIn(log, commitIndex) !== term) return;
-    if (commitIndex > (run.observations[commits.get(term) ?? -1]?.commitIndex ?? 0)) commits.set(term, position);
+    if (commitIndex > (run.observations[commitPositions.get(term) ?? -1]?.commitIndex ?? 0))
+      commitPositions.set(term, position);
   });
 
   const serverCount = run.servers.length;
   if (serverCount > MAX_SERVERS) return;
-  for (const [term, position] of commits) {
+  for (const [term, position] of commitPositions) {
     const { server, commitIndex = 0 } = run.observations[position]!;
     const linesWithoutEntry = [...firstLines].flatMap(([other, lines]) => {
       const line = lines[countWhile(lines, (candidate) => candidate.term <= term)];

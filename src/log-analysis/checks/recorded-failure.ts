@@ -1,7 +1,10 @@
 import type { ObservedRun } from '../observation.ts';
 import type { Finding } from './types.ts';
 
-/** Puts a recording's own failure first. The simulator knew more than the lines show, so its finding replaces ours. */
+/**
+ * Puts a recording's own failure first. The simulator knew more than the lines show, so that failure replaces the same
+ * finding from the log checks.
+ */
 export function withRecordedFailure({ failure, observations }: ObservedRun, findings: Finding[]): Finding[] {
   if (failure === undefined) return findings;
   const evidence = failure.evidence.map(({ line, text }) => {

@@ -4,7 +4,7 @@ import type { ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';
 
 /** A server that has kept running for this many milliseconds after it adopted a term has written some term to disk. */
-const LONGEST_DISK_WRITE = 10_000;
+const LONGEST_DISK_WRITE_MS = 10_000;
 
 interface TermHistory {
   /** The last line with a term, and the last line whose term was certainly on disk. */
@@ -17,16 +17,16 @@ interface TermHistory {
 export function checkTermNeverDecreases(context: CheckContext): void {
   const { run, showsRestarts, forEachLine, nameOf, cite, report } = context;
   const termAt = (position: number): Term => run.observations[position]!.term!;
-  const lastPanics = new Map<ServerKey, number>();
+  const lastPanicPositions = new Map<ServerKey, number>();
   forEachLine(({ server, event }, position) => {
-    if (event?.type === 'panic') lastPanics.set(server, position);
+    if (event?.type === 'panic') lastPanicPositions.set(server, position);
   });
 
   /** Whether a server that is back in term 0 must have had a term on its disk. If it then panics, it has lost data. */
   function hasLostItsDisk({ lastPosition, firstTermTime }: TermHistory, position: number): boolean {
     const { server, time } = run.observations[lastPosition]!;
-    const ranLongEnough = time !== null && firstTermTime !== null && time - firstTermTime > LONGEST_DISK_WRITE;
-    return termAt(position) === 0 && (ranLongEnough || (lastPanics.get(server) ?? 0) > position);
+    const ranLongEnough = time !== null && firstTermTime !== null && time - firstTermTime > LONGEST_DISK_WRITE_MS;
+    return termAt(position) === 0 && (ranLongEnough || (lastPanicPositions.get(server) ?? 0) > position);
   }
 
   function reportDecrease(history: TermHistory, position: number): void {

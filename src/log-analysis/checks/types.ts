@@ -38,7 +38,7 @@ export type RpcRuleId =
 
 export type LogCheckId = SafetyPropertyId | CommonRuleId | RpcRuleId;
 
-/** What a log must show for a check. */
+/** What a log must show for a check. `logEnds` are the last index and term of the logs at a vote. */
 export type Requirement =
   | ('severalServers' | 'everyTerm' | 'votes' | 'logEnds' | 'log' | 'commitIndex')
   | ('saves' | 'applies' | 'voteGranted' | 'success');

@@ -42,8 +42,8 @@ export function diagnoseCluster(
   }
 
   function complete(draft: DiagnosisDraft): Diagnosis {
-    const { cause, headline, text, servers, count, lines } = draft;
-    const evidence = [...new Set(lines)]
+    const { cause, headline, text, servers, count, positions } = draft;
+    const evidence = [...new Set(positions)]
       .slice(0, MAX_CITED_LINES)
       .sort((a, b) => a - b)
       .map((observation) => {
@@ -67,19 +67,22 @@ export function diagnoseCluster(
   const losses = [
     ...describeLosses(run, leaders.tenures, label),
     ...[...views.values()].flatMap((view) => describeMissedHeartbeats(view, label)),
-  ].sort((a, b) => b.count - a.count || b.lines.at(-1)! - a.lines.at(-1)!);
+  ].sort((a, b) => b.count - a.count || b.positions.at(-1)! - a.positions.at(-1)!);
   const unplanned = losses.filter(({ cause }) => !PLANNED_CAUSES.includes(cause));
-  const lostLeaders = unplanned.reduce((sum, { cause, count }) => sum + (cause === 'missedHeartbeats' ? 0 : count), 0);
+  const lostLeaderCount = unplanned.reduce(
+    (sum, { cause, count }) => sum + (cause === 'missedHeartbeats' ? 0 : count),
+    0,
+  );
   // If a log doesn't name its server, other logs call that server by another key, and one loss can look like two.
   const mayCountTwice = hasUnidentifiedServer && run.servers.length - serversWithoutLogs.length > 1;
-  const history =
-    lostLeaders > 1 && !mayCountTwice
-      ? ` Leadership was lost ${formatTimes(lostLeaders)} in this log, apart from planned changes.`
+  const lossCountText =
+    lostLeaderCount > 1 && !mayCountTwice
+      ? ` Leadership was lost ${formatTimes(lostLeaderCount)} in this log, apart from planned changes.`
       : '';
   return {
     ...ending,
     isHealthy: ending.isHealthy && checks.findings.length === 0 && unplanned.length === 0,
-    ending: complete({ ...draft, text: (draft.text + history).trim() }),
+    ending: complete({ ...draft, text: (draft.text + lossCountText).trim() }),
     losses: losses.slice(0, MAX_LOSSES).map(complete),
     omittedLosses: Math.max(0, losses.length - MAX_LOSSES),
   };

@@ -35,22 +35,22 @@ export function describeEnding(context: EndingContext): Ending {
   const { run, leaders, views, label } = context;
   const tenure = leaders.tenures.at(-1);
   const leader = findLastLeader(run, tenure, views, context.serversWithoutLogs.length === 0 && !leaders.isFiltered);
-  const lastWin = leader?.isElected
-    ? findElectionEnd(run, leader.line)
+  const lastWinPosition = leader?.isElected
+    ? findElectionEnd(run, leader.position)
     : tenure?.isInferred === false
       ? tenure.observation
       : -1;
   const leaderlessServers = [...views.values()]
     .filter(
       (view): view is LeaderlessServer =>
-        view.leaderless !== null && view.exitLine === null && view.server !== leader?.server,
+        view.leaderless !== null && view.exitPosition === null && view.server !== leader?.server,
     )
-    .filter(({ leaderless }) => leaderless.last > lastWin)
+    .filter(({ leaderless }) => leaderless.last > lastWinPosition)
     .sort((a, b) => b.leaderless.campaignCount - a.leaderless.campaignCount);
   const certainlyLeaderless = leaderlessServers.filter(({ leaderless }) => !leaderless.mayBeOver);
   const leaderView = [...views.values()].filter(({ server }) => server === leader?.server);
   const problems = findProblems(
-    { run, label, views, leader: leader?.server, lastChange: Math.max(lastWin, tenure?.end ?? -1) },
+    { run, label, views, leader: leader?.server, lastChangePosition: Math.max(lastWinPosition, tenure?.end ?? -1) },
     [...new Set([...certainlyLeaderless, ...leaderView, ...views.values()])],
   ).slice(0, MAX_PROBLEMS);
   if (leader !== null) return describeLeader(context, leader, certainlyLeaderless, problems);
@@ -65,6 +65,7 @@ function findElectionEnd(run: OrderedRun, win: number): number {
   return end;
 }
 
+/** `false` stands for a sentence that is left out. */
 type Part = Statement | string | false;
 
 function toDraft(
@@ -75,10 +76,10 @@ function toDraft(
   const caveat =
     leaders.isFiltered && 'The log lacks some lines about elections, as after grep or at the warning level.';
   const statements = [...parts, caveat].flatMap((part) =>
-    part === false ? [] : typeof part === 'string' ? { text: part, lines: [] } : part,
+    part === false ? [] : typeof part === 'string' ? { text: part, positions: [] } : part,
   );
   const text = statements.flatMap((statement) => statement.text || []).join(' ');
-  return { ...summary, count: 1, text, lines: statements.flatMap(({ lines }) => lines) };
+  return { ...summary, count: 1, text, positions: statements.flatMap(({ positions }) => positions) };
 }
 
 const serversOf = (leaderlessServers: readonly LeaderlessServer[]): ServerKey[] =>
@@ -94,9 +95,9 @@ function describeLeader(
   problems: readonly Problem[],
 ): Ending {
   const { run, label, leaders } = context;
-  const { server, term, line, isElected } = leader;
+  const { server, term, position, isElected } = leader;
   const [[leaderlessServer], [problem]] = [leaderlessServers, problems];
-  const reportingServer = run.observations[line]!.server;
+  const reportingServer = run.observations[position]!.server;
   const previous = leaders.tenures.at(-2);
   const hasRival = previous !== undefined && term !== null && previous.term === term && previous.server !== server;
   const showsNoProblem = leaderlessServer === undefined && problem === undefined && !leaders.isFiltered && !hasRival;
@@ -116,8 +117,11 @@ function describeLeader(
     serversWorthReading: problems.flatMap(({ servers, peers }) => [...servers, ...peers]),
   } as const;
   const draft = toDraft(context, summary, [
-    { text: reportingServer === server ? '' : `This is according to ${label(reportingServer)}.`, lines: [line] },
-    hasRival && { text: `${label(previous.server)} was elected in the same term.`, lines: [previous.observation] },
+    {
+      text: reportingServer === server ? '' : `This is according to ${label(reportingServer)}.`,
+      positions: [position],
+    },
+    hasRival && { text: `${label(previous.server)} was elected in the same term.`, positions: [previous.observation] },
     leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
     ...problems,
     showsNoProblem && 'No later line shows that it lost leadership.',
@@ -164,22 +168,24 @@ function describeUnknown(
 ): Ending {
   const { run, leaders, views, label, serversWithoutLogs } = context;
   const haveAllLeft =
-    run.servers.length > 1 && run.servers.every(({ key }) => (views.get(key)?.exitLine ?? null) !== null);
-  const unknown = haveAllLeft ? 'No server in this log is still running' : 'The log doesn’t show who leads at its end';
+    run.servers.length > 1 && run.servers.every(({ key }) => (views.get(key)?.exitPosition ?? null) !== null);
+  const unknownLeaderText = haveAllLeft
+    ? 'No server in this log is still running'
+    : 'The log doesn’t show who leads at its end';
   const statements = [describeLastLoss(context, problems), ...problems].filter((statement) => statement !== false);
   const [first, ...others] = statements;
   const summary = {
     cause: first?.cause ?? (leaders.isFiltered ? 'filtered' : leaderlessServer ? 'endsEarly' : 'notShown'),
-    headline: first?.text.slice(0, -1) ?? unknown,
+    headline: first?.text.slice(0, -1) ?? unknownLeaderText,
     servers: [...new Set(problems.flatMap(({ servers }) => servers))],
     serversWorthReading: serversWithoutLogs,
   } as const;
   const isQuiet = !leaders.isFiltered && problems.length === 0;
   const draft = toDraft(context, summary, [
-    { text: '', lines: first?.lines ?? [run.observations.length - 1] },
+    { text: '', positions: first?.positions ?? [run.observations.length - 1] },
     ...others,
     leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
-    first !== undefined && `${unknown}.`,
+    first !== undefined && `${unknownLeaderText}.`,
     describeUnnamedLeader(context),
     isQuiet &&
       leaders.tenures.length === 0 &&
@@ -197,9 +203,11 @@ function describeLastLoss(
 ): (Statement & { readonly cause: CauseId }) | false {
   const tenure = leaders.tenures.at(-1);
   const loss = tenure && findLoss(run, tenure, undefined);
-  const hasExited = problems.some(({ lines }) => lines.includes(views.get(tenure?.server ?? '')?.exitLine ?? -1));
-  return loss && !hasExited
-    ? { cause: causeOf(loss), text: describeReason(run, loss, label), lines: [loss.line] }
+  const isExitAlreadyReported = problems.some(({ positions }) =>
+    positions.includes(views.get(tenure?.server ?? '')?.exitPosition ?? -1),
+  );
+  return loss && !isExitAlreadyReported
+    ? { cause: causeOf(loss), text: describeReason(run, loss, label), positions: [loss.position] }
     : false;
 }
 
@@ -213,14 +221,14 @@ function describeSilentLeader({ leaders, views, label }: EndingContext): string 
 }
 
 function describeUnnamedLeader({ run, views, label }: EndingContext): Statement | false {
-  for (const { server, leaderless, exitLine, lastLeaderLine: line } of views.values()) {
+  for (const { server, leaderless, exitPosition, lastLeaderPosition: position } of views.values()) {
     if (
-      line !== null &&
+      position !== null &&
       leaderless === null &&
-      exitLine === null &&
-      run.observations[line]!.event?.type === 'leaderHeard'
+      exitPosition === null &&
+      run.observations[position]!.event?.type === 'leaderHeard'
     )
-      return { text: `${label(server)} heard from a leader, but didn’t log which one.`, lines: [line] };
+      return { text: `${label(server)} heard from a leader, but didn’t log which one.`, positions: [position] };
   }
   return false;
 }

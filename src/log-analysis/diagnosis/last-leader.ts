@@ -9,7 +9,7 @@ export interface LastLeader {
   readonly server: ServerKey;
   readonly term: Term | null;
   /** The observation that shows it best. It is another server's if the leader's own log is missing. */
-  readonly line: number;
+  readonly position: number;
   /** Whether the log shows its election. */
   readonly isElected: boolean;
 }
@@ -24,22 +24,23 @@ export function findLastLeader(
   const isStillLeader = tenure !== undefined && tenure.end === null;
   const possibleLeader = isStillLeader ? confirmTenure(run, tenure, views) : findNamedLeader(run, tenure, views);
   if (possibleLeader === null) return null;
-  const { leader, confirmation } = possibleLeader;
+  const { leader, confirmedPosition } = possibleLeader;
   // A killed leader logs nothing, so a server that has lost its leader outweighs all earlier lines.
-  const isContradicted = [...views.values()].some(({ server, leaderless, exitLine }) => {
-    if (leaderless === null || server === leader.server || leaderless.last < confirmation) return false;
+  const isContradicted = [...views.values()].some(({ server, leaderless, exitPosition }) => {
+    if (leaderless === null || server === leader.server || leaderless.last < confirmedPosition) return false;
     // If every log is there, no other server can have become leader unseen.
     if (leaderless.mayBeOver && hasAllLogs) return false;
     return (
-      exitLine === null &&
-      (leaderless.first > confirmation || !areWithin(run, confirmation, leaderless.last, MAX_GAP_WHILE_LEADERLESS_MS))
+      exitPosition === null &&
+      (leaderless.first > confirmedPosition ||
+        !areWithin(run, confirmedPosition, leaderless.last, MAX_GAP_WHILE_LEADERLESS_MS))
     );
   });
   return isContradicted ? null : leader;
 }
 
-/** `confirmation` is the last observation at which the server still led. */
-type PossibleLeader = { readonly leader: LastLeader; readonly confirmation: number } | null;
+/** `confirmedPosition` is the last observation at which the server still led. */
+type PossibleLeader = { readonly leader: LastLeader; readonly confirmedPosition: number } | null;
 
 function confirmTenure(
   { observations }: OrderedRun,
@@ -50,9 +51,9 @@ function confirmTenure(
   const first = observations[tenure.observation]!;
   // A leader that was paused and replaced also reports a late heartbeat.
   const trustsOwnLines = first.event?.type !== 'slow';
-  const isOwn = first.server === server && trustsOwnLines;
-  let confirmation = isOwn || term !== null || !isInferred ? tenure.observation : -1;
-  let line = tenure.observation;
+  const beginsInOwnLog = first.server === server && trustsOwnLines;
+  let confirmedPosition = beginsInOwnLog || term !== null || !isInferred ? tenure.observation : -1;
+  let position = tenure.observation;
   for (let index = tenure.observation + 1; index < observations.length; index++) {
     const { server: writer, event } = observations[index]!;
     const isNamed = (event?.type === 'leaderKnown' || event?.type === 'rejection') && event.leader === server;
@@ -61,25 +62,29 @@ function confirmTenure(
       event.decision === 'ignored' &&
       event.voterLog !== undefined &&
       views.get(writer)!.leaderless === null;
-    if ((writer === server && trustsOwnLines) || isNamed || voterKeepsLeader) confirmation = index;
-    if (isNamed && !isOwn && isInferred) line = index;
+    if ((writer === server && trustsOwnLines) || isNamed || voterKeepsLeader) confirmedPosition = index;
+    if (isNamed && !beginsInOwnLog && isInferred) position = index;
   }
-  return confirmation < 0 ? null : { leader: { server, term, line, isElected: !isInferred }, confirmation };
+  return confirmedPosition < 0
+    ? null
+    : { leader: { server, term, position, isElected: !isInferred }, confirmedPosition };
 }
 
 /** A voter of hashicorp/raft names its leader when it rejects a candidate. */
 function findNamedLeader(
   { observations }: OrderedRun,
-  ended: Tenure | undefined,
+  endedTenure: Tenure | undefined,
   views: ReadonlyMap<ServerKey, ServerView>,
 ): PossibleLeader {
-  for (let line = observations.length - 1; line >= (ended?.end ?? 0); line--) {
-    const { server: witness, event } = observations[line]!;
+  for (let position = observations.length - 1; position >= (endedTenure?.end ?? 0); position--) {
+    const { server: witness, event } = observations[position]!;
     const server = event?.type === 'rejection' ? (event.leader ?? null) : null;
-    if (server === null || server === ended?.server) continue;
+    if (server === null || server === endedTenure?.server) continue;
     if (views.get(server)?.leaderless) return null;
-    const hasLostIt = (views.get(witness)!.leaderless?.last ?? -1) > line;
-    return hasLostIt ? null : { leader: { server, term: null, line, isElected: false }, confirmation: line };
+    const hasLostIt = (views.get(witness)!.leaderless?.last ?? -1) > position;
+    return hasLostIt
+      ? null
+      : { leader: { server, term: null, position, isElected: false }, confirmedPosition: position };
   }
   return null;
 }

@@ -9,6 +9,8 @@ import type { Statement } from './types.ts';
 
 export type LeaderlessServer = ServerView & { readonly leaderless: LeaderlessPeriod };
 
+const MIN_REPORTED_SPAN_MS = 100;
+
 const formatDate = (time: number): string => `${new Date(time).toISOString().slice(0, 19)}Z`;
 
 export function describeLeaderlessPeriod(
@@ -20,7 +22,8 @@ export function describeLeaderlessPeriod(
   const span = run.hasClock ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
   const actions = [
     formerLeader !== undefined && formerLeader !== server && `lost its leader (${label(formerLeader)})`,
-    campaignCount > 0 && `campaigned ${formatTimes(campaignCount)}${span >= 100 ? ` in ${formatSpan(span)}` : ''}`,
+    campaignCount > 0 &&
+      `campaigned ${formatTimes(campaignCount)}${span >= MIN_REPORTED_SPAN_MS ? ` in ${formatSpan(span)}` : ''}`,
     campaignCount > 0 && mayBeOver && 'became a follower again',
   ].filter((action) => action !== false);
   const sentences = actions.length > 0 ? [`${label(server)} ${actions.join(', then ')}.`] : [];
@@ -28,7 +31,7 @@ export function describeLeaderlessPeriod(
     const start = formatDate(run.wallClockStart + run.times[first]!);
     sentences.push(`${actions.length > 0 ? 'Its' : `${label(server)}’s`} log shows no leader from ${start} on.`);
   }
-  return { text: sentences.join(' '), lines: [first, campaignCount > 0 ? lastCampaign : last] };
+  return { text: sentences.join(' '), positions: [first, campaignCount > 0 ? lastCampaign : last] };
 }
 
 /** `logsReplies` says whether the log would have a line for each reply. */
@@ -40,7 +43,7 @@ export function describeVotes(
 ): string[] {
   if (leaderless.campaignCount === 0) return [];
   const sentences: string[] = [];
-  // A follower of hashicorp/raft doesn't log changes, so a request to a stranger shows that its configuration has changed.
+  // A follower of hashicorp/raft doesn't log changes, so a request to a non-member shows that `voters` is outdated.
   const peers = problems.flatMap((problem) => (problem.servers.includes(server) ? problem.peers : []));
   if (voters !== null && voters.length > 1 && [server, ...peers].every((key) => voters.includes(key)))
     sentences.push(`A win needs ${majorityOf(voters)} of ${voters.length} votes in the last logged configuration.`);

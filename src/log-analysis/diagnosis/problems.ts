@@ -29,7 +29,7 @@ export interface ProblemContext {
   readonly views: ReadonlyMap<ServerKey, ServerView>;
   readonly leader: ServerKey | undefined;
   /** Rejections and slowness up to this observation belong to an election or a tenure that has ended. */
-  readonly lastChange: number;
+  readonly lastChangePosition: number;
 }
 
 const CONNECTION_CAUSES: Readonly<Partial<Record<ConnectionError, ProblemId>>> = {
@@ -40,11 +40,11 @@ const CONNECTION_CAUSES: Readonly<Partial<Record<ConnectionError, ProblemId>>> =
 
 /** Returns the most important problem first. Of equal problems, it keeps that of the first server in `views`. */
 export function findProblems(context: ProblemContext, views: readonly ServerView[]): Problem[] {
-  const running = views.filter(({ exitLine }) => exitLine === null);
+  const running = views.filter(({ exitPosition }) => exitPosition === null);
   // A removed server is not expected to respond.
   const removed = new Set(
     views
-      .filter(({ exitLine }) => context.run.observations[exitLine ?? -1]?.event?.type === 'removed')
+      .filter(({ exitPosition }) => context.run.observations[exitPosition ?? -1]?.event?.type === 'removed')
       .map(({ server }) => server),
   );
   const problems = [
@@ -62,18 +62,18 @@ export function findProblems(context: ProblemContext, views: readonly ServerView
 }
 
 /** A problem that continues is logged again and again, so an old line shows one that has passed. */
-function isRecent({ run }: ProblemContext, { leaderless }: ServerView, line: number): boolean {
+function isRecent({ run }: ProblemContext, { leaderless }: ServerView, position: number): boolean {
   const end = leaderless === null || leaderless.mayBeOver ? run.observations.length - 1 : leaderless.last;
-  return !run.hasClock || line >= end || areWithin(run, line, end, MAX_GAP_WHILE_LEADERLESS_MS);
+  return !run.hasClock || position >= end || areWithin(run, position, end, MAX_GAP_WHILE_LEADERLESS_MS);
 }
 
 function describeExits({ run, label }: ProblemContext, views: readonly ServerView[]): Problem[] {
   const problems: Problem[] = [];
   const stopped: ServerView[] = [];
   for (const view of views) {
-    if (view.exitLine === null) continue;
-    const { event } = run.observations[view.exitLine]!;
-    const common = { servers: [view.server], peers: [], lines: [view.exitLine] };
+    if (view.exitPosition === null) continue;
+    const { event } = run.observations[view.exitPosition]!;
+    const common = { servers: [view.server], peers: [], positions: [view.exitPosition] };
     if (event?.type === 'panic') {
       const cause = isLostDataPanic(event.text) ? 'lostData' : 'panic';
       const text =
@@ -87,18 +87,18 @@ function describeExits({ run, label }: ProblemContext, views: readonly ServerVie
   }
   if (stopped.length === 0) return problems;
   const servers = stopped.map(({ server }) => server);
-  const lines = stopped.map(({ exitLine }) => exitLine!);
+  const positions = stopped.map(({ exitPosition }) => exitPosition!);
   return [
     ...problems,
-    { cause: 'stopped', text: `${nameServers(servers, label)} shut down.`, servers, peers: [], lines },
+    { cause: 'stopped', text: `${nameServers(servers, label)} shut down.`, servers, peers: [], positions },
   ];
 }
 
 function describeConnections(context: ProblemContext, view: ServerView, removed: ReadonlySet<ServerKey>): Problem[] {
-  const lines = [...view.unreachable]
+  const positions = [...view.unreachable]
     .filter(([peer, { last }]) => !removed.has(peer) && isRecent(context, view, last))
-    .map(([, { line }]) => line);
-  return describeUnreachable(context.run, lines, context.label).map(({ error, ...group }) => ({
+    .map(([, { position }]) => position);
+  return describeUnreachable(context.run, positions, context.label).map(({ error, ...group }) => ({
     ...group,
     servers: [view.server],
     cause: (error && CONNECTION_CAUSES[error]) ?? 'unreachable',
@@ -106,31 +106,31 @@ function describeConnections(context: ProblemContext, view: ServerView, removed:
 }
 
 function describeRejections(context: ProblemContext, view: ServerView): Problem[] {
-  const { label, leader, lastChange } = context;
+  const { label, leader, lastChangePosition } = context;
   // Rejections are normal in an election, so they matter only to a server that may still have no leader.
   const hasLeader = view.hasLog && (view.leaderless === null || (view.leaderless.mayBeOver && leader !== undefined));
   if (hasLeader || view.server === leader) return [];
   const servers = [view.server];
   const problems: Problem[] = [];
-  const rejections = new Map<RejectionReason | null, [voter: ServerKey, line: number][]>();
+  const rejections = new Map<RejectionReason | null, [voter: ServerKey, position: number][]>();
   for (const [voter, reply] of view.replies) {
-    if (reply === null || reply.line <= lastChange || !isRecent(context, view, reply.line)) continue;
+    if (reply === null || reply.position <= lastChangePosition || !isRecent(context, view, reply.position)) continue;
     const hasLostLeader =
-      reply.reason === 'hasLeader' && (context.views.get(voter)?.leaderless?.last ?? -1) > reply.line;
-    if (!hasLostLeader) addToGroup(rejections, reply.reason, [voter, reply.line]);
+      reply.reason === 'hasLeader' && (context.views.get(voter)?.leaderless?.last ?? -1) > reply.position;
+    if (!hasLostLeader) addToGroup(rejections, reply.reason, [voter, reply.position]);
   }
   for (const [reason, replies] of rejections) {
     const peers = replies.map(([voter]) => voter);
     const [voters, candidate] = [nameServers(peers, label), label(view.server)];
     const because =
       reason === null ? '' : `, because ${explainRejection(reason, plural(peers.length, 'it', 'they'), candidate)}`;
-    const lines = replies.map(([, line]) => line);
+    const positions = replies.map(([, position]) => position);
     problems.push({
       cause: reason ?? 'rejected',
       text: `${voters} rejected ${candidate}${because}.`,
       servers,
       peers,
-      lines,
+      positions,
     });
   }
   return problems;
@@ -138,20 +138,23 @@ function describeRejections(context: ProblemContext, view: ServerView): Problem[
 
 function describeComplaints(context: ProblemContext, view: ServerView): Problem[] {
   const name = context.label(view.server);
-  return [...view.complaints.values()].flatMap((line): Problem[] => {
-    const { event } = context.run.observations[line]!;
+  return [...view.complaints.values()].flatMap((position): Problem[] => {
+    const { event } = context.run.observations[position]!;
     const toProblems = (cause: ProblemId, text: string): Problem[] => [
-      { cause, text, servers: [view.server], peers: [], lines: [line] },
+      { cause, text, servers: [view.server], peers: [], positions: [position] },
     ];
-    if (event?.type === 'storageFailure' && line > context.lastChange)
+    if (event?.type === 'storageFailure' && position > context.lastChangePosition)
       return toProblems(event.type, `${name} could not write to its Raft log.`);
-    if (view.exitLine !== null) return [];
+    if (view.exitPosition !== null) return [];
     if (event?.type === 'cannotCampaign')
       return toProblems(
         event.reason,
         `${name} could not start an election, because ${CAMPAIGN_OBSTACLES[event.reason]}.`,
       );
-    if (!isRecent(context, view, line) || (event?.type !== 'connectionRejected' && line <= context.lastChange))
+    if (
+      !isRecent(context, view, position) ||
+      (event?.type !== 'connectionRejected' && position <= context.lastChangePosition)
+    )
       return [];
     if (event?.type === 'bootstrapConflict')
       return toProblems(event.type, `${name} found several servers in bootstrap mode, which don’t join one cluster.`);

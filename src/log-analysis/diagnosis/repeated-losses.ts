@@ -1,7 +1,7 @@
 /** States each cause of lost leaders once for each server, with its count. */
 import type { ServerKey } from '../observation.ts';
 import { formatTimes, type Labeler } from '../timeline/cluster-phrases.ts';
-import { deposerOf, describeLoss, linesOf } from '../timeline/leader-loss-text.ts';
+import { deposerOf, describeLoss, citedPositionsOf } from '../timeline/leader-loss-text.ts';
 import { findLoss } from '../timeline/leader-losses.ts';
 import type { LeaderLoss, OrderedRun, Tenure } from '../timeline/types.ts';
 import type { CauseId } from './advice.ts';
@@ -39,7 +39,7 @@ export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], labe
   tenures.forEach((tenure, position) => {
     const loss = findLoss(run, tenure, tenures[position + 1]);
     if (loss === null) return;
-    const reason = loss.slowLines.length > 0 ? 'slow' : loss.reason;
+    const reason = loss.slowReportPositions.length > 0 ? 'slow' : loss.reason;
     const server = (reason === 'higherTerm' && loss.campaignCount > 0 ? deposerOf(run, loss) : null) ?? tenure.server;
     const key = `${reason} ${server} ${server === tenure.server}`;
     const group = groups.get(key) ?? { reason, server, count: 0, last: loss };
@@ -63,15 +63,15 @@ function describeGroup(run: OrderedRun, { reason, server, count, last }: LossGro
     ? []
     : [tenure.server, deposerOf(run, last) ?? next?.server].filter((key) => key !== undefined);
   const text = `${count > 1 ? 'The last time: ' : ''}${describeLoss(run, last, label)}`;
-  return { cause, headline, text, servers: [server], count, lines: linesOf(last), serversWorthReading };
+  return { cause, headline, text, servers: [server], count, positions: citedPositionsOf(last), serversWorthReading };
 }
 
 export function describeMissedHeartbeats({ server, missedHeartbeats }: ServerView, label: Labeler): DiagnosisDraft[] {
   if (missedHeartbeats === null) return [];
-  const { count, leader, lines } = missedHeartbeats;
+  const { count, leader, positions } = missedHeartbeats;
   const headline = `${label(server)} stopped hearing from its leader${count > 1 ? ` ${formatTimes(count)}` : ''}`;
   const text = `${count > 1 ? 'The last time: ' : ''}${label(server)} timed out, and then followed ${label(leader)} again.`;
   return [
-    { cause: 'missedHeartbeats', headline, text, servers: [server], count, lines, serversWorthReading: [leader] },
+    { cause: 'missedHeartbeats', headline, text, servers: [server], count, positions, serversWorthReading: [leader] },
   ];
 }

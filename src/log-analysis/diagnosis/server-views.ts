@@ -23,29 +23,34 @@ export interface LeaderlessPeriod {
 }
 
 export interface Rejection {
-  readonly line: number;
+  readonly position: number;
   /** Null if only the candidate logged the rejection. */
   readonly reason: RejectionReason | null;
 }
 
+/** What the log shows about one server at the end of the run. */
 export interface ServerView {
   readonly server: ServerKey;
   /** False if only other servers mention it. */
   hasLog: boolean;
   leaderless: LeaderlessPeriod | null;
   /** The line with which the server left the cluster, unless it came back. */
-  exitLine: number | null;
+  exitPosition: number | null;
   voters: readonly ServerKey[] | null;
   /** The last line that shows that it has a leader. */
-  lastLeaderLine: number | null;
-  /** By peer: the lines about lost contact, which are the most specific one and the last one. */
-  readonly unreachable: Map<ServerKey, { readonly line: number; readonly last: number }>;
+  lastLeaderPosition: number | null;
+  /** By peer: the most specific line about lost contact (`position`), and the last one. */
+  readonly unreachable: Map<ServerKey, { readonly position: number; readonly last: number }>;
   /** By voter: the last reply to this server's campaigns, which is null if it was a vote. */
   readonly replies: Map<ServerKey, Rejection | null>;
   /** The last line of each other kind of complaint. */
   readonly complaints: Map<string, number>;
   /** The timeouts after which it followed the same leader again. */
-  missedHeartbeats: { readonly count: number; readonly leader: ServerKey; readonly lines: readonly number[] } | null;
+  missedHeartbeats: {
+    readonly count: number;
+    readonly leader: ServerKey;
+    readonly positions: readonly number[];
+  } | null;
 }
 
 /** A server without a leader campaigns or complains at least this often, in milliseconds. */
@@ -65,9 +70,9 @@ const createView = (server: ServerKey): ServerView => ({
   server,
   hasLog: false,
   leaderless: null,
-  exitLine: null,
+  exitPosition: null,
   voters: null,
-  lastLeaderLine: null,
+  lastLeaderPosition: null,
   unreachable: new Map(),
   replies: new Map(),
   complaints: new Map(),
@@ -78,11 +83,11 @@ class ServerTracker {
   readonly views = new Map<ServerKey, ServerView>();
   readonly #run: OrderedRun;
   readonly #leaders: LeaderSummary;
-  #begunTenures = 0;
-  /** By server: whether its last line about its role was a timeout, whose campaign is then already counted. */
-  readonly #timedOut = new Set<ServerKey>();
-  readonly #lastLines = new Map<ServerKey, number>();
-  readonly #roles = new Map<ServerKey, Observation>();
+  #begunTenureCount = 0;
+  /** A timeout counts as a campaign, so the next line about these servers' roles must not count it again. */
+  readonly #serversAfterTimeout = new Set<ServerKey>();
+  readonly #lastPositions = new Map<ServerKey, number>();
+  readonly #lastRoleLines = new Map<ServerKey, Observation>();
 
   constructor(run: OrderedRun, leaders: LeaderSummary) {
     this.#run = run;
@@ -90,26 +95,26 @@ class ServerTracker {
   }
 
   add(observation: Observation, index: number): void {
-    while ((this.#leaders.tenures[this.#begunTenures]?.observation ?? Infinity) <= index) this.#beginTenure();
+    while ((this.#leaders.tenures[this.#begunTenureCount]?.observation ?? Infinity) <= index) this.#beginTenure();
     const view = this.#viewOf(observation.server);
     view.hasLog = true;
     const isActive = observation.role !== undefined || observation.event?.type === 'leaderKnown';
-    if (view.exitLine !== null && isActive && !areWithin(this.#run, view.exitLine, index, LATE_LINES_WINDOW_MS))
-      view.exitLine = null;
+    if (view.exitPosition !== null && isActive && !areWithin(this.#run, view.exitPosition, index, LATE_LINES_WINDOW_MS))
+      view.exitPosition = null;
     if (observation.role !== undefined) this.#addRole(view, observation, index);
     if (observation.event !== undefined) this.#addEvent(view, observation, observation.event, index);
-    this.#lastLines.set(view.server, index);
+    this.#lastPositions.set(view.server, index);
   }
 
-  get #tenure(): Tenure | undefined {
-    return this.#leaders.tenures[this.#begunTenures - 1];
+  get #currentTenure(): Tenure | undefined {
+    return this.#leaders.tenures[this.#begunTenureCount - 1];
   }
 
   /** The new leader's own log may end before its election. */
   #beginTenure(): void {
-    const { server, term } = this.#leaders.tenures[this.#begunTenures++]!;
+    const { server, term } = this.#leaders.tenures[this.#begunTenureCount++]!;
     const view = this.views.get(server);
-    if (view !== undefined && term !== null && term > (this.#roles.get(server)?.term ?? -1))
+    if (view !== undefined && term !== null && term > (this.#lastRoleLines.get(server)?.term ?? -1))
       this.#endLeaderlessPeriod(view);
   }
 
@@ -119,15 +124,15 @@ class ServerTracker {
 
   #addRole(view: ServerView, observation: Observation, index: number): void {
     const { server, role, term } = observation;
-    const before = this.#roles.get(server);
-    const isCounted = this.#timedOut.delete(server);
-    this.#roles.set(server, observation);
+    const before = this.#lastRoleLines.get(server);
+    const isCampaignCounted = this.#serversAfterTimeout.delete(server);
+    this.#lastRoleLines.set(server, observation);
     if (role === 'leader') return this.#endLeaderlessPeriod(view);
     if (role === 'follower') {
       // etcd logs every leader that it finds, but not every program that uses its library does.
       const logsLeaders =
         this.#run.format === 'etcd' && server.length >= MIN_RANDOM_ID_LENGTH && !this.#leaders.isFiltered;
-      const cause = this.#run.observations[this.#lastLines.get(server) ?? -1]?.event;
+      const cause = this.#run.observations[this.#lastPositions.get(server) ?? -1]?.event;
       if (logsLeaders && !(cause?.type === 'higherTerm' && cause.message === 'leaderRequest'))
         this.#extendLeaderlessPeriod(view, index);
       // An excerpt can end just before the line about the leader.
@@ -137,37 +142,38 @@ class ServerTracker {
     const continuesCampaign =
       role === 'candidate' &&
       (before?.role === 'preCandidate' || (before?.role === role && term !== undefined && before.term === term));
-    const isKnown = (isCounted || continuesCampaign) && this.#extendLeaderlessPeriod(view, index).campaignCount > 0;
-    if (!isKnown) this.#campaign(view, index);
+    const isSameCampaign =
+      (isCampaignCounted || continuesCampaign) && this.#extendLeaderlessPeriod(view, index).campaignCount > 0;
+    if (!isSameCampaign) this.#addCampaign(view, index);
   }
 
   #addEvent(view: ServerView, observation: Observation, event: ObservedEvent, index: number): void {
     switch (event.type) {
       case 'start':
-        view.exitLine = view.lastLeaderLine = null;
+        view.exitPosition = view.lastLeaderPosition = null;
         view.unreachable.clear();
         view.complaints.clear();
         return;
       case 'stop':
       case 'panic':
       case 'removed':
-        view.exitLine ??= index;
+        view.exitPosition ??= index;
         return;
       case 'timeout':
         if (event.lastLeader !== undefined) this.#recordLeader(view, event.lastLeader, index);
-        this.#timedOut.add(view.server);
-        this.#campaign(view, index).formerLeader ??= event.lastLeader;
+        this.#serversAfterTimeout.add(view.server);
+        this.#addCampaign(view, index).formerLeader ??= event.lastLeader;
         return;
       case 'leaderKnown':
-        view.lastLeaderLine = index;
+        view.lastLeaderPosition = index;
         view.unreachable.delete(event.leader);
         this.views.get(event.leader)?.unreachable.delete(view.server);
         return this.#recordLeader(view, event.leader, index);
       case 'voteRequested':
-        this.#campaign(view, index);
+        this.#addCampaign(view, index);
         return;
       case 'leaderHeard':
-        view.lastLeaderLine = index;
+        view.lastLeaderPosition = index;
         return this.#endLeaderlessPeriod(view);
       case 'leading':
         return this.#endLeaderlessPeriod(view);
@@ -180,11 +186,11 @@ class ServerTracker {
           this.#leaders.isFiltered || (this.#run.format === 'hashicorp' && event.type === 'leaderLost');
         return;
       case 'noLeader': {
-        const isLeader = this.#tenure?.server === view.server && (this.#tenure.end ?? Infinity) > index;
+        const isLeader = this.#currentTenure?.server === view.server && (this.#currentTenure.end ?? Infinity) > index;
         const mayBeLate =
-          view.lastLeaderLine !== null &&
+          view.lastLeaderPosition !== null &&
           view.leaderless === null &&
-          areWithin(this.#run, view.lastLeaderLine, index, LATE_LINES_WINDOW_MS);
+          areWithin(this.#run, view.lastLeaderPosition, index, LATE_LINES_WINDOW_MS);
         if (!isLeader && !mayBeLate) this.#extendLeaderlessPeriod(view, index);
         return;
       }
@@ -203,18 +209,19 @@ class ServerTracker {
   #addComplaint(view: ServerView, event: ObservedEvent, index: number): void {
     switch (event.type) {
       case 'contactLost': {
-        const known = view.unreachable.get(event.peer)?.line;
+        const knownPosition = view.unreachable.get(event.peer)?.position;
         const isOutdated =
-          event.error !== undefined && !areWithin(this.#run, known ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
-        const keepsKnown = !isOutdated && !isMoreSpecific(this.#run, index, known);
-        view.unreachable.set(event.peer, { line: keepsKnown ? known! : index, last: index });
+          event.error !== undefined &&
+          !areWithin(this.#run, knownPosition ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
+        const keepsKnown = !isOutdated && !isMoreSpecific(this.#run, index, knownPosition);
+        view.unreachable.set(event.peer, { position: keepsKnown ? knownPosition! : index, last: index });
         return;
       }
       case 'contactRestored':
         view.unreachable.delete(event.peer);
         return;
       case 'rejection':
-        this.#viewOf(event.candidate).replies.set(event.voter, { line: index, reason: event.reason });
+        this.#viewOf(event.candidate).replies.set(event.voter, { position: index, reason: event.reason });
         return;
       case 'vote':
         return this.#addVote(view, event, index);
@@ -239,10 +246,11 @@ class ServerTracker {
     if (decision === 'granted') replies.set(voter, null);
     else if (decision === 'ignored') {
       // Old versions also ignore requests while they are pre-candidates themselves.
-      if (view.leaderless === null) replies.set(voter, { line: index, reason: 'hasLeader' });
+      if (view.leaderless === null) replies.set(voter, { position: index, reason: 'hasLeader' });
     } else if (voterLog && candidateLog && isMoreUpToDate(voterLog, candidateLog))
-      replies.set(voter, { line: index, reason: 'staleLog' });
-    else if (view.server === voter || !replies.get(voter)?.reason) replies.set(voter, { line: index, reason: null });
+      replies.set(voter, { position: index, reason: 'staleLog' });
+    else if (view.server === voter || !replies.get(voter)?.reason)
+      replies.set(voter, { position: index, reason: null });
   }
 
   /** A server that was waiting for a configuration gets one when another server adds it. */
@@ -263,7 +271,7 @@ class ServerTracker {
 
   #extendLeaderlessPeriod(view: ServerView, index: number): LeaderlessPeriod {
     if (view.leaderless === null || !areWithin(this.#run, view.leaderless.last, index, MAX_GAP_WHILE_LEADERLESS_MS)) {
-      const tenure = this.#tenure;
+      const tenure = this.#currentTenure;
       view.leaderless = {
         first: index,
         last: index,
@@ -280,7 +288,7 @@ class ServerTracker {
     return view.leaderless;
   }
 
-  #campaign(view: ServerView, index: number): LeaderlessPeriod {
+  #addCampaign(view: ServerView, index: number): LeaderlessPeriod {
     const leaderless = this.#extendLeaderlessPeriod(view, index);
     if (leaderless.campaignCount++ === 0) leaderless.firstCampaign = index;
     leaderless.lastCampaign = index;
@@ -292,13 +300,13 @@ class ServerTracker {
 
   #recordLeader(view: ServerView, leader: ServerKey, index: number): void {
     const { leaderless, missedHeartbeats } = view;
-    const tenure = this.#tenure;
+    const tenure = this.#currentTenure;
     const isSameTenure = leaderless?.tenure === tenure && tenure?.server === leader && (tenure.end ?? Infinity) > index;
     if (leaderless !== null && leaderless.campaignCount > 0 && leaderless.formerLeader === leader && isSameTenure)
       view.missedHeartbeats = {
         count: (missedHeartbeats?.count ?? 0) + 1,
         leader,
-        lines: [leaderless.firstCampaign, index],
+        positions: [leaderless.firstCampaign, index],
       };
     this.#endLeaderlessPeriod(view);
   }

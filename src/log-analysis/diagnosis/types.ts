@@ -38,7 +38,7 @@ export interface ClusterDiagnosis {
 /** Sentences, and the positions of the observations that they rest on. */
 export interface Statement {
   readonly text: string;
-  readonly lines: readonly number[];
+  readonly positions: readonly number[];
 }
 
 /** A diagnosis before its lines are described. */

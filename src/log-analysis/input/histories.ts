@@ -39,19 +39,21 @@ export async function readHistoryRecords(input: LogInput, initialValue: Register
 /** A Jepsen text log is unwrapped like any other log. */
 export async function readJepsenLog(file: UnwrappedFile, initialValue: RegisterValue): Promise<ReadHistoryResult> {
   const texts: string[] = [];
-  const lines = [0];
+  // Maps a line of the joined text, counted from 1, to its line in the file. Line 0 means the whole file.
+  const fileLines = [0];
   const steps = file.scan(({ text, line }) => {
     if (!JEPSEN_LOG_EVENT.test(text)) return;
     texts.push(text);
-    lines.push(Math.abs(line));
+    // A newest-first file has negative line numbers while it is read.
+    fileLines.push(Math.abs(line));
   });
   while ((await steps.next()).done !== true);
   const history = readHistory(texts.join('\n'), initialValue);
-  if (!history.ok) return { ...history, line: lines[history.line]! };
+  if (!history.ok) return { ...history, line: fileLines[history.line]! };
   return {
     ...history,
-    spans: history.spans.map((span) => ({ ...span, line: lines[span.line]! })),
-    warnings: new Map(Array.from(history.warnings, ([warning, line]) => [warning, lines[line]!])),
+    spans: history.spans.map((span) => ({ ...span, line: fileLines[span.line]! })),
+    warnings: new Map(Array.from(history.warnings, ([warning, line]) => [warning, fileLines[line]!])),
   };
 }
 

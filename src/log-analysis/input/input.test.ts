@@ -18,7 +18,7 @@ async function scan(bytes: Uint8Array) {
   for (let start = 0; start < opened.file.size;) {
     const slice = await opened.file.readSlice(start, false);
     text += slice.text;
-    start = slice.next;
+    start = slice.nextOffset;
   }
   return { ...opened, lines: text.trimEnd().split('\n') };
 }

@@ -18,7 +18,7 @@ export interface TextSlice {
   /** It has no color codes, and its lines end with line feeds. */
   readonly text: string;
   /** The offset in bytes at which the next slice starts. */
-  readonly next: number;
+  readonly nextOffset: number;
   /** Whether the slice is one line that was longer than `MAX_LINE_BYTES`. */
   readonly isTruncated: boolean;
 }
@@ -42,14 +42,14 @@ export class LogFile {
   async readSlice(start: number, splitsLongLines: boolean): Promise<TextSlice> {
     let bytes = await this.#input.read(start, start + SLICE_BYTES);
     for (let length = SLICE_BYTES; ; length *= 2) {
-      if (bytes.length < length) return { text: this.#decode(bytes), next: this.size, isTruncated: false };
+      if (bytes.length < length) return { text: this.#decode(bytes), nextOffset: this.size, isTruncated: false };
       // Once the slice has grown for a long line, it ends with that line.
       const lineEnd = length === SLICE_BYTES ? this.#endOfLast(this.#lineBreak, bytes) : this.#endOfFirstLine(bytes);
       const end = lineEnd === 0 && splitsLongLines ? this.#endOfLast(COMMA, bytes) : lineEnd;
-      if (end > 0) return { text: this.#decode(bytes.subarray(0, end)), next: start + end, isTruncated: false };
+      if (end > 0) return { text: this.#decode(bytes.subarray(0, end)), nextOffset: start + end, isTruncated: false };
       if (length === MAX_LINE_BYTES) {
-        const next = await this.#skipLine(start + length);
-        return { text: `${this.#decode(bytes)}\n`, next, isTruncated: next > start + length };
+        const nextOffset = await this.#skipLine(start + length);
+        return { text: `${this.#decode(bytes)}\n`, nextOffset, isTruncated: nextOffset > start + length };
       }
       bytes = await this.#input.read(start, start + length * 2);
     }
@@ -63,6 +63,7 @@ export class LogFile {
     return this.size;
   }
 
+  /** Returns the offset after the first line break, or 0 if there is none. */
   #endOfFirstLine(bytes: Uint8Array): number {
     for (let i = bytes.indexOf(this.#lineBreak); i >= 0; i = bytes.indexOf(this.#lineBreak, i + 1)) {
       const end = this.#endOfCharacter(bytes, i);
@@ -71,6 +72,7 @@ export class LogFile {
     return 0;
   }
 
+  /** Returns the offset after the last occurrence of the character, or 0 if there is none. */
   #endOfLast(character: number, bytes: Uint8Array): number {
     for (let i = bytes.lastIndexOf(character); i >= 0; i--) {
       const end = bytes[i] === character ? this.#endOfCharacter(bytes, i) : 0;

@@ -73,7 +73,9 @@ function readFullTimestamp(text: string, start: number): number {
 function readZoneOffset(text: string, position: number): number {
   ZONE.lastIndex = position;
   const zone = text[position] === 'Z' ? null : ZONE.exec(text);
-  return zone === null ? 0 : (Number(zone[2]) * 60 + Number(zone[3] ?? 0)) * (zone[1] === '-' ? -MINUTE_MS : MINUTE_MS);
+  if (zone === null) return 0;
+  const [, sign, hours, minutes = 0] = zone;
+  return (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -MINUTE_MS : MINUTE_MS);
 }
 
 const POWERS_OF_TEN: readonly number[] = Array.from({ length: MAX_FRACTION_DIGITS + 1 }, (_, i) => 10 ** i);

@@ -1,7 +1,6 @@
 /** A server repeats some complaints many times a second. A few of them show that the problem continues. */
 
-/** In milliseconds. */
-const REPEAT_INTERVAL = 30_000;
+const REPEAT_INTERVAL_MS = 30_000;
 
 export class RepeatFilter {
   readonly #lastTimes = new Map<string, number | null>();
@@ -9,7 +8,7 @@ export class RepeatFilter {
   /** Returns whether the complaint is new, or was last accepted long ago. */
   accepts(complaint: string, time: number | null): boolean {
     const lastTime = this.#lastTimes.get(complaint);
-    if (lastTime !== undefined && (time ?? 0) - (lastTime ?? Infinity) < REPEAT_INTERVAL) return false;
+    if (lastTime !== undefined && (time ?? 0) - (lastTime ?? Infinity) < REPEAT_INTERVAL_MS) return false;
     this.#lastTimes.set(complaint, time);
     return true;
   }

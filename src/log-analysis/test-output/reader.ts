@@ -67,7 +67,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
   const testsByName = new Map<string, Test>();
   const sections: { readonly firstLine: number; readonly test: Test }[] = [];
   let current = addTest(1);
-  let justFailed: Test | null = null;
+  let justFailedTest: Test | null = null;
   let openMessage: FailureMessage | null = null;
   let lastText = '';
   let lastTextLine = -Infinity;
@@ -112,7 +112,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
     if (verdict === null) return;
     test.verdict = verdict;
     test.line = line;
-    if (verdict === 'failed') justFailed = test;
+    if (verdict === 'failed') justFailedTest = test;
     else test.message = null;
   }
 
@@ -181,7 +181,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
 
   function readMarker(marker: TestMarker, text: string, line: number): void {
     const { kind, name, verdict } = marker;
-    justFailed = openMessage = null;
+    justFailedTest = openMessage = null;
     switch (kind) {
       case 'start':
         start(marker, line);
@@ -212,19 +212,19 @@ export function createTestOutputReader(file: number): TestOutputReader {
   }
 
   function readText(text: string, line: number): void {
-    if (justFailed !== null && !AFTER_VERDICT.test(text)) justFailed = null;
+    if (justFailedTest !== null && !AFTER_VERDICT.test(text)) justFailedTest = null;
     if (openMessage !== null && openMessage.following.push(text) === MAX_FOLLOWING_LINES) openMessage = null;
-    if (text !== '' && justFailed === null) {
+    if (text !== '' && justFailedTest === null) {
       lastText = text;
       lastTextLine = line;
     }
     const message = findFailureMessage(text, line);
     if (message === null) return;
-    const test = justFailed ?? current;
+    const test = justFailedTest ?? current;
     if (message.format.kind === 'race') {
       if (test.race === null) test.race = openMessage = message;
     } else if (supersedes(message, test.message)) test.message = openMessage = message;
-    isExitExplained ||= justFailed !== null && text.startsWith('panic');
+    isExitExplained ||= justFailedTest !== null && text.startsWith('panic');
   }
 
   function toResult(test: Test): TestResult | null {
@@ -249,7 +249,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
       else if (!isRaftLine) readText(text, line);
       if (!isRaftLine) return;
       current.hasRaftLines = true;
-      justFailed = null;
+      justFailedTest = null;
     },
     finish() {
       const results = new Map(tests.map((test) => [test, toResult(test)]));

@@ -48,33 +48,40 @@ export const hashicorp = (...lines: string[]) =>
     ...lines,
   );
 
-export const etcdCampaign = (at: number, id: string, term: number) => [
-  `${at} ${id} is starting a new election at term ${term - 1}`,
-  `${at} ${id} became candidate at term ${term}`,
+export const etcdCampaign = (atSecond: number, id: string, term: number) => [
+  `${atSecond} ${id} is starting a new election at term ${term - 1}`,
+  `${atSecond} ${id} became candidate at term ${term}`,
 ];
-export const etcdWin = (at: number, id: string, term: number) => [
-  ...etcdCampaign(at, id, term),
-  `${at} ${id} became leader at term ${term}`,
-  `${at} raft.node: ${id} elected leader ${id} at term ${term}`,
+export const etcdWin = (atSecond: number, id: string, term: number) => [
+  ...etcdCampaign(atSecond, id, term),
+  `${atSecond} ${id} became leader at term ${term}`,
+  `${atSecond} raft.node: ${id} elected leader ${id} at term ${term}`,
 ];
-export const etcdDeposal = (at: number, type: string, peer: string, term: number) => [
-  `${at} A [term: 2] received a ${type} message with higher term from ${peer} [term: ${term}]`,
-  `${at} A became follower at term ${term}`,
-  `${at} raft.node: A lost leader A at term ${term}`,
+export const etcdDeposal = (atSecond: number, type: string, peer: string, term: number) => [
+  `${atSecond} A [term: 2] received a ${type} message with higher term from ${peer} [term: ${term}]`,
+  `${atSecond} A became follower at term ${term}`,
+  `${atSecond} raft.node: A lost leader A at term ${term}`,
 ];
 
 const members =
   '{Suffrage:Voter ID:s1 Address:h1:1} {Suffrage:Voter ID:s2 Address:h2:1} {Suffrage:Voter ID:s3 Address:h3:1}';
-export const start = (n: number) => `0 s${n}: initial configuration: index=7 servers="[${members}]"`;
-export const follow = (at: number, n: number, address = `h${n}:1`) =>
-  `${at} s${n}: entering follower state: follower="Node at ${address} [Follower]" leader=`;
-export const campaign = (at: number, n: number, term: number, lastLeader = '', address = `h${n}:1`) => [
-  `${at} s${n}: heartbeat timeout reached, starting election: last-leader=${lastLeader}`,
-  `${at} s${n}: entering candidate state: node="Node at ${address} [Candidate]" term=${term}`,
+export const start = (serverNumber: number) =>
+  `0 s${serverNumber}: initial configuration: index=7 servers="[${members}]"`;
+export const follow = (atSecond: number, serverNumber: number, address = `h${serverNumber}:1`) =>
+  `${atSecond} s${serverNumber}: entering follower state: follower="Node at ${address} [Follower]" leader=`;
+export const campaign = (
+  atSecond: number,
+  serverNumber: number,
+  term: number,
+  lastLeader = '',
+  address = `h${serverNumber}:1`,
+) => [
+  `${atSecond} s${serverNumber}: heartbeat timeout reached, starting election: last-leader=${lastLeader}`,
+  `${atSecond} s${serverNumber}: entering candidate state: node="Node at ${address} [Candidate]" term=${term}`,
 ];
-export const win = (at: number, n: number, term: number, lastLeader = '', address?: string) => [
-  ...campaign(at, n, term, lastLeader, address),
-  `${at} s${n}: election won: term=${term} tally=2`,
+export const win = (atSecond: number, serverNumber: number, term: number, lastLeader = '', address?: string) => [
+  ...campaign(atSecond, serverNumber, term, lastLeader, address),
+  `${atSecond} s${serverNumber}: election won: term=${term} tally=2`,
 ];
-export const failVote = (at: number, n: number, error: string) =>
-  `${at} failed to make requestVote RPC: target="{Voter s${n} h${n}:1}" error="${error}"`;
+export const failVote = (atSecond: number, serverNumber: number, error: string) =>
+  `${atSecond} failed to make requestVote RPC: target="{Voter s${serverNumber} h${serverNumber}:1}" error="${error}"`;

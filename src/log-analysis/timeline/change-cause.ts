@@ -3,7 +3,7 @@ import { addToGroup, firstWhere } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { LogFormat, ObservedEvent, ObservedRun, ServerKey } from '../observation.ts';
 import { createServerLabeler } from '../server-label.ts';
-import { describeLoss, linesOf } from './leader-loss-text.ts';
+import { describeLoss, citedPositionsOf } from './leader-loss-text.ts';
 import { findLoss } from './leader-losses.ts';
 import type { LeaderChangeCause, Leadership, OrderedRun, Tenure } from './types.ts';
 
@@ -61,13 +61,13 @@ function collectClues({ observations, format }: ObservedRun, previous: Leadershi
 /** A transfer explains only the election that it started. If that election failed, a timeout started the next one. */
 function isTransferElection(
   { observations }: ObservedRun,
-  line: number,
+  transferPosition: number,
   { ownTimeout = -1 }: Clues,
   next: Leadership,
 ): boolean {
-  const { term, event } = observations[line]!;
+  const { term, event } = observations[transferPosition]!;
   if (event?.type === 'transferReceived' && term !== undefined && next.term !== null) return next.term <= term + 1;
-  return ownTimeout < line && (term === undefined || next.term === null || next.term <= term + 1);
+  return ownTimeout < transferPosition && (term === undefined || next.term === null || next.term <= term + 1);
 }
 
 const NOT_LOGGED: LeaderChangeCause = { type: 'notLogged', text: 'The cause is not logged.', lines: [] };
@@ -100,13 +100,14 @@ export function createChangeExplainer(
     if (!isCauseUnclear || !tenure || successor?.observation !== next.observation) return cause;
     const loss = findLoss(run, tenure, successor);
     if (loss === null) return cause;
-    const addsNothing = (loss.reason === 'timeout' || loss.reason === 'notLogged') && loss.slowLines.length === 0;
+    const addsNothing =
+      (loss.reason === 'timeout' || loss.reason === 'notLogged') && loss.slowReportPositions.length === 0;
     if (addsNothing || (loss.reason === 'notLogged' && cause.type === 'timeout')) return cause;
     return toCause(
       run,
       loss.reason === 'panic' ? 'shutdown' : loss.reason,
       describeLoss(run, loss, label),
-      ...linesOf(loss),
+      ...citedPositionsOf(loss),
     );
   }
   return (previous, next) => {

@@ -2,8 +2,8 @@
 import type { Observation, ServerKey } from '../observation.ts';
 import { type Causes, NO_CAUSE } from './causality.ts';
 
-/** Lines can be this many milliseconds out of order on one clock, because a thread takes its time before it prints. */
-export const JITTER = 50;
+/** Lines can be this many milliseconds out of order on one clock, because a thread reads the clock before it prints. */
+export const PRINT_JITTER_MS = 50;
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 /** A slow disk or network can explain a shorter delay between sending and receiving. */
@@ -19,9 +19,9 @@ export const isCalendarTime = (time: number): boolean => time >= Date.UTC(1971, 
 interface Clock {
   readonly server: ServerKey;
   /** The server's preceding clock, or `NO_CLOCK`. */
-  readonly previous: number;
-  readonly first: number;
-  last: number;
+  readonly previousClock: number;
+  readonly firstTime: number;
+  lastTime: number;
   hasFractions: boolean;
 }
 
@@ -34,14 +34,20 @@ export interface LocalTimes {
 }
 
 /** How much too early a correct time can look. */
-const toleranceOf = ({ hasFractions, first }: Clock): number =>
-  !hasFractions && isCalendarTime(first) ? SECOND : JITTER;
+const toleranceOf = ({ hasFractions, firstTime }: Clock): number =>
+  !hasFractions && isCalendarTime(firstTime) ? SECOND : PRINT_JITTER_MS;
 
 export function readLocalTimes(observations: readonly Observation[]): LocalTimes {
   const clocks: Clock[] = [];
   const current = new Map<ServerKey, number>();
   function startClock(server: ServerKey, time: number): number {
-    clocks.push({ server, previous: current.get(server) ?? NO_CLOCK, first: time, last: time, hasFractions: false });
+    clocks.push({
+      server,
+      previousClock: current.get(server) ?? NO_CLOCK,
+      firstTime: time,
+      lastTime: time,
+      hasFractions: false,
+    });
     current.set(server, clocks.length - 1);
     return clocks.length - 1;
   }
@@ -52,13 +58,14 @@ export function readLocalTimes(observations: readonly Observation[]): LocalTimes
   observations.forEach(({ server, time }, index) => {
     let id = current.get(server) ?? NO_CLOCK;
     if (time !== null) {
-      if (time < clocks[id]!.last - (isCalendarTime(time) ? SECOND : JITTER)) id = startClock(server, time);
+      if (time < clocks[id]!.lastTime - (isCalendarTime(time) ? SECOND : PRINT_JITTER_MS))
+        id = startClock(server, time);
       const clock = clocks[id]!;
-      clock.last = Math.max(clock.last, time);
+      clock.lastTime = Math.max(clock.lastTime, time);
       clock.hasFractions ||= time % SECOND !== 0;
     }
     clockOf[index] = id;
-    times[index] = id === NO_CLOCK ? 0 : clocks[id]!.last;
+    times[index] = id === NO_CLOCK ? 0 : clocks[id]!.lastTime;
   });
   return { clocks, clockOf, times };
 }
@@ -67,22 +74,22 @@ export function readLocalTimes(observations: readonly Observation[]): LocalTimes
 interface ClockPair {
   readonly from: number;
   readonly to: number;
-  minimum: number;
+  minDifference: number;
   /** One estimate for each message that was delivered. */
   readonly estimates: number[];
 }
 
 function compareClocks({ clocks, clockOf, times }: LocalTimes, { causeOf, isDelivery }: Causes): ClockPair[] {
   const pairs = new Map<number, ClockPair>();
-  function addBound(from: number, to: number, minimum: number): ClockPair {
+  function addBound(from: number, to: number, minDifference: number): ClockPair {
     const key = from * clocks.length + to;
     let pair = pairs.get(key);
-    if (!pair) pairs.set(key, (pair = { from, to, minimum, estimates: [] }));
-    pair.minimum = Math.max(pair.minimum, minimum);
+    if (!pair) pairs.set(key, (pair = { from, to, minDifference, estimates: [] }));
+    pair.minDifference = Math.max(pair.minDifference, minDifference);
     return pair;
   }
-  clocks.forEach(({ previous, first }, id) => {
-    if (previous !== NO_CLOCK) addBound(previous, id, clocks[previous]!.last - first);
+  clocks.forEach(({ previousClock, firstTime }, id) => {
+    if (previousClock !== NO_CLOCK) addBound(previousClock, id, clocks[previousClock]!.lastTime - firstTime);
   });
   causeOf.forEach((cause, index) => {
     if (cause === NO_CAUSE) return;
@@ -111,9 +118,10 @@ function estimateOffsets(clocks: readonly Clock[], pairs: readonly ClockPair[]):
     neighbors[to]!.push([from, -difference]);
   }
   const offsets = clocks.map(() => NaN);
-  clocks.forEach(({ previous, first }, root) => {
+  clocks.forEach(({ previousClock, firstTime }, root) => {
     if (!Number.isNaN(offsets[root])) return;
-    offsets[root] = previous === NO_CLOCK ? 0 : offsets[previous]! + clocks[previous]!.last - first;
+    offsets[root] =
+      previousClock === NO_CLOCK ? 0 : offsets[previousClock]! + clocks[previousClock]!.lastTime - firstTime;
     const queue = [root];
     for (const from of queue) {
       for (const [to, difference] of neighbors[from]!) {
@@ -136,9 +144,9 @@ function satisfyCauses(
   const offsets = [...estimates];
   for (let round = 0; round < MAX_ALIGNMENT_ROUNDS; round++) {
     let hasChanged = false;
-    for (const { from, to, minimum } of pairs) {
-      if (offsets[to]! - offsets[from]! >= minimum - toleranceOf(clocks[to]!)) continue;
-      offsets[to] = offsets[from]! + roundToTimeZone(minimum, 0, maxRounding);
+    for (const { from, to, minDifference } of pairs) {
+      if (offsets[to]! - offsets[from]! >= minDifference - toleranceOf(clocks[to]!)) continue;
+      offsets[to] = offsets[from]! + roundToTimeZone(minDifference, 0, maxRounding);
       hasChanged = true;
     }
     if (!hasChanged) return offsets;
@@ -167,13 +175,15 @@ export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
       clocks[from]!.server === clocks[to]!.server ? [] : [clocks[from]!.server, clocks[to]!.server],
     ),
   );
-  const firstOffsets = offsets.filter((_, id) => clocks[id]!.previous === NO_CLOCK && compared.has(clocks[id]!.server));
+  const firstOffsets = offsets.filter(
+    (_, id) => clocks[id]!.previousClock === NO_CLOCK && compared.has(clocks[id]!.server),
+  );
   const reference = firstOffsets.length > 0 ? upperMedian(firstOffsets) : 0;
   const shifts = new Map<ServerKey, number>();
-  clocks.forEach(({ server, previous, first }, id) => {
+  clocks.forEach(({ server, previousClock, firstTime }, id) => {
     if (compared.has(server)) offsets[id]! -= reference;
-    if (previous === NO_CLOCK) shifts.set(server, offsets[id]!);
-    else offsets[id] = Math.max(offsets[id]!, offsets[previous]! + clocks[previous]!.last - first);
+    if (previousClock === NO_CLOCK) shifts.set(server, offsets[id]!);
+    else offsets[id] = Math.max(offsets[id]!, offsets[previousClock]! + clocks[previousClock]!.lastTime - firstTime);
   });
   return { times: local.times.map((time, index) => time + offsets[clockOf[index]!]!), shifts };
 }

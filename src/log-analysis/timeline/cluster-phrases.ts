@@ -58,37 +58,37 @@ export function nameServers(servers: readonly ServerKey[], label: Labeler): stri
 const ERROR_RANKS: readonly (string | undefined)[] = [...Object.keys(CONNECTION_ERRORS), undefined];
 
 /** Whether a line about lost contact names its error at least as precisely as an earlier one, if there is one. */
-export function isMoreSpecific({ observations }: ObservedRun, line: number, earlier: number | undefined): boolean {
+export function isMoreSpecific({ observations }: ObservedRun, position: number, earlier: number | undefined): boolean {
   const rankOf = (index: number): number => {
     const { event } = observations[index]!;
     return ERROR_RANKS.indexOf(event?.type === 'contactLost' ? event.error : undefined);
   };
-  return earlier === undefined || rankOf(line) <= rankOf(earlier);
+  return earlier === undefined || rankOf(position) <= rankOf(earlier);
 }
 
 export interface UnreachablePeers {
   readonly error: ConnectionError | undefined;
   readonly peers: ServerKey[];
-  readonly lines: number[];
+  readonly positions: number[];
 }
 
 /** Takes one server's lines about lost contact, and returns a sentence for each error. */
 export function describeUnreachable(
   { observations }: ObservedRun,
-  lines: readonly number[],
+  positions: readonly number[],
   label: Labeler,
 ): (UnreachablePeers & { readonly text: string })[] {
   const groups = new Map<ConnectionError | undefined, UnreachablePeers>();
-  for (const line of lines) {
-    const { event } = observations[line]!;
+  for (const position of positions) {
+    const { event } = observations[position]!;
     if (event?.type !== 'contactLost') continue;
-    const group = getOrCreate(groups, event.error, () => ({ error: event.error, peers: [], lines: [] }));
+    const group = getOrCreate(groups, event.error, () => ({ error: event.error, peers: [], positions: [] }));
     group.peers.push(event.peer);
-    if (group.lines.length < MAX_NAMED_SERVERS) group.lines.push(line);
+    if (group.positions.length < MAX_NAMED_SERVERS) group.positions.push(position);
   }
   return Array.from(groups.values(), (group) => {
     const { error, peers } = group;
-    const [server, names] = [label(observations[group.lines[0]!]!.server), nameServers(peers, label)];
+    const [server, names] = [label(observations[group.positions[0]!]!.server), nameServers(peers, label)];
     const text =
       error === 'clusterId'
         ? `${names} ignored ${server}, because ${plural(peers.length, 'its', 'their')} cluster id differs.`

@@ -18,37 +18,44 @@ const MAX_LOOK_BACK = 200;
 export function createObservationDescriber({ servers, observations }: ObservedRun): (observation: number) => string {
   const label = createServerLabeler(servers);
   const latest = new Map<ServerKey, number>();
-  const previous = new Int32Array(observations.length);
+  const previousOfSameServer = new Int32Array(observations.length);
   observations.forEach(({ server }, index) => {
-    previous[index] = latest.get(server) ?? -1;
+    previousOfSameServer[index] = latest.get(server) ?? -1;
     latest.set(server, index);
   });
 
   return (index) => {
-    const now = observations[index]!;
-    function before<Field extends keyof Observation>(field: Field): Observation[Field] | undefined {
-      for (let at = previous[index]!, steps = 0; at >= 0 && steps < MAX_LOOK_BACK; at = previous[at]!, steps++) {
+    const current = observations[index]!;
+    function previousValueOf<Field extends keyof Observation>(field: Field): Observation[Field] | undefined {
+      for (
+        let at = previousOfSameServer[index]!, steps = 0;
+        at >= 0 && steps < MAX_LOOK_BACK;
+        at = previousOfSameServer[at]!, steps++
+      ) {
         const value = observations[at]![field];
         if (value !== undefined) return value;
       }
       return undefined;
     }
-    const name = label(now.server);
-    const { event } = now;
+    const name = label(current.server);
+    const { event } = current;
     if (event?.type === 'note' || event?.type === 'network' || event?.type === 'blocked') return event.text;
     if (event?.type === 'vote' && event.voter !== event.candidate) return describeVote(event, label);
     if (event?.type === 'rejection')
       return `${label(event.voter)} rejects ${label(event.candidate)}, because ${explainRejection(event.reason, 'it', label(event.candidate))}.`;
-    if (event?.type === 'start') return `${name} ${describeEvent(event, now, label)}.`;
-    const changes = [...describeRoleChange(now, before, label), ...describeLogChange(now, before)];
+    if (event?.type === 'start') return `${name} ${describeEvent(event, current, label)}.`;
+    const changes = [
+      ...describeRoleChange(current, previousValueOf, label),
+      ...describeLogChange(current, previousValueOf),
+    ];
     if (event?.type === 'vote' && changes.length === 0) return describeVote(event, label);
     if (event?.type === 'messages') {
       if (event.received) changes.unshift(`receives ${event.received.type} from ${label(event.received.from)}`);
       changes.push(...describeSentMessages(event.sent, label));
-    } else if (event && event.type !== 'vote') changes.unshift(describeEvent(event, now, label));
+    } else if (event && event.type !== 'vote') changes.unshift(describeEvent(event, current, label));
     if (event?.type === 'messages' && event.trigger)
       return changes.length > 0 ? `${event.trigger} ${name} ${formatList(changes, 'and')}.` : event.trigger;
-    return `${name} ${changes.length > 0 ? formatList(changes, 'and') : describeState(now)}.`;
+    return `${name} ${changes.length > 0 ? formatList(changes, 'and') : describeState(current)}.`;
   };
 }
 
@@ -68,9 +75,9 @@ function describeState({ role, term }: Observation): string {
   return term === undefined ? 'is running' : `is in term ${term}`;
 }
 
-function describeRoleChange(now: Observation, before: FieldLookup, label: Labeler): string[] {
-  const { server, role, term, votedFor } = now;
-  const [oldRole, oldTerm] = [before('role'), before('term')];
+function describeRoleChange(current: Observation, previousValueOf: FieldLookup, label: Labeler): string[] {
+  const { server, role, term, votedFor } = current;
+  const [oldRole, oldTerm] = [previousValueOf('role'), previousValueOf('term')];
   const isNewTerm = term !== undefined && oldTerm !== undefined && term !== oldTerm;
   const changes: string[] = [];
   if (isNewTerm && term < oldTerm) changes.push(`goes back from term ${oldTerm} to term ${term}`);
@@ -82,7 +89,7 @@ function describeRoleChange(now: Observation, before: FieldLookup, label: Labele
     );
   } else if (isNewTerm) changes.push(`moves to term ${term}`);
   // The first line of a server shows its state, and not when that state began.
-  const isNewVote = oldTerm !== undefined && (isNewTerm || votedFor !== before('votedFor'));
+  const isNewVote = oldTerm !== undefined && (isNewTerm || votedFor !== previousValueOf('votedFor'));
   if (typeof votedFor === 'string' && votedFor !== server && isNewVote) {
     changes.push(`votes for ${label(votedFor)}${changes.length > 0 ? '' : inTerm(term)}`);
   }
@@ -92,18 +99,22 @@ function describeRoleChange(now: Observation, before: FieldLookup, label: Labele
 const entryRange = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`;
 
-function describeLogChange({ log, commitIndex }: Observation, before: FieldLookup): string[] {
+function describeLogChange({ log, commitIndex }: Observation, previousValueOf: FieldLookup): string[] {
   const changes: string[] = [];
-  const oldLog = log && before('log');
+  const oldLog = log && previousValueOf('log');
   if (log && oldLog && log !== oldLog) {
     const [last, oldLast] = [lastIndexOf(log), lastIndexOf(oldLog)];
-    let kept = Math.max(log.snapshotIndex, oldLog.snapshotIndex);
-    while (kept < Math.min(last, oldLast) && termIn(log, kept + 1) === termIn(oldLog, kept + 1)) kept++;
+    let lastKeptIndex = Math.max(log.snapshotIndex, oldLog.snapshotIndex);
+    while (
+      lastKeptIndex < Math.min(last, oldLast) &&
+      termIn(log, lastKeptIndex + 1) === termIn(oldLog, lastKeptIndex + 1)
+    )
+      lastKeptIndex++;
     if (log.snapshotIndex > oldLog.snapshotIndex) changes.push(`has a new snapshot through index ${log.snapshotIndex}`);
-    if (kept < oldLast) changes.push(`deletes ${entryRange(kept + 1, oldLast)}`);
-    if (kept < last) changes.push(`appends ${entryRange(kept + 1, last)}`);
+    if (lastKeptIndex < oldLast) changes.push(`deletes ${entryRange(lastKeptIndex + 1, oldLast)}`);
+    if (lastKeptIndex < last) changes.push(`appends ${entryRange(lastKeptIndex + 1, last)}`);
   }
-  const oldCommitIndex = commitIndex === undefined ? undefined : before('commitIndex');
+  const oldCommitIndex = commitIndex === undefined ? undefined : previousValueOf('commitIndex');
   if (commitIndex !== undefined && oldCommitIndex !== undefined && commitIndex !== oldCommitIndex) {
     changes.push(`${commitIndex > oldCommitIndex ? 'advances' : 'resets'} commitIndex to ${commitIndex}`);
   }
@@ -133,7 +144,7 @@ function describeEvent(
   { server, term }: Observation,
   label: Labeler,
 ): string {
-  const set = (servers: readonly ServerKey[]): string => `{${servers.map(label).join(', ')}}`;
+  const formatServerSet = (servers: readonly ServerKey[]): string => `{${servers.map(label).join(', ')}}`;
   switch (event.type) {
     case 'start':
       return event.isForced ? 'starts with a configuration that an operator forced' : `starts${inTerm(term)}`;
@@ -186,7 +197,7 @@ function describeEvent(
     case 'conflict':
       return `deletes conflicting entries from index ${event.index} on`;
     case 'configuration':
-      return `uses configuration ${set(event.voters)}${event.learners.length > 0 ? ` with learners ${set(event.learners)}` : ''}`;
+      return `uses configuration ${formatServerSet(event.voters)}${event.learners.length > 0 ? ` with learners ${formatServerSet(event.learners)}` : ''}`;
     case 'save':
       return 'saves its persistent state';
     case 'apply':

@@ -4,18 +4,18 @@ import { areWithin } from './time-spans.ts';
 import type { OrderedRun } from './types.ts';
 
 /** A server logs its campaign immediately after its timeout. An excerpt can end in between, but not this long before the others. */
-const CAMPAIGN_DELAY = 5000;
+const CAMPAIGN_DELAY_MS = 5000;
 
 /** Both libraries log a timeout and a campaign together, so a log that repeatedly has only one of them is filtered. */
 export function isFiltered(run: OrderedRun): boolean {
   const { observations } = run;
   const timeoutsWithoutCampaign = new Map<ServerKey, number>();
   const lastRoles = new Map<ServerKey, string>();
-  let [timeouts, campaigns, gaps, repeatedCampaigns] = [0, 0, 0, 0];
+  let [timeouts, campaigns, missingCampaigns, repeatedCampaigns] = [0, 0, 0, 0];
   observations.forEach(({ server, role, event }, index) => {
     if (event?.type === 'timeout' || event?.type === 'transferReceived') {
       timeouts++;
-      if (timeoutsWithoutCampaign.has(server)) gaps++;
+      if (timeoutsWithoutCampaign.has(server)) missingCampaigns++;
       timeoutsWithoutCampaign.set(server, index);
     } else if (role !== undefined) {
       timeoutsWithoutCampaign.delete(server);
@@ -27,8 +27,8 @@ export function isFiltered(run: OrderedRun): boolean {
     }
   });
   for (const index of timeoutsWithoutCampaign.values())
-    if (!areWithin(run, index, observations.length - 1, CAMPAIGN_DELAY)) gaps++;
+    if (!areWithin(run, index, observations.length - 1, CAMPAIGN_DELAY_MS)) missingCampaigns++;
   // hashicorp/raft logs a timeout as a warning, and each role as information.
   const hasOnlyWarnings = run.format === 'hashicorp' && timeouts > 0 && lastRoles.size === 0;
-  return gaps > campaigns || hasOnlyWarnings || (timeouts === 0 && repeatedCampaigns > 1);
+  return missingCampaigns > campaigns || hasOnlyWarnings || (timeouts === 0 && repeatedCampaigns > 1);
 }

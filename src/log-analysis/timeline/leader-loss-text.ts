@@ -4,17 +4,17 @@ import { describeUnreachable, type Labeler, SLOW_PARTS } from './cluster-phrases
 import { formatSpan } from './time-spans.ts';
 import type { LeaderLoss, OrderedRun } from './types.ts';
 
-export const linesOf = ({ line, details, slowLines }: LeaderLoss): number[] =>
-  [...new Set([line, ...details, ...slowLines])].sort((a, b) => a - b);
+export const citedPositionsOf = ({ position, detailPositions, slowReportPositions }: LeaderLoss): number[] =>
+  [...new Set([position, ...detailPositions, ...slowReportPositions])].sort((a, b) => a - b);
 
 /** The server whose higher term deposed the leader, if the log names it. */
-export function deposerOf({ observations }: OrderedRun, { line }: LeaderLoss): ServerKey | null {
-  const { event } = observations[line]!;
+export function deposerOf({ observations }: OrderedRun, { position }: LeaderLoss): ServerKey | null {
+  const { event } = observations[position]!;
   return event?.type === 'higherTerm' ? event.peer : null;
 }
 
 export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
-  const connections = loss.reason === 'higherTerm' ? [] : describeUnreachable(run, loss.details, label);
+  const connections = loss.reason === 'higherTerm' ? [] : describeUnreachable(run, loss.detailPositions, label);
   return [
     describeReason(run, loss, label),
     ...connections.map(({ text }) => text),
@@ -22,10 +22,10 @@ export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler):
   ].join(' ');
 }
 
-/** Returns one sentence about `loss.line`. */
+/** Returns one sentence about the line at `loss.position`. */
 export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
   const { tenure, next } = loss;
-  const { server, event } = run.observations[loss.line]!;
+  const { server, event } = run.observations[loss.position]!;
   const leader = label(tenure.server);
   switch (loss.reason) {
     case 'transfer': {
@@ -62,8 +62,8 @@ export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler
   }
 }
 
-function describeHigherTerm(run: OrderedRun, { tenure, line, campaignCount }: LeaderLoss, label: Labeler): string {
-  const { event } = run.observations[line]!;
+function describeHigherTerm(run: OrderedRun, { tenure, position, campaignCount }: LeaderLoss, label: Labeler): string {
+  const { event } = run.observations[position]!;
   const leader = label(tenure.server);
   if (event?.type !== 'higherTerm' || event.peer === null)
     return `${leader} stepped down because another server had a higher term.`;
@@ -80,13 +80,17 @@ function describeHigherTerm(run: OrderedRun, { tenure, line, campaignCount }: Le
 
 const MIN_REPORTED_DELAY_MS = 100;
 
-function describeSlowness(run: OrderedRun, { tenure, line, slowLines }: LeaderLoss, label: Labeler): string[] {
-  if (slowLines.length === 0) return [];
-  const parts = slowLines.flatMap((index) => {
+function describeSlowness(
+  run: OrderedRun,
+  { tenure, position, slowReportPositions }: LeaderLoss,
+  label: Labeler,
+): string[] {
+  if (slowReportPositions.length === 0) return [];
+  const parts = slowReportPositions.flatMap((index) => {
     const { event } = run.observations[index]!;
     return event?.type === 'slow' ? [SLOW_PARTS[event.part]] : [];
   });
-  const delay = run.hasClock ? run.times[line]! - run.times[Math.min(...slowLines)]! : 0;
+  const delay = run.hasClock ? run.times[position]! - run.times[Math.min(...slowReportPositions)]! : 0;
   const when =
     Math.abs(delay) < MIN_REPORTED_DELAY_MS
       ? 'at that time'

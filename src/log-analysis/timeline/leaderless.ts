@@ -11,7 +11,7 @@ const isLeaderless = ({ role, event }: Observation): boolean =>
 /** What the lines from one leader change to the next show. */
 interface LeaderLoss {
   /** When the leader's own log shows that it no longer leads. */
-  readonly stepDown: number;
+  readonly stepDownTime: number;
   /** For each server that is still looking for a leader, when it began. */
   readonly leaderlessSince: ReadonlyMap<ServerKey, number>;
 }
@@ -21,13 +21,13 @@ function findLeaderLoss(
   leader: LeaderChange | undefined,
   end: number,
 ): LeaderLoss {
-  let stepDown = Infinity;
+  let stepDownTime = Infinity;
   const leaderlessSince = new Map<ServerKey, number>();
   for (let index = leader ? leader.observation + 1 : 0; index < end; index++) {
     const observation = observations[index]!;
     const { server, role, term, event } = observation;
     if (server === leader?.server && (isGone(observation) || event?.type === 'start' || (role && role !== 'leader')))
-      stepDown = Math.min(stepDown, times[index]!);
+      stepDownTime = Math.min(stepDownTime, times[index]!);
     const isLaterTerm = term !== undefined && term > (leader?.term ?? Infinity);
     // A server that campaigns for the leader's own term, or an earlier one, has only not heard of the leader yet.
     const isBehind = term !== undefined && (role === 'candidate' ? term : term + 1) <= (leader?.term ?? -1);
@@ -37,7 +37,7 @@ function findLeaderLoss(
       leaderlessSince.delete(server);
     }
   }
-  return { stepDown, leaderlessSince };
+  return { stepDownTime, leaderlessSince };
 }
 
 /** Leaves out each leader that won when its term or a later one already had a leader. */
@@ -61,23 +61,23 @@ export function findLeaderlessPeriods(run: OrderedRun, allChanges: readonly Lead
 
   changes.forEach((next, position) => {
     const leader = changes[position - 1];
-    const { stepDown, leaderlessSince } = findLeaderLoss(run, leader, next.observation);
+    const { stepDownTime, leaderlessSince } = findLeaderLoss(run, leader, next.observation);
     const reportingServer = observations[next.observation]!.server;
     const isNextTerm = next.term !== null && leader?.term === next.term - 1;
     const start = Math.min(
       next.cause.type === 'firstElection'
         ? times[observations.findIndex(({ server }) => server === reportingServer)]!
         : Infinity,
-      hasAllLogs || isNextTerm ? stepDown : Infinity,
+      hasAllLogs || isNextTerm ? stepDownTime : Infinity,
       leaderlessSince.get(reportingServer) ?? Infinity,
     );
     if (start < next.time) periods.push({ start, end: next.time, isOpen: false });
   });
 
-  const { stepDown, leaderlessSince } = findLeaderLoss(run, changes.at(-1), observations.length);
+  const { stepDownTime, leaderlessSince } = findLeaderLoss(run, changes.at(-1), observations.length);
   // A few servers without a leader may only be partitioned from a working majority.
   const halfLeaderlessSince = [...leaderlessSince.values()][Math.ceil(servers.length / 2) - 1] ?? Infinity;
-  const start = Math.min(hasAllLogs ? stepDown : Infinity, halfLeaderlessSince);
+  const start = Math.min(hasAllLogs ? stepDownTime : Infinity, halfLeaderlessSince);
   const end = times.at(-1) ?? 0;
   if (start < end) periods.push({ start, end, isOpen: true });
   return periods;

@@ -45,41 +45,44 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
 }
 
 function findLeaderships(observations: readonly Observation[], ignoredLines: ReadonlySet<number>): Leadership[] {
-  const own: Leadership[] = [];
+  const selfReported: Leadership[] = [];
   const termsLed = new Map<ServerKey, Set<Term | null>>();
   const leading = new Set<ServerKey>();
-  function addTerm(server: ServerKey, term: Term | null): boolean {
+  function addTermIfNew(server: ServerKey, term: Term | null): boolean {
     const terms = getOrCreate(termsLed, server, () => new Set());
     return terms.size < terms.add(term).size;
   }
   observations.forEach(({ server, role, term = null, event }, observation) => {
     if (event?.type === 'start' || (role && role !== 'leader')) leading.delete(server);
     if (role !== 'leader' || ignoredLines.has(observation)) return;
-    const isNewTerm = addTerm(server, term);
-    if (term === null ? !leading.has(server) : isNewTerm) own.push({ server, term, observation });
+    const isNewTerm = addTermIfNew(server, term);
+    if (term === null ? !leading.has(server) : isNewTerm) selfReported.push({ server, term, observation });
     leading.add(server);
   });
 
-  const logsItself = new Set(termsLed.keys());
-  const beliefs = new Map<ServerKey, ServerKey>();
+  const selfReportingLeaders = new Set(termsLed.keys());
+  const lastNamedLeaders = new Map<ServerKey, ServerKey>();
   const leaderships: Leadership[] = [];
-  let nextOwn = 0;
+  let nextSelfReported = 0;
   observations.forEach(({ server, term = null, event }, observation) => {
-    if (own[nextOwn]?.observation === observation) leaderships.push(own[nextOwn++]!);
+    if (selfReported[nextSelfReported]?.observation === observation)
+      leaderships.push(selfReported[nextSelfReported++]!);
     else if (event?.type === 'leaderKnown') {
       const { leader } = event;
       // Without a term, a report can be a late one about an earlier leadership, so the leader's own log takes precedence.
       const isNew =
         term === null
-          ? !logsItself.has(leader) && leader !== beliefs.get(server) && leader !== leaderships.at(-1)?.server
-          : addTerm(leader, term);
+          ? !selfReportingLeaders.has(leader) &&
+            leader !== lastNamedLeaders.get(server) &&
+            leader !== leaderships.at(-1)?.server
+          : addTermIfNew(leader, term);
       if (isNew) leaderships.push({ server: leader, term, observation });
-      beliefs.set(server, leader);
+      lastNamedLeaders.set(server, leader);
     } else if (
       event?.type === 'transferReceived' &&
       event.from !== null &&
       term !== null &&
-      addTerm(event.from, term)
+      addTermIfNew(event.from, term)
     ) {
       // Only the leader of a term sends TimeoutNow.
       leaderships.push({ server: event.from, term, observation });

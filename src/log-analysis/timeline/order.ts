@@ -7,7 +7,7 @@ import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { lastIndexOf } from '../observed-log.ts';
 import { createServerLabeler } from '../server-label.ts';
 import { type Causes, findCauses, NO_CAUSE } from './causality.ts';
-import { NO_CLOCK, alignClocks, followLineOrder, isCalendarTime, JITTER, readLocalTimes } from './clocks.ts';
+import { NO_CLOCK, alignClocks, followLineOrder, isCalendarTime, PRINT_JITTER_MS, readLocalTimes } from './clocks.ts';
 import { formatSpan } from './time-spans.ts';
 import type { OrderedRun } from './types.ts';
 
@@ -74,7 +74,7 @@ function isWrittenInOrder(observations: readonly Observation[], { causeOf }: Cau
   const servers = new Set<ServerKey>();
   let [blocks, effects, earlyEffects, latest] = [0, 0, 0, -Infinity];
   for (const [index, { server, time }] of observations.entries()) {
-    if (time !== null && isCalendarTime(time) && time < latest - JITTER) return false;
+    if (time !== null && isCalendarTime(time) && time < latest - PRINT_JITTER_MS) return false;
     latest = Math.max(latest, time ?? latest);
     if (index === 0 || server !== observations[index - 1]!.server) blocks++;
     servers.add(server);

@@ -1,6 +1,6 @@
 /**
- * Finds each leader's time in office in the log of a real cluster. An excerpt often lacks the election, so a line that
- * only a leader prints, or a follower's line about its leader, begins a tenure too.
+ * Finds each leader's tenure, which is its time as leader, in the log of a real cluster. An excerpt often lacks the
+ * election, so a line that only a leader prints, or a follower's line about its leader, begins a tenure too.
  */
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ObservedEvent, ServerKey } from '../observation.ts';
@@ -11,7 +11,7 @@ import type { Leadership, OrderedRun, Tenure } from './types.ts';
 type OpenTenure = Mutable<Tenure>;
 
 /** The lines about one step-down are at most this many milliseconds apart. */
-const STEP_DOWN_TIME = 2000;
+const STEP_DOWN_TIME_MS = 2000;
 
 const ENDING_EVENTS: ReadonlySet<ObservedEvent['type']> = new Set([
   'start',
@@ -62,12 +62,12 @@ class TenureTracker {
   readonly tenures: OpenTenure[] = [];
   readonly #run: OrderedRun;
   readonly #electedTerms: ReadonlySet<Term | null>;
-  readonly #latest = new Map<ServerKey, OpenTenure>();
+  readonly #latestTenures = new Map<ServerKey, OpenTenure>();
   readonly #serversWithRoles = new Set<ServerKey>();
   /** By server: the leader that it last named, its voters, and its last line about a higher term. */
-  readonly #beliefs = new Map<ServerKey, ServerKey>();
+  readonly #lastNamedLeaders = new Map<ServerKey, ServerKey>();
   readonly #voters = new Map<ServerKey, readonly ServerKey[]>();
-  readonly #higherTerms = new Map<ServerKey, number>();
+  readonly #higherTermPositions = new Map<ServerKey, number>();
 
   constructor(run: OrderedRun, electedTerms: ReadonlySet<Term | null>) {
     this.#run = run;
@@ -84,27 +84,27 @@ class TenureTracker {
 
   inferTenure(observation: Observation, index: number): void {
     const { server, role, event } = observation;
-    const former = formerLeaderIn(observation);
-    if (event?.type === 'higherTerm') this.#higherTerms.set(server, index);
-    if (former !== undefined && former !== server) this.#inferFromFollower(server, former, index);
-    else if (event?.type === 'leading' || isOwnStepDown(observation) || former === server)
+    const formerLeader = formerLeaderIn(observation);
+    if (event?.type === 'higherTerm') this.#higherTermPositions.set(server, index);
+    if (formerLeader !== undefined && formerLeader !== server) this.#inferFromFollower(server, formerLeader, index);
+    else if (event?.type === 'leading' || isOwnStepDown(observation) || formerLeader === server)
       this.#inferFromLeader(server, index, event?.type === 'leading');
-    else if (suggestsLeading(observation) && !this.#serversWithRoles.has(server) && !this.#beliefs.has(server))
+    else if (suggestsLeading(observation) && !this.#serversWithRoles.has(server) && !this.#lastNamedLeaders.has(server))
       this.#inferFromLeader(server, index, false);
     if (role !== undefined) this.#serversWithRoles.add(server);
-    const named = event?.type === 'leaderKnown' ? event.leader : role === 'leader' ? server : former;
-    if (named !== undefined) this.#beliefs.set(server, named);
+    const named = event?.type === 'leaderKnown' ? event.leader : role === 'leader' ? server : formerLeader;
+    if (named !== undefined) this.#lastNamedLeaders.set(server, named);
   }
 
   endTenures(observation: Observation, index: number): void {
     const { server, role, term, event } = observation;
-    const own = this.#latest.get(server);
-    const endsOwn =
-      (role !== undefined && role !== 'leader' && (term ?? Infinity) >= (own?.term ?? 0)) ||
+    const ownTenure = this.#latestTenures.get(server);
+    const endsOwnTenure =
+      (role !== undefined && role !== 'leader' && (term ?? Infinity) >= (ownTenure?.term ?? 0)) ||
       (event !== undefined && ENDING_EVENTS.has(event.type)) ||
       (event?.type === 'transferStarted' && event.isOver === true) ||
       formerLeaderIn(observation) === server;
-    if (own !== undefined && endsOwn) own.end ??= index;
+    if (ownTenure !== undefined && endsOwnTenure) ownTenure.end ??= index;
     const current = this.tenures.at(-1);
     if (event?.type === 'transferReceived' && event.from === current?.server) current.end ??= index;
     // A starting server replays old configurations.
@@ -128,24 +128,27 @@ class TenureTracker {
 
   #begin(tenure: OpenTenure): void {
     this.tenures.push(tenure);
-    this.#latest.set(tenure.server, tenure);
+    this.#latestTenures.set(tenure.server, tenure);
   }
 
   #inferFromLeader(server: ServerKey, index: number, isStillLeading: boolean): void {
-    const end = this.#latest.get(server)?.end;
-    if (end === null || (end !== undefined && !isStillLeading && areWithin(this.#run, end, index, STEP_DOWN_TIME)))
+    const end = this.#latestTenures.get(server)?.end;
+    if (end === null || (end !== undefined && !isStillLeading && areWithin(this.#run, end, index, STEP_DOWN_TIME_MS)))
       return;
-    const higherTerm = this.#higherTerms.get(server) ?? index;
-    const isDeposed = higherTerm < index && !isStillLeading && areWithin(this.#run, higherTerm, index, STEP_DOWN_TIME);
-    const observation = isDeposed ? higherTerm : index;
-    this.#begin({ server, term: null, observation, isInferred: true, end: isDeposed ? higherTerm : null });
+    const higherTermPosition = this.#higherTermPositions.get(server) ?? index;
+    const isDeposed =
+      higherTermPosition < index &&
+      !isStillLeading &&
+      areWithin(this.#run, higherTermPosition, index, STEP_DOWN_TIME_MS);
+    const observation = isDeposed ? higherTermPosition : index;
+    this.#begin({ server, term: null, observation, isInferred: true, end: isDeposed ? higherTermPosition : null });
   }
 
   /** A follower can be late to notice a change, so its leader is new only if it knew the current one, and has no log. */
   #inferFromFollower(follower: ServerKey, leader: ServerKey, index: number): void {
     const current = this.tenures.at(-1);
     if (current !== undefined && hasAlias(this.#run, current)) return;
-    const isNewer = current?.server !== leader && this.#beliefs.get(follower) === current?.server;
+    const isNewer = current?.server !== leader && this.#lastNamedLeaders.get(follower) === current?.server;
     if (current === undefined || (isNewer && !this.#serversWithRoles.has(leader)))
       this.#begin({ server: leader, term: null, observation: index, isInferred: true, end: null });
   }

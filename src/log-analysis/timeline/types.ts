@@ -48,15 +48,16 @@ export interface LeaderLoss {
     | 'higherTerm'
     | 'timeout'
     | 'notLogged';
-  /** Where the tenure ends, and the line that shows the reason. */
+  /** Where the tenure ends. */
   readonly observation: number;
-  readonly line: number;
+  /** The line that shows the reason. */
+  readonly position: number;
   /** The number of elections that the server with the higher term had started. */
   readonly campaignCount: number;
   /** Further lines about the reason, such as failed connections. */
-  readonly details: readonly number[];
+  readonly detailPositions: readonly number[];
   /** The leader's reports of being slow at that time. */
-  readonly slowLines: readonly number[];
+  readonly slowReportPositions: readonly number[];
 }
 
 export interface LeaderChangeCause {

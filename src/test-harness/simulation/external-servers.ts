@@ -141,7 +141,7 @@ export class ExternalServers {
     return { server, effects: [], reports: [] };
   }
 
-  #exchange(node: SimNode, input: LockstepInput, received?: number): Step {
+  #exchange(node: SimNode, input: LockstepInput, receivedMessageNumber?: number): Step {
     const world = this.#world;
     const external = this.get(node.id);
     const position = this.#events.length;
@@ -149,7 +149,7 @@ export class ExternalServers {
       time: world.now / MS,
       type: 'step',
       server: node.id,
-      ...(received && { received }),
+      ...(receivedMessageNumber && { received: receivedMessageNumber }),
       input,
     } as const;
     // The input stays in the recording if the server fails to answer.

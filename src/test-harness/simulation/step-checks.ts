@@ -51,8 +51,8 @@ export function checkState({ world, position, after, keptLength }: ServerStep): 
         `${entryText}, but the entry before it has term ${prevTerm}.`,
       );
     const termRecord = findTermRecord(world.ghostState!, term);
-    const isKnown = termRecord !== null && findCreatedEntry(termRecord, index) !== undefined;
-    if (!isKnown && !(isLeader && term === currentTerm))
+    const wasCreatedByLeader = termRecord !== null && findCreatedEntry(termRecord, index) !== undefined;
+    if (!wasCreatedByLeader && !(isLeader && term === currentTerm))
       throw invalidState(
         `S${id} has an entry that no leader created`,
         `${entryText}, but no leader of term ${term} appended an entry at index ${index}.`,

@@ -91,7 +91,8 @@ export const REPLICATION_TESTS: readonly TestCase[] = [
   },
   { name: 'conflicting entries are replaced', clusterSizes: [5], script: divergeLogs },
   {
-    // A leader that goes back a whole term and limits its requests then resends entries that end before the conflict.
+    // If a leader backtracks a whole term and limits the entries per request, it resends entries that end before the
+    // conflict.
     name: 'a conflict after many matching entries',
     clusterSizes: [3],
     script: (driver) => {

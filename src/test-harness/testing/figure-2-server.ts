@@ -177,9 +177,9 @@ class Figure2Server {
       this.role = 'follower';
     }
     if (message.type === 'RequestVote') this.onRequestVote(from, message);
-    else if (message.type === 'RequestVoteReply') this.onVote(from, message);
+    else if (message.type === 'RequestVoteReply') this.onRequestVoteReply(from, message);
     else if (message.type === 'AppendEntries') this.onAppendEntries(from, message);
-    else this.onAcknowledgment(from, message);
+    else this.onAppendEntriesReply(from, message);
   }
 
   startElection(): void {
@@ -193,8 +193,8 @@ class Figure2Server {
   }
 
   onRequestVote(from: number, { term, lastLogIndex, lastLogTerm }: Message): void {
-    const termLead = this.has('comparesLogLengthOnly') ? 0 : lastLogTerm - this.termAt(this.log.length);
-    const isUpToDate = (termLead || lastLogIndex - this.log.length) >= 0 || this.has('noElectionRestriction');
+    const lastTermDifference = this.has('comparesLogLengthOnly') ? 0 : lastLogTerm - this.termAt(this.log.length);
+    const isUpToDate = (lastTermDifference || lastLogIndex - this.log.length) >= 0 || this.has('noElectionRestriction');
     const mayVote = this.votedFor === null || this.votedFor === from || this.has('votesTwice');
     const voteGranted = term === this.term && mayVote && isUpToDate;
     if (voteGranted) {
@@ -204,7 +204,7 @@ class Figure2Server {
     this.send(from, 'RequestVoteReply', { voteGranted });
   }
 
-  onVote(from: number, { term, voteGranted }: Message): void {
+  onRequestVoteReply(from: number, { term, voteGranted }: Message): void {
     if (this.role !== 'candidate' || !voteGranted || (term !== this.term && !this.has('countsStaleVotes'))) return;
     if (!this.votes.includes(from) || this.has('countsDuplicateVotes')) this.votes.push(from);
     if (this.has('needsAllVotes') ? this.votes.length < this.servers.length : !this.isMajority(this.votes.length))
@@ -261,7 +261,7 @@ class Figure2Server {
     this.send(from, 'AppendEntriesReply', { success: true, matchIndex });
   }
 
-  onAcknowledgment(from: number, { term, success, matchIndex, prevLogIndex }: Message): void {
+  onAppendEntriesReply(from: number, { term, success, matchIndex, prevLogIndex }: Message): void {
     if (this.role !== 'leader' || (term !== this.term && !this.has('countsStaleReplies'))) return;
     if (success) {
       const index = this.has('matchIndexFromOwnLog') ? this.log.length : Math.min(matchIndex, this.log.length);

@@ -1,11 +1,11 @@
-/** Checks that all servers apply the same commands, in order and once each. */
+/** Checks that all servers apply the same commands, in order and once each. The "service" is the state machine. */
 import type { Index } from '../../../raft/core/types.ts';
 import type { ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
 import { commandIn } from '../../observed-log.ts';
 import type { RpcContext } from './rpc-context.ts';
 
 interface ApplyProgress {
-  /** The last applied entry, or the start. */
+  /** The position and index of the last applied entry. After a start, that line's position and null. */
   readonly position: number;
   readonly index: Index | null;
   /** The snapshots since then. A service may reject them, so the next entry can follow any of these or the last entry. */
@@ -38,31 +38,31 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
       progressByServer.set(server, { position, index: null, snapshots: [] });
     if (event?.type !== 'apply') return;
     const { index, command, isSnapshot } = event;
-    const last = progressByServer.get(server)!;
-    if (isSnapshot) return void last.snapshots.push({ index, position });
+    const progress = progressByServer.get(server)!;
+    if (isSnapshot) return void progress.snapshots.push({ index, position });
     progressByServer.set(server, { position, index, snapshots: [] });
     const term = states.before(server, position)?.term ?? 0;
 
-    const first = firstApplications.get(index);
-    if (first === undefined && command !== null) firstApplications.set(index, { position, command });
-    if (first !== undefined && command !== null && command !== first.command)
+    const firstApplication = firstApplications.get(index);
+    if (firstApplication === undefined && command !== null) firstApplications.set(index, { position, command });
+    if (firstApplication !== undefined && command !== null && command !== firstApplication.command)
       report({
         check: 'applySameCommands',
         isProven: true,
         headline: `Two different commands were applied at index ${index}`,
-        servers: [...new Set([run.observations[first.position]!.server, server])],
+        servers: [...new Set([run.observations[firstApplication.position]!.server, server])],
         term,
         evidence: [
-          cite(first.position, `applies ${first.command} at index ${index}`, []),
+          cite(firstApplication.position, `applies ${firstApplication.command} at index ${index}`, []),
           cite(position, `applies ${command} at index ${index}`, []),
         ],
       });
 
     // After a start, the service restores its own snapshot. Only a state without any snapshot says where it begins.
-    const startIndex = states.after(server, last.position)?.log?.snapshotIndex === 0 ? 0 : null;
-    const previous = last.index ?? startIndex;
-    const snapshots = last.snapshots.map((snapshot) => snapshot.index);
-    const snapshot = last.snapshots.at(-1);
+    const startIndex = states.after(server, progress.position)?.log?.snapshotIndex === 0 ? 0 : null;
+    const previousIndex = progress.index ?? startIndex;
+    const snapshotIndexes = progress.snapshots.map((snapshot) => snapshot.index);
+    const snapshot = progress.snapshots.at(-1);
     if (snapshot !== undefined && snapshot.index !== index - 1 && position === outOfOrderPosition)
       return report({
         check: 'applyInOrder',
@@ -75,19 +75,19 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
           cite(position, `applies entry ${index} next`, []),
         ],
       });
-    if (previous === null || [previous, ...snapshots].includes(index - 1)) return;
-    const isRepeat = index <= previous;
-    if (!isRepeat && areNoOps(states.before(server, position)?.log, previous + 1, index)) return;
+    if (previousIndex === null || [previousIndex, ...snapshotIndexes].includes(index - 1)) return;
+    const isRepeat = index <= previousIndex;
+    if (!isRepeat && areNoOps(states.before(server, position)?.log, previousIndex + 1, index)) return;
     report({
       check: 'applyInOrder',
       isProven: true,
       headline: isRepeat
-        ? `${nameOf(server)} applied entry ${index} ${index === previous ? 'twice' : `after entry ${previous}`}`
-        : `${nameOf(server)} applied entry ${index} before entry ${Math.max(previous, ...snapshots.filter((other) => other < index)) + 1}`,
+        ? `${nameOf(server)} applied entry ${index} ${index === previousIndex ? 'twice' : `after entry ${previousIndex}`}`
+        : `${nameOf(server)} applied entry ${index} before entry ${Math.max(previousIndex, ...snapshotIndexes.filter((other) => other < index)) + 1}`,
       servers: [server],
       term,
       evidence: [
-        cite(last.position, last.index === null ? 'starts' : `applies entry ${previous}`, []),
+        cite(progress.position, progress.index === null ? 'starts' : `applies entry ${previousIndex}`, []),
         cite(position, `applies entry ${index} next`, []),
       ],
     });

@@ -3,15 +3,16 @@ import type { ServerKey } from '../../observation.ts';
 import { type ObservedRpc, requestNameOf } from '../../observed-rpc.ts';
 import type { RpcContext } from './rpc-context.ts';
 
-/** From the last reason to reset the timer until the server becomes a candidate. */
+/** The time from the last reason to reset the timer until the server becomes a candidate. */
 interface Wait {
+  /** Positions in the run's observations. */
   readonly start: number;
   readonly end: number;
-  readonly duration: number;
+  readonly durationMs: number;
   /** The request that started the wait, or null if the server's own election did. */
   readonly request: ObservedRpc | null;
   /** The last RequestVote that the server rejected in between. */
-  readonly rejected: ObservedRpc | null;
+  readonly rejectedRequest: ObservedRpc | null;
 }
 
 /** An estimate of the election timeout needs this many waits in which the server rejected no RequestVote. */
@@ -24,29 +25,31 @@ const TIMER_RACE_MS = 5;
 const MAX_HEARTBEAT_INTERVAL_MS = 120;
 /** An implementation that sleeps for a whole timeout, and only then checks its timer, can wait twice as long. */
 const MAX_WAIT_IN_TIMEOUTS = 2.1;
-/** The longest plain waits may include a pause of the whole machine, so this quantile stands for the timeout. */
+/** The longest undisturbed waits may include a pause of the whole machine, so this quantile stands for the timeout. */
 const TIMEOUT_QUANTILE = 0.95;
 
 function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
-  const handled = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
-  const open = new Map<ServerKey, Pick<Wait, 'start' | 'request' | 'rejected'>>();
+  const rpcsByReplyPosition = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
+  const openWaits = new Map<ServerKey, Pick<Wait, 'start' | 'request' | 'rejectedRequest'>>();
   const waits: Wait[] = [];
   run.observations.forEach(({ server, role, term, event, rpc: cause }, position) => {
-    const rpc = handled.get(position);
+    const rpc = rpcsByReplyPosition.get(position);
     if (role === undefined && rpc === undefined && event?.type !== 'start') return;
     const before = states.before(server, position);
-    const wait = open.get(server);
+    const wait = openWaits.get(server);
     const startsElection = role === 'candidate' && term !== before?.term;
-    if (startsElection && wait) waits.push({ ...wait, end: position, duration: timeAt(position) - timeAt(wait.start) });
+    if (startsElection && wait)
+      waits.push({ ...wait, end: position, durationMs: timeAt(position) - timeAt(wait.start) });
     const isReset =
       rpc?.kind === 'RequestVote'
         ? rpc.isAccepted !== false
         : rpc !== undefined && (rpc.term ?? Infinity) >= (before?.term ?? 0);
     // A leader has no running timer. Stepping down because of a reply is left out, because only requests are judged.
     const stepsDown = role === 'follower' && (before?.role === 'leader' || cause?.from === server);
-    if (event?.type === 'start' || stepsDown) open.delete(server);
-    else if (startsElection || isReset) open.set(server, { start: position, request: rpc ?? null, rejected: null });
-    else if (rpc?.kind === 'RequestVote' && wait) open.set(server, { ...wait, rejected: rpc });
+    if (event?.type === 'start' || stepsDown) openWaits.delete(server);
+    else if (startsElection || isReset)
+      openWaits.set(server, { start: position, request: rpc ?? null, rejectedRequest: null });
+    else if (rpc?.kind === 'RequestVote' && wait) openWaits.set(server, { ...wait, rejectedRequest: rpc });
   });
   return waits;
 }
@@ -58,12 +61,21 @@ export function checkElectionTimer(context: RpcContext): void {
 }
 
 function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonly Wait[]): void {
-  const afterAppend = waits.filter(({ request }) => request?.kind === 'AppendEntries');
-  const ownTimeouts = waits.flatMap(({ request, duration }) => (request?.kind === 'AppendEntries' ? [] : duration));
-  const limit = ownTimeouts.reduce((shortest, duration) => Math.min(shortest, duration / 2), MAX_HEARTBEAT_INTERVAL_MS);
-  const short = afterAppend.filter(({ duration }) => duration > TIMER_RACE_MS && duration < limit);
-  if (short.length < MIN_SUSPICIOUS_WAITS || short.length < afterAppend.length * MIN_SHARE_OF_SHORT_WAITS) return;
-  const { start, end, duration, request } = short[0]!;
+  const waitsAfterAppend = waits.filter(({ request }) => request?.kind === 'AppendEntries');
+  const otherDurations = waits.flatMap(({ request, durationMs }) =>
+    request?.kind === 'AppendEntries' ? [] : durationMs,
+  );
+  const limit = otherDurations.reduce(
+    (shortest, durationMs) => Math.min(shortest, durationMs / 2),
+    MAX_HEARTBEAT_INTERVAL_MS,
+  );
+  const shortWaits = waitsAfterAppend.filter(({ durationMs }) => durationMs > TIMER_RACE_MS && durationMs < limit);
+  if (
+    shortWaits.length < MIN_SUSPICIOUS_WAITS ||
+    shortWaits.length < waitsAfterAppend.length * MIN_SHARE_OF_SHORT_WAITS
+  )
+    return;
+  const { start, end, durationMs, request } = shortWaits[0]!;
   report({
     check: 'electionTimerResets',
     isProven: false,
@@ -72,7 +84,7 @@ function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonl
     term: request!.term ?? 0,
     evidence: [
       cite(start, `replies to AppendEntries from its leader, ${nameOf(request!.from)}`, []),
-      cite(end, `times out only ${Math.round(duration)} ms later. The test has ${short.length} such timeouts`, [
+      cite(end, `times out only ${Math.round(durationMs)} ms later. The test has ${shortWaits.length} such timeouts`, [
         'term',
         'role',
       ]),
@@ -83,22 +95,23 @@ function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonl
 
 /** The waits in which nothing was rejected show how long the timeout can be. */
 function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: readonly Wait[]): void {
-  const undisturbed = waits
-    .flatMap(({ rejected, duration }) => (rejected === null ? [duration] : []))
+  const undisturbedDurations = waits
+    .flatMap(({ rejectedRequest, durationMs }) => (rejectedRequest === null ? [durationMs] : []))
     .sort((a, b) => a - b);
-  if (undisturbed.length < MIN_UNDISTURBED_WAITS) return;
-  const timeout = undisturbed[Math.floor(undisturbed.length * TIMEOUT_QUANTILE)]!;
+  if (undisturbedDurations.length < MIN_UNDISTURBED_WAITS) return;
+  const timeout = undisturbedDurations[Math.floor(undisturbedDurations.length * TIMEOUT_QUANTILE)]!;
   const limit = timeout * MAX_WAIT_IN_TIMEOUTS;
   // Such a wait is too long, but fits a timer that started at the rejection.
-  const long = waits.filter(({ rejected, duration, end }) => {
-    const sinceRejection = rejected === null ? 0 : timeAt(end) - timeAt(rejected.repliedAt!);
-    return duration > limit && sinceRejection >= undisturbed[0]! && sinceRejection <= limit;
+  const longWaits = waits.filter(({ rejectedRequest, durationMs, end }) => {
+    const sinceRejection = rejectedRequest === null ? 0 : timeAt(end) - timeAt(rejectedRequest.repliedAt!);
+    return durationMs > limit && sinceRejection >= undisturbedDurations[0]! && sinceRejection <= limit;
   });
-  if (long.length < MIN_SUSPICIOUS_WAITS + undisturbed.filter((duration) => duration > limit).length) return;
-  const { start, end, duration, request, rejected } = long.reduce((longest, wait) =>
-    wait.duration > longest.duration ? wait : longest,
+  if (longWaits.length < MIN_SUSPICIOUS_WAITS + undisturbedDurations.filter((durationMs) => durationMs > limit).length)
+    return;
+  const { start, end, durationMs, request, rejectedRequest } = longWaits.reduce((longest, wait) =>
+    wait.durationMs > longest.durationMs ? wait : longest,
   );
-  const { to, from, term = 0, repliedAt } = rejected!;
+  const { to, from, term = 0, repliedAt } = rejectedRequest!;
   report({
     check: 'electionTimerResets',
     isProven: false,
@@ -114,7 +127,7 @@ function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: r
       cite(repliedAt!, `rejects RequestVote from ${nameOf(from)}`, []),
       cite(
         end,
-        `times out after ${Math.round(duration)} ms, although timeouts otherwise take up to ${Math.round(timeout)} ms. The test has ${long.length} such waits`,
+        `times out after ${Math.round(durationMs)} ms, although timeouts otherwise take up to ${Math.round(timeout)} ms. The test has ${longWaits.length} such waits`,
         ['term', 'role'],
       ),
     ],

@@ -33,8 +33,9 @@ export function findCommits(context: RpcContext): Commit[] {
     while ((replies.at(-1)?.returnedAt ?? Infinity) <= position) {
       const rpc = replies.pop()!;
       const key = `${rpc.term} ${rpc.from} ${rpc.to}`;
-      const isReadable = rpc.logIndex !== undefined && (rpc.kind !== 'AppendEntries' || rpc.entries !== undefined);
-      acknowledged.set(key, Math.max(acknowledged.get(key) ?? 0, isReadable ? coveredIndexOf(rpc) : Infinity));
+      const showsCoveredIndex =
+        rpc.logIndex !== undefined && (rpc.kind !== 'AppendEntries' || rpc.entries !== undefined);
+      acknowledged.set(key, Math.max(acknowledged.get(key) ?? 0, showsCoveredIndex ? coveredIndexOf(rpc) : Infinity));
     }
     const holders = run.servers.filter(({ key }) => {
       const ownLog = key === server ? log : states.before(key, position)?.log;
@@ -51,7 +52,7 @@ export function checkCommitMajority(context: RpcContext, commits: readonly Commi
   for (const { leader, holders } of commits) {
     if (holders.length >= majority) continue;
     const { server, term = 0, commitIndex, position } = leader;
-    const who = `only ${formatList(holders.map(nameOf), 'and')} ${plural(holders.length, 'has', 'have')} the entry`;
+    const holdersText = `only ${formatList(holders.map(nameOf), 'and')} ${plural(holders.length, 'has', 'have')} the entry`;
     report({
       check: 'commitNeedsMajority',
       isProven: true,
@@ -59,7 +60,10 @@ export function checkCommitMajority(context: RpcContext, commits: readonly Commi
       servers: [server],
       term,
       evidence: [
-        cite(position, `is leader and advances commitIndex to ${commitIndex}, but ${who}`, ['role', 'commitIndex']),
+        cite(position, `is leader and advances commitIndex to ${commitIndex}, but ${holdersText}`, [
+          'role',
+          'commitIndex',
+        ]),
       ],
     });
   }
@@ -86,18 +90,18 @@ export function checkElectionMajority(context: RpcContext): void {
         reportMissedStepDown(context, before, position, term);
         continue;
       }
-      const candidacy = candidates.find(term, server);
+      const candidacyPosition = candidates.find(term, server);
       const oldVote = requests
         .filter((rpc) => rpc.from === server && rpc.term! < term && isVote(rpc))
         .toSorted((a, b) => a.returnedAt! - b.returnedAt!)
         .at(-1);
-      const countsOldVote = oldVote !== undefined && oldVote.returnedAt! > (candidacy ?? before?.position ?? 0);
+      const countsOldVote = oldVote !== undefined && oldVote.returnedAt! > (candidacyPosition ?? before?.position ?? 0);
       const votes = `${pluralize(voteCount, 'vote', 'votes')} of ${run.servers.length}`;
       const win = cite(position, `is leader in term ${term}, with ${votes} from that term`, ['term', 'role']);
-      const base = { isProven: true, servers: [server], term };
+      const commonFields = { isProven: true, servers: [server], term };
       if (!countsOldVote) {
         report({
-          ...base,
+          ...commonFields,
           check: 'electionNeedsMajority',
           headline: `${nameOf(server)} became leader in term ${term} with ${votes}`,
           evidence: [win],
@@ -105,7 +109,7 @@ export function checkElectionMajority(context: RpcContext): void {
         continue;
       }
       report({
-        ...base,
+        ...commonFields,
         check: 'ignoreOldReplies',
         headline: `${nameOf(server)} became leader in term ${term} by counting a vote from term ${oldVote.term}`,
         evidence: [

@@ -72,7 +72,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
   const { nameOf, cite, report } = context;
   const { kind, from, to, term = 0, repliedAt } = rpc;
   const states = statesWhileHandling(context, rpc);
-  const base = { check: 'persistBeforeReply', isProven: true, servers: [to], term } as const;
+  const commonFields = { check: 'persistBeforeReply', isProven: true, servers: [to], term } as const;
   if (kind === 'RequestVote') {
     const hasVote = ({ state }: Save): boolean =>
       state === undefined ||
@@ -80,7 +80,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
       (state.term === term && (state.votedFor === undefined || state.votedFor === from));
     if (saves.some(hasVote) || !states.some((state) => state.term === term && state.votedFor === from)) return;
     report({
-      ...base,
+      ...commonFields,
       headline: `${nameOf(to)} granted its vote in term ${term} without saving it`,
       evidence: [
         ...citeSave(context, saves.at(-1), 'vote'),
@@ -95,7 +95,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
     );
     if (state === undefined || saves.some((save) => containsEntry(context, to, save, state.log!, index))) return;
     report({
-      ...base,
+      ...commonFields,
       headline: `${nameOf(to)} acknowledged entry ${index} without saving it`,
       evidence: [
         ...citeSave(context, saves.at(-1), 'log'),
@@ -134,27 +134,32 @@ function checkCommit(context: RpcContext, { leader, holders }: Commit, findSaves
 
 function checkRestarts(context: RpcContext, findSaves: SaveFinder): void {
   const { states, nameOf, cite, report } = context;
-  const lastStates = new Map<ServerKey, number>();
+  const lastStatePositions = new Map<ServerKey, number>();
   context.forEachLine(({ server, role, event }, position) => {
-    if (role !== undefined) lastStates.set(server, position);
-    if (event?.type !== 'start' || !lastStates.has(server)) return;
-    const [old, restored] = [states.before(server, lastStates.get(server)! + 1)!, states.after(server, position)];
+    if (role !== undefined) lastStatePositions.set(server, position);
+    if (event?.type !== 'start' || !lastStatePositions.has(server)) return;
+    const [beforeRestart, restored] = [
+      states.before(server, lastStatePositions.get(server)! + 1)!,
+      states.after(server, position),
+    ];
     // The first state may already include the effect of a request.
     if (restored === undefined || restored.rpc !== undefined) return;
     const [save] = findSaves(server, position, position);
     const loss =
-      save === undefined ? findUnsavedState(old, restored) : findUnrestoredState(context, save, old, restored);
+      save === undefined
+        ? findUnsavedState(beforeRestart, restored)
+        : findUnrestoredState(context, save, beforeRestart, restored);
     if (loss === null) return;
     report({
       check: 'restoreAfterRestart',
       isProven: true,
       headline: `${nameOf(server)} restarted without ${loss.lostState}`,
       servers: [server],
-      term: old.term ?? 0,
+      term: beforeRestart.term ?? 0,
       evidence: [
         ...(save
           ? citeSave(context, save, loss.field === 'log' ? 'log' : 'vote')
-          : [cite(old.position, `is in term ${old.term}, and has never saved`, ['term'])]),
+          : [cite(beforeRestart.position, `is in term ${beforeRestart.term}, and has never saved`, ['term'])]),
         cite(restored.position, `restarts ${loss.restoredAs}`, [loss.field]),
       ],
       advice:
@@ -173,15 +178,15 @@ interface Loss {
   readonly restoredAs: string;
 }
 
-const findUnsavedState = (old: ServerState, { term = 0 }: ServerState): Loss | null =>
-  term < (old.term ?? 0) && old.role !== 'candidate'
+const findUnsavedState = (beforeRestart: ServerState, { term = 0 }: ServerState): Loss | null =>
+  term < (beforeRestart.term ?? 0) && beforeRestart.role !== 'candidate'
     ? { field: 'term', lostState: 'its term, because it had never saved', restoredAs: `in term ${term}` }
     : null;
 
 function findUnrestoredState(
   { nameOf }: RpcContext,
   { state: saved }: Save,
-  old: ServerState,
+  beforeRestart: ServerState,
   restored: ServerState,
 ): Loss | null {
   const { term, votedFor, log } = restored;
@@ -193,11 +198,11 @@ function findUnrestoredState(
   const [end, savedEnd] = [log && endOf(log), saved.logEnd];
   if (
     log &&
-    old.log &&
+    beforeRestart.log &&
     savedEnd &&
     (end?.term ?? 0) <= savedEnd.term &&
     lastIndexOf(log) < savedEnd.index &&
-    firstLostIndex(old.log, log) <= savedEnd.index
+    firstLostIndex(beforeRestart.log, log) <= savedEnd.index
   )
     return {
       field: 'log',

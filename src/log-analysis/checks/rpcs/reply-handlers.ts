@@ -3,9 +3,9 @@ import { termIn } from '../../observed-log.ts';
 import { hasEntry, type RpcContext } from './rpc-context.ts';
 
 /** A server has acted on a reply after this many milliseconds. */
-const REACTION_TIME = 100;
+const REACTION_TIME_MS = 100;
 /** A caller may have stopped waiting for a slow reply, but not for one that took less than this many milliseconds. */
-const QUICK_REPLY_TIME = 20;
+const QUICK_REPLY_TIME_MS = 20;
 const MIN_IGNORED_REPLIES = 3;
 
 export function checkReplyHandlers(context: RpcContext): void {
@@ -20,11 +20,11 @@ function checkOldReplies(context: RpcContext): void {
     if (rpc?.from !== server || rpc.kind === 'RequestVote' || rpc.kind === 'other' || (rpc.term ?? term) >= term)
       return;
     if (role !== 'leader' || before.role !== 'leader' || before.term !== term) return;
-    const peer = run.servers.findIndex(({ key }) => key === rpc.to);
+    const peerIndex = run.servers.findIndex(({ key }) => key === rpc.to);
     const variable = (['matchIndex', 'nextIndex'] as const).find(
-      (name) => before[name]?.[peer] !== after[name]?.[peer],
+      (name) => before[name]?.[peerIndex] !== after[name]?.[peerIndex],
     );
-    const value = variable && after[variable]?.[peer];
+    const value = variable && after[variable]?.[peerIndex];
     if (value === undefined) return;
     const peerLog = states.before(rpc.to, position)?.log;
     report({
@@ -51,11 +51,11 @@ function checkOldReplies(context: RpcContext): void {
 function checkHigherTerms({ rpcs, states, timeAt, nameOf, cite, report }: RpcContext): void {
   const ignored = rpcs.filter(({ kind, from, term = Infinity, replyTerm = 0, sentAt, returnedAt }) => {
     if (kind !== 'AppendEntries' || returnedAt === null || replyTerm <= term) return false;
-    if (timeAt(returnedAt) - timeAt(sentAt) > QUICK_REPLY_TIME) return false;
+    if (timeAt(returnedAt) - timeAt(sentAt) > QUICK_REPLY_TIME_MS) return false;
     const state = states.before(from, returnedAt + 1);
     if (state?.role !== 'leader' || state.term !== term) return false;
     const nextChange = states.after(from, returnedAt)?.position;
-    return nextChange !== undefined && timeAt(nextChange) - timeAt(returnedAt) > REACTION_TIME;
+    return nextChange !== undefined && timeAt(nextChange) - timeAt(returnedAt) > REACTION_TIME_MS;
   });
   if (ignored.length < MIN_IGNORED_REPLIES) return;
   const { from, to, term = 0, replyTerm, returnedAt } = ignored[0]!;

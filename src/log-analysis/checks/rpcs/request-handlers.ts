@@ -97,7 +97,7 @@ function checkConsistency(context: RpcContext, rpc: ObservedRpc, states: readonl
   const matchIndex = leader?.matchIndex?.[run.servers.findIndex(({ key }) => key === to)] ?? 0;
   const isTakenAsMatch = leader?.rpc === rpc && matchIndex >= logIndex;
   if (entryCountOf(rpc) === 0 && !isTakenAsMatch) return;
-  const own =
+  const ownLogText =
     logIndex > lastIndexOf(log!)
       ? `has no entry ${logIndex}`
       : `has ${entryPhrase(log!, logIndex)}, not term ${logTerm}`;
@@ -109,7 +109,7 @@ function checkConsistency(context: RpcContext, rpc: ObservedRpc, states: readonl
     term,
     evidence: [
       citeRequest(rpc),
-      cite(position, own, ['log']),
+      cite(position, ownLogText, ['log']),
       cite(repliedAt!, 'replies with success', []),
       ...(isTakenAsMatch ? [cite(leader.position, `sets matchIndex of ${nameOf(to)} to ${matchIndex}`, [])] : []),
     ],

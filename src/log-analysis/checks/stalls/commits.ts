@@ -3,13 +3,13 @@ import { formatList } from '../../../sim/util/english.ts';
 import { commandIn, lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
-import { type Ending, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
+import { type RunEnding, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
-export const findLaggingCommit = (ending: Ending, leader: ServerState): Stall | undefined =>
+export const findLaggingCommit = (ending: RunEnding, leader: ServerState): Stall | undefined =>
   checkLeader(ending, leader) ?? checkFollowers(ending, leader);
 
 function checkLeader(
-  ending: Ending,
+  ending: RunEnding,
   { server, term = 0, commitIndex, log, matchIndex, position }: ServerState,
 ): Stall | undefined {
   const { majority, sentIn, endTime, timeAt, timeSince, nameOf, cite } = ending;
@@ -63,18 +63,18 @@ function checkLeader(
   };
 }
 
-function checkFollowers(ending: Ending, { server, term = 0, commitIndex = 0 }: ServerState): Stall | undefined {
-  const { run, connected, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
-  for (const follower of connected.filter((other) => other !== server)) {
-    const own = finalState(follower);
+function checkFollowers(ending: RunEnding, { server, term = 0, commitIndex = 0 }: ServerState): Stall | undefined {
+  const { run, connectedMajority, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
+  for (const follower of connectedMajority.filter((other) => other !== server)) {
+    const followerState = finalState(follower);
     if (
-      own?.commitIndex === undefined ||
-      own.log === undefined ||
-      own.commitIndex >= Math.min(commitIndex, lastIndexOf(own.log))
+      followerState?.commitIndex === undefined ||
+      followerState.log === undefined ||
+      followerState.commitIndex >= Math.min(commitIndex, lastIndexOf(followerState.log))
     )
       continue;
-    const index = own.commitIndex + 1;
-    const commit = states
+    const index = followerState.commitIndex + 1;
+    const commitState = states
       .during(server, 0, run.observations.length)
       .findLast((state, i, all) => state.commitIndex! >= index && (all[i - 1]?.commitIndex ?? 0) < index);
     const accepted = sentIn(server, term).filter(
@@ -82,16 +82,19 @@ function checkFollowers(ending: Ending, { server, term = 0, commitIndex = 0 }: S
         rpc.kind === 'AppendEntries' &&
         rpc.to === follower &&
         rpc.isAccepted === true &&
-        rpc.sentAt > (commit?.position ?? Infinity),
+        rpc.sentAt > (commitState?.position ?? Infinity),
     );
     if (accepted.length === 0 || timeSince(accepted[0]!.repliedAt!) < MIN_STALL_MS) continue;
     const last = accepted.at(-1)!;
     const wasSentCommitIndex = (last.leaderCommit ?? index) >= index;
     return {
       id: 'commitIndexStuck',
-      headline: `${nameOf(follower)}’s commitIndex stays at ${own.commitIndex}, although the leader’s is ${commitIndex}`,
+      headline: `${nameOf(follower)}’s commitIndex stays at ${followerState.commitIndex}, although the leader’s is ${commitIndex}`,
       servers: [follower],
-      evidence: [citeRequest(last), cite(own.position, `has commitIndex ${own.commitIndex}`, ['commitIndex'])],
+      evidence: [
+        citeRequest(last),
+        cite(followerState.position, `has commitIndex ${followerState.commitIndex}`, ['commitIndex']),
+      ],
       reason: wasSentCommitIndex
         ? `${nameOf(follower)} accepts AppendEntries without using leaderCommit.`
         : `${nameOf(server)} sends leaderCommit ${last.leaderCommit}.`,
@@ -101,8 +104,8 @@ function checkFollowers(ending: Ending, { server, term = 0, commitIndex = 0 }: S
   return undefined;
 }
 
-export function findUnappliedEntry(ending: Ending): Stall | undefined {
-  const { run, running, states, finalState, endTime, timeAt, nameOf, cite } = ending;
+export function findUnappliedEntry(ending: RunEnding): Stall | undefined {
+  const { run, runningServers, states, finalState, endTime, timeAt, nameOf, cite } = ending;
   // A log with entries that are not for the state machine has other indexes than the service.
   const usesOtherIndexes = run.observations.some(({ server, event }, position) => {
     const log = event?.type === 'apply' && !event.isSnapshot ? states.before(server, position)?.log : undefined;
@@ -111,28 +114,31 @@ export function findUnappliedEntry(ending: Ending): Stall | undefined {
     );
   });
   if (usesOtherIndexes) return undefined;
-  for (const server of running) {
-    const start = run.observations.findLastIndex((line) => line.server === server && line.event?.type === 'start');
-    const applied = run.observations
-      .slice(start + 1)
+  for (const server of runningServers) {
+    const startPosition = run.observations.findLastIndex(
+      (line) => line.server === server && line.event?.type === 'start',
+    );
+    const appliedIndexes = run.observations
+      .slice(startPosition + 1)
       .flatMap((line) => (line.server === server && line.event?.type === 'apply' ? [line.event.index] : []));
-    const index = applied.reduce((a, b) => Math.max(a, b), states.after(server, start)?.log?.snapshotIndex ?? 0) + 1;
-    const commit = states
-      .during(server, start + 1, run.observations.length)
+    const index =
+      appliedIndexes.reduce((a, b) => Math.max(a, b), states.after(server, startPosition)?.log?.snapshotIndex ?? 0) + 1;
+    const commitState = states
+      .during(server, startPosition + 1, run.observations.length)
       .find(({ commitIndex = 0 }) => commitIndex >= index);
     const log = finalState(server)?.log;
     if (
-      commit === undefined ||
+      commitState === undefined ||
       log === undefined ||
       commandIn(log, index) === '' ||
-      endTime - timeAt(commit.position) < MIN_STALL_MS
+      endTime - timeAt(commitState.position) < MIN_STALL_MS
     )
       continue;
     return {
       id: 'entryNotApplied',
-      headline: `${nameOf(server)} has not applied entry ${index}, ${secondsText(endTime - timeAt(commit.position))} after its commitIndex reached it`,
+      headline: `${nameOf(server)} has not applied entry ${index}, ${secondsText(endTime - timeAt(commitState.position))} after its commitIndex reached it`,
       servers: [server],
-      evidence: [cite(commit.position, `advances commitIndex to ${commit.commitIndex}`, ['commitIndex'])],
+      evidence: [cite(commitState.position, `advances commitIndex to ${commitState.commitIndex}`, ['commitIndex'])],
       reason:
         index <= log.snapshotIndex
           ? 'The server has a snapshot that covers the entry, but has not sent it on applyCh.'

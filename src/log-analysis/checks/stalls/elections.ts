@@ -5,7 +5,7 @@ import { endOf } from '../../observed-log.ts';
 import { type ObservedRpc, requestNameOf } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { isMoreUpToDate } from '../log-comparison.ts';
-import { type Ending, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
+import { type RunEnding, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 /** A correct cluster can lose a leader or two to dropped heartbeats. */
 const MIN_LOST_LEADERS = 3;
@@ -15,32 +15,35 @@ const MIN_SHARE_OF_OUTDATED_LOGS = 1 / 3;
 /** The example is among the shortest waits for a heartbeat, but is not the extreme. */
 const EXAMPLE_QUANTILE = 0.25;
 
-export function findMissingLeader(ending: Ending): Stall | undefined {
-  const { run, rpcs, connected, lastFault, states, timeSince, nameOf } = ending;
+export function findMissingLeader(ending: RunEnding): Stall | undefined {
+  const { run, rpcs, connectedMajority, lastFaultPosition, states, timeSince, nameOf } = ending;
   const lastStepDown = run.observations.findLastIndex(
     ({ server, role }, position) =>
-      role !== undefined && connected.includes(server) && states.before(server, position)?.role === 'leader',
+      role !== undefined && connectedMajority.includes(server) && states.before(server, position)?.role === 'leader',
   );
-  const start = Math.max(lastFault, lastStepDown);
-  if (connected.length === 0 || timeSince(start) < MIN_STALL_MS) return undefined;
+  const startPosition = Math.max(lastFaultPosition, lastStepDown);
+  if (connectedMajority.length === 0 || timeSince(startPosition) < MIN_STALL_MS) return undefined;
   const requests = rpcs.filter(
-    ({ kind, from, sentAt }) => kind === 'RequestVote' && sentAt > start && connected.includes(from),
+    ({ kind, from, sentAt }) => kind === 'RequestVote' && sentAt > startPosition && connectedMajority.includes(from),
   );
   return {
     id: 'noLeader',
-    headline: `No leader for the last ${secondsText(timeSince(start))}, although ${formatList(connected.map(nameOf), 'and')} can reach each other`,
-    servers: connected,
+    headline: `No leader for the last ${secondsText(timeSince(startPosition))}, although ${formatList(connectedMajority.map(nameOf), 'and')} can reach each other`,
+    servers: connectedMajority,
     ...(requests.length === 0
-      ? (explainOtherRequests(ending, start) ?? explainNoElection(ending))
+      ? (explainOtherRequests(ending, startPosition) ?? explainNoElection(ending))
       : (explainUncountedVotes(ending, requests) ??
         explainSkippedVoter(ending, requests) ??
         explainRejections(ending, requests))),
   };
 }
 
-function explainOtherRequests({ rpcs, connected, nameOf, cite }: Ending, start: number): Explanation | undefined {
+function explainOtherRequests(
+  { rpcs, connectedMajority, nameOf, cite }: RunEnding,
+  startPosition: number,
+): Explanation | undefined {
   const requests = rpcs.filter(
-    ({ kind, from, sentAt }) => kind === 'other' && sentAt > start && connected.includes(from),
+    ({ kind, from, sentAt }) => kind === 'other' && sentAt > startPosition && connectedMajority.includes(from),
   );
   const last = requests.at(-1);
   return (
@@ -53,10 +56,10 @@ function explainOtherRequests({ rpcs, connected, nameOf, cite }: Ending, start: 
   );
 }
 
-function explainNoElection({ connected, finalState, cite }: Ending): Explanation {
+function explainNoElection({ connectedMajority, finalState, cite }: RunEnding): Explanation {
   return {
     reason: 'None of these servers sent RequestVote in that time.',
-    evidence: connected
+    evidence: connectedMajority
       .flatMap((server) => finalState(server) ?? [])
       .map(({ position, role, term }) =>
         cite(position, `stays a ${role}${term === undefined ? '' : ` in term ${term}`}`, ['term', 'role']),
@@ -67,10 +70,10 @@ function explainNoElection({ connected, finalState, cite }: Ending): Explanation
 }
 
 /** Groups the requests by candidate and term. */
-const electionsOf = ({ sentIn }: Ending, requests: readonly ObservedRpc[]): (readonly ObservedRpc[])[] =>
+const electionsOf = ({ sentIn }: RunEnding, requests: readonly ObservedRpc[]): (readonly ObservedRpc[])[] =>
   [...new Set(requests.map(({ from, term = 0 }) => sentIn(from, term)))].filter((election) => election.length > 0);
 
-function explainUncountedVotes(ending: Ending, requests: readonly ObservedRpc[]): Explanation | undefined {
+function explainUncountedVotes(ending: RunEnding, requests: readonly ObservedRpc[]): Explanation | undefined {
   const { majority, states, endTime, timeAt, nameOf, cite } = ending;
   for (const election of electionsOf(ending, requests)) {
     const { from, term } = election[0]!;
@@ -94,21 +97,22 @@ function explainUncountedVotes(ending: Ending, requests: readonly ObservedRpc[])
   return undefined;
 }
 
-function explainSkippedVoter(ending: Ending, requests: readonly ObservedRpc[]): Explanation | undefined {
-  const { connected, majority, nameOf, citeRequest } = ending;
+function explainSkippedVoter(ending: RunEnding, requests: readonly ObservedRpc[]): Explanation | undefined {
+  const { connectedMajority, majority, nameOf, citeRequest } = ending;
   const elections = electionsOf(ending, requests);
-  const incomplete = elections.filter(
-    (election) => connected.filter((server) => election.some(({ to }) => to === server)).length + 1 < majority,
+  const incompleteElections = elections.filter(
+    (election) => connectedMajority.filter((server) => election.some(({ to }) => to === server)).length + 1 < majority,
   );
-  if (incomplete.length * 2 <= elections.length) return undefined;
-  const last = incomplete.at(-1)!.at(-1)!;
+  if (incompleteElections.length * 2 <= elections.length) return undefined;
+  const last = incompleteElections.at(-1)!.at(-1)!;
   return {
-    reason: `In ${incomplete.length} of ${pluralize(elections.length, 'election', 'elections')}, the candidate asked too few of the servers that it could reach. ${nameOf(last.from)} possibly waits for each reply before it sends the next request.`,
+    reason: `In ${incompleteElections.length} of ${pluralize(elections.length, 'election', 'elections')}, the candidate asked too few of the servers that it could reach. ${nameOf(last.from)} possibly waits for each reply before it sends the next request.`,
     evidence: [citeRequest(last)],
     advice: 'Send each RequestVote from its own goroutine. A call to a disconnected server can take seconds to fail.',
   };
 }
 
+/** `unknown` means that the log shows too little, and `none` that Figure 2 gives the voter no reason. */
 type RejectionReason = 'hasVoted' | 'hasNewerLog' | 'hasHigherTerm' | 'unknown' | 'none';
 
 function findRejectionReason({ from, term = 0, logIndex, logTerm }: ObservedRpc, voter: ServerState): RejectionReason {
@@ -122,11 +126,11 @@ function findRejectionReason({ from, term = 0, logIndex, logTerm }: ObservedRpc,
   return ownEnd.index > 0 && isMoreUpToDate(ownEnd, candidateEnd) ? 'hasNewerLog' : 'none';
 }
 
-function explainRejections(ending: Ending, requests: readonly ObservedRpc[]): Explanation {
-  const { connected, states, nameOf, cite, citeRequest } = ending;
+function explainRejections(ending: RunEnding, requests: readonly ObservedRpc[]): Explanation {
+  const { connectedMajority, states, nameOf, cite, citeRequest } = ending;
   const electionCount = pluralize(electionsOf(ending, requests).length, 'election', 'elections');
-  const reachable = requests.filter(({ to }) => connected.includes(to));
-  const rejections = reachable.flatMap((rpc) => {
+  const requestsToConnected = requests.filter(({ to }) => connectedMajority.includes(to));
+  const rejections = requestsToConnected.flatMap((rpc) => {
     // Another request can be handled first, so a reason in any of the states counts.
     const reasons =
       rpc.isAccepted === false
@@ -144,93 +148,99 @@ function explainRejections(ending: Ending, requests: readonly ObservedRpc[]): Ex
     cite(rpc.repliedAt!, `rejects it${why}`, []),
   ];
 
-  const [groundless, outdated, split] = [
+  const [rejectedWithoutReason, rejectedForOutdatedLog, rejectedAfterOtherVote] = [
     rejectedBecause('none'),
     rejectedBecause('hasNewerLog'),
     rejectedBecause('hasVoted'),
   ];
-  if (groundless.length > 0) {
-    const rpc = groundless.at(-1)!;
+  if (rejectedWithoutReason.length > 0) {
+    const rpc = rejectedWithoutReason.at(-1)!;
     return {
-      reason: `${nameOf(rpc.to)} rejected ${nameOf(rpc.from)} in term ${rpc.term} without a reason from Figure 2. That happened to ${groundless.length} of ${pluralize(reachable.length, 'request', 'requests')}.`,
+      reason: `${nameOf(rpc.to)} rejected ${nameOf(rpc.from)} in term ${rpc.term} without a reason from Figure 2. That happened to ${rejectedWithoutReason.length} of ${pluralize(requestsToConnected.length, 'request', 'requests')}.`,
       evidence: citeRejection(rpc, ', although it has not voted in that term and its log is not more up to date'),
       advice:
         'Reset votedFor whenever the term increases, and grant the vote if the candidate’s log is at least as up to date, which includes an equal log.',
     };
   }
-  if (outdated.length > split.length && outdated.length > reachable.length * MIN_SHARE_OF_OUTDATED_LOGS) {
-    const rpc = outdated.at(-1)!;
+  if (
+    rejectedForOutdatedLog.length > rejectedAfterOtherVote.length &&
+    rejectedForOutdatedLog.length > requestsToConnected.length * MIN_SHARE_OF_OUTDATED_LOGS
+  ) {
+    const rpc = rejectedForOutdatedLog.at(-1)!;
     return {
-      reason: `In ${electionCount}, ${outdated.length} of ${pluralize(reachable.length, 'request', 'requests')} came from a candidate with a less up-to-date log than the voter’s. The servers with newer logs, such as ${nameOf(rpc.to)}, possibly time out too rarely.`,
+      reason: `In ${electionCount}, ${rejectedForOutdatedLog.length} of ${pluralize(requestsToConnected.length, 'request', 'requests')} came from a candidate with a less up-to-date log than the voter’s. The servers with newer logs, such as ${nameOf(rpc.to)}, possibly time out too rarely.`,
       evidence: citeRejection(rpc, ', because its own log is more up to date'),
       advice:
         'Reset the election timer only when you grant a vote, not when you reject a request or adopt a higher term.',
     };
   }
-  if (split.length * 2 > reachable.length) {
+  if (rejectedAfterOtherVote.length * 2 > requestsToConnected.length) {
     return {
       reason: `The votes were split in ${electionCount}, because the servers became candidates at almost the same time.`,
-      evidence: citeRejection(split.at(-1)!, ', because it has already voted in that term'),
+      evidence: citeRejection(rejectedAfterOtherVote.at(-1)!, ', because it has already voted in that term'),
       advice:
         'Choose a new random timeout for every election, from a range that is much longer than an RPC takes. Give each server a different seed.',
     };
   }
-  const lostCount = reachable.filter(
+  const lostCount = requestsToConnected.filter(
     ({ from, term, returnedAt }) => returnedAt === null || states.before(from, returnedAt)?.term !== term,
   ).length;
   return {
-    reason: `None of ${electionCount} was won. Of ${pluralize(reachable.length, 'request', 'requests')}, ${rejections.length} were rejected, and ${lostCount} got no reply before the candidate had left the term.`,
+    reason: `None of ${electionCount} was won. Of ${pluralize(requestsToConnected.length, 'request', 'requests')}, ${rejections.length} were rejected, and ${lostCount} got no reply before the candidate had left the term.`,
     evidence: [citeRequest(requests.at(-1)!)],
     advice:
       'If most were rejected, check when the handler grants a vote. If replies come too late, lengthen the election timeout. On an unreliable network, this can also be bad luck.',
   };
 }
 
-export function findUnstableLeader(ending: Ending): Stall | undefined {
-  const { run, rpcs, leaders, candidates, connected, lastFault, timeAt, timeSince, nameOf, cite } = ending;
+export function findUnstableLeader(ending: RunEnding): Stall | undefined {
+  const { run, rpcs, leaders, candidates, connectedMajority, lastFaultPosition, timeAt, timeSince, nameOf, cite } =
+    ending;
   const isConnected = (position: number): boolean =>
-    position > lastFault && connected.includes(run.observations[position]!.server);
-  const timeouts = [...leaders.positionsByTerm].flatMap(([term, [win]]) => {
-    const timeout = candidates.positionsByTerm
+    position > lastFaultPosition && connectedMajority.includes(run.observations[position]!.server);
+  const timeouts = [...leaders.positionsByTerm].flatMap(([term, [winPosition]]) => {
+    const timeoutPosition = candidates.positionsByTerm
       .get(term + 1)
-      ?.find((position) => position > win! && isConnected(position));
-    return timeout === undefined || !isConnected(win!) ? [] : [{ term, win: win!, timeout }];
+      ?.find((position) => position > winPosition! && isConnected(position));
+    return timeoutPosition === undefined || !isConnected(winPosition!)
+      ? []
+      : [{ term, winPosition: winPosition!, timeoutPosition }];
   });
   if (timeouts.length < MIN_LOST_LEADERS) return undefined;
 
-  const cases = timeouts.map(({ term, win, timeout }) => {
-    const [leader, follower] = [win, timeout].map((position) => run.observations[position]!.server);
+  const cases = timeouts.map(({ term, winPosition, timeoutPosition }) => {
+    const [leader, follower] = [winPosition, timeoutPosition].map((position) => run.observations[position]!.server);
     const lastRequest = rpcs.findLast(
       (rpc) =>
         rpc.kind !== 'RequestVote' &&
         rpc.term === term &&
         rpc.to === follower &&
-        (rpc.receivedAt ?? Infinity) < timeout,
+        (rpc.receivedAt ?? Infinity) < timeoutPosition,
     );
-    const lastContact = lastRequest?.receivedAt ?? win;
+    const lastContactPosition = lastRequest?.receivedAt ?? winPosition;
     return {
       leader: leader!,
       follower: follower!,
       lastRequest,
-      lastContact,
-      timeout,
-      timeSinceContact: timeAt(timeout) - timeAt(lastContact),
+      lastContactPosition,
+      timeoutPosition,
+      timeSinceContact: timeAt(timeoutPosition) - timeAt(lastContactPosition),
     };
   });
-  const { leader, follower, lastRequest, lastContact, timeout, timeSinceContact } = cases.toSorted(
+  const { leader, follower, lastRequest, lastContactPosition, timeoutPosition, timeSinceContact } = cases.toSorted(
     (a, b) => a.timeSinceContact - b.timeSinceContact,
   )[Math.floor(cases.length * EXAMPLE_QUANTILE)]!;
   return {
     id: 'unstableLeader',
     headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSince(0))}, although no server crashed and the network did not change`,
-    servers: connected,
+    servers: connectedMajority,
     evidence: [
       cite(
-        lastContact,
+        lastContactPosition,
         lastRequest ? `receives ${requestNameOf(lastRequest)} from ${nameOf(leader)}` : 'becomes leader',
         [],
       ),
-      cite(timeout, `becomes a candidate ${Math.round(timeSinceContact)} ms later`, ['term', 'role']),
+      cite(timeoutPosition, `becomes a candidate ${Math.round(timeSinceContact)} ms later`, ['term', 'role']),
     ],
     reason: `For example, ${nameOf(follower)} timed out ${Math.round(timeSinceContact)} ms after ${lastRequest ? 'it had last heard from the leader' : 'the election, without having heard from the leader'}.`,
     advice:

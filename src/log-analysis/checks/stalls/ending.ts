@@ -8,54 +8,55 @@ import type { StallId } from './definitions.ts';
 /** Even on a lab's unreliable network, a working cluster makes some progress in this time. */
 export const MIN_STALL_MS = 1000;
 
-export interface Ending extends RpcContext {
+export interface RunEnding extends RpcContext {
   /** The position of the last crash, restart or change of the network. */
-  readonly lastFault: number;
+  readonly lastFaultPosition: number;
   readonly endTime: number;
-  readonly running: readonly ServerKey[];
+  readonly runningServers: readonly ServerKey[];
   /** The running servers that can reach each other and are a majority, or none. */
-  readonly connected: readonly ServerKey[];
+  readonly connectedMajority: readonly ServerKey[];
   readonly finalState: (server: ServerKey) => ServerState | undefined;
   /** Returns the time from a position, or from the last fault if that is later, to the end. */
   readonly timeSince: (position: number) => number;
 }
 
+/** A way in which the cluster has stopped making progress. */
 export interface Stall {
   readonly id: StallId;
   readonly headline: string;
   readonly servers: readonly ServerKey[];
   readonly evidence: readonly Evidence[];
-  /** A sentence. */
+  /** The likely cause as a sentence, or null if it is unknown. */
   readonly reason: string | null;
   readonly advice: string;
 }
 
 export type Explanation = Pick<Stall, 'reason' | 'advice' | 'evidence'>;
 
-export function describeEnding(context: RpcContext): Ending {
+export function describeEnding(context: RpcContext): RunEnding {
   const { run, majority, states, timeAt } = context;
-  const running = new Set(run.servers.map(({ key }) => key));
+  const runningServers = new Set(run.servers.map(({ key }) => key));
   let sides: readonly (readonly ServerKey[])[] = [];
-  let lastFault = 0;
+  let lastFaultPosition = 0;
   run.observations.forEach(({ server, event }, position) => {
     if (event?.type === 'network') sides = event.sides;
-    else if (event?.type === 'crash') running.delete(server);
-    else if (event?.type === 'start') running.add(server);
+    else if (event?.type === 'crash') runningServers.delete(server);
+    else if (event?.type === 'start') runningServers.add(server);
     else return;
-    lastFault = position;
+    lastFaultPosition = position;
   });
-  const groups = (sides.length === 0 ? [[...running]] : sides).map((side) =>
-    side.filter((server) => running.has(server)),
+  const groups = (sides.length === 0 ? [[...runningServers]] : sides).map((side) =>
+    side.filter((server) => runningServers.has(server)),
   );
   const endTime = timeAt(run.observations.length - 1);
   return {
     ...context,
-    lastFault,
+    lastFaultPosition,
     endTime,
-    running: [...running],
-    connected: groups.find((group) => group.length >= majority) ?? [],
+    runningServers: [...runningServers],
+    connectedMajority: groups.find((group) => group.length >= majority) ?? [],
     finalState: (server) => states.before(server, run.observations.length),
-    timeSince: (position) => endTime - timeAt(Math.max(position, lastFault)),
+    timeSince: (position) => endTime - timeAt(Math.max(position, lastFaultPosition)),
   };
 }
 

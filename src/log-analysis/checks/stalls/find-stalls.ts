@@ -5,7 +5,7 @@ import type { Finding } from '../types.ts';
 import { findLaggingCommit, findUnappliedEntry } from './commits.ts';
 import { STALLS } from './definitions.ts';
 import { findMissingLeader, findUnstableLeader } from './elections.ts';
-import { describeEnding, type Ending, type Stall } from './ending.ts';
+import { describeEnding, type RunEnding, type Stall } from './ending.ts';
 import { explainPanic } from './panic.ts';
 import { findEndlessRejections, findNeglectedFollower } from './replication.ts';
 import { findUnresponsiveServer } from './unresponsive-server.ts';
@@ -32,7 +32,7 @@ export function findStalls(context: RpcContext): Finding[] {
 }
 
 /** Each step of Raft needs the ones before it, so only the first that is stuck is reported. */
-function findStall(ending: Ending): Stall | undefined {
+function findStall(ending: RunEnding): Stall | undefined {
   const leader = findLeader(ending);
   return (
     findUnresponsiveServer(ending) ??
@@ -44,7 +44,9 @@ function findStall(ending: Ending): Stall | undefined {
   );
 }
 
-function findLeader({ connected, finalState }: Ending): ServerState | undefined {
-  const leaders = connected.flatMap((server) => finalState(server) ?? []).filter(({ role }) => role === 'leader');
+function findLeader({ connectedMajority, finalState }: RunEnding): ServerState | undefined {
+  const leaders = connectedMajority
+    .flatMap((server) => finalState(server) ?? [])
+    .filter(({ role }) => role === 'leader');
   return leaders.toSorted((a, b) => b.term! - a.term!)[0];
 }

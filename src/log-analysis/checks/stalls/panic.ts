@@ -5,7 +5,7 @@ import type { RpcContext } from '../rpcs/rpc-context.ts';
 import type { Finding } from '../types.ts';
 
 /** A handler that panics ends the process within this many milliseconds. */
-const PANIC_TIME = 50;
+const PANIC_TIME_MS = 50;
 
 /** Shows the request that was being handled when the test panicked. The stack trace says where, but not with what. */
 export function explainPanic({
@@ -21,7 +21,7 @@ export function explainPanic({
   const endTime = timeAt(run.observations.length - 1);
   const pending = rpcs.filter(
     ({ receivedAt, repliedAt }) =>
-      receivedAt !== null && repliedAt === null && endTime - timeAt(receivedAt) < PANIC_TIME,
+      receivedAt !== null && repliedAt === null && endTime - timeAt(receivedAt) < PANIC_TIME_MS,
   );
   const [rpc] = pending.toSorted((a, b) => a.receivedAt! - b.receivedAt!);
   const state = rpc && states.before(rpc.to, rpc.receivedAt!);

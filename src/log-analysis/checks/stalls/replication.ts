@@ -5,17 +5,18 @@ import { lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { hasEntry } from '../rpcs/rpc-context.ts';
-import { type Ending, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
+import { type RunEnding, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 const MIN_REJECTIONS = 8;
 
 /** Finds the follower with the most rejections since it last accepted a request, from whichever leaders. */
-export function findEndlessRejections(ending: Ending): Stall | undefined {
-  const { rpcs, connected, lastFault, timeSince, nameOf, cite, citeRequest } = ending;
-  const [rejections = []] = connected
+export function findEndlessRejections(ending: RunEnding): Stall | undefined {
+  const { rpcs, connectedMajority, lastFaultPosition, timeSince, nameOf, cite, citeRequest } = ending;
+  const [rejections = []] = connectedMajority
     .map((follower) => {
       const handled = rpcs.filter(
-        ({ kind, to, repliedAt }) => kind === 'AppendEntries' && to === follower && (repliedAt ?? 0) > lastFault,
+        ({ kind, to, repliedAt }) =>
+          kind === 'AppendEntries' && to === follower && (repliedAt ?? 0) > lastFaultPosition,
       );
       return handled.slice(handled.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1);
     })
@@ -39,7 +40,7 @@ export function findEndlessRejections(ending: Ending): Stall | undefined {
 
 /** The requests are from one leader and term. */
 function explainRejections(
-  { states, finalState, nameOf }: Ending,
+  { states, finalState, nameOf }: RunEnding,
   rejections: readonly ObservedRpc[],
 ): Omit<Explanation, 'evidence'> {
   const [first, last] = [rejections[0]!, rejections.at(-1)!];
@@ -63,45 +64,53 @@ function explainRejections(
         'Look at how the handler treats a prevLogIndex of 0, at the end of the log and in the snapshot, and check that it sets success.',
     };
   const indexes = [...new Set(rejections.flatMap(({ logIndex }) => logIndex ?? []))];
-  const progress = `In term ${first.term}, ${leader} was rejected ${pluralize(rejections.length, 'time', 'times')}, and prevLogIndex`;
-  const distance = (first.logIndex ?? 0) - (last.logIndex ?? 0);
-  const repeats = rejections.length - 1 - rejections.findLastIndex(({ logIndex }) => logIndex !== last.logIndex);
-  if (distance <= 0 || repeats * 2 > rejections.length)
+  const reasonStart = `In term ${first.term}, ${leader} was rejected ${pluralize(rejections.length, 'time', 'times')}, and prevLogIndex`;
+  const indexDecrease = (first.logIndex ?? 0) - (last.logIndex ?? 0);
+  const finalRepeatCount =
+    rejections.length - 1 - rejections.findLastIndex(({ logIndex }) => logIndex !== last.logIndex);
+  if (indexDecrease <= 0 || finalRepeatCount * 2 > rejections.length)
     return {
-      reason: `${progress} ${distance < 0 ? `rose from ${first.logIndex} to ${last.logIndex}` : `stayed at ${last.logIndex}${distance > 0 ? ` in the last ${repeats}` : ''}`}: nextIndex doesn’t decrease.`,
+      reason: `${reasonStart} ${indexDecrease < 0 ? `rose from ${first.logIndex} to ${last.logIndex}` : `stayed at ${last.logIndex}${indexDecrease > 0 ? ` in the last ${finalRepeatCount}` : ''}`}: nextIndex doesn’t decrease.`,
       advice:
         'Lower nextIndex when a follower rejects a request in the current term, and build the next request, even a heartbeat, from nextIndex. If those entries are compacted, send the snapshot.',
     };
-  const isOneByOne = distance <= rejections.length && distance < 2 * indexes.length;
+  const isOneByOne = indexDecrease <= rejections.length && indexDecrease < 2 * indexes.length;
   return {
-    reason: `${progress} only went from ${first.logIndex} to ${last.logIndex}${isOneByOne ? ': nextIndex drops by one entry for each round trip' : ''}.`,
+    reason: `${reasonStart} only went from ${first.logIndex} to ${last.logIndex}${isOneByOne ? ': nextIndex drops by one entry for each round trip' : ''}.`,
     advice: `${isOneByOne ? 'Skip a whole term for each rejection, as the end of §5.3 describes' : 'Check the hint that the follower returns'}, and retry immediately instead of at the next heartbeat.`,
   };
 }
 
-export function findNeglectedFollower(ending: Ending, leader: ServerState): Stall | undefined {
-  return ending.connected
+export function findNeglectedFollower(ending: RunEnding, leader: ServerState): Stall | undefined {
+  return ending.connectedMajority
     .filter((server) => server !== leader.server)
     .map((follower) => checkFollower(ending, leader, follower))
     .find((stall) => stall !== undefined);
 }
 
-function checkFollower(ending: Ending, { server, term = 0, log }: ServerState, follower: ServerKey): Stall | undefined {
+function checkFollower(
+  ending: RunEnding,
+  { server, term = 0, log }: ServerState,
+  follower: ServerKey,
+): Stall | undefined {
   const { run, leaders, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
-  const own = finalState(follower);
-  if (log === undefined || own?.log === undefined) return undefined;
-  let index = Math.min(lastIndexOf(own.log), lastIndexOf(log)) + 1;
-  while (index > log.snapshotIndex + 1 && !hasEntry(own.log, index - 1, termIn(log, index - 1))) index--;
-  const source = states
+  const followerState = finalState(follower);
+  if (log === undefined || followerState?.log === undefined) return undefined;
+  let index = Math.min(lastIndexOf(followerState.log), lastIndexOf(log)) + 1;
+  while (index > log.snapshotIndex + 1 && !hasEntry(followerState.log, index - 1, termIn(log, index - 1))) index--;
+  const firstStateWithEntry = states
     .during(server, leaders.find(term, server)! + 1, run.observations.length)
     .find((state) => state.log !== undefined && lastIndexOf(state.log) >= index);
   // Some leaders send entries from earlier terms only along with a new one.
   const endsInOwnTerm = termIn(log, lastIndexOf(log)) === term;
-  if (source === undefined || !endsInOwnTerm || timeSince(source.position) < MIN_STALL_MS) return undefined;
+  if (firstStateWithEntry === undefined || !endsInOwnTerm || timeSince(firstStateWithEntry.position) < MIN_STALL_MS)
+    return undefined;
 
   const requests = sentIn(server, term).filter(
     ({ kind, to, sentAt }) =>
-      kind !== 'RequestVote' && to === follower && sentAt > Math.max(source.position, ending.lastFault),
+      kind !== 'RequestVote' &&
+      to === follower &&
+      sentAt > Math.max(firstStateWithEntry.position, ending.lastFaultPosition),
   );
   const requestWithEntry = requests.findLast(
     (rpc) =>
@@ -110,10 +119,10 @@ function checkFollower(ending: Ending, { server, term = 0, log }: ServerState, f
   const last = requestWithEntry ?? requests.at(-1);
   return {
     id: 'followerStaysBehind',
-    headline: `${nameOf(follower)} still lacks entry ${index} after ${secondsText(timeSince(source.position))}`,
+    headline: `${nameOf(follower)} still lacks entry ${index} after ${secondsText(timeSince(firstStateWithEntry.position))}`,
     servers: [server, follower],
     evidence: [
-      cite(source.position, `is leader and has entry ${index}`, ['role', 'log']),
+      cite(firstStateWithEntry.position, `is leader and has entry ${index}`, ['role', 'log']),
       ...(last ? [citeRequest(last)] : []),
     ],
     ...explainNeglect(ending, requests, requestWithEntry, index),
@@ -121,7 +130,7 @@ function checkFollower(ending: Ending, { server, term = 0, log }: ServerState, f
 }
 
 function explainNeglect(
-  { timeSince, nameOf }: Ending,
+  { timeSince, nameOf }: RunEnding,
   requests: readonly ObservedRpc[],
   requestWithEntry: ObservedRpc | undefined,
   index: number,

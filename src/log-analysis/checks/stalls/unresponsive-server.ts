@@ -1,32 +1,32 @@
 /** Finds a server that is running but no longer handles requests, which usually means a deadlock. */
 import type { ServerKey } from '../../observation.ts';
 import { requestNameOf } from '../../observed-rpc.ts';
-import { type Ending, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
+import { type RunEnding, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
 const ADVICE =
   'Unlock the mutex on every path. Never hold it while you send on applyCh, wait for an RPC, sleep, or call a method that locks it.';
 
-export function findUnresponsiveServer(ending: Ending): Stall | undefined {
-  const stalls = ending.running.flatMap((server) => checkServer(ending, server) ?? []);
+export function findUnresponsiveServer(ending: RunEnding): Stall | undefined {
+  const stalls = ending.runningServers.flatMap((server) => checkServer(ending, server) ?? []);
   return stalls.find(({ reason }) => reason !== null) ?? stalls[0];
 }
 
-function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, server: ServerKey): Stall | undefined {
-  const lastActivity = rpcs.reduce(
+function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: RunEnding, server: ServerKey): Stall | undefined {
+  const lastActivityPosition = rpcs.reduce(
     (last, { to, repliedAt }) => (to === server ? Math.max(last, repliedAt ?? last) : last),
     run.observations.findLastIndex(
       ({ server: other, role, event }) => other === server && (role !== undefined || event?.type === 'start'),
     ),
   );
-  const blocked = run.observations.findLastIndex(
+  const blockedPosition = run.observations.findLastIndex(
     ({ server: other, event }) => other === server && event?.type === 'blocked',
   );
   const pending = rpcs.filter(
-    ({ to, receivedAt, repliedAt }) => to === server && repliedAt === null && (receivedAt ?? -1) > lastActivity,
+    ({ to, receivedAt, repliedAt }) => to === server && repliedAt === null && (receivedAt ?? -1) > lastActivityPosition,
   );
   const [first] = pending;
   const waitingTime = first === undefined ? 0 : endTime - timeAt(first.receivedAt!);
-  const event = blocked > lastActivity ? run.observations[blocked]!.event : undefined;
+  const event = blockedPosition > lastActivityPosition ? run.observations[blockedPosition]!.event : undefined;
   if (event === undefined && waitingTime < 2 * MIN_STALL_MS) return undefined;
   return {
     id: 'serverStopsResponding',
@@ -42,7 +42,7 @@ function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: Ending, serve
             ),
           ]
         : []),
-      ...(event ? [cite(blocked, 'is still holding its mutex', [])] : []),
+      ...(event ? [cite(blockedPosition, 'is still holding its mutex', [])] : []),
     ],
     reason: event?.type === 'blocked' ? event.text : null,
     advice: ADVICE,

@@ -48,6 +48,7 @@ const numberIn = (text: string, pattern: RegExp): number | null => {
   return digits === undefined ? null : Number(digits);
 };
 
+/** A step goes from one line to the next line of the same writer. Counts the steps that suggest each direction. */
 function countSteps(lines: readonly WrappedText[]) {
   const steps = {
     timeDecreases: 0,
@@ -58,30 +59,30 @@ function countSteps(lines: readonly WrappedText[]) {
     reversedPairs: 0,
     hasStateLines: false,
   };
-  const latest = new Map<string, LineTimes>();
+  const latestByWriter = new Map<string, LineTimes>();
   for (const line of lines) {
     const { text, collectionTime, source, stream } = line;
     if (steps.timeDecreases + steps.timeIncreases === ENOUGH_STEPS) break;
-    if (findTestMarker(text) !== null) latest.clear();
-    const isState = STATE_LINE.test(text);
-    steps.hasStateLines ||= isState;
-    const own = findOwnTime(line);
-    const ownTimes = own !== null && hasFullDate(own) ? [own, null] : [null, own];
-    const times = [parseCollectionTime(collectionTime), ...ownTimes, isState ? numberIn(text, STATE_TIME) : null];
-    const moment = { times, term: numberIn(text, TERM), text: text.slice(0, MAX_SEARCHED_LENGTH) };
-    if (moment.term === null && times.every((time) => time === null)) continue;
-    const key = `${source} ${stream} ${isState && collectionTime === '' ? STATE_SERVER.exec(text)?.[1] : ''}`;
-    const previous = latest.get(key);
-    latest.set(key, moment);
+    if (findTestMarker(text) !== null) latestByWriter.clear();
+    const isStateLine = STATE_LINE.test(text);
+    steps.hasStateLines ||= isStateLine;
+    const ownTime = findOwnTime(line);
+    const ownTimes = ownTime !== null && hasFullDate(ownTime) ? [ownTime, null] : [null, ownTime];
+    const times = [parseCollectionTime(collectionTime), ...ownTimes, isStateLine ? numberIn(text, STATE_TIME) : null];
+    const current = { times, term: numberIn(text, TERM), text: text.slice(0, MAX_SEARCHED_LENGTH) };
+    if (current.term === null && times.every((time) => time === null)) continue;
+    const key = `${source} ${stream} ${isStateLine && collectionTime === '' ? STATE_SERVER.exec(text)?.[1] : ''}`;
+    const previous = latestByWriter.get(key);
+    latestByWriter.set(key, current);
     if (previous === undefined) continue;
-    const step = compareTimes(previous, moment);
-    steps[step < 0 ? 'timeDecreases' : step > 0 ? 'timeIncreases' : 'equalTimes']++;
-    if (step === 0)
+    const timeDifference = compareTimes(previous, current);
+    steps[timeDifference < 0 ? 'timeDecreases' : timeDifference > 0 ? 'timeIncreases' : 'equalTimes']++;
+    if (timeDifference === 0)
       steps.reversedPairs +=
-        Number(areConsecutive(moment.text, previous.text)) - Number(areConsecutive(previous.text, moment.text));
-    if (step !== 0 || previous.term === null) continue;
-    moment.term ??= previous.term;
-    if (moment.term !== previous.term) steps[moment.term < previous.term ? 'termDecreases' : 'termIncreases']++;
+        Number(areConsecutive(current.text, previous.text)) - Number(areConsecutive(previous.text, current.text));
+    if (timeDifference !== 0 || previous.term === null) continue;
+    current.term ??= previous.term;
+    if (current.term !== previous.term) steps[current.term < previous.term ? 'termDecreases' : 'termIncreases']++;
   }
   return steps;
 }
@@ -90,7 +91,7 @@ function countSteps(lines: readonly WrappedText[]) {
 export function isNewestFirst(lines: readonly WrappedText[]): boolean {
   const { timeDecreases, timeIncreases, equalTimes, termDecreases, termIncreases, reversedPairs, hasStateLines } =
     countSteps(lines);
-  // In a lab, a term that falls can be the bug.
+  // State lines come from an implementation under test, where a term that falls can be the bug itself.
   if (timeDecreases + timeIncreases === 0)
     return !hasStateLines && termDecreases >= 2 && termDecreases > MIN_DECREASES_PER_INCREASE * termIncreases;
   if (timeDecreases <= MIN_DECREASES_PER_INCREASE * timeIncreases) return false;

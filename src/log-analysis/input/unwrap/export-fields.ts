@@ -7,7 +7,9 @@ export interface WrappedText {
   readonly text: string;
   /** The time at which the message was collected, not yet parsed. */
   readonly collectionTime: string;
+  /** Who printed it, such as a pod, a container or a host. */
   readonly source: string;
+  /** What else tells apart the lines of one source, such as a pod's container. */
   readonly stream: string;
 }
 

@@ -6,7 +6,7 @@ export interface JsonDocument {
   /** The number of brackets around each record. */
   readonly recordDepth: number;
   /** Whether records share a line, so that their own numbers take the place of line numbers. */
-  readonly countsRecords: boolean;
+  readonly numbersByRecord: boolean;
 }
 
 /** Log lines begin with brackets too, as in `[INFO]`. */
@@ -36,11 +36,11 @@ function skipString(text: string, opening: number, lineEnd: number): number {
 /** A record is the innermost item of a list that has a message, or else the whole value. */
 function findDepthsOfRecords(text: string): number[] {
   const depths: number[] = [];
-  const open: string[] = [];
+  const openBrackets: string[] = [];
   for (let i = 0; i < text.length && depths.length < SAMPLE_MESSAGES; i++) {
     const character = text[i]!;
-    if (character === '{' || character === '[') open.push(character);
-    else if (character === '}' || character === ']') open.pop();
+    if (character === '{' || character === '[') openBrackets.push(character);
+    else if (character === '}' || character === ']') openBrackets.pop();
     else if (character === '"') {
       const start = i;
       i = skipString(text, start, endOfLine(text, start));
@@ -48,10 +48,10 @@ function findDepthsOfRecords(text: string): number[] {
       if (role !== 'message' && role !== 'structuredMessage') continue;
       const isJournalMessage = text.startsWith('"MESSAGE"', start);
       if (isJournalMessage || /^ ?: ?"/.test(text.slice(i + 1, i + 1 + ' : "'.length)))
-        depths.push(open.lastIndexOf('[') + 1);
+        depths.push(openBrackets.lastIndexOf('[') + 1);
       // CloudWatch Logs Insights has a list of fields for each record.
       else if (/"field": ?$/.test(text.slice(Math.max(0, start - '"field": '.length), start)))
-        depths.push(open.lastIndexOf('['));
+        depths.push(openBrackets.lastIndexOf('['));
     }
   }
   return depths;
@@ -68,12 +68,12 @@ export function findJsonDocument(head: string): JsonDocument | null {
   // The median, so that a few unusual records don't decide.
   const recordDepth = depths[(depths.length - 1) >> 1] ?? -1;
   if (recordDepth < 0 || (recordDepth === 0 && !/^\s*\{[ \t]*\n/.test(sample))) return null;
-  const { records } = createJsonSplitter({ recordDepth, countsRecords: false })(
+  const { records } = createJsonSplitter({ recordDepth, numbersByRecord: false })(
     head.slice(start),
     START_OF_FILE,
     false,
   );
-  return { recordDepth, countsRecords: records.some(({ line }, i) => line === records[i - 1]?.line) };
+  return { recordDepth, numbersByRecord: records.some(({ line }, i) => line === records[i - 1]?.line) };
 }
 
 /** How a line of JSON can begin. */
@@ -88,7 +88,7 @@ function isOtherLine(line: string, depth: number, recordDepth: number): boolean 
 
 /** The lines that are not part of a document are records too, and so is each line of a record that has no end. */
 export const createJsonSplitter =
-  ({ recordDepth, countsRecords }: JsonDocument): RecordSplitter =>
+  ({ recordDepth, numbersByRecord }: JsonDocument): RecordSplitter =>
   (text, { line, depth }, isLast) => {
     const records: FileRecord[] = [];
     let [recordStart, recordLine] = [NOT_IN_RECORD, line];
@@ -106,15 +106,15 @@ export const createJsonSplitter =
         if (isOtherLine(lineText, depth, recordDepth)) {
           if (recordStart !== NOT_IN_RECORD) line = addIncompleteRecord(text.slice(recordStart, i - 1), recordLine);
           recordStart = NOT_IN_RECORD;
-          records.push({ line: countsRecords ? line++ : line, text: lineText });
+          records.push({ line: numbersByRecord ? line++ : line, text: lineText });
           i = lineEnd - 1;
           continue;
         }
         const isInIncompleteRecord = depth > recordDepth && recordStart === NOT_IN_RECORD;
-        if (isInIncompleteRecord && !countsRecords) records.push({ line, text: lineText });
+        if (isInIncompleteRecord && !numbersByRecord) records.push({ line, text: lineText });
       }
       if (code === LINE_FEED) {
-        if (!countsRecords) line++;
+        if (!numbersByRecord) line++;
       } else if (code === QUOTE) {
         const opening = i;
         i = skipString(text, opening, lineEnd);
@@ -124,7 +124,7 @@ export const createJsonSplitter =
         if (depth++ === recordDepth) [recordStart, recordLine] = [i, line];
       } else if ((code | BRACE_BIT) === CLOSING_BRACE && depth > 0 && --depth === recordDepth) {
         if (recordStart !== NOT_IN_RECORD) records.push({ line: recordLine, text: text.slice(recordStart, i + 1) });
-        if (countsRecords) line++;
+        if (numbersByRecord) line++;
         recordStart = NOT_IN_RECORD;
       }
     }
@@ -133,8 +133,8 @@ export const createJsonSplitter =
       if (!isLast && rest.length < MAX_RECORD_LENGTH)
         return { records, state: { rest, line: recordLine, depth: recordDepth } };
       line = addIncompleteRecord(rest, recordLine);
-      if (!countsRecords) line--;
+      if (!numbersByRecord) line--;
     }
-    const hasOpenLine = isLast && !countsRecords && !text.endsWith('\n');
+    const hasOpenLine = isLast && !numbersByRecord && !text.endsWith('\n');
     return { records, state: { rest: '', line: hasOpenLine ? line + 1 : line, depth } };
   };

@@ -45,7 +45,7 @@ export function findLayout(head: string): Layout {
   const document = findJsonDocument(head);
   if (document !== null) {
     const layout = { linePrefixes, split: createJsonSplitter(document), isJsonDocument: true };
-    if (!document.countsRecords) return layout;
+    if (!document.numbersByRecord) return layout;
     return { ...layout, note: 'The file has many JSON records on one line, so the line numbers count its records.' };
   }
   const table = findTable(lines);

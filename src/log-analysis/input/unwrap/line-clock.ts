@@ -27,45 +27,50 @@ export function findOwnTime({ text, collectionTime }: WrappedText): number | nul
   return time ?? (collectionTime === '' ? findTimestamp(BEFORE_FIELDS.exec(text)![0]) : null);
 }
 
-/** Gives a time the date or the year that it lacks. */
-function completeTime(time: number, neighbor: number | null): number {
-  if (neighbor === null || neighbor < DAY || hasFullDate(time)) return time;
-  if (time < DAY) return time + Math.round((neighbor - time) / DAY) * DAY;
-  const year = new Date(neighbor).getUTCFullYear();
+/** Gives a time the date or the year that it lacks. A time below `DAY` is only a time of day. */
+function completeTime(time: number, nearbyTime: number | null): number {
+  if (nearbyTime === null || nearbyTime < DAY || hasFullDate(time)) return time;
+  if (time < DAY) return time + Math.round((nearbyTime - time) / DAY) * DAY;
+  const year = new Date(nearbyTime).getUTCFullYear();
   const sameYear = new Date(time).setUTCFullYear(year);
-  if (Math.abs(sameYear - neighbor) < HALF_A_YEAR) return sameYear;
-  const otherYear = new Date(time).setUTCFullYear(year + Math.sign(neighbor - sameYear));
-  return hasFullDate(neighbor) || Math.abs(otherYear - neighbor) < MAX_NEW_YEAR_STEP ? otherYear : sameYear;
+  if (Math.abs(sameYear - nearbyTime) < HALF_A_YEAR) return sameYear;
+  const otherYear = new Date(time).setUTCFullYear(year + Math.sign(nearbyTime - sameYear));
+  return hasFullDate(nearbyTime) || Math.abs(otherYear - nearbyTime) < MAX_NEW_YEAR_STEP ? otherYear : sameYear;
 }
 
 /** The clock of one file. A line that has only a prefix's time gets the time zone of its program's own timestamps. */
 export class LineClock {
   /** The time of a nearby line, which supplies a missing year. */
-  neighbor: number | null = null;
+  nearbyTime: number | null = null;
   /** By source: how far the program's timestamps are ahead of the prefix's. */
   readonly #zoneOffsets = new Map<string, number>();
 
   read(line: WrappedText): number | null {
-    const own = findOwnTime(line);
+    const ownTime = findOwnTime(line);
     const collectionTime = line.collectionTime === '' ? null : parseCollectionTime(line.collectionTime);
-    if (collectionTime === null) return own === null ? null : this.#advanceTo(completeTime(own, this.neighbor));
-    const collected = completeTime(collectionTime, own !== null && hasFullDate(own) ? own : this.neighbor);
-    if (own === null) return this.#advanceTo(collected + (this.#zoneOffsets.get(withoutPid(line.source)) ?? 0));
-    const time = completeTime(own, collected);
-    if (Math.abs(time - collected) > MAX_ZONE_DIFFERENCE) return time;
-    const offset = Math.round((time - collected) / TIME_ZONE_STEP) * TIME_ZONE_STEP;
+    if (collectionTime === null)
+      return ownTime === null ? null : this.#advanceTo(completeTime(ownTime, this.nearbyTime));
+    const completedCollectionTime = completeTime(
+      collectionTime,
+      ownTime !== null && hasFullDate(ownTime) ? ownTime : this.nearbyTime,
+    );
+    if (ownTime === null)
+      return this.#advanceTo(completedCollectionTime + (this.#zoneOffsets.get(withoutPid(line.source)) ?? 0));
+    const time = completeTime(ownTime, completedCollectionTime);
+    if (Math.abs(time - completedCollectionTime) > MAX_ZONE_DIFFERENCE) return time;
+    const offset = Math.round((time - completedCollectionTime) / TIME_ZONE_STEP) * TIME_ZONE_STEP;
     if (offset !== 0 || this.#zoneOffsets.size > 0) this.#zoneOffsets.set(withoutPid(line.source), offset);
     return this.#advanceTo(time);
   }
 
   /** Learns the year and the time zones in advance, for the lines before the first full timestamp. */
   learnFrom(lines: readonly WrappedText[]): void {
-    // The line that is read last counts, and it must be the first one.
+    // Each line overwrites what was learned, so go backward to end with the first line's values.
     for (const line of lines.toReversed()) this.read(line);
   }
 
   #advanceTo(time: number): number {
-    if (time >= DAY) this.neighbor = time;
+    if (time >= DAY) this.nearbyTime = time;
     return time;
   }
 }

@@ -22,8 +22,9 @@ export function readOutputRecord(line: string): OutputRecord | null {
   if (line[0] === '2') {
     const prefix = line[line.indexOf(' ') + 1] === 's' ? KUBERNETES_PREFIX.exec(line) : null;
     if (prefix === null) return null;
-    const text = line.slice(prefix[0].length) + (prefix[3] === 'F' ? '\n' : '');
-    return { text, collectionTime: prefix[1]!, writer: prefix[2]! };
+    const [wholePrefix, time, stream, partTag] = prefix;
+    const text = line.slice(wholePrefix.length) + (partTag === 'F' ? '\n' : '');
+    return { text, collectionTime: time!, writer: stream! };
   }
   if (line[0] !== '{' || !JSON_WRAPPER.test(line)) return null;
   const record = (parseJson(line) ?? {}) as Readonly<Record<string, unknown>>;

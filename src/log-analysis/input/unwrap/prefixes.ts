@@ -95,7 +95,7 @@ const MAX_WORDS_IN_NAME = 3;
 /** Returns the line without its first prefix, or null if it has none. */
 export type PrefixReader = (text: string) => WrappedText | null;
 
-export function createPrefixReader(exports: ExportReader): PrefixReader {
+export function createPrefixReader(exportReader: ExportReader): PrefixReader {
   /** The prefixes that were seen before a program's line. They also count before other text, such as a banner. */
   const sourcesByPrefix = new Map<string, string>();
 
@@ -135,7 +135,11 @@ export function createPrefixReader(exports: ExportReader): PrefixReader {
     const match = LABELS.exec(text);
     if (match === null) return null;
     const labels = Array.from(match[1]!.matchAll(/(\w+)="([^"]*)"/g), ([, name, value]) => [name!, value] as const);
-    return { text: text.slice(match[0].length), collectionTime: '', ...exports.findSource(Object.fromEntries(labels)) };
+    return {
+      text: text.slice(match[0].length),
+      collectionTime: '',
+      ...exportReader.findSource(Object.fromEntries(labels)),
+    };
   }
 
   return (text) => {

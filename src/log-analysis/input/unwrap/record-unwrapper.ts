@@ -60,16 +60,16 @@ const cleanUp = (text: string): string => removeTerminalCodes(text).trimEnd();
 const toOneLine = (text: string): string => text.replace(/\s+/g, (space) => (space.includes('\n') ? ' ' : space));
 
 export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unwrapping {
-  const exports = createExportReader();
-  const readPrefix = createPrefixReader(exports);
+  const exportReader = createExportReader();
+  const readPrefix = createPrefixReader(exportReader);
 
   /** Returns null unless the file's layout makes the record an export. */
   function readExport({ text, cells }: FileRecord): WrappedText | null {
-    if (cells !== undefined) return exports.read(toRowFields(table!, cells), true) ?? withoutWrapping(text);
+    if (cells !== undefined) return exportReader.read(toRowFields(table!, cells), true) ?? withoutWrapping(text);
     if (!isJsonDocument || (text[0] !== '{' && text[0] !== '[')) return null;
     const record = parseJson(text);
     if (record === null) return text.includes('\n') ? withoutWrapping(text) : null;
-    return exports.read(record, false) ?? withoutWrapping(stringifyJson(record) ?? text);
+    return exportReader.read(record, false) ?? withoutWrapping(stringifyJson(record) ?? text);
   }
 
   function readJsonLine(text: string): WrappedText | null {
@@ -79,28 +79,28 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
       return typeof value === 'string' ? withoutWrapping(value) : null;
     }
     if (first !== '{' || !mayBeCollected(text)) return null;
-    return exports.read(parseObjectIn(text), false);
+    return exportReader.read(parseObjectIn(text), false);
   }
 
   function start(onLine: LineHandler): RecordUnwrapper {
     const joiner = createOutputJoiner((output, line) => addMessage(output, line, 1, true));
 
     /** A message can have several lines and color codes. */
-    function addMessage(message: WrappedText, line: number, layers: number, isJoined: boolean): void {
+    function addMessage(message: WrappedText, line: number, removedLayers: number, isFromJoiner: boolean): void {
       const { collectionTime, source, stream } = message;
       const whole = cleanUp(message.text);
       for (const text of whole.includes('\n') ? whole.split(/\r?\n/) : [whole])
-        addLine({ text, collectionTime, source, stream }, line, layers, isJoined);
+        addLine({ text, collectionTime, source, stream }, line, removedLayers, isFromJoiner);
     }
 
-    function addLine(outer: WrappedText, line: number, layers: number, isJoined: boolean): void {
-      for (; layers < MAX_LAYERS; layers++) {
+    function addLine(outer: WrappedText, line: number, removedLayers: number, isFromJoiner: boolean): void {
+      for (; removedLayers < MAX_LAYERS; removedLayers++) {
         const { text } = outer;
-        const output = isJoined ? null : readOutputRecord(text);
+        const output = isFromJoiner ? null : readOutputRecord(text);
         if (output !== null) return joiner.add(output, outer, line);
         const message = readJsonLine(text);
         if (message !== null && message.text !== text)
-          return addMessage(nest(outer, message), line, layers + 1, isJoined);
+          return addMessage(nest(outer, message), line, removedLayers + 1, isFromJoiner);
         // A collector can add its fields to the program's own record.
         const inner = message ?? readPrefix(text);
         if (inner !== null) outer = nest(outer, inner);
@@ -125,7 +125,7 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
     start,
     quote(record) {
       let text = readExport(record)?.text ?? record.text;
-      for (let layers = 0; layers < MAX_LAYERS; layers++) {
+      for (let removedLayers = 0; removedLayers < MAX_LAYERS; removedLayers++) {
         const inner = readOutputRecord(text)?.text ?? readJsonLine(text)?.text ?? text;
         if (inner === text) break;
         text = inner;

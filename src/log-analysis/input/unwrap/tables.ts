@@ -79,12 +79,12 @@ function unquote(cell: string): string {
 
 /** Tells a row from a program's line that happens to contain the delimiter. */
 function isRow({ delimiter, columns, messageColumn, mayBeginWithMessage }: Table, cells: readonly string[]): boolean {
-  const extra = cells.length - columns.length;
-  if (extra < 0 || (extra > 0 && messageColumn < 0)) return false;
+  const extraCellCount = cells.length - columns.length;
+  if (extraCellCount < 0 || (extraCellCount > 0 && messageColumn < 0)) return false;
   if (!mayBeginWithMessage && !isQuoted(cells[0]!) && LOOKS_LIKE_LOG_LINE.test(cells[0]!)) return false;
   if (delimiter !== ',') return true;
   for (let i = 0; i < cells.length; i++) {
-    const isInMessage = i >= messageColumn && i <= messageColumn + extra;
+    const isInMessage = i >= messageColumn && i <= messageColumn + extraCellCount;
     if (!isInMessage && !isQuoted(cells[i]!) && cells[i]!.includes('"')) return false;
   }
   return true;
@@ -98,11 +98,11 @@ export const createRowSplitter =
     while (start < text.length) {
       const row = readRow(text, start, table.delimiter, !isLast);
       if (row === null) break;
-      const fits = isRow(table, row.cells);
-      if (fits) records.push({ line, text: text.slice(start, row.end), cells: row.cells });
+      const isTableRow = isRow(table, row.cells);
+      if (isTableRow) records.push({ line, text: text.slice(start, row.end), cells: row.cells });
       for (let end; start <= row.end; start = end + 1, line++) {
         end = endOfLine(text, start);
-        if (!fits) records.push({ line, text: text.slice(start, end) });
+        if (!isTableRow) records.push({ line, text: text.slice(start, end) });
       }
     }
     return { records, state: { rest: text.slice(start), line, depth: 0 } };
@@ -172,10 +172,14 @@ export function toRowFields(
   { columns, delimiter, messageColumn }: Table,
   cells: readonly string[],
 ): Record<string, string> {
-  const parts = cells.length - columns.length + 1;
+  const messageCellCount = cells.length - columns.length + 1;
   // A format without quotes lets the message contain the delimiter.
-  if (parts > 1)
-    cells = cells.toSpliced(messageColumn, parts, cells.slice(messageColumn, messageColumn + parts).join(delimiter));
+  if (messageCellCount > 1)
+    cells = cells.toSpliced(
+      messageColumn,
+      messageCellCount,
+      cells.slice(messageColumn, messageColumn + messageCellCount).join(delimiter),
+    );
   const fields: Record<string, string> = {};
   for (let i = 0; i < columns.length; i++) {
     const cell = cells[i]!;

@@ -42,16 +42,16 @@ export class UnwrappedFile {
   readonly notes: InputNote[] = [];
   isNewestFirst = false;
   readonly #file: LogFile;
-  readonly #index: number;
+  readonly #fileIndex: number;
   readonly #layout: Layout;
   readonly #unwrapping: Unwrapping;
   /** Each slice that was read adds the position after it. */
   readonly #positions: SlicePosition[] = [{ start: 0, state: START_OF_FILE }];
-  #quoted: { readonly slice: number; readonly records: readonly FileRecord[] } | null = null;
+  #cachedSlice: { readonly slice: number; readonly records: readonly FileRecord[] } | null = null;
 
   private constructor(file: LogFile, index: number, layout: Layout) {
     this.#file = file;
-    this.#index = index;
+    this.#fileIndex = index;
     this.#layout = layout;
     this.#unwrapping = createUnwrapping(layout);
     if (layout.note !== undefined) this.#addNote(WHOLE_FILE, layout.note);
@@ -71,9 +71,10 @@ export class UnwrappedFile {
 
   /** Passes on every line, and yields the part of the file that is done. */
   async *scan(onLine: (line: LogLine) => void): AsyncGenerator<number> {
-    const sign = this.isNewestFirst ? -1 : 1;
+    // Readers need line numbers that rise with time. `restoreLineNumbers` removes the sign afterward.
+    const lineNumberSign = this.isNewestFirst ? -1 : 1;
     const unwrapper = this.#unwrapping.start((text, line) =>
-      onLine(new UnwrappedLine(text, this.#index, sign * line, this.clock)),
+      onLine(new UnwrappedLine(text, this.#fileIndex, lineNumberSign * line, this.clock)),
     );
     if (this.isNewestFirst) {
       while (this.#hasSlice(this.#positions.length - 1)) {
@@ -100,8 +101,9 @@ export class UnwrappedFile {
     const firstSlice = this.#positions.findLastIndex(({ state }) => state.line < firstLine);
     for (let slice = Math.max(0, firstSlice); slice < this.#positions.length - 1; slice++) {
       if (this.#positions[slice]!.state.line >= firstLine + length) break;
-      if (this.#quoted?.slice !== slice) this.#quoted = { slice, records: (await this.#readSlice(slice)).records };
-      for (const record of this.#quoted.records) {
+      if (this.#cachedSlice?.slice !== slice)
+        this.#cachedSlice = { slice, records: (await this.#readSlice(slice)).records };
+      for (const record of this.#cachedSlice.records) {
         const offset = record.line - firstLine;
         if (offset >= 0 && offset < length) lines[offset] ||= this.#unwrapping.quote(record);
       }
@@ -116,14 +118,14 @@ export class UnwrappedFile {
   async #readSlice(slice: number): Promise<Slice> {
     const { linePrefixes, split, isJsonDocument = false } = this.#layout;
     const { start, state: before } = this.#positions[slice]!;
-    const { text, next, isTruncated } = await this.#file.readSlice(start, isJsonDocument);
+    const { text, nextOffset, isTruncated } = await this.#file.readSlice(start, isJsonDocument);
     const { records, state } = split(
       before.rest + removeLinePrefixes(text, linePrefixes),
       before,
-      next >= this.#file.size,
+      nextOffset >= this.#file.size,
     );
     if (slice === this.#positions.length - 1) {
-      this.#positions.push({ start: next, state: { ...state, rest: copyText(state.rest) } });
+      this.#positions.push({ start: nextOffset, state: { ...state, rest: copyText(state.rest) } });
       if (isTruncated) this.#addNote(before.line, NOTES.truncated);
       const incomplete = isJsonDocument ? records.find(({ isIncomplete }) => isIncomplete) : undefined;
       if (incomplete !== undefined) this.#addNote(incomplete.line, NOTES.incomplete);
@@ -144,7 +146,7 @@ export class UnwrappedFile {
     this.isNewestFirst = isNewestFirst(lines);
     if (this.isNewestFirst) this.#addNote(WHOLE_FILE, NOTES.newestFirst);
     this.clock.learnFrom(lines);
-    const lacksYear = (): boolean => this.clock.neighbor !== null && !hasFullDate(this.clock.neighbor);
+    const lacksYear = (): boolean => this.clock.nearbyTime !== null && !hasFullDate(this.clock.nearbyTime);
     for (let slice = 0, searched = 0; lacksYear() && this.#hasSlice(slice) && searched < MAX_SEARCHED_SLICES; slice++) {
       const { text, records } = await this.#readSlice(slice);
       if (!DATE.test(text)) continue;
@@ -154,13 +156,14 @@ export class UnwrappedFile {
   }
 
   #addNote(line: number, text: string): void {
-    this.notes.push({ file: this.#index, line, text, count: 1 });
+    this.notes.push({ file: this.#fileIndex, line, text, count: 1 });
   }
 }
 
 /** Gives the files without a year that of another file, so that all servers are on one calendar. */
 export function shareYear(files: readonly UnwrappedFile[]): void {
-  const times = files.flatMap(({ clock }) => clock.neighbor ?? []);
+  const times = files.flatMap(({ clock }) => clock.nearbyTime ?? []);
   const shared = times.find(hasFullDate) ?? times[0] ?? null;
-  for (const { clock } of files) if (clock.neighbor !== null && !hasFullDate(clock.neighbor)) clock.neighbor = shared;
+  for (const { clock } of files)
+    if (clock.nearbyTime !== null && !hasFullDate(clock.nearbyTime)) clock.nearbyTime = shared;
 }

@@ -19,6 +19,7 @@ interface TracedServer extends ServerLog {
   request: TraceMessage | null;
   /** The end of the log when its last term was last known. A trace doesn't show the terms of entries. */
   logEnd: LogEnd | null;
+  /** The last reported voters, joined with commas to detect a change. */
   voters: string;
 }
 
@@ -123,8 +124,8 @@ function findEvent(event: TraceEvent, traced: TracedServer): ObservedEvent | und
     traced.request = msg;
     return undefined;
   }
-  const answered = request?.from === msg.to && request.term === msg.term ? request : null;
-  traced.logEnd = findLogEnd(event, msg, answered, traced.logEnd);
+  const answeredRequest = request?.from === msg.to && request.term === msg.term ? request : null;
+  traced.logEnd = findLogEnd(event, msg, answeredRequest, traced.logEnd);
   if (msg.type !== 'MsgVoteResp' || msg.to === server) return undefined;
   const decision = msg.reject === true ? 'rejected' : 'granted';
   return {
@@ -135,7 +136,9 @@ function findEvent(event: TraceEvent, traced: TracedServer): ObservedEvent | und
     decision,
     isPreVote: false,
     ...(traced.logEnd?.index === event.log && { voterLog: traced.logEnd }),
-    ...(answered?.type === 'MsgVote' && { candidateLog: { index: answered.index, term: answered.logTerm } }),
+    ...(answeredRequest?.type === 'MsgVote' && {
+      candidateLog: { index: answeredRequest.index, term: answeredRequest.logTerm },
+    }),
   };
 }
 
@@ -144,10 +147,10 @@ function findLogEnd(
   { log }: TraceEvent,
   sent: TraceMessage,
   request: TraceMessage | null,
-  known: LogEnd | null,
+  knownLogEnd: LogEnd | null,
 ): LogEnd | null {
   if (sent.type === 'MsgVote') return { index: sent.index, term: sent.logTerm };
-  if (sent.type !== 'MsgAppResp' || sent.reject === true) return known;
+  if (sent.type !== 'MsgAppResp' || sent.reject === true) return knownLogEnd;
   // A leader acknowledges its own new entries.
   if (sent.to === sent.from) return { index: sent.index, term: sent.term };
   if (request?.type !== 'MsgApp' || request.index + request.entries !== log || sent.index !== log) return null;

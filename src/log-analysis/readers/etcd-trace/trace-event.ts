@@ -18,12 +18,14 @@ export interface TraceMessage {
 
 export interface TraceEvent {
   readonly name: string;
+  /** The id of the server that wrote the event. */
   readonly nid: string;
   readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
   readonly role: string;
   /** The last index of the log. */
   readonly log: number;
   readonly msg?: TraceMessage;
+  /** `cc.newconf` lists the voters after a configuration change. */
   readonly prop?: { readonly cc?: { readonly newconf?: unknown } | null } | null;
 }
 

@@ -19,9 +19,9 @@ interface Pair {
   readonly a: Incarnation;
   readonly b: Incarnation;
   /** Whether both servers have the same number of incarnations, and these two have the same position. */
-  readonly isAligned: boolean;
+  readonly hasSameOrdinalAndCount: boolean;
   /** The milliseconds between the two, 0 if they overlap, or null without clocks. */
-  readonly gap: number | null;
+  readonly gapMs: number | null;
   /** The number of leaders and votes that both show, or 0 if they contradict each other. */
   readonly agreements: number;
 }
@@ -30,9 +30,9 @@ interface Pair {
 const MAX_PEERS_COMPARED = 8;
 const MAX_ORDINAL_DISTANCE = 2;
 /** Excerpts in one file that are at most this far apart, in milliseconds, count as simultaneous. */
-const MAX_EXCERPT_GAP = 60_000;
+const MAX_EXCERPT_GAP_MS = 60_000;
 /** Excerpts in different files that begin within this many milliseconds show one incident, because a rebuild takes longer. */
-const MAX_INCIDENT_DELAY = 10_000;
+const MAX_INCIDENT_DELAY_MS = 10_000;
 
 /** Takes the incarnations of related servers, one list for each server. Returns the incarnations of each cluster. */
 export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]): Incarnation[][] {
@@ -57,9 +57,9 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
   const pairs = findPairs(servers);
   for (const { a, b } of pairs) mergeIf(a, b, (x, y) => !shareServer(x, y) && agree(x, y));
   // Logs that contradict each other show a violation only if they surely come from the same cluster.
-  const rebuilds = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
+  const rebuildCount = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
   for (const pair of pairs) {
-    const coversEveryRebuild = pair.isAligned && pair.a.incarnationCount > rebuilds;
+    const coversEveryRebuild = pair.hasSameOrdinalAndCount && pair.a.incarnationCount > rebuildCount;
     if (coversEveryRebuild)
       mergeIf(pair.a, pair.b, (x, y) => !shareServer(x, y) && isSameClusterDespiteConflict(pair, x, y));
   }
@@ -93,12 +93,12 @@ const countRebuilds = (incarnations: readonly Incarnation[]): number =>
 const isExcerpt = ({ isBootstrap, incarnationCount }: Incarnation): boolean => !isBootstrap && incarnationCount === 1;
 
 /** Overlapping times are not enough between files, because a time zone can shift one cluster onto its rebuild. */
-function isSameClusterDespiteConflict({ a, b, gap }: Pair, x: Cluster, y: Cluster): boolean {
+function isSameClusterDespiteConflict({ a, b, gapMs }: Pair, x: Cluster, y: Cluster): boolean {
   const areBothBootstraps = a.isBootstrap && b.isBootstrap;
-  if (a.entries[0]!.file === b.entries[0]!.file) return (gap ?? 0) <= (areBothBootstraps ? 0 : MAX_EXCERPT_GAP);
-  const startDelay = a.span && b.span ? Math.abs(a.span[0] - b.span[0]) : Infinity;
-  if (isExcerpt(a) && isExcerpt(b) && startDelay <= MAX_INCIDENT_DELAY) return true;
-  return gap === 0 && (areBothBootstraps || compareResults(x.elections, y.elections).agreements > 0);
+  if (a.entries[0]!.file === b.entries[0]!.file) return (gapMs ?? 0) <= (areBothBootstraps ? 0 : MAX_EXCERPT_GAP_MS);
+  const startDelay = a.span && b.span ? Math.abs(a.span.start - b.span.start) : Infinity;
+  if (isExcerpt(a) && isExcerpt(b) && startDelay <= MAX_INCIDENT_DELAY_MS) return true;
+  return gapMs === 0 && (areBothBootstraps || compareResults(x.elections, y.elections).agreements > 0);
 }
 
 /** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */
@@ -108,10 +108,10 @@ function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, a
   const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
   if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agree(before, after)) return true;
   if (earlier.span === null || later.span === null) return false;
-  const [stopTime, startTime] = [earlier.span[1], later.span[0]];
+  const [stopTime, startTime] = [earlier.span.end, later.span.start];
   const survivors = [...before.members, ...after.members].filter(
     ({ incarnationCount, span }) =>
-      incarnationCount === 1 && span !== null && span[0] <= stopTime && span[1] >= startTime,
+      incarnationCount === 1 && span !== null && span.start <= stopTime && span.end >= startTime,
   );
   return survivors.length > restarted.length;
 }
@@ -124,7 +124,7 @@ function findPairs(servers: readonly (readonly Incarnation[])[]): Pair[] {
       const [fewer, more] = own.length <= other.length ? [own, other] : [other, own];
       let nearest = 0;
       for (const a of fewer) {
-        while (nearest + 1 < more.length && (more[nearest]!.span?.[1] ?? 0) < (a.span?.[0] ?? 0)) nearest++;
+        while (nearest + 1 < more.length && (more[nearest]!.span?.end ?? 0) < (a.span?.start ?? 0)) nearest++;
         const around = (center: number): readonly Incarnation[] =>
           more.slice(Math.max(0, center - MAX_ORDINAL_DISTANCE), center + MAX_ORDINAL_DISTANCE + 1);
         for (const b of new Set([...around(a.ordinal), ...around(nearest)])) pairs.push(createPair(a, b));
@@ -134,10 +134,10 @@ function findPairs(servers: readonly (readonly Incarnation[])[]): Pair[] {
   return pairs.sort(
     (p, q) =>
       Number(q.agreements > 0) - Number(p.agreements > 0) ||
-      Number(q.isAligned) - Number(p.isAligned) ||
-      Number(q.gap === 0) - Number(p.gap === 0) ||
+      Number(q.hasSameOrdinalAndCount) - Number(p.hasSameOrdinalAndCount) ||
+      Number(q.gapMs === 0) - Number(p.gapMs === 0) ||
       q.agreements - p.agreements ||
-      (p.gap ?? 0) - (q.gap ?? 0),
+      (p.gapMs ?? 0) - (q.gapMs ?? 0),
   );
 }
 
@@ -146,8 +146,8 @@ function createPair(a: Incarnation, b: Incarnation): Pair {
   return {
     a,
     b,
-    isAligned: a.incarnationCount === b.incarnationCount && a.ordinal === b.ordinal,
-    gap: a.span && b.span && Math.max(0, a.span[0] - b.span[1], b.span[0] - a.span[1]),
+    hasSameOrdinalAndCount: a.incarnationCount === b.incarnationCount && a.ordinal === b.ordinal,
+    gapMs: a.span && b.span && Math.max(0, a.span.start - b.span.end, b.span.start - a.span.end),
     agreements: conflicts === 0 ? agreements : 0,
   };
 }

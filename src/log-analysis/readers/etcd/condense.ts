@@ -1,11 +1,14 @@
-/** etcd logs several lines for one event, and some lines mean different things depending on the lines before them. */
+/**
+ * Reduces a server's entries to one observation for each event. etcd logs several lines for one event, and some lines
+ * mean different things depending on the lines before them.
+ */
 import type { RoleName } from '../../../raft/core/types.ts';
 import { isLostDataPanic, type ObservedEvent, type ServerKey } from '../../observation.ts';
 import { RepeatFilter } from '../repeat-filter.ts';
 import { type EtcdEntry, isObservation } from './entry.ts';
 
 /** Configurations that follow each other this quickly, in milliseconds, are a replay of the log after a start. */
-const REPLAY_INTERVAL = 1000;
+const REPLAY_INTERVAL_MS = 1000;
 
 /** Takes one server's entries in the order in which they happened, and leaves one observation for each event. */
 export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
@@ -14,6 +17,7 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
   return condenser.result;
 }
 
+/** Keeps only the entry's hints about the server's identity. */
 const withoutObservation = ({ server, file, line, time, peer, name, isOtherProcess }: EtcdEntry): EtcdEntry => ({
   server,
   file,
@@ -32,7 +36,7 @@ const isFromOtherThread = ({ event }: EtcdEntry): boolean =>
 class Condenser {
   readonly result: EtcdEntry[] = [];
   /** The positions in `result` of the latest observations, with the newest last. */
-  readonly #recent: number[] = [];
+  readonly #observationPositions: number[] = [];
   readonly #repeats = new RepeatFilter();
   readonly #unreachablePeers = new Set<ServerKey>();
   readonly #closedPeers = new Set<ServerKey | undefined>();
@@ -42,8 +46,8 @@ class Condenser {
   #leader: ServerKey | undefined;
   #lastNamedLeader: ServerKey | undefined;
   /** Positions in `result`: the timeout that began the campaign in progress, and a panic that no start has followed. */
-  #timeout: number | undefined;
-  #panic: number | undefined;
+  #timeoutPosition: number | undefined;
+  #panicPosition: number | undefined;
 
   add(original: EtcdEntry): void {
     const entry = original.event === undefined ? original : this.#interpret(original, original.event);
@@ -51,28 +55,28 @@ class Condenser {
     if (entry.role !== undefined) {
       this.#role = entry.role;
       this.#leader = undefined;
-      if (entry.role === 'follower') this.#timeout = undefined;
+      if (entry.role === 'follower') this.#timeoutPosition = undefined;
     }
     // A starting server becomes a follower before it logs its start, so any other term shows that it survived.
-    if (this.#panic !== undefined && entry.term !== undefined && entry.role !== 'follower') {
-      this.result[this.#panic] = withoutObservation(this.result[this.#panic]!);
-      this.#panic = undefined;
+    if (this.#panicPosition !== undefined && entry.term !== undefined && entry.role !== 'follower') {
+      this.result[this.#panicPosition] = withoutObservation(this.result[this.#panicPosition]!);
+      this.#panicPosition = undefined;
     }
-    if (isObservation(entry) && !isFromOtherThread(entry)) this.#recent.push(this.result.length);
+    if (isObservation(entry) && !isFromOtherThread(entry)) this.#observationPositions.push(this.result.length);
     this.result.push(entry);
   }
 
-  get #previous(): EtcdEntry | undefined {
-    return this.result[this.#recent.at(-1) ?? -1];
+  get #lastObservation(): EtcdEntry | undefined {
+    return this.result[this.#observationPositions.at(-1) ?? -1];
   }
 
   #retractPrevious(): void {
-    const position = this.#recent.pop()!;
+    const position = this.#observationPositions.pop()!;
     this.result[position] = withoutObservation(this.result[position]!);
   }
 
   #interpret(entry: EtcdEntry, event: ObservedEvent): EtcdEntry {
-    const previous = this.#previous;
+    const previous = this.#lastObservation;
     switch (event.type) {
       case 'start':
         return this.#interpretStart(entry);
@@ -81,7 +85,7 @@ class Condenser {
       case 'leaderKnown':
         this.#leader = event.leader === entry.server ? undefined : event.leader;
         this.#lastNamedLeader = event.leader;
-        this.#timeout = undefined;
+        this.#timeoutPosition = undefined;
         return entry;
       case 'leaderLost':
         return this.#interpretLostLeader(entry, event.leader);
@@ -94,12 +98,12 @@ class Condenser {
       case 'transferStarted':
         return this.#interpretTransfer(entry, event.isOver === true);
       case 'configuration':
-        if (previous?.event?.type === 'configuration' && (entry.time ?? 0) - (previous.time ?? 0) <= REPLAY_INTERVAL)
+        if (previous?.event?.type === 'configuration' && (entry.time ?? 0) - (previous.time ?? 0) <= REPLAY_INTERVAL_MS)
           this.#retractPrevious();
         return entry;
       case 'panic':
         if (previous?.event?.type === 'panic') this.#retractPrevious();
-        this.#panic = isLostDataPanic(event.text) ? undefined : this.result.length;
+        this.#panicPosition = isLostDataPanic(event.text) ? undefined : this.result.length;
         return entry;
       case 'stop':
         this.#isStopping = true;
@@ -131,7 +135,7 @@ class Condenser {
       case 'connectionRejected':
         return unlessRepeated(event.error);
       case 'slow':
-        // The distance from a lost leadership matters, so only the lines of one second are merged.
+        // A slow report explains a lost leadership only if it is close in time, so merge only those of one second.
         return unlessRepeated(`${event.part} ${Math.floor((entry.time ?? 0) / 1000) % 60}`);
       case 'noLeader':
       case 'cannotCampaign':
@@ -144,16 +148,17 @@ class Condenser {
   /** The server announces its start, and then the library logs its configuration, its role and its state. */
   #interpretStart(entry: EtcdEntry): EtcdEntry {
     this.#isStopping = false;
-    this.#panic = this.#lastNamedLeader = undefined;
+    this.#panicPosition = this.#lastNamedLeader = undefined;
     this.#repeats.clear();
     if (entry.term === undefined) return entry;
-    const previous = this.#previous;
+    const previous = this.#lastObservation;
     if (previous?.role === 'follower' && previous.term === entry.term && previous.event === undefined)
       this.#retractPrevious();
-    const configuration = this.#previous?.event?.type === 'configuration' ? this.#recent.pop()! : null;
-    const announcement = this.#previous;
+    const configuration =
+      this.#lastObservation?.event?.type === 'configuration' ? this.#observationPositions.pop()! : null;
+    const announcement = this.#lastObservation;
     if (announcement?.event?.type !== 'start' || announcement.term !== undefined) {
-      if (configuration !== null) this.#recent.push(configuration);
+      if (configuration !== null) this.#observationPositions.push(configuration);
       return entry;
     }
     // Only the announcement shows that the start was forced, so findings must quote that line.
@@ -164,16 +169,16 @@ class Condenser {
 
   #interpretTimeout(entry: EtcdEntry): EtcdEntry {
     // Since etcd 3.5, TimeoutNow also logs "starting a new election".
-    if (this.#previous?.event?.type === 'transferReceived') return withoutObservation(entry);
+    if (this.#lastObservation?.event?.type === 'transferReceived') return withoutObservation(entry);
     const lastLeader = this.#leader;
     this.#leader = undefined;
-    this.#timeout = this.result.length;
+    this.#timeoutPosition = this.result.length;
     return lastLeader === undefined ? entry : { ...entry, event: { type: 'timeout', lastLeader } };
   }
 
   /** The library's line about the start has the term. The other lines matter only to an excerpt that lacks it. */
   #interpretTransfer(entry: EtcdEntry, isOver: boolean): EtcdEntry {
-    const previous = this.#previous;
+    const previous = this.#lastObservation;
     const isRepeated = previous?.event?.type === 'transferStarted' && !isOver;
     if (entry.term === undefined)
       return isRepeated || (this.#role ?? 'leader') !== 'leader' ? withoutObservation(entry) : entry;
@@ -184,8 +189,11 @@ class Condenser {
   /** The line adds something only if an excerpt begins while that server leads. */
   #interpretLostLeader(entry: EtcdEntry, leader: ServerKey): EtcdEntry {
     if (leader === this.#lastNamedLeader) return withoutObservation(entry);
-    if (this.#timeout === undefined || leader === entry.server) return entry;
-    this.result[this.#timeout] = { ...this.result[this.#timeout]!, event: { type: 'timeout', lastLeader: leader } };
+    if (this.#timeoutPosition === undefined || leader === entry.server) return entry;
+    this.result[this.#timeoutPosition] = {
+      ...this.result[this.#timeoutPosition]!,
+      event: { type: 'timeout', lastLeader: leader },
+    };
     return withoutObservation(entry);
   }
 }

@@ -3,7 +3,10 @@ import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import type { ServerKey } from '../../observation.ts';
 
-/** Each voter's choice by term, and under the key null the leaders. A choice is null if the log has two answers. */
+/** Takes the place of a voter in `ElectionResults`, for the leader of each term. */
+export const LEADERS_KEY = null;
+
+/** Each voter's choice by term, and the leaders under `LEADERS_KEY`. A choice is null if the log has two answers. */
 export type ElectionResults = Map<ServerKey | null, Map<Term, ServerKey | null>>;
 
 export function addResult(

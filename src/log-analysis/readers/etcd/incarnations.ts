@@ -4,7 +4,7 @@
  */
 import type { Term } from '../../../raft/core/types.ts';
 import { isLostDataPanic, type LinePosition, type ServerKey } from '../../observation.ts';
-import { addResult, type ElectionResults } from './election-results.ts';
+import { addResult, type ElectionResults, LEADERS_KEY } from './election-results.ts';
 import type { EtcdEntry } from './entry.ts';
 
 export interface Incarnation {
@@ -23,7 +23,7 @@ export interface Incarnation {
   /** Whether the server found a cluster that had continued from the server's previous incarnation. */
   readonly hasRejoined: boolean;
   /** The times of the first and the last entry with a term, or null without a clock. */
-  readonly span: readonly [start: number, end: number] | null;
+  readonly span: { readonly start: number; readonly end: number } | null;
   readonly elections: ElectionResults;
 }
 
@@ -127,7 +127,7 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     isForced ||= event?.type === 'start' && event.isForced === true;
     if (isForced || term === undefined) continue;
     const leader = leaderIn(entry);
-    if (leader !== null) addResult(elections, null, term, leader);
+    if (leader !== null) addResult(elections, LEADERS_KEY, term, leader);
     if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote) {
       addResult(elections, event.voter, event.term, event.candidate);
       hasRepeatedElection ||= event.term <= oldTerm;
@@ -146,7 +146,7 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     isRestored: isBootstrap && firstInTerm.event?.type === 'start',
     followsGap,
     hasRejoined: hasPanicked || (firstLeaderTerm >= oldTerm && !hasRepeatedElection),
-    span: start <= end ? [start, end] : null,
+    span: start <= end ? { start, end } : null,
     elections,
   };
 }

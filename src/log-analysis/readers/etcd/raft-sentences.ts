@@ -50,6 +50,7 @@ const ROLES: Readonly<Record<string, RoleName>> = {
 
 const VOTE_REQUESTED = { type: 'voteRequested' } as const;
 
+/** Other Raft implementations print these words too. */
 const COMMON_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
   sentence(`became (follower|pre-candidate|candidate|leader) at term ${NUMBER}`, ([, role, term], server) =>
     role === 'candidate'

@@ -66,7 +66,7 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     // Short ids are not unique. For example, Dgraph's "zero" and "alpha" containers both count from 1.
     const key = server.length >= MIN_RANDOM_ID_LENGTH ? server : `${server} ${group} ${origin.name}`;
     const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [], peers: new Set<ServerKey>() }));
-    switchServer(origin, log, entry.event?.type === 'start');
+    assignWaitingLines(origin, log, entry.event?.type === 'start');
     // Many lines only mention a peer, and one mention after each start is enough.
     const { term, event, peer } = entry;
     if (event?.type === 'start') log.peers.clear();
@@ -133,7 +133,7 @@ function createEntry({ server, facts }: RaftSentence, file: number, line: number
  * Assigns the waiting lines when a line names its server. In concatenated files, the lines between two servers belong to
  * the first server only if the second one's log begins with its start.
  */
-function switchServer(origin: Origin, next: ServerLog | null, isStart: boolean): void {
+function assignWaitingLines(origin: Origin, next: ServerLog | null, isStart: boolean): void {
   const previous = origin.latest ?? next;
   for (const { entry, precedesServerId } of origin.linesWithoutId) {
     const log = precedesServerId ? next : previous === next || isStart ? previous : null;
@@ -170,7 +170,7 @@ function nameUnnamedServers(
 }
 
 function finishFile({ logs, origins }: FileState): ServerLog[] {
-  for (const origin of origins.values()) switchServer(origin, null, true);
+  for (const origin of origins.values()) assignWaitingLines(origin, null, true);
   const unreliable = new Set(
     [...origins.values()].flatMap(({ isInterleaved, inferred }) => (isInterleaved ? inferred : [])),
   );

@@ -33,13 +33,15 @@ export function splitIntoRuns(
         if (observations.length > 0)
           runs.push({ format, title, servers: listServers(members, knownNames), observations });
       }
-      if (clusters.length > 1 && related.every(({ length }) => length === 1))
-        notes.push(...noteAbout([clusters[1]![0]!.entries[0]!], SEPARATE_RUNS));
+      if (clusters.length > 1 && related.every(({ length }) => length === 1)) {
+        const [, secondCluster] = clusters;
+        notes.push(...noteAbout([secondCluster![0]!.entries[0]!], SEPARATE_RUNS));
+      }
     }
-    const unexplained = histories.flat().flatMap(({ followsGap, entries }) => (followsGap ? [entries[0]!] : []));
+    const entriesAfterGaps = histories.flat().flatMap(({ followsGap, entries }) => (followsGap ? [entries[0]!] : []));
     notes.push(
       ...noteAbout(
-        unexplained,
+        entriesAfterGaps,
         'This line can’t follow the server’s earlier lines, and no restart is logged, so a new run begins here.',
       ),
     );

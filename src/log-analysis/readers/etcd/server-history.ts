@@ -30,13 +30,13 @@ export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly Et
         a.firstTime - b.firstTime
       : a.firstTerm - b.firstTerm,
   );
-  let newest: Part | undefined;
+  let newestPart: Part | undefined;
   const pieces = parts.map((part) => {
-    const rest = newest === undefined ? part.entries : withoutOverlap(part, newest);
+    const newEntries = newestPart === undefined ? part.entries : withoutOverlap(part, newestPart);
     const isOtherProcess =
-      canCompareTimes && secondOf(rest.find(hasTerm)) < secondOf(newest?.entries.findLast(hasTerm));
-    if (rest.some(hasTerm)) newest = part;
-    return isOtherProcess ? rest.with(0, { ...rest[0]!, isOtherProcess }) : rest;
+      canCompareTimes && secondOf(newEntries.find(hasTerm)) < secondOf(newestPart?.entries.findLast(hasTerm));
+    if (newEntries.some(hasTerm)) newestPart = part;
+    return isOtherProcess ? newEntries.with(0, { ...newEntries[0]!, isOtherProcess }) : newEntries;
   });
   return pieces.length === 1 ? pieces[0]! : pieces.flat();
 }

@@ -55,7 +55,7 @@ interface Call {
   readonly stages: Partial<Record<Stage, Mutable<Observation>>>;
 }
 
-interface ServerLines {
+interface ServerProgress {
   isRunning: boolean;
   log: ObservedLog | undefined;
   saved: SavedState | undefined;
@@ -68,7 +68,7 @@ interface ServerLines {
 export class ClusterBuilder {
   stateError: Cluster['stateError'] = null;
   readonly servers: readonly ServerKey[];
-  readonly #lines: Map<ServerKey, ServerLines>;
+  readonly #progressByServer: Map<ServerKey, ServerProgress>;
   readonly #observations: Mutable<Observation>[] = [];
   /** The arrivals that a later line shows together with their effect. */
   readonly #mergedArrivals = new Set<Observation>();
@@ -78,13 +78,13 @@ export class ClusterBuilder {
 
   constructor(servers: readonly ServerKey[]) {
     this.servers = servers;
-    this.#lines = new Map(
+    this.#progressByServer = new Map(
       servers.map((key) => [key, { isRunning: true, log: undefined, saved: undefined, unsaved: [], arrival: null }]),
     );
   }
 
   logOf(server: ServerKey): ObservedLog | undefined {
-    return this.#lines.get(server)!.log;
+    return this.#progressByServer.get(server)!.log;
   }
 
   kindOf(rpcId: RpcId): ObservedRpc['kind'] | undefined {
@@ -92,23 +92,23 @@ export class ClusterBuilder {
   }
 
   addState(state: Mutable<Observation>, rpcId: RpcId | undefined): void {
-    const lines = this.#lines.get(state.server)!;
+    const progress = this.#progressByServer.get(state.server)!;
     const call = rpcId === undefined ? undefined : this.#callsById.get(rpcId);
     if (call !== undefined) {
       state.rpc = call.rpc;
-      this.#takeOverArrival(call, state, []);
+      this.#mergeArrivalInto(call, state, []);
     }
-    lines.log = state.log;
-    lines.unsaved.push(state);
+    progress.log = state.log;
+    progress.unsaved.push(state);
     this.#add(state);
   }
 
   addEvent(source: LineSource, event: ObservedEvent): void {
-    const lines = this.#lines.get(source.server)!;
-    if (event.type === 'save') Object.assign(lines, { saved: event.state, unsaved: [] });
+    const progress = this.#progressByServer.get(source.server)!;
+    if (event.type === 'save') Object.assign(progress, { saved: event.state, unsaved: [] });
     if (event.type === 'crash' || event.type === 'start') {
-      for (const state of lines.unsaved) if (!isSaved(state, lines.saved)) state.mayBeUnsaved = true;
-      Object.assign(lines, { isRunning: event.type === 'start', log: undefined, unsaved: [] });
+      for (const state of progress.unsaved) if (!isSaved(state, progress.saved)) state.mayBeUnsaved = true;
+      Object.assign(progress, { isRunning: event.type === 'start', log: undefined, unsaved: [] });
     }
     this.#add(observe(source, event));
   }
@@ -133,7 +133,7 @@ export class ClusterBuilder {
   ): void {
     const { from, to } = rpc;
     // A request has an even id, and its reply has the next one.
-    const request = { id: 2 * this.#calls.length, from, to, type, fields, loss: this.#findObstacle(from, to) };
+    const request = { id: 2 * this.#calls.length, from, to, type, fields, loss: this.#findLossReason(from, to) };
     const sentAt = observe(source, { type: 'messages', received: null, sent: [request] });
     const call = { rpc, request, stages: { sentAt } };
     this.#calls.push(call);
@@ -141,14 +141,14 @@ export class ClusterBuilder {
     this.#add(sentAt);
   }
 
-  /** Like the next two methods, this returns false if the RPC has not come that far. */
+  /** Like `reply` and `lose`, this returns false if the RPC's earlier lines are missing or name other servers. */
   receive(source: LineSource, rpcId: RpcId, stage: 'receivedAt' | 'returnedAt'): boolean {
     const call = this.#callsById.get(rpcId);
     const message = stage === 'receivedAt' ? call?.request : call?.reply;
     if (call === undefined || message?.to !== source.server) return false;
     message.loss = undefined;
     this.#add((call.stages[stage] = observe(source, { type: 'messages', received: message, sent: [] })));
-    this.#lines.get(source.server)!.arrival = { call, stage };
+    this.#progressByServer.get(source.server)!.arrival = { call, stage };
     return true;
   }
 
@@ -157,10 +157,17 @@ export class ClusterBuilder {
     if (call?.stages.receivedAt === undefined || call.rpc.to !== source.server) return false;
     const { id, from, to, type } = call.request;
     Object.assign(call.rpc, reply);
-    call.reply = { id: id + 1, from: to, to: from, type: `${type} reply`, fields, loss: this.#findObstacle(to, from) };
+    call.reply = {
+      id: id + 1,
+      from: to,
+      to: from,
+      type: `${type} reply`,
+      fields,
+      loss: this.#findLossReason(to, from),
+    };
     const sent = [call.reply];
     call.stages.repliedAt = observe(source, { type: 'messages', received: null, sent });
-    this.#takeOverArrival(call, call.stages.repliedAt, sent);
+    this.#mergeArrivalInto(call, call.stages.repliedAt, sent);
     this.#add(call.stages.repliedAt);
     return true;
   }
@@ -169,7 +176,7 @@ export class ClusterBuilder {
   lose(rpcId: RpcId): boolean {
     const call = this.#callsById.get(rpcId);
     const message = call?.stages.receivedAt === undefined ? call?.request : call.reply;
-    if (message !== undefined) message.loss ??= this.#findObstacle(message.from, message.to) ?? LOSS_TEXT.loss;
+    if (message !== undefined) message.loss ??= this.#findLossReason(message.from, message.to) ?? LOSS_TEXT.loss;
     return call !== undefined;
   }
 
@@ -190,20 +197,20 @@ export class ClusterBuilder {
 
   #add(observation: Mutable<Observation>): void {
     this.#observations.push(observation);
-    if (observation.event?.type !== 'save') this.#lines.get(observation.server)!.arrival = null;
+    if (observation.event?.type !== 'save') this.#progressByServer.get(observation.server)!.arrival = null;
   }
 
   /** Shows a message's arrival in the same observation as its effect, if the server did nothing else in between. */
-  #takeOverArrival(call: Call, effect: Mutable<Observation>, sent: readonly ObservedMessage[]): void {
-    const { arrival } = this.#lines.get(effect.server)!;
+  #mergeArrivalInto(call: Call, effect: Mutable<Observation>, sent: readonly ObservedMessage[]): void {
+    const { arrival } = this.#progressByServer.get(effect.server)!;
     if (arrival?.call !== call) return;
     this.#mergedArrivals.add(call.stages[arrival.stage]!);
     call.stages[arrival.stage] = effect;
     effect.event = { type: 'messages', received: arrival.stage === 'receivedAt' ? call.request : call.reply!, sent };
   }
 
-  #findObstacle(from: ServerKey, to: ServerKey): string | undefined {
-    if (!this.#lines.get(to)!.isRunning) return LOSS_TEXT.down;
+  #findLossReason(from: ServerKey, to: ServerKey): string | undefined {
+    if (!this.#progressByServer.get(to)!.isRunning) return LOSS_TEXT.down;
     const areSeparated = this.#sides.some((side) => side.includes(from) !== side.includes(to));
     return areSeparated ? LOSS_TEXT.cut : undefined;
   }

@@ -31,7 +31,7 @@ export function convertIndexes(clusters: readonly Cluster[]): void {
   }
 }
 
-/** A request that starts before index 0 carries the placeholder as its first entry. */
+/** Many logs begin with a placeholder entry at index 0, which a request that starts before index 0 carries too. */
 const withoutPlaceholder = ([first, ...rest]: readonly EntryRun[]): EntryRun[] =>
   first === undefined || first.count === 1 ? rest : [{ ...first, count: first.count - 1 }, ...rest];
 

@@ -80,24 +80,24 @@ export function createEventLineReader(): FormatReader {
   /** A line without a log keeps the previous one. */
   function readLog(previous: ObservedLog | undefined, { fields, get }: Line): ObservedLog | undefined {
     if (fields.log === undefined) return previous;
-    const kept = toInteger(get('logKept')) ?? 0;
-    if (kept <= 0) return logReader.read(fields, previous);
+    const keptEntryCount = toInteger(get('logKept')) ?? 0;
+    if (keptEntryCount <= 0) return logReader.read(fields, previous);
     const added = logReader.read({ ...fields, snapshotIndex: undefined }, undefined);
-    if (previous === undefined || added === undefined || kept > previous.length) return undefined;
+    if (previous === undefined || added === undefined || keptEntryCount > previous.length) return undefined;
     // The arrays can grow in place, unless an earlier log has entries there.
     const extend = <Item>(items: readonly Item[], more: readonly Item[]): Item[] => {
-      const result = items.length === kept ? (items as Item[]) : items.slice(0, kept);
+      const result = items.length === keptEntryCount ? (items as Item[]) : items.slice(0, keptEntryCount);
       for (const item of more) result.push(item);
       return result;
     };
     const commands = previous.commands && added.commands && extend(previous.commands, added.commands);
-    return { ...previous, length: kept + added.length, terms: extend(previous.terms, added.terms), commands };
+    return { ...previous, length: keptEntryCount + added.length, terms: extend(previous.terms, added.terms), commands };
   }
 
   function addState(cluster: ClusterBuilder, line: Line): string | null {
     const { source, fields, get } = line;
     const log = readLog(cluster.logOf(source.server), line);
-    const indexes = (key: string): number[] | undefined => {
+    const readIndexPerServer = (key: string): number[] | undefined => {
       const list = get(key);
       const values = Array.isArray(list) && list.length === cluster.servers.length ? list.map(toInteger) : [undefined];
       return values.every((value) => value !== undefined) ? values : undefined;
@@ -108,8 +108,8 @@ export function createEventLineReader(): FormatReader {
       votedFor: toVote(cluster, fields),
       commitIndex: toInteger(fields.commitIndex),
       log,
-      nextIndex: indexes('nextIndex'),
-      matchIndex: indexes('matchIndex'),
+      nextIndex: readIndexPerServer('nextIndex'),
+      matchIndex: readIndexPerServer('matchIndex'),
     });
     cluster.addState(state, toRpcId(get('rpc')));
     return fields.log !== undefined && log === undefined ? NOTES.malformedLog : null;

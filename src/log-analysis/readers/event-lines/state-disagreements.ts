@@ -17,7 +17,7 @@ export interface Disagreement extends LinePosition {
 interface Tally {
   agreements: number;
   count: number;
-  first?: Disagreement;
+  firstDisagreement?: Disagreement;
 }
 
 /**
@@ -51,7 +51,12 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
         tally.count++;
         if (agrees) tally.agreements++;
         else
-          tally.first ??= { file, line, field: COMPARISONS[comparison].field, text: `${label(server)} ${problem()}` };
+          tally.firstDisagreement ??= {
+            file,
+            line,
+            field: COMPARISONS[comparison].field,
+            text: `${label(server)} ${problem()}`,
+          };
       };
     for (const rpc of rpcs) {
       if (rpc.kind === 'other' || rpc.term === undefined) continue;
@@ -68,8 +73,10 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
       compareAt(rpc.repliedAt!)('vote', votes.includes(rpc.from), problem);
     }
   }
-  const disagreements = [...tallies].flatMap(([comparison, { agreements, count, first }]) =>
-    first !== undefined && (!COMPARISONS[comparison].mustMostlyDisagree || agreements * 2 < count) ? [first] : [],
+  const disagreements = [...tallies].flatMap(([comparison, { agreements, count, firstDisagreement }]) =>
+    firstDisagreement !== undefined && (!COMPARISONS[comparison].mustMostlyDisagree || agreements * 2 < count)
+      ? [firstDisagreement]
+      : [],
   );
   return disagreements.filter((found) => found === disagreements.find(({ field }) => field === found.field));
 }
@@ -102,8 +109,8 @@ function compareRequest(rpc: ObservedRpc, before: ServerState, after: ServerStat
 
 /** A snapshot index that is too high shows only here: the log grows past the end of the request. */
 function compareAppend(rpc: ObservedRpc, states: readonly ServerState[], compare: Compare): void {
-  const change = states.findIndex((state) => state.rpc === rpc);
-  const [before, after] = [states[change - 1]?.log, states[change]?.log];
+  const changedStateIndex = states.findIndex((state) => state.rpc === rpc);
+  const [before, after] = [states[changedStateIndex - 1]?.log, states[changedStateIndex]?.log];
   if (!before || !after || after.snapshotIndex === 0 || lastIndexOf(after) <= lastIndexOf(before)) return;
   const problem = (): string =>
     `appends entries up to index ${coveredIndexOf(rpc)}, but its log then ends at index ${lastIndexOf(after)}`;

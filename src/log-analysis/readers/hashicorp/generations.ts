@@ -24,7 +24,7 @@ const MINUTE = 60_000;
 const MAX_STARTUP_SPREAD = 10 * MINUTE;
 
 /** Sorts a server directly after the founder of its cluster. */
-const JUST_AFTER = 0.001;
+const SORT_KEY_NUDGE = 0.001;
 
 const startOf = ({ incarnations }: DiskLifetime): number => incarnations[0]!.start;
 const endOf = ({ incarnations }: DiskLifetime): number => incarnations.at(-1)!.end;
@@ -64,17 +64,17 @@ function orderIncarnations(incarnations: readonly Incarnation[]): Incarnation[] 
 function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnation[]): DiskLifetime[] {
   const lifetimes: DiskLifetime[] = [];
   let lowestNextTerm = 0;
-  let nextTermBefore = 0;
+  let lowestNextTermOfPreviousDisk = 0;
   let hasState = false;
   for (const incarnation of orderIncarnations(incarnations)) {
     let lifetime = lifetimes.at(-1);
     if (!lifetime || (incarnation.isEmpty && hasState) || incarnation.firstTerm < lowestNextTerm) {
       lifetimes.push((lifetime = { server, incarnations: [], previous: lifetime ?? null, isInNewCluster: false }));
-      [nextTermBefore, lowestNextTerm, hasState] = [lowestNextTerm, 0, false];
+      [lowestNextTermOfPreviousDisk, lowestNextTerm, hasState] = [lowestNextTerm, 0, false];
     }
     lifetime.incarnations.push(incarnation);
     lifetime.isInNewCluster ||=
-      lifetime.previous !== null && (incarnation.isFounder || incarnation.firstTerm < nextTermBefore);
+      lifetime.previous !== null && (incarnation.isFounder || incarnation.firstTerm < lowestNextTermOfPreviousDisk);
     lowestNextTerm = Math.max(lowestNextTerm, incarnation.lowestNextTerm);
     // A server can restart many times while it waits for its first peers.
     hasState ||=
@@ -91,7 +91,7 @@ function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnati
 /** Divides the log of a server that shows no new start of its own at the times when other servers founded a cluster. */
 function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[]): DiskLifetime[] {
   const lifetimes: DiskLifetime[] = [];
-  let next = 0;
+  let nextRebuildIndex = 0;
   for (const incarnation of lifetime.incarnations) {
     const startsAfter = (rebuildTime: number): boolean =>
       incarnation.start >= rebuildTime ||
@@ -99,9 +99,9 @@ function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[
         incarnation.start > rebuildTime - MINUTE &&
         incarnation.end > rebuildTime &&
         !campaignsBefore([incarnation], rebuildTime));
-    const passed = next;
-    while (next < rebuildTimes.length && startsAfter(rebuildTimes[next]!)) next++;
-    if (lifetimes.length === 0 || next > passed)
+    const earlierRebuildIndex = nextRebuildIndex;
+    while (nextRebuildIndex < rebuildTimes.length && startsAfter(rebuildTimes[nextRebuildIndex]!)) nextRebuildIndex++;
+    if (lifetimes.length === 0 || nextRebuildIndex > earlierRebuildIndex)
       lifetimes.push({ ...lifetime, incarnations: [], previous: lifetimes.at(-1) ?? null });
     lifetimes.at(-1)!.incarnations.push(incarnation);
   }
@@ -139,7 +139,7 @@ function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[])
       rebuildTime - startOf(lifetime) < MAX_STARTUP_SPREAD &&
       endOf(lifetime) > rebuildTime &&
       !campaignsBefore(lifetime.incarnations, rebuildTime);
-    sortKeys.set(lifetime, waitsForFounder ? rebuildTime + JUST_AFTER : startOf(lifetime));
+    sortKeys.set(lifetime, waitsForFounder ? rebuildTime + SORT_KEY_NUDGE : startOf(lifetime));
   }
   return [lifetimes.sort((a, b) => sortKeys.get(a)! - sortKeys.get(b)!)];
 }
@@ -173,7 +173,7 @@ function electionFactsOf(lifetime: DiskLifetime): ElectionFact[] {
 }
 
 /** An excerpt of an incident may begin this many milliseconds after the first of two conflicting lines. */
-const MAX_EXCERPT_DELAY = 20_000;
+const MAX_EXCERPT_DELAY_MS = 20_000;
 
 /**
  * Whether the cluster may have been rebuilt between two facts. `rebuildTimes` are the times when a server certainly
@@ -187,7 +187,7 @@ function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: rea
     rebuildTimes[firstWhere(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;
   const { isEmpty, isFounder, boot } = later.lifetime.incarnations[0]!;
   const isNew = isEmpty || (isFounder && boot !== null);
-  return nextRebuild <= later.time || startOf(later.lifetime) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY);
+  return nextRebuild <= later.time || startOf(later.lifetime) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY_MS);
 }
 
 /** A lifetime is only compared with this many of the latest clusters. */
@@ -197,7 +197,7 @@ const MAX_OPEN_GENERATIONS = 8;
 function assignToGenerations(lifetimes: readonly DiskLifetime[]): DiskLifetime[][] {
   const rebuildTimes = rebuildTimesOf(lifetimes).sort((a, b) => a - b);
   const generations: Generation[] = [];
-  const positions = new Map<DiskLifetime | null, number>();
+  const generationIndexes = new Map<DiskLifetime | null, number>();
   for (const lifetime of lifetimes) {
     const facts = electionFactsOf(lifetime);
     const uuids = [
@@ -210,13 +210,16 @@ function assignToGenerations(lifetimes: readonly DiskLifetime[]): DiskLifetime[]
         (fact) =>
           generation.facts.has(fact.key) && mayBeRebuiltBetween(generation.facts.get(fact.key)!, fact, rebuildTimes),
       );
-    const oldest = Math.max(positions.get(lifetime.previous) ?? 0, generations.length - MAX_OPEN_GENERATIONS);
-    let position = generations.length - 1;
-    while (position >= oldest && !fits(generations[position]!)) position--;
-    if (position < oldest)
-      position = generations.push({ lifetimes: [], servers: new Set(), uuids: new Set(), facts: new Map() }) - 1;
-    const generation = generations[position]!;
-    positions.set(lifetime, position);
+    const oldestOpenIndex = Math.max(
+      generationIndexes.get(lifetime.previous) ?? 0,
+      generations.length - MAX_OPEN_GENERATIONS,
+    );
+    let generationIndex = generations.length - 1;
+    while (generationIndex >= oldestOpenIndex && !fits(generations[generationIndex]!)) generationIndex--;
+    if (generationIndex < oldestOpenIndex)
+      generationIndex = generations.push({ lifetimes: [], servers: new Set(), uuids: new Set(), facts: new Map() }) - 1;
+    const generation = generations[generationIndex]!;
+    generationIndexes.set(lifetime, generationIndex);
     generation.lifetimes.push(lifetime);
     generation.servers.add(lifetime.server);
     for (const id of uuids) generation.uuids.add(id);

@@ -26,11 +26,11 @@ export function createDirectory(incarnations: readonly Incarnation[]): Directory
   const names = new Map<ServerReference, string>();
   for (const incarnation of incarnations) {
     for (const [address, { name }] of incarnation.addedServers) names.set(address, name);
-    const own: [string, string][] =
+    const ownPair: [string, string][] =
       incarnation.id !== null && incarnation.address !== null && incarnation.id !== incarnation.address
         ? [[incarnation.id, incarnation.address]]
         : [];
-    for (const [id, address] of [...incarnation.addressById, ...own]) {
+    for (const [id, address] of [...incarnation.addressById, ...ownPair]) {
       addressById.set(id, address);
       idByAddress.set(address, id);
     }
@@ -62,8 +62,10 @@ export function findOwnAddress({
   isFromMixedLog,
 }: Incarnation): string | null {
   if (address !== null || boot === null || isFromMixedLog) return address;
-  const [first] = addedServers;
-  return first && `${firstGossipName}.`.startsWith(`${first[1].name}.`) ? first[0] : null;
+  const [firstAdded] = addedServers;
+  if (firstAdded === undefined) return null;
+  const [addedAddress, { name }] = firstAdded;
+  return `${firstGossipName}.`.startsWith(`${name}.`) ? addedAddress : null;
 }
 
 /** A server that campaigns is a voter, so it is the only member that its own lines don't mention as a peer. */
@@ -143,12 +145,12 @@ export function identifyWriters(
     const { folder, stem } = nameSource(incarnation, fileNames);
     const keys = [...(keysByPath.get(folder + stem) ?? [])];
     const previous = incarnations[index - 1];
-    const copied = campaignTimesOf(incarnation)
+    const writerOfOriginal = campaignTimesOf(incarnation)
       .map((time) => writersByCampaign.get(time))
       .find(Boolean);
     if (previous?.source === incarnation.source && !incarnation.followsGap)
       writers.set(incarnation, writers.get(previous)!);
-    else if (copied) writers.set(incarnation, copied);
+    else if (writerOfOriginal) writers.set(incarnation, writerOfOriginal);
     else if (keys.length === 1) writers.set(incarnation, { key: keys[0]!, isIdentified: true });
     else {
       const name = foldersByStem.get(stem)!.size > 1 ? folder + stem : stem;

@@ -16,9 +16,11 @@ export interface Incarnation {
   events: SourceLine<RaftEvent>[];
   /** The first line of the process's start, if the source has one. */
   boot: SourceLine | null;
-  /** Whether it started without Raft state, with a configuration from peers.json, or as a founder of a cluster. */
+  /** Whether it started without Raft state. */
   isEmpty: boolean;
+  /** Whether an operator forced its configuration with peers.json. */
   isForced: boolean;
+  /** Whether it bootstrapped a cluster, or campaigned in a cluster's first election. */
   isFounder: boolean;
   /** Whether its lines were picked out of a log in which servers cannot be told apart by their prefixes. */
   isFromMixedLog: boolean;
@@ -28,21 +30,23 @@ export interface Incarnation {
   id: string | null;
   address: string | null;
   name: string | null;
+  /** The first server that it saw joining the gossip pool. After a start, that is the server itself. */
   firstGossipName: string | null;
   readonly addressById: Map<string, string>;
+  /** By address: the servers that Consul or Nomad announced. */
   readonly addedServers: Map<string, { readonly name: string; readonly region: string }>;
   readonly peers: Set<ServerReference>;
   /** The lowest term for which it campaigned. */
   firstTerm: Term;
   /** A later campaign of the same server is for this term or a higher one. */
   lowestNextTerm: Term;
-  /** In milliseconds, or NaN if the lines have no times. */
+  /** The times of its first and last line in milliseconds, or NaN if the lines have no times. */
   start: number;
   end: number;
 }
 
 /** Goroutines print slightly out of order, so the time must go back by more milliseconds than this. */
-const MAX_TIME_DISORDER = 2000;
+const MAX_TIME_DISORDER_MS = 2000;
 
 /** The first election is in term 2, because the initial configuration has term 1. */
 const FIRST_ELECTION_TERM = 2;
@@ -64,7 +68,8 @@ export const campaignTermIn = (statement: ParsedLine): Term | null =>
 
 const isStart = ({ type }: ParsedLine): boolean => type === 'boot' || type === 'start';
 
-const goesBack = (time: number | null, latest: number): boolean => time !== null && time < latest - MAX_TIME_DISORDER;
+const goesBack = (time: number | null, latest: number): boolean =>
+  time !== null && time < latest - MAX_TIME_DISORDER_MS;
 
 /** Whether the writer's address changes without a restart or a jump back in time in between. */
 function hasInterleavedServers(entries: readonly SourceLine[]): boolean {
@@ -220,7 +225,7 @@ function divideIntoIncarnations(
       (lastEvent === 'candidate' || lastEvent === 'vote' || lastEvent === 'preVoteWon');
     const hasLowerTerm =
       (campaignTermIn(statement) ?? Infinity) < incarnation.lowestNextTerm &&
-      !(continuesCampaign && !(time! - incarnation.end > MAX_TIME_DISORDER));
+      !(continuesCampaign && !(time! - incarnation.end > MAX_TIME_DISORDER_MS));
     const isEmpty = statement.type === 'bootstrap' || (statement.type === 'logMismatch' && statement.isEmpty);
     const hasLostState = isEmpty && showsState(incarnation);
     if (followsGap || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {

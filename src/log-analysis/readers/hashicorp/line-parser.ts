@@ -80,11 +80,11 @@ function parseTextLine(text: string, start: string, position: number): ParsedLin
   const isWholeMessage = rest === '' || rest === ':' || rest.startsWith(': ');
   const statement =
     parse && isWholeMessage ? parse(toFields((name) => readTextField(rest, name))) : parseSentence(start, rest);
-  const isLogged =
+  const looksLikeLogMessage =
     BEFORE_MESSAGE.test(prefix.slice(-BEFORE_MESSAGE_LENGTH)) ||
     (prefix === '' && start.length >= MIN_UNMISTAKABLE_LENGTH) ||
     (statement?.type === 'boot' && !parse);
-  return isLogged ? statement : null;
+  return looksLikeLogMessage ? statement : null;
 }
 
 /** Replaces every string by a copy that doesn't keep the whole line in memory. */
@@ -102,7 +102,7 @@ export function parseLine(text: string, intern: Interner): ParsedLine | null {
   // A Consul client also logs new leaders, but it is not a Raft server.
   if (match === null || text.includes('agent.client')) return null;
   if (match[0] === BOOTSTRAP_CONFLICT) return { type: 'bootstrapConflict' };
-  // The error is in many messages. After an RPC error, it is about another server.
+  // Many messages contain "No cluster leader". As part of an RPC error, it is about another server.
   if (match[0] === NO_LEADER) return /rpc error/i.test(text) ? null : { type: 'noLeader' };
   const statement =
     text.includes('":') && /"(?:@message|msg)":/.test(text)

@@ -23,7 +23,7 @@ type Facts = Pick<Observation, 'term' | 'role' | 'mayBeUnsaved' | 'event'>;
  * In older versions, a win has no term. Within the shortest usual election timeout, it must belong to the latest
  * campaign. After that time, the lines of a later campaign could be missing.
  */
-const SHORTEST_ELECTION_TIMEOUT = 1000;
+const SHORTEST_ELECTION_TIMEOUT_MS = 1000;
 
 /** A follower that hears from no leader times out within this many milliseconds. */
 const LONGEST_HEARTBEAT_TIMEOUT = 30_000;
@@ -90,8 +90,9 @@ class ServerObserver {
   private readonly server: ServerKey;
   /** The latest line that shows the term of the campaign in progress. */
   private campaign: { readonly term: Term; readonly time: number | null } | null = null;
-  private shortestTimeout = SHORTEST_ELECTION_TIMEOUT;
-  private state: 'won' | 'leading' | 'other' = 'other';
+  private shortestTimeout = SHORTEST_ELECTION_TIMEOUT_MS;
+  /** A win takes two lines: "election won" (`won`), and then "entering leader state" (`leading`). */
+  private winStage: 'won' | 'leading' | 'other' = 'other';
   private showsRole = false;
   /** Whether it has said that it has no leader, since its role changed. */
   private isWaitingForLeader = false;
@@ -159,11 +160,11 @@ class ServerObserver {
           entry,
           incarnation.isFromMixedLog && statement.term !== this.campaign?.term ? null : statement.term,
         );
-        this.state = 'won';
+        this.winStage = 'won';
         return;
       case 'leader':
-        if (this.state !== 'won' || this.campaign !== null) this.addWin(entry, null);
-        this.state = 'leading';
+        if (this.winStage !== 'won' || this.campaign !== null) this.addWin(entry, null);
+        this.winStage = 'leading';
         return;
       case 'timeout': {
         const duration = this.timeSinceCampaign(time);
@@ -215,7 +216,7 @@ class ServerObserver {
         // The leader isn't added to the servers, because it may be a writer that has another key.
         const leader =
           statement.leader === null ? undefined : run.context.directory.resolve(incarnation, statement.leader);
-        return this.addOnce(entry, `${candidate} ${reason}`, {
+        return this.addUnlessRepeated(entry, `${candidate} ${reason}`, {
           type: 'rejection',
           voter: server,
           candidate,
@@ -225,14 +226,19 @@ class ServerObserver {
       }
       case 'unknownToPeer': {
         const voter = run.resolve(incarnation, statement.peer);
-        return this.addOnce(entry, voter, { type: 'rejection', voter, candidate: server, reason: 'notMember' });
+        return this.addUnlessRepeated(entry, voter, {
+          type: 'rejection',
+          voter,
+          candidate: server,
+          reason: 'notMember',
+        });
       }
       case 'contactLost': {
         const { error, source } = statement;
         if (source === 'leaseCheck' || (source === 'replication' && this.isLeading === null)) this.addLeading(entry);
         const peer = run.resolve(incarnation, statement.peer);
         this.unreachablePeers.add(peer);
-        return this.addOnce(entry, `${peer} ${error}`, { type: 'contactLost', peer, error });
+        return this.addUnlessRepeated(entry, `${peer} ${error}`, { type: 'contactLost', peer, error });
       }
       case 'replicating': {
         if (this.isLeading === null) this.addLeading(entry);
@@ -254,7 +260,7 @@ class ServerObserver {
           : this.add(entry, { event: { type: 'leaderLost', leader: server } });
       case 'logMismatch':
         if (this.isWaitingForLeader) this.add(entry, { event: { type: 'leaderHeard' } });
-        else this.addOnce(entry, '', { type: 'leaderHeard' });
+        else this.addUnlessRepeated(entry, '', { type: 'leaderHeard' });
         this.isWaitingForLeader = false;
         return;
       case 'removed':
@@ -264,11 +270,11 @@ class ServerObserver {
       case 'cannotCampaign':
       case 'noLeader':
         this.isWaitingForLeader = true;
-        return this.addOnce(entry, '', statement);
+        return this.addUnlessRepeated(entry, '', statement);
       case 'bootstrapConflict':
       case 'connectionRejected':
       case 'storageFailure':
-        return this.addOnce(entry, '', statement);
+        return this.addUnlessRepeated(entry, '', statement);
     }
   }
 
@@ -285,13 +291,13 @@ class ServerObserver {
     if (this.isLeading !== true) this.add(entry, { event: { type: 'leading' } });
   }
 
-  private addOnce(entry: SourceLine, detail: string, event: ObservedEvent): void {
+  private addUnlessRepeated(entry: SourceLine, detail: string, event: ObservedEvent): void {
     if (this.repeats.accepts(`${event.type} ${detail}`, entry.time)) this.add(entry, { event });
   }
 
   private endRole(): void {
     this.campaign = null;
-    this.state = 'other';
+    this.winStage = 'other';
     this.isWaitingForLeader = false;
     this.repeats.clear();
   }
@@ -306,10 +312,11 @@ class ServerObserver {
   private addWin(entry: SourceLine, loggedTerm: Term | null): void {
     const elapsed = this.timeSinceCampaign(entry.time);
     const isRecent =
-      elapsed === null || elapsed.milliseconds <= (elapsed.isExact ? this.shortestTimeout : SHORTEST_ELECTION_TIMEOUT);
+      elapsed === null ||
+      elapsed.milliseconds <= (elapsed.isExact ? this.shortestTimeout : SHORTEST_ELECTION_TIMEOUT_MS);
     const term = loggedTerm ?? (isRecent ? this.campaign?.term : undefined);
     // Without a term, only a change of role shows that this is another leadership.
-    if (this.state !== 'other' && term === undefined) this.add(entry, { role: 'candidate' });
+    if (this.winStage !== 'other' && term === undefined) this.add(entry, { role: 'candidate' });
     if (loggedTerm === null && !elapsed?.isExact) this.run.uncertainWins.push(this.run.observations.length);
     this.endRole();
     this.add(entry, { role: 'leader', term });

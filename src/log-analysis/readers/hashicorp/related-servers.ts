@@ -23,6 +23,7 @@ function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): s
 }
 
 function groupByMentions(incarnations: readonly Incarnation[], fileNames: readonly string[]): Incarnation[][] {
+  // A union-find structure: incarnations with the same root are in one group.
   const parents = incarnations.map((_, index) => index);
   function rootOf(index: number): number {
     let root = index;

@@ -20,6 +20,7 @@ export type RaftEvent =
   | { readonly type: 'leader'; readonly address: string | null }
   | { readonly type: 'preVoteWon'; readonly term: Term }
   | { readonly type: 'electionWon'; readonly term: Term | null; readonly isOnlyVoter: boolean }
+  /** The writer, a candidate, counted the vote of `peer`. `isFirst` means that its tally is now 1. */
   | { readonly type: 'vote'; readonly peer: ServerReference; readonly term: Term; readonly isFirst: boolean }
   | {
       readonly type: 'voteRejected';

@@ -6,27 +6,32 @@ import type { StateLine } from './state-line.ts';
 /** Makes each vote in a run name a server the way that the server names itself, or nobody. */
 export function resolveVotes(lines: readonly StateLine[]): void {
   const servers = new Set<ServerKey>();
-  const ownVotes = new Map<ServerKey, ServerKey>();
+  const candidatesByOwnVote = new Map<ServerKey, ServerKey>();
   let hasVoteForNobody = false;
-  let startsWithZero = false;
+  let hasVoteZeroInTermZero = false;
   for (const { server, term, role, votedFor } of lines) {
     servers.add(server);
     hasVoteForNobody ||= votedFor === null;
-    startsWithZero ||= term === 0 && votedFor === '0';
-    if (typeof votedFor === 'string' && (role === 'leader' || role === 'candidate') && !ownVotes.has(votedFor))
-      ownVotes.set(votedFor, server);
+    hasVoteZeroInTermZero ||= term === 0 && votedFor === '0';
+    if (
+      typeof votedFor === 'string' &&
+      (role === 'leader' || role === 'candidate') &&
+      !candidatesByOwnVote.has(votedFor)
+    )
+      candidatesByOwnVote.set(votedFor, server);
   }
   // Candidates vote for themselves. If none seems to, votes use other names, such as 1 for the server "S1".
-  const usesOtherNames = ownVotes.size > 0 && !lines.some(({ server, votedFor }) => votedFor === server);
-  const canTranslate = [...ownVotes.keys()].every((name) => !servers.has(name));
+  const usesOtherNames = candidatesByOwnVote.size > 0 && !lines.some(({ server, votedFor }) => votedFor === server);
+  const canTranslate = [...candidatesByOwnVote.keys()].every((name) => !servers.has(name));
   // 0 can be a server whose lines are missing, if another value means nobody or if no candidate's lines are there.
-  const isZeroAServer = servers.has('0') || (!startsWithZero && (hasVoteForNobody || ownVotes.size === 0));
+  const isZeroAServer =
+    servers.has('0') || (!hasVoteZeroInTermZero && (hasVoteForNobody || candidatesByOwnVote.size === 0));
 
   for (const line of lines) {
     const { votedFor, term } = line;
     if (typeof votedFor !== 'string') continue;
     if (term === 0) line.votedFor = null;
-    else if (usesOtherNames) line.votedFor = canTranslate ? ownVotes.get(votedFor) : undefined;
+    else if (usesOtherNames) line.votedFor = canTranslate ? candidatesByOwnVote.get(votedFor) : undefined;
     else if (votedFor === '0' && !isZeroAServer) line.votedFor = hasVoteForNobody ? undefined : null;
   }
 }

@@ -41,30 +41,30 @@ export const fieldNamed = (key: string): FieldName | null => FIELDS_BY_NAME.get(
  */
 export function createFieldReader(): (object: PrintedObject) => Fields | null {
   let knownKeys: readonly string[] = [];
-  let at = findPositions(knownKeys);
+  let positionOf = findPositions(knownKeys);
   return ({ keys, values }) => {
     let isKnown = keys.length === knownKeys.length;
     for (let i = 0; isKnown && i < keys.length; i++) isKnown = keys[i] === knownKeys[i];
-    if (!isKnown) at = findPositions((knownKeys = keys));
+    if (!isKnown) positionOf = findPositions((knownKeys = keys));
     // A literal is several times faster than a loop over the fields.
     return (
-      at && {
-        server: values[at.server],
-        term: values[at.term],
-        role: values[at.role],
-        time: values[at.time],
-        votedFor: values[at.votedFor],
-        commitIndex: values[at.commitIndex],
-        lastApplied: values[at.lastApplied],
-        log: values[at.log],
-        commands: values[at.commands],
-        snapshotIndex: values[at.snapshotIndex],
-        snapshotTerm: values[at.snapshotTerm],
-        persisted: values[at.persisted],
-        run: values[at.run],
-        group: values[at.group],
-        index: values[at.index],
-        command: values[at.command],
+      positionOf && {
+        server: values[positionOf.server],
+        term: values[positionOf.term],
+        role: values[positionOf.role],
+        time: values[positionOf.time],
+        votedFor: values[positionOf.votedFor],
+        commitIndex: values[positionOf.commitIndex],
+        lastApplied: values[positionOf.lastApplied],
+        log: values[positionOf.log],
+        commands: values[positionOf.commands],
+        snapshotIndex: values[positionOf.snapshotIndex],
+        snapshotTerm: values[positionOf.snapshotTerm],
+        persisted: values[positionOf.persisted],
+        run: values[positionOf.run],
+        group: values[positionOf.group],
+        index: values[positionOf.index],
+        command: values[positionOf.command],
       }
     );
   };

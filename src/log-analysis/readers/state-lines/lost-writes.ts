@@ -3,11 +3,11 @@
  * the change is on disk, so the checks must not take those lines as proof.
  */
 import type { ServerKey } from '../../observation.ts';
-import { keepsLog, logEndOf } from './runs/restart-signs.ts';
+import { keepsLog, lastLogIndexOf } from './runs/restart-signs.ts';
 import type { StateLine } from './state-line.ts';
 
 /** A server that keeps printing for longer than this after a change, in milliseconds or lines, must have persisted it. */
-const MAX_WRITE_TIME = 250;
+const MAX_WRITE_TIME_MS = 250;
 const MAX_LOST_LINES = 32;
 const MAX_LOST_LINES_WITHOUT_TIMES = 2;
 
@@ -40,9 +40,9 @@ function findLostLines(recent: readonly StateLine[], restart: StateLine): readon
   const isRecent =
     first.time === null || last.time === null
       ? lostLines.length <= MAX_LOST_LINES_WITHOUT_TIMES
-      : last.time - first.time <= MAX_WRITE_TIME;
+      : last.time - first.time <= MAX_WRITE_TIME_MS;
   // A leader's term was on disk before it asked for votes. Forgetting a commit is not excused either.
-  const highestKeptIndex = restart.log === undefined && restart.term > 0 ? Infinity : logEndOf(restart);
+  const highestKeptIndex = restart.log === undefined && restart.term > 0 ? Infinity : lastLogIndexOf(restart);
   const mustHaveBeenSaved = lostLines.some(
     (line) => (line.role === 'leader' && line.term > restart.term) || line.commitIndex! > highestKeptIndex,
   );
@@ -53,4 +53,4 @@ const keepsVoteAndLog = (earlier: StateLine, later: StateLine): boolean =>
   earlier.votedFor === later.votedFor && keepsLog(earlier, later);
 
 const hasSamePersistentState = (a: StateLine, b: StateLine): boolean =>
-  a.term === b.term && logEndOf(a) === logEndOf(b) && keepsVoteAndLog(a, b);
+  a.term === b.term && lastLogIndexOf(a) === lastLogIndexOf(b) && keepsVoteAndLog(a, b);

@@ -130,13 +130,13 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
       }
       const start = LINE_START.lastIndex - 1;
       // `Raft { id: 1 }` is how languages print any struct named Raft, so without quotes the word must be in capitals.
-      const isCertain = match[0].startsWith('RAFT');
-      if (!isCertain && !/["']/.test(text.slice(start, start + 3))) continue;
+      const hasUppercaseMarker = match[0].startsWith('RAFT');
+      if (!hasUppercaseMarker && !/["']/.test(text.slice(start, start + 3))) continue;
       const parsed = parsePrintedObject(text, start);
       const fields = parsed && readFields(parsed.object);
       const textSincePreviousState = end === 0 ? null : text.slice(end, match.index);
       const problem = fields === null ? NOTES.malformed : addState(fields, logLine, textSincePreviousState);
-      if (problem !== null && !isCertain && fields?.role === undefined) continue;
+      if (problem !== null && !hasUppercaseMarker && fields?.role === undefined) continue;
       if (problem !== null) addNote(problem, logLine.file, logLine.line);
       hasStateLine = true;
       LINE_START.lastIndex = end = parsed?.end ?? start;

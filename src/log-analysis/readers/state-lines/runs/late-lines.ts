@@ -2,7 +2,7 @@
 import { endOf } from '../../../observed-log.ts';
 import type { ServerKey } from '../../../observation.ts';
 import type { StateLine } from '../state-line.ts';
-import { findRestartSign, isEarlyState, keepsLog, logEndOf, MAX_LOOKAHEAD } from './restart-signs.ts';
+import { findRestartSign, isEarlyState, keepsLog, lastLogIndexOf, MAX_LOOKAHEAD } from './restart-signs.ts';
 
 /** How far a run has come, according to its lines so far. */
 export interface RunProgress {
@@ -37,15 +37,20 @@ export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilte
   const oldServers = new Map<ServerKey, OldServer[]>();
 
   /** Whether the server's name soon appears with a state that fits the current run again. */
-  function returnsToRun(own: StateLine | undefined, skipsTerm: boolean, position: number, end: number): boolean {
-    let late = lines[position]!;
+  function returnsToRun(
+    lastLineInRun: StateLine | undefined,
+    skipsTerm: boolean,
+    position: number,
+    end: number,
+  ): boolean {
+    let lateLine = lines[position]!;
     for (let i = position + 1; i < Math.min(end, position + MAX_LOOKAHEAD); i++) {
       const next = lines[i]!;
-      if (next.server !== late.server) continue;
-      if (followsDirectly(late, next)) late = next;
-      else if (findRestartSign(late, next) === null) return false;
-      else if (own === undefined) return next.term === 0 || (skipsTerm && isEarlyState(next));
-      else return next.term > 0 && findRestartSign(own, next) === null;
+      if (next.server !== lateLine.server) continue;
+      if (followsDirectly(lateLine, next)) lateLine = next;
+      else if (findRestartSign(lateLine, next) === null) return false;
+      else if (lastLineInRun === undefined) return next.term === 0 || (skipsTerm && isEarlyState(next));
+      else return next.term > 0 && findRestartSign(lastLineInRun, next) === null;
     }
     return false;
   }
@@ -60,21 +65,25 @@ export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilte
 
     isLate({ lastLines, highestTerm, highestIndex }, position, end) {
       const line = lines[position]!;
-      if (line.term <= highestTerm && logEndOf(line) <= highestIndex) return false;
-      const old = oldServers.get(line.server)?.find(({ lastLine }) => followsDirectly(lastLine, line));
-      if (old === undefined) return false;
-      const own = lastLines.get(line.server);
+      if (line.term <= highestTerm && lastLogIndexOf(line) <= highestIndex) return false;
+      const oldServer = oldServers.get(line.server)?.find(({ lastLine }) => followsDirectly(lastLine, line));
+      if (oldServer === undefined) return false;
+      const lastLineInRun = lastLines.get(line.server);
       const skipsTerm = line.term > highestTerm + 1;
-      if (own !== undefined && !skipsTerm && (followsDirectly(own, line) || line.role === 'candidate')) {
+      if (
+        lastLineInRun !== undefined &&
+        !skipsTerm &&
+        (followsDirectly(lastLineInRun, line) || line.role === 'candidate')
+      ) {
         // A new entry or a new term is normal progress, but not both at the same time.
-        if (line.term === own.term || logEndOf(line) <= highestIndex) return false;
+        if (line.term === lastLineInRun.term || lastLogIndexOf(line) <= highestIndex) return false;
       }
       const hasForeignLog = skipsTerm && line.log !== undefined && (endOf(line.log)?.term ?? 0) > highestTerm;
       const isLate =
-        (old.isStillPrinting && skipsTerm) ||
-        (hasForeignLog && own !== undefined && logEndOf(line) === logEndOf(old.lastLine)) ||
-        returnsToRun(own, skipsTerm, position, end);
-      if (isLate) Object.assign(old, { lastLine: line, isStillPrinting: true });
+        (oldServer.isStillPrinting && skipsTerm) ||
+        (hasForeignLog && lastLineInRun !== undefined && lastLogIndexOf(line) === lastLogIndexOf(oldServer.lastLine)) ||
+        returnsToRun(lastLineInRun, skipsTerm, position, end);
+      if (isLate) Object.assign(oldServer, { lastLine: line, isStillPrinting: true });
       return isLate;
     },
   };

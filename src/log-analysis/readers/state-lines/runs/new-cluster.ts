@@ -14,6 +14,7 @@ import {
   MAX_LOOKAHEAD,
 } from './restart-signs.ts';
 
+/** What a server does after the first restart sign. A server that `joins` has no earlier line. */
 type Behavior = 'startsOver' | 'continues' | 'unclear' | 'joins';
 
 /** While a cluster starts, it and the old cluster may print this many lines that are past term 0. */
@@ -40,24 +41,24 @@ export function startsNewCluster(
 
   for (let position = start; position < Math.min(end, start + MAX_LOOKAHEAD); position++) {
     const line = lines[position]!;
-    const old = lastLines.get(line.server);
-    const previous = latestLines.get(line.server) ?? old;
-    const sign = previous === undefined ? null : findRestartSign(previous, line);
-    if (sign !== null && isBeforeLoading(previous!, lines, position)) continue;
+    const lineBeforeStart = lastLines.get(line.server);
+    const previous = latestLines.get(line.server) ?? lineBeforeStart;
+    const restartSign = previous === undefined ? null : findRestartSign(previous, line);
+    if (restartSign !== null && isBeforeLoading(previous!, lines, position)) continue;
     let behavior = behaviors.get(line.server);
-    const isNew = behavior === 'startsOver' || behavior === 'joins';
-    const isPastStart = ordinaryLineCount > MAX_STARTUP_LINES;
+    const isInNewCluster = behavior === 'startsOver' || behavior === 'joins';
+    const isPastStartup = ordinaryLineCount > MAX_STARTUP_LINES;
     // A second restart, or one long after the start, is a separate event.
-    if (sign === 'clear' && (isNew || isPastStart)) break;
-    if (sign === null && line.term > 0) ordinaryLineCount++;
-    if (sign !== null && !isNew && !(behavior === 'continues' && isPastStart)) {
+    if (restartSign === 'clear' && (isInNewCluster || isPastStartup)) break;
+    if (restartSign === null && line.term > 0) ordinaryLineCount++;
+    if (restartSign !== null && !isInNewCluster && !(behavior === 'continues' && isPastStartup)) {
       behavior = 'startsOver';
-      hasMoreThanChangedVotes ||= sign !== 'sameTerm' || campaignsAgain(previous!, line);
-    } else if (old === undefined) behavior ??= line.term === 0 || line === first ? 'joins' : 'unclear';
-    else behavior ??= judgeWithoutSign(old, line, first, beforeFirst);
+      hasMoreThanChangedVotes ||= restartSign !== 'sameTerm' || campaignsAgain(previous!, line);
+    } else if (lineBeforeStart === undefined) behavior ??= line.term === 0 || line === first ? 'joins' : 'unclear';
+    else behavior ??= judgeWithoutSign(lineBeforeStart, line, first, beforeFirst);
 
     // The first server has only joined the old cluster.
-    if (beforeFirst === undefined && (behavior === 'continues' || (sign !== null && clockWentBack(first, line))))
+    if (beforeFirst === undefined && (behavior === 'continues' || (restartSign !== null && clockWentBack(first, line))))
       return false;
     behaviors.set(line.server, behavior!);
     latestLines.set(line.server, line);
@@ -78,16 +79,30 @@ export function startsNewCluster(
   return firstSign === 'clear' || campaignsAlone || (joining > 0 && hasMoreThanChangedVotes) || joining > 1;
 }
 
-/** `line` and `old` are one server's lines after and before the start. `first` and `beforeFirst` are the first server's. */
-function judgeWithoutSign(old: StateLine, line: StateLine, first: StateLine, beforeFirst?: StateLine): Behavior {
+/**
+ * `lineBeforeStart` and `line` are one server's lines around the possible start of a new cluster. `beforeFirst` and
+ * `first` are those of the server whose line suggested that start.
+ */
+function judgeWithoutSign(
+  lineBeforeStart: StateLine,
+  line: StateLine,
+  first: StateLine,
+  beforeFirst?: StateLine,
+): Behavior {
   const repeatsFirstElection = first.role === 'candidate' && first.term === 1 && line.term === 1;
-  if (repeatsFirstElection && old.role === 'leader' && line.role === 'follower') return 'startsOver';
+  if (repeatsFirstElection && lineBeforeStart.role === 'leader' && line.role === 'follower') return 'startsOver';
   const hasClockRestarted = beforeFirst !== undefined && clockWentBack(beforeFirst, first);
   // In a new cluster, this candidate would have printed term 0 again, like the first server.
-  const isFromOldStart = old.term === 0 && old.file === beforeFirst?.file && old.line < beforeFirst.line;
+  const isFromOldStart =
+    lineBeforeStart.term === 0 && lineBeforeStart.file === beforeFirst?.file && lineBeforeStart.line < beforeFirst.line;
   if (isFromOldStart && first.term === 0 && line.role === 'candidate' && !hasClockRestarted) return 'continues';
-  if (old.term === 0 || !keepsLog(old, line) || (hasClockRestarted && clockWentBack(old, line))) return 'unclear';
+  if (
+    lineBeforeStart.term === 0 ||
+    !keepsLog(lineBeforeStart, line) ||
+    (hasClockRestarted && clockWentBack(lineBeforeStart, line))
+  )
+    return 'unclear';
   const keepsClock = hasClockRestarted && !clockWentBack(beforeFirst, line);
-  const keepsLeading = line.role === 'leader' && line.term === old.term;
+  const keepsLeading = line.role === 'leader' && line.term === lineBeforeStart.term;
   return keepsClock || keepsLeading || !isEarlyState(line) ? 'continues' : 'unclear';
 }

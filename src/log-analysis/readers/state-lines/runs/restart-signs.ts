@@ -10,11 +10,11 @@ export const MAX_LOOKAHEAD = 500;
 const MAX_LOADING_TIME = 20;
 const MAX_LOADING_LINES = 4;
 
-export const logEndOf = ({ log }: StateLine): number => (log === undefined ? 0 : lastIndexOf(log));
+export const lastLogIndexOf = ({ log }: StateLine): number => (log === undefined ? 0 : lastIndexOf(log));
 
 /** Whether the line could be one of the first of a cluster. */
 export const isEarlyState = (line: StateLine): boolean =>
-  line.term <= 1 && logEndOf(line) === 0 && (line.commitIndex ?? 0) === 0;
+  line.term <= 1 && lastLogIndexOf(line) === 0 && (line.commitIndex ?? 0) === 0;
 
 export const clockWentBack = (earlier: StateLine, later: StateLine): boolean =>
   earlier.time !== null && later.time !== null && later.time < earlier.time;
@@ -38,7 +38,7 @@ export function keepsLog(earlier: StateLine, later: StateLine): boolean {
 export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' | 'likely' | 'sameTerm' | null {
   // A server that has forgotten only its term still has entries or a vote, which a new server can't have.
   const keepsVote = typeof later.votedFor === 'string' && later.votedFor !== '0' && later.votedFor === earlier.votedFor;
-  if (later.term === 0 && earlier.term > 0 && (keepsVote || (logEndOf(later) > 0 && keepsLog(earlier, later))))
+  if (later.term === 0 && earlier.term > 0 && (keepsVote || (lastLogIndexOf(later) > 0 && keepsLog(earlier, later))))
     return null;
   const termFell = later.term < earlier.term;
   const isLogKept = keepsLog(earlier, later);
@@ -48,10 +48,10 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   }
   if (earlier.mayBeUnsaved === true) return null;
   if (termFell) {
-    if (isLogKept && logEndOf(earlier) > 0 && logEndOf(later) > 0 && later.term > 1) return null;
+    if (isLogKept && lastLogIndexOf(earlier) > 0 && lastLogIndexOf(later) > 0 && later.term > 1) return null;
     return later.term === 0 || !isLogKept || (later.term === 1 && later.role !== 'follower') ? 'clear' : 'likely';
   }
-  const isLogGone = !isLogKept && logEndOf(later) === 0;
+  const isLogGone = !isLogKept && lastLogIndexOf(later) === 0;
   if (isLogGone && later.term === 1 && campaignsAgain(earlier, later)) return 'clear';
   if (isLogGone && (later.term === 1 || later.term > earlier.term)) return 'likely';
   if (later.term !== 1 || earlier.term !== 1) return null;

@@ -7,7 +7,7 @@ import { clockWentBack, findRestartSign } from './restart-signs.ts';
 import { type LineSource, type RunLines, type SourceRun, splitSource } from './split-source.ts';
 
 /** The servers of one test start within this many milliseconds. */
-const MAX_START_DELAY = 100;
+const MAX_START_DELAY_MS = 100;
 
 const UNPAIRED_NOTE =
   'The files hold different numbers of runs, and it is unclear which belong together, so some servers were checked by themselves. Add a "run" field with a name for each test.';
@@ -32,10 +32,13 @@ export function joinServerFiles(sources: readonly LineSource[], addNote: AddNote
 
 function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
   const mostRuns = files.reduce((most, runs) => (runs.length > most.length ? runs : most));
-  const complete = files.filter((runs) => runs.length === mostRuns.length);
-  const incomplete = files.filter((runs) => runs.length < mostRuns.length);
+  const filesWithAllRuns = files.filter((runs) => runs.length === mostRuns.length);
+  const filesWithFewerRuns = files.filter((runs) => runs.length < mostRuns.length);
 
-  if (incomplete.length > 0 && !files.some((runs) => runs.slice(1).some(({ isAfterMarker }) => isAfterMarker))) {
+  if (
+    filesWithFewerRuns.length > 0 &&
+    !files.some((runs) => runs.slice(1).some(({ isAfterMarker }) => isAfterMarker))
+  ) {
     if (isOneRun(files)) return [joinRuns(files.flat())];
     if (files.every((runs) => sharesClock(runs, mostRuns))) {
       const { title, lines } = joinRuns(files.flat());
@@ -45,10 +48,11 @@ function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
     }
   }
   // If first lines are missing, a run can go unnoticed, so equal numbers of runs could be a coincidence.
-  const canPair = incomplete.length === 0 || complete.flat().every(({ lines }) => lines[0]!.term === 0);
-  for (const [firstRun] of incomplete) addNote(UNPAIRED_NOTE, firstRun!.lines[0]!.file, firstRun!.lines[0]!.line);
+  const canPair = filesWithFewerRuns.length === 0 || filesWithAllRuns.flat().every(({ lines }) => lines[0]!.term === 0);
+  for (const [firstRun] of filesWithFewerRuns)
+    addNote(UNPAIRED_NOTE, firstRun!.lines[0]!.file, firstRun!.lines[0]!.line);
   return canPair
-    ? [...mostRuns.map((_, i) => joinRuns(complete.map((runs) => runs[i]!))), ...incomplete.flat()]
+    ? [...mostRuns.map((_, i) => joinRuns(filesWithAllRuns.map((runs) => runs[i]!))), ...filesWithFewerRuns.flat()]
     : files.flat();
 }
 
@@ -86,8 +90,8 @@ function sharesClock(runs: FileRuns, reference: FileRuns): boolean {
   const referenceStarts = reference.map((run) => run.lines[0]!.time ?? 0);
   let position = 0;
   const matches = runs.filter(({ lines: [first] }) => {
-    while (referenceStarts[position]! < first!.time! - MAX_START_DELAY) position++;
-    return referenceStarts[position]! <= first!.time! + MAX_START_DELAY;
+    while (referenceStarts[position]! < first!.time! - MAX_START_DELAY_MS) position++;
+    return referenceStarts[position]! <= first!.time! + MAX_START_DELAY_MS;
   });
   return matches.length * 2 >= runs.length;
 }

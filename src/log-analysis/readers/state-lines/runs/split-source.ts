@@ -3,7 +3,7 @@ import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
 import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
 import { startsNewCluster } from './new-cluster.ts';
-import { clockWentBack, findRestartSign, isBeforeLoading, isEarlyState, logEndOf } from './restart-signs.ts';
+import { clockWentBack, findRestartSign, isBeforeLoading, isEarlyState, lastLogIndexOf } from './restart-signs.ts';
 
 export interface LineSource {
   readonly file: number;
@@ -57,7 +57,8 @@ const openRun = (title: string | null, isAfterMarker: boolean): OpenRun => ({
 });
 
 /**
- * One of several files is split at every sign of a restart, and the caller compares the result with the other files.
+ * If `isOneOfSeveralFiles` is set, this splits at every sign of a restart, and the caller compares the result with the
+ * other files.
  */
 export function splitSource(
   { lines, markers }: LineSource,
@@ -76,7 +77,7 @@ export function splitSource(
     run.lastLines.set(line.server, saved === undefined ? line : { ...saved, time: line.time });
     run.hasLeader ||= line.role === 'leader';
     run.highestTerm = Math.max(run.highestTerm, line.term);
-    run.highestIndex = Math.max(run.highestIndex, logEndOf(line));
+    run.highestIndex = Math.max(run.highestIndex, lastLogIndexOf(line));
   }
 
   /** If `nextLine` is given, the lines of term 0 directly before it count as the first of the next run. */
