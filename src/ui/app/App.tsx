@@ -54,7 +54,7 @@ export function App() {
 function FullApp() {
   useEffect(watchFileDrops, []);
   const presenting = useStore((state) => state.presenting);
-  // The class must not see the page or another slide, which can give away an answer. Only the page reports a crash.
+  // After a reload, hide everything until the slide is back, so that no answer is given away. A crash must stay visible.
   const isRestoring = useStore((state) => state.isRestoringPresentation && state.phase !== 'stopped');
   return (
     <>
@@ -70,7 +70,7 @@ function FullApp() {
 
 /** The app bar and the open page. */
 function Workspace() {
-  useFirstFocus();
+  useFocusOnPlayButton();
   const page = useStore((state) => state.page);
   const isPhone = useIsNarrowWindow();
   const isOnDetour = useStore((state) => state.detour !== null);
@@ -119,7 +119,7 @@ function skipToPlaybackControls(event: { preventDefault(): void }): void {
 }
 
 /** With reduced motion the page opens paused, so Play gets the focus unless the user has already moved it. */
-function useFirstFocus(): void {
+function useFocusOnPlayButton(): void {
   useEffect(() => trackLastFocus(findFirstControl), []);
   const isPausedAtStart = useStore(
     (state) => state.phase === 'ready' && state.reducedMotion && (state.clock === 0 || state.isWelcomeOpen),
@@ -128,14 +128,14 @@ function useFirstFocus(): void {
     if (isPausedAtStart && document.activeElement === document.body) focusPlay();
   }, [isPausedAtStart]);
   // After a run opens or a page closes, focus Play so that Space controls playback instead of the last control used.
-  const runsOpened = useStore((state) => state.openedRunCount);
+  const openedRunCount = useStore((state) => state.openedRunCount);
   const isPageOpen = useStore((state) => state.page !== 'run');
   const isDialogOpen = useStore((state) => state.dialog !== 'none');
-  const lastRunsOpened = useRef<number | null>(0);
+  const runCountAtLastFocus = useRef<number | null>(0);
   useEffect(() => {
-    if (isPageOpen) lastRunsOpened.current = null;
-    if (isPageOpen || isDialogOpen || lastRunsOpened.current === runsOpened) return;
-    lastRunsOpened.current = runsOpened;
+    if (isPageOpen) runCountAtLastFocus.current = null;
+    if (isPageOpen || isDialogOpen || runCountAtLastFocus.current === openedRunCount) return;
+    runCountAtLastFocus.current = openedRunCount;
     focusPlay();
-  }, [runsOpened, isPageOpen, isDialogOpen]);
+  }, [openedRunCount, isPageOpen, isDialogOpen]);
 }

@@ -8,7 +8,7 @@ import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
 import { readSavedPosition } from '../store/presentation/saved-position.ts';
 import { recordPendingInput } from './first-screen/pending-input.ts';
 import { revealFirstScreen } from './first-screen/reveal.ts';
-import { getNotesPresentation, isJoinLink } from './page-kind.ts';
+import { getNotesWindowPresentationName, isJoinLink } from './page-kind.ts';
 
 /** A tab in the background doesn't paint, and must load anyway. */
 const MAX_PAINT_WAIT_MS = 500;
@@ -26,7 +26,7 @@ window.addEventListener('hashchange', (event) => {
   window.location.reload();
 });
 
-const isApp = !isJoinPage && getNotesPresentation() === undefined;
+const isApp = !isJoinPage && getNotesWindowPresentationName() === undefined;
 // The development server and the single-file build have no first screen.
 const firstScreen = document.getElementById('first-screen');
 const returnsToPresentation = readSavedPosition() !== '';

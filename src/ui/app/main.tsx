@@ -13,7 +13,7 @@ import { App } from './App.tsx';
 import { startBackgroundLoading } from './background-loading.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { replayPendingClick, restorePendingFocus } from './first-screen/pending-input.ts';
-import { getNotesPresentation, isJoinLink } from './page-kind.ts';
+import { getNotesWindowPresentationName, isJoinLink } from './page-kind.ts';
 
 const JoinPage = lazyComponent(async () => (await import('../views/join/JoinPage.tsx')).JoinPage);
 
@@ -25,7 +25,7 @@ export async function showPage(root: Root): Promise<void> {
 
 async function preparePage(): Promise<ReactNode> {
   if (isJoinLink()) return <JoinPage />;
-  const presentationName = getNotesPresentation();
+  const presentationName = getNotesWindowPresentationName();
   if (presentationName !== undefined)
     return (await import('../views/notes-window/NotesWindow.tsx')).connectNotesWindow(presentationName);
   // The first screen stays until the default run can replace it in one step. A link may need long downloads first.

@@ -3,4 +3,5 @@
 export const isJoinLink = (): boolean => /^#join([/?]|$)/i.test(window.location.hash);
 
 /** The name of the presentation that this window shows the notes of, if it is a speaker notes window. */
-export const getNotesPresentation = (): string | undefined => /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];
+export const getNotesWindowPresentationName = (): string | undefined =>
+  /[?&]speaker=(\w*)/.exec(window.location.search)?.[1];

@@ -28,7 +28,7 @@ export interface ShareLinkState {
 
 /** Builds a link that opens the run at `opensAt`. */
 export function useShareLink(opensAt: LinkStart): ShareLinkState {
-  const [version, rebuild] = useReducer((count: number) => count + 1, 0);
+  const [rebuildCount, rebuild] = useReducer((count: number) => count + 1, 0);
   const [result, setResult] = useState<{
     readonly requestKey: string;
     readonly scenario: State['scenario'];
@@ -36,7 +36,7 @@ export function useShareLink(opensAt: LinkStart): ShareLinkState {
   } | null>(null);
   const momentKey = usePausedMoment();
   const scenario = useStore((state) => state.scenario);
-  const requestKey = `${opensAt} ${version} ${momentKey}`;
+  const requestKey = `${opensAt} ${rebuildCount} ${momentKey}`;
   useEffect(() => {
     if (momentKey === '') return;
     let isCurrent = true;

@@ -34,27 +34,27 @@ export function useWorkerQuery<Query, T>(
     if (query === null) return undefined;
     let isCurrent = true;
     let isFetching = false;
-    let fetchedMoment = '';
+    let fetchedPositionKey = '';
     let hasResult = false;
     let timer = 0;
     const refresh = async () => {
       timer = 0;
-      const moment = positionKeyOf(useStore.getState());
-      if (!isCurrent || isFetching || moment === fetchedMoment) return;
+      const positionKey = positionKeyOf(useStore.getState());
+      if (!isCurrent || isFetching || positionKey === fetchedPositionKey) return;
       isFetching = true;
       const result = await fetch(query).catch(() => null);
       isFetching = false;
       if (!isCurrent) return;
-      fetchedMoment = moment;
+      fetchedPositionKey = positionKey;
       hasResult = result !== null;
       // Ignore an empty result for an outdated position, because another request follows.
-      if (result !== null || positionKeyOf(useStore.getState()) === moment) setCacheEntry({ query, result });
+      if (result !== null || positionKeyOf(useStore.getState()) === positionKey) setCacheEntry({ query, result });
       scheduleRefresh();
     };
     // Only one request runs at a time. Changes in the meantime trigger another request afterward.
     const scheduleRefresh = () => {
       const state = useStore.getState();
-      if (isFetching || timer !== 0 || positionKeyOf(state) === fetchedMoment) return;
+      if (isFetching || timer !== 0 || positionKeyOf(state) === fetchedPositionKey) return;
       // Only a real result gets the minimum display time. An empty result is refreshed immediately.
       if (state.playing && hasResult) timer = window.setTimeout(() => void refresh(), MIN_DISPLAY_TIME);
       else void refresh();

@@ -22,6 +22,7 @@ export {
 } from './run/story.ts';
 export { NO_BRANCH } from '../../history/branches/types.ts';
 export { NO_EVENT } from '../../sim/state/types.ts';
+export { ANY_SERVER } from '../../sim/util/wildcards.ts';
 export { MS } from '../../sim/util/time.ts';
 export { isLocalUrl } from './sharing/base-url.ts';
 export type { ShareLink } from './sharing/sharing.ts';

@@ -10,8 +10,9 @@ type Preferences = Pick<
 >;
 const KEY = 'preferences';
 
-/** The released name of each preference in storage, and the check for a stored value. */
-const STORED_FIELDS: Readonly<Record<keyof Preferences, readonly [string, (value: unknown) => boolean]>> = {
+type StoredField = readonly [storedName: string, isValid: (value: unknown) => boolean];
+
+const STORED_FIELDS: Readonly<Record<keyof Preferences, StoredField>> = {
   theme: ['theme', (value) => value === 'system' || value === 'light' || value === 'dark'],
   reducedMotion: ['reducedMotion', (value) => typeof value === 'boolean'],
   characterShortcutsEnabled: ['singleKeys', (value) => typeof value === 'boolean'],

@@ -60,9 +60,9 @@ export function PlaygroundFrame({
   const taskBarHeight = useStore(({ scenario }) => (scenario?.assignment ? TASK_BAR_HEIGHT : 0));
   const isSheet = hasBottomSheet(layout);
   const [panelSize, resizePanel] = usePanelSize(panelKind);
-  const isCovered = isSheet && panelSize === 'full';
+  const isCoveredBySheet = isSheet && panelSize === 'full';
   const showsSpaceTime = historyView === 'spaceTime';
-  const showsTimeline = useIsTimelineOpen() && !showsSpaceTime && !isCovered;
+  const showsTimeline = useIsTimelineOpen() && !showsSpaceTime && !isCoveredBySheet;
   const timeline = useTimelineSize(useScreenClass());
 
   const sheetHeight =
@@ -72,7 +72,7 @@ export function PlaygroundFrame({
   const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0) + taskBarHeight;
   const hidesLogs = showsSpaceTime || Boolean(picture) || (layout === 'phone' && panelKind === 'welcome');
   const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
-  const canSwitchView = logsPlacement === 'instead' && !isCovered;
+  const canSwitchView = logsPlacement === 'instead' && !isCoveredBySheet;
 
   function chooseViews(): FrameRegions {
     if (isLoading) return {};

@@ -18,10 +18,7 @@ const hasNothingToClose = ({
 }: State): boolean =>
   !isProjectorExplanationOpen && pointerRing === null && !isSpotlightOn && !timeSearch && selection.kind === 'none';
 
-/**
- * Closes the topmost layer, such as the blank screen, a dialog or the selection. With none left, exits the
- * presentation.
- */
+/** Closes the topmost layer, such as the blank screen, a dialog or the selection, or else exits the presentation. */
 export function closeTopLayer(): void {
   const {
     isScreenBlank,

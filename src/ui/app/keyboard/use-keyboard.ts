@@ -18,10 +18,7 @@ let runInLayout: ((action: ShortcutAction) => void) | null = null;
 /** An action that was chosen on another page, and waits for the run's layout to appear. */
 let pendingAction: ShortcutAction | null = null;
 
-/**
- * Runs a shortcut that the user chose in the search dialog. The active layout handles it and reports a missing
- * selection.
- */
+/** Runs a shortcut that the user chose in the search dialog. The active layout reports a missing selection. */
 export function triggerShortcut(action: ShortcutAction): void {
   if (runInLayout) return runInLayout(action);
   pendingAction = action;

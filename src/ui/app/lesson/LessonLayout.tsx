@@ -28,19 +28,21 @@ export function LessonLayout() {
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
   const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
-  // The tour introduces the app, so it keeps the app's bars. Elsewhere, the full cluster is the way back to them.
+  // On a phone, a lesson hides the app's navigation, except in the tour and while "Full cluster" is chosen.
   const fillsScreen = useStore(
     (state) => state.lesson?.lesson.id !== TOUR_ID && (state.isPictureShown || selectShownSlide(state) === null),
   );
-  const [lastingTerms, setLastingTerms] = useState(NO_TERMS);
+  const [reservedColorTerms, setReservedColorTerms] = useState(NO_TERMS);
   const withPictureColors = (text: ReactNode) => (
-    <ReservedColorTermsContext value={slide === null ? NO_TERMS : lastingTerms}>{text}</ReservedColorTermsContext>
+    <ReservedColorTermsContext value={slide === null ? NO_TERMS : reservedColorTerms}>{text}</ReservedColorTermsContext>
   );
   return (
     <PlaygroundFrame
       className={styles.lesson}
       headline={withPictureColors(<LessonHeadline />)}
-      picture={slide && phase && <LessonPicture slide={slide} phase={phase} onLastingTerms={setLastingTerms} />}
+      picture={
+        slide && phase && <LessonPicture slide={slide} phase={phase} onReservedColorTerms={setReservedColorTerms} />
+      }
       panelKind="lesson"
       panel={withPictureColors(<LessonPanel />)}
       playback={<PlaybackControls />}

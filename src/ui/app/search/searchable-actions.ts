@@ -38,8 +38,8 @@ const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.op
 /** Returns each available action once. On a Mac, Mod is the Command key. */
 export function searchableActions(isMac: boolean): readonly SearchableAction[] {
   const hasPanel = useStore.getState().lesson === null;
-  const shortcutActions = shortcuts.flatMap((key): readonly SearchableAction[] => {
-    const { action: actionName, chords, group, commands } = key;
+  const shortcutActions = shortcuts.flatMap((shortcut): readonly SearchableAction[] => {
+    const { action: actionName, chords, group, commands } = shortcut;
     if (typeof actionName !== 'string' || commands || NOT_SEARCHABLE.includes(actionName)) return [];
     if (PAGE_SHORTCUTS.includes(actionName) || (!hasPanel && PANEL_SHORTCUTS.includes(actionName))) return [];
     const details = {
@@ -48,7 +48,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
       shortcutKey: formatChord(chords[0]!, isMac),
     };
     if (actionName === 'share') return [{ id: actionName, ...details, staysOnPage: true, run: openDialog('share') }];
-    return [{ id: actionName, ...details, run: () => triggerShortcut(key) }];
+    return [{ id: actionName, ...details, run: () => triggerShortcut(shortcut) }];
   });
   const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {
     const { id, label, shortcut } = command;
@@ -164,8 +164,10 @@ function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean):
     return () =>
       triggerShortcut({ run: ({ state, command }) => command(id, { clock: state.isManualClock ? 'auto' : 'manual' }) });
   // Match only a shortcut's primary command. All membership commands open the membership tool.
-  const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'membership' ? 'changeMembership' : id));
-  if (key) return () => triggerShortcut(key);
+  const shortcut = shortcuts.find(
+    ({ commands }) => commands?.[0] === (subject === 'membership' ? 'changeMembership' : id),
+  );
+  if (shortcut) return () => triggerShortcut(shortcut);
   if (!hasPanel) return null;
   if (id === 'setReadMode' || params.some(({ type }) => type === 'client')) return actions.openClientSettings;
   return subject === 'option' ? actions.openOptions : () => actions.openPanel(subject === 'rule' ? 'rules' : 'network');

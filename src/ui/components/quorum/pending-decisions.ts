@@ -11,7 +11,7 @@ import type { ServerState, State } from '../../store/index.ts';
 /** A decision that is still open, and therefore has no deciding event. */
 export type PendingDecision = Omit<QuorumDecision, 'event'>;
 
-const VOTE_GRANTED = 1;
+export const VOTE_GRANTED = 1;
 
 type QuorumState = Pick<State, 'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 

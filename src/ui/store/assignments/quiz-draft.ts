@@ -30,18 +30,18 @@ const storedSchema = v.object({
 });
 
 export function createQuizDraftStorage(storage: DeviceStorage) {
-  let hasFailed = false;
+  let saveFailed = false;
   const loadQuizDraft = (): QuizDraft =>
     storage.load(KEY, (value) => (v.is(storedSchema, value) ? value : null)) ?? EMPTY_QUIZ_DRAFT;
   return {
     loadQuizDraft,
     /** Saves only the fields that have changed, so that typing a title keeps the questions from another tab. */
     saveQuizDraft(draft: QuizDraft, previous: QuizDraft): void {
-      const changes = FIELDS.filter((field) => hasFailed || draft[field] !== previous[field]).map((field) => [
+      const changes = FIELDS.filter((field) => saveFailed || draft[field] !== previous[field]).map((field) => [
         field,
         draft[field],
       ]);
-      if (changes.length > 0) hasFailed = !storage.save(KEY, { ...loadQuizDraft(), ...Object.fromEntries(changes) });
+      if (changes.length > 0) saveFailed = !storage.save(KEY, { ...loadQuizDraft(), ...Object.fromEntries(changes) });
     },
   };
 }

@@ -1,6 +1,4 @@
-/**
- * Creates, switches and compares the branches of the run. Undo and redo also switch branches.
- */
+/** Creates, switches and compares the branches of the run. Undo and redo also switch branches. */
 import type { BranchId, EventRow, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
@@ -85,9 +83,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
     renameBranch: (branch: BranchId, name: string): void => void changeBranch({ op: 'rename', branch, name }),
     removeBranch: (branch: BranchId): void => void remove(branch),
     compareWithBranch,
-    /**
-     * Replays the run on a new branch with one rule, option or read mode changed. `compare` compares the two branches.
-     */
+    /** Replays the run on a new branch with one rule, option or read mode changed, and optionally compares the two. */
     async startWhatIfReplay(whatIfChange: WhatIfSwitch, { compare = false } = {}): Promise<void> {
       const { branch } = getState();
       if (showIfRejected(lessonPolicy.whyCommandsBlocked())) return;

@@ -33,9 +33,7 @@ interface Dependencies {
 export function createCommands({ store, notices, view, session, search, eventList, hint, lessonPolicy }: Dependencies) {
   const { getState, setState } = store;
 
-  /**
-   * Runs a command at the current time. Resolves with '' on success, and otherwise with the reason for the rejection.
-   */
+  /** Runs a command at the current time. Resolves with '', or with the reason for the rejection. */
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
     const rejection = lessonPolicy.whyCommandsBlocked();
     if (rejection !== '') return rejection;

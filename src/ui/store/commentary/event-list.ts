@@ -40,13 +40,11 @@ export function createEventList({ store, live, session, frames, player }: Depend
   const { getState, setState, subscribe } = store;
   let isFrozen = false;
   let lastRowAt = -Infinity;
-  /**
-   * The ids of the latest request for the newest rows and of the latest reply. Replies to older requests are ignored.
-   */
+  /** These identify requests for the newest rows. Replies to older requests are ignored. */
   let lastRequestId = 0;
   let lastReplyId = 0;
-  /** The total number of events in the last reply, and how many events matched the filter up to the top row. */
-  let lastTotal = NOT_FETCHED;
+  let eventCountInLastReply = NOT_FETCHED;
+  /** How many events up to the top row match the filter. */
   let shownMatchCount = 0;
   /** The `historyVersion` of the rows that are shown. It changes whenever another run or branch is shown. */
   let versionOfRows = NOT_FETCHED;
@@ -84,7 +82,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
     const wentBack = topRowId >= totalCount;
     const isReset = currentVersion !== versionOfRows || shownRows.length === 0;
     versionOfRows = currentVersion;
-    lastTotal = totalCount;
+    eventCountInLastReply = totalCount;
     const newRows = newestRows.filter((row) => row.id > topRowId);
     const isContiguous = newRows.length < newestRows.length || newRows.length === matchCount;
     // After a seek backward, a frozen list drops only the rows that are now in the future.
@@ -118,7 +116,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
   player.onTick((realTime) => {
     const state = getState();
     if (realTime - lastRowAt < ROW_INTERVAL_MS || lastRequestId !== lastReplyId || !isShown(state)) return;
-    if (state.eventCount <= lastTotal && state.eventList.pendingRowCount === 0) return;
+    if (state.eventCount <= eventCountInLastReply && state.eventList.pendingRowCount === 0) return;
     lastRowAt = realTime;
     void fetchNewest(isFrozen ? 0 : 1);
   });

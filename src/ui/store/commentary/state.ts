@@ -1,6 +1,7 @@
 /** The event list, the screen reader announcements and the first-visit hint. */
 import type { EventRow } from '../../../history/describe/types.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
 export interface CommentaryState {
   readonly eventList: EventListState;
@@ -10,8 +11,9 @@ export interface CommentaryState {
 }
 
 export interface EventListState {
+  /** `key` means only the important events, such as role changes. */
   readonly filter: 'key' | 'all' | 'faults' | 'rejected';
-  /** Limits the list to one server's events; 0 for all servers. */
+  /** Limits the list to one server's events, unless it is `ANY_SERVER`. */
   readonly server: ServerId;
   /** Newest first. */
   readonly rows: readonly EventRow[];
@@ -23,7 +25,7 @@ export interface EventListState {
 }
 
 export const initialCommentaryState: CommentaryState = {
-  eventList: { filter: 'key', server: 0, rows: [], matchCount: 0, totalCount: 0, pendingRowCount: 0 },
+  eventList: { filter: 'key', server: ANY_SERVER, rows: [], matchCount: 0, totalCount: 0, pendingRowCount: 0 },
   announcements: { polite: '', alert: '' },
   firstVisitHint: 'none',
 };

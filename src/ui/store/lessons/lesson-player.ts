@@ -134,7 +134,7 @@ export function createLessonPlayer({
     progress.recordStep(lesson.id, (hasEnded ? lesson.steps[0]! : step).id, hasEnded);
   }
 
-  function afterArriving({ steps }: Lesson, position: LessonPosition): void {
+  function watchTaskIfAny({ steps }: Lesson, position: LessonPosition): void {
     const { step, phase } = position;
     const { task } = steps[step]!;
     if (phase === 'doingTask' && task !== undefined) void awaitTask(task, position);
@@ -156,7 +156,7 @@ export function createLessonPlayer({
       close();
       notices.show('problem', lessonText.cannotOpen(problem));
     } else if (startsTask && lesson !== null && getState().lesson?.position === lesson.position) {
-      afterArriving(lesson.lesson, lesson.position);
+      watchTaskIfAny(lesson.lesson, lesson.position);
     }
   }
 
@@ -182,14 +182,14 @@ export function createLessonPlayer({
 
   async function start(
     lesson: Lesson,
-    at: number | LessonPosition,
+    startAt: number | LessonPosition,
     origin: LessonOrigin,
     openMode: LessonOpenMode,
   ): Promise<string> {
     const lessonRuns = await loadLessonRuns(lesson, scenarios);
     // Leave the state unchanged if the lesson's runs can't be loaded.
     if (lessonRuns === null) return lessonText.simulationStopped;
-    const position = typeof at === 'number' ? startLesson(lesson, at) : at;
+    const position = typeof startAt === 'number' ? startLesson(lesson, startAt) : startAt;
     return open(
       { lesson, runs: lessonRuns, ...origin, position, answerDraft: null, grade: null, handCounts: [] },
       openMode,
@@ -272,7 +272,7 @@ export function createLessonPlayer({
     void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
-  /** Opens a question that was shared through the URL hash `link`. Resolves like `openAt`. */
+  /** Opens a question that was shared through a link. Resolves like `openAt`. */
   async function openLinkedQuestion(
     question: LinkedQuestion,
     sharedLinkHash: string,
@@ -300,7 +300,7 @@ export function createLessonPlayer({
     else dispatch({ kind: 'continue' });
   }
 
-  /** Goes to and selects the event that is the evidence. */
+  /** Seeks to and selects the event that proves an answer right or wrong. By default, that is the deciding event. */
   function showDecidingEvent(evidence: Evidence): void {
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
@@ -314,7 +314,7 @@ export function createLessonPlayer({
     });
   }
 
-  async function getContinuingPlan(id: string): Promise<string> {
+  async function fetchContinuingSequenceId(id: string): Promise<string> {
     const catalog = await fetchLessonCatalog();
     return findContinuingSequenceId(getState(), catalog, id);
   }
@@ -325,7 +325,7 @@ export function createLessonPlayer({
      * By default, the current one continues if it contains the lesson.
      */
     async openLesson(id: string, stepId = '', planId?: string): Promise<void> {
-      progress.setPlan(planId ?? (await getContinuingPlan(id)));
+      progress.setPlan(planId ?? (await fetchContinuingSequenceId(id)));
       const problem = await openAt(id, stepId, 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
     },

@@ -1,4 +1,4 @@
-/** Builds the queries for the picture of a slide. */
+/** Builds the queries for the picture of a slide. A picture shows the messages and the timeline from `since` on. */
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { SlideComparison } from '../../../content/lessons/types.ts';
 import type { ComparisonQuery } from '../../../workers/simulation/scene/comparison.ts';

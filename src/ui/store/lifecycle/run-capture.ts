@@ -61,7 +61,6 @@ function storedRun(
   return {
     run,
     ...position,
-    // The end of the recorded part of the run.
     recordedEnd,
     branch,
     branches: withCurrentBranch(state, exportedBranches),

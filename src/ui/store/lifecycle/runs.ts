@@ -86,10 +86,10 @@ export function createRuns({
     setState(VIEW_OF_NEW_RUN);
     notices.dismissAll(({ topic }) => topic === 'startingLogs');
     if (notice !== '') notices.show('info', notice);
-    // The check of `openId` below keeps this call from playing a newer run that was opened in the meantime.
     const { reducedMotion, embedded } = getState();
     // An embed plays only if its `autoplay` parameter says so.
     const staysPaused = reducedMotion || embedded || isManualClockIdle(getState());
+    // A newer run may have been opened in the meantime, and this call must not play it.
     if (playing && openId === lastOpenId && !staysPaused) player.play();
     if (run.initial !== undefined) void warnIfImpossible(run, openId);
     return '';

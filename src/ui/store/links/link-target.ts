@@ -73,7 +73,6 @@ export function createLinkResolver({ environment, previousRun, scenarios, lesson
       run: { ...run, simulatorVersion: SIMULATOR_VERSION },
       at: moment.now,
       events: moment.events,
-      // The end of the recorded part of the run.
       recordedEnd: end,
       branch: branches?.shownId ?? FIRST_BRANCH,
       branches,

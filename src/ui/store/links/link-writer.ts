@@ -120,7 +120,7 @@ const hasOneBranch = ({ branches }: State): boolean => branches.length < 2;
 /** The moment when all servers have started, which takes one event each, and nothing else has happened. */
 const startOf = ({ options }: Run): Moment => ({ events: options.servers, now: 0 });
 
-/** Two pages also have their contents in the link. */
+/** The links to a log puzzle and to the model checker include the page's contents. */
 async function linkToPage(state: State, page: LinkedPage): Promise<string> {
   const { pageSection, logPuzzle, shownModelCheck } = state;
   if (page === 'logEditor' && logPuzzle) {

@@ -77,13 +77,13 @@ export function createUrlSync({
   const { getState, setState, subscribe } = store;
   const visitedRuns = createVisitedRuns();
   /** The hash that this slice last read or wrote. */
-  let currentHash = '';
+  let syncedHash = '';
   /** That hash as the browser reports it, which differs if the browser escaped it or rejected the change. */
   let browserHash = '';
-  /** The hash of the current run. It differs from `currentHash` on a page, or if that link couldn't be opened. */
-  let shownHash: string | null = null;
-  /** The commands that `shownHash` contains, or null if they are unknown. */
-  let linkedCommands: readonly RunCommand[] | null = [];
+  /** The hash of the current run. It differs from `syncedHash` on a page, or if that link couldn't be opened. */
+  let openRunHash: string | null = null;
+  /** The commands that `openRunHash` contains, or null if they are unknown. */
+  let commandsInHash: readonly RunCommand[] | null = [];
   /** The number of history changes that wait in the queue. Later ones must wait too, to keep their order. */
   let queuedNavigationCount = 0;
   let entryKind: EntryKind = 'run';
@@ -131,7 +131,7 @@ export function createUrlSync({
     const { page, pageSection } = state;
     const hasLeftLesson = writeLessonHash(previousState) !== null && state.lesson === null;
     if (page !== 'run') {
-      if (hasLeftLesson) shownHash = null;
+      if (hasLeftLesson) openRunHash = null;
       if (page === previousState.page && pageSection === previousState.pageSection) return;
       if (previousState.page === 'run') rememberCurrentRun();
       if (previousState.page === 'run' && isRunEntryStale(previousState)) refreshRunEntry(previousState);
@@ -139,8 +139,8 @@ export function createUrlSync({
       navigate(() => setEntry(hash, 'page', state.isDefaultSection ? 'replace' : 'push'));
     } else if (!isOpeningLink()) {
       const hasClosedPage = previousState.page !== 'run';
-      if (hasClosedPage && shownHash !== null)
-        navigate(() => void (shownHash !== null && setEntry(shownHash, entryKindOf(state), 'push')));
+      if (hasClosedPage && openRunHash !== null)
+        navigate(() => void (openRunHash !== null && setEntry(openRunHash, entryKindOf(state), 'push')));
       else if (hasClosedPage || (hasLeftLesson && state.playing)) void write();
     }
   }
@@ -158,7 +158,7 @@ export function createUrlSync({
 
   /** Whether the run's entry lacks some commands, as it does when they were given during playback. */
   const isRunEntryStale = (state: State): boolean =>
-    entryKind === 'run' && shownHash !== null && !deepEqual(userCommandsOf(state), linkedCommands);
+    entryKind === 'run' && openRunHash !== null && !deepEqual(userCommandsOf(state), commandsInHash);
 
   /** Updates the entry of a run that is left for a page. After a reload, that link is all that Back can open. */
   function refreshRunEntry(runState: State): void {
@@ -168,18 +168,18 @@ export function createUrlSync({
       const branches = await fetchedBranches;
       const hash = await hashToWrite(runState, branches);
       if (!isCurrent() || entryKind !== 'run') return;
-      const isRunStillOpen = shownHash !== null;
+      const isRunStillOpen = openRunHash !== null;
       setEntry(hash, 'run', 'replace');
       visitedRuns.remember(hash, storedRun && { ...storedRun, branches }, toViewParams(runState));
-      if (isRunStillOpen) linkedCommands = userCommandsOf(runState);
-      else shownHash = null;
+      if (isRunStillOpen) commandsInHash = userCommandsOf(runState);
+      else openRunHash = null;
     });
   }
 
   /** Writes the hash of `state`, unless the user has since switched between the run and a page. */
   function updateHash(hash: string, state: State, entry: 'replace' | 'push'): void {
     if ((state.page === 'run') !== (getState().page === 'run')) return;
-    if (state.page === 'run') linkedCommands = userCommandsOf(state);
+    if (state.page === 'run') commandsInHash = userCommandsOf(state);
     setEntry(hash, entryKindOf(state), entry);
   }
 
@@ -187,22 +187,19 @@ export function createUrlSync({
   function setEntry(hash: string, kind: EntryKind, entry: 'replace' | 'push'): void {
     if (isHashChangePending()) return;
     brokenLinkNotice.stopKeepingUrl();
-    if (kind !== 'page') shownHash = hash;
+    if (kind !== 'page') openRunHash = hash;
     const needsNewEntry = kind !== entryKind && entryKind !== 'run';
     entryKind = kind;
-    if (hash !== currentHash) setBrowserHash(hash, needsNewEntry ? 'push' : entry);
+    if (hash !== syncedHash) setBrowserHash(hash, needsNewEntry ? 'push' : entry);
   }
 
   function setBrowserHash(hash: string, entry: 'replace' | 'push'): void {
-    currentHash = hash;
+    syncedHash = hash;
     environment.setHash(hash, entry);
     browserHash = environment.getHash();
   }
 
-  /**
-   * Whether a `hashchange` event is pending. After a paste or Back, the browser changes the URL before it fires the
-   * event.
-   */
+  /** After a paste or Back, the browser changes the URL before it fires `hashchange`. */
   const isHashChangePending = () => environment.getHash() !== browserHash;
 
   const isOpeningLink = () => finishedOpenId !== lastOpenId;
@@ -210,7 +207,7 @@ export function createUrlSync({
   function rememberCurrentRun(): void {
     const state = getState();
     if (runCapture.hasAllBranches() && writeLessonHash(state) === null)
-      visitedRuns.remember(shownHash, runCapture.getCurrent(), toViewParams(state));
+      visitedRuns.remember(openRunHash, runCapture.getCurrent(), toViewParams(state));
   }
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
@@ -218,7 +215,7 @@ export function createUrlSync({
       ? (writeLessonHash(state) ?? taskHashOf(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }))
       : writeRunHash({ state, branches, opensAt: 'page' });
 
-  const fetchShownHash = async (): Promise<string> => {
+  const fetchHashOfState = async (): Promise<string> => {
     const state = getState();
     return state.run ? hashOf(state, await runCapture.fetchBranches()) : '';
   };
@@ -226,7 +223,7 @@ export function createUrlSync({
   /** Keeps an empty hash empty while the default run is unchanged or the welcome is open. */
   async function hashToWrite(state: State, branches: StoredBranches | null): Promise<string> {
     const hash = await hashOf(state, branches);
-    return shownHash === '' && state.page === 'run' && (hash === DEFAULT_HASH || state.isWelcomeOpen) ? '' : hash;
+    return openRunHash === '' && state.page === 'run' && (hash === DEFAULT_HASH || state.isWelcomeOpen) ? '' : hash;
   }
 
   function write(): Promise<void> {
@@ -247,8 +244,8 @@ export function createUrlSync({
     if (previousState.page === 'run') return onOpened(() => pushHistoryEntry(previousState, storedRun));
     // The old run's entry precedes the page's entry. The new run gets its entry when the page closes.
     if (writeLessonHash(previousState) === null)
-      visitedRuns.remember(shownHash, storedRun, toViewParams(previousState));
-    shownHash = null;
+      visitedRuns.remember(openRunHash, storedRun, toViewParams(previousState));
+    openRunHash = null;
     onOpened(() => void write());
   });
 
@@ -263,10 +260,10 @@ export function createUrlSync({
       if (!isCurrent()) return;
       if (oldHash !== null) updateHash(oldHash, previousState, 'replace');
       if (writeLessonHash(previousState) === null)
-        visitedRuns.remember(shownHash, storedRun, toViewParams(previousState));
+        visitedRuns.remember(openRunHash, storedRun, toViewParams(previousState));
       // Set this even if a pending hash change blocks the push, so that the new run isn't remembered under the old
       // hash.
-      shownHash = newHash;
+      openRunHash = newHash;
       updateHash(newHash, stateAfterOpening, 'push');
     });
   }
@@ -274,11 +271,11 @@ export function createUrlSync({
   async function open(isFirstLink: boolean): Promise<void> {
     const hash = environment.getHash();
     browserHash = hash;
-    if (!isFirstLink && hash === currentHash) return;
+    if (!isFirstLink && hash === syncedHash) return;
     brokenLinkNotice.stopKeepingUrl();
-    currentHash = hash;
+    syncedHash = hash;
     // The user went back from a page or a broken link to the run that is still open.
-    if (hash === shownHash && !isOpeningLink()) return followUrl(() => pages.setPage('run'));
+    if (hash === openRunHash && !isOpeningLink()) return followUrl(() => pages.setPage('run'));
     const openId = ++lastOpenId;
     try {
       await openHash(hash, isFirstLink, () => openId === lastOpenId);
@@ -306,7 +303,7 @@ export function createUrlSync({
     notices.dismissAll(({ topic }) => topic === 'link');
     if (warning !== '') notices.show('info', warning, 'link');
     if (!isFirstLink) return;
-    shownHash = '';
+    openRunHash = '';
     previousRun.offer();
     await openDefault();
     // The default run starts playing, so pause it until the user opens the Playground.
@@ -324,8 +321,8 @@ export function createUrlSync({
       await (isFirstLink
         ? openDefault()
         : runs.switchTo(createDefaultRun(), { playing: true, addHistoryEntry: false }));
-      shownHash = hash;
-      linkedCommands = [];
+      openRunHash = hash;
+      commandsInHash = [];
       entryKind = 'run';
       return;
     }
@@ -334,7 +331,7 @@ export function createUrlSync({
     if (target.kind === 'lesson') {
       const problem = await target.open(isFirstLink);
       if (problem !== '') return void (isCurrent() && reportBrokenLink(problem, { hash, url }, isFirstLink));
-      shownHash = hash;
+      openRunHash = hash;
       entryKind = 'lesson';
       return;
     }
@@ -346,14 +343,13 @@ export function createUrlSync({
       ? await runs.load(storedRun, false)
       : await runs.switchTo(storedRun, { playing: false, addHistoryEntry: false });
     if (problem === '') {
-      shownHash = hash;
-      linkedCommands = visitedRun ? null : userCommandsOf(getState());
+      openRunHash = hash;
+      commandsInHash = visitedRun ? null : userCommandsOf(getState());
     }
     if (!isCurrent()) return;
     if (problem !== '') return reportBrokenLink(linkText.cannotOpen(problem), { hash, url }, isFirstLink);
     if (viewState !== null) setState(fromViewParams(viewState, getState()));
     const notice = getState().embedded ? target.warning : target.getNotice(getState());
-    // Dismiss the notices about the previous link.
     notices.dismissAll(({ topic }) => topic === 'link');
     if (notice !== '') notices.show('info', notice, 'link');
   }
@@ -361,17 +357,17 @@ export function createUrlSync({
   function reportBrokenLink(problem: string, link: BrokenLink, isFirstLink: boolean): void {
     const message = isFirstLink ? linkText.showsDefault(problem) : linkText.keepsCurrentRun(problem);
     const defaultRunOpened = isFirstLink ? openDefault() : Promise.resolve('');
-    brokenLinkNotice.show(message, link, () => defaultRunOpened.then(fetchShownHash));
+    brokenLinkNotice.show(message, link, () => defaultRunOpened.then(fetchHashOfState));
   }
 
   return {
     /** Call once, at startup: opens the URL's target and starts listening for hash changes. */
     start(): void {
-      currentHash = browserHash = environment.getHash();
-      if (isEmptyHash(currentHash)) shownHash = currentHash;
+      syncedHash = browserHash = environment.getHash();
+      if (isEmptyHash(syncedHash)) openRunHash = syncedHash;
       // If the hash changes before the first run has opened, the new link counts as the first.
       environment.onHashChange(() => void open(getState().phase === 'loading').catch(reportLoadFailure));
-      if (isEmptyHash(currentHash)) return void openDefault();
+      if (isEmptyHash(syncedHash)) return void openDefault();
       void open(true).catch(() => {
         reportLoadFailure();
         return openDefault();

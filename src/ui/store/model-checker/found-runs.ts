@@ -67,7 +67,6 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
       name: '',
       title: truncateTitle(title),
       story: storyOf(diagram, openingNote),
-      // The scenario's own commands.
       commands: run.commands,
       text: '',
     };
@@ -75,7 +74,6 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
       ...toStoredRun(run),
       at: start.now,
       events: start.events,
-      // The end of the recorded part of the run.
       recordedEnd: endOf(diagram),
       scenario,
     });

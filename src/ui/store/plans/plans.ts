@@ -6,7 +6,7 @@ import type { Plan, PlanResult } from '../../../formats/plan/types.ts';
 import { detectEncoding } from '../../../formats/scenario/file/encoding.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
-import { freeName } from '../storage/free-name.ts';
+import { toUniqueName } from '../storage/unique-name.ts';
 import { loadPlans, savePlans } from './plan-storage.ts';
 import { plansText } from './text.ts';
 
@@ -79,7 +79,7 @@ export function createPlansStore(storage: DeviceStorage, createId: () => string)
 
   /** Saves a copy under a title that is not taken, and opens it. */
   const addCopy = (plan: Plan): void =>
-    save(createId(), { ...plan, title: freeName(plan.title, titlesOf(getState().plans), PLAN_LIMITS.title) });
+    save(createId(), { ...plan, title: toUniqueName(plan.title, titlesOf(getState().plans), PLAN_LIMITS.title) });
 
   const showMessage = (message: PlanMessage): void => setState({ message });
 

@@ -40,14 +40,14 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
   let lastTickAt = NaN;
   let lastAdvanceAt = NaN;
   /** Whether the last frame reached the time that the clock requested, and nothing has changed since. */
-  let isInStep = false;
+  let isInSync = false;
   let isAheadOfWorker = false;
 
   function startLoop(): void {
     if (isLoopRunning || !live.playing || environment.isPageHidden()) return;
     isLoopRunning = true;
     lastTickAt = lastAdvanceAt = NaN;
-    isInStep = false;
+    isInSync = false;
     environment.onAnimationFrame(tick);
   }
 
@@ -79,7 +79,7 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
     targetTime += simulatedElapsed(realTime, lastAdvanceAt);
     lastAdvanceAt = realTime;
     isAheadOfWorker =
-      isInStep && minInterval === 0 && targetTime < nextEventAt && !dependencies.needsFrameAt(targetTime, realTime);
+      isInSync && minInterval === 0 && targetTime < nextEventAt && !dependencies.needsFrameAt(targetTime, realTime);
     if (!isAheadOfWorker) sendRequest();
   }
   function sendRequest(): void {
@@ -93,7 +93,7 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
   }
   /** Requests the current frame again because the viewport has changed. */
   function refresh(): void {
-    isInStep = false;
+    isInSync = false;
     if (live.playing) return;
     needsRefresh = requestedTo !== null || suspendCount > 0;
     if (!needsRefresh) sendRequest();
@@ -121,9 +121,9 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
     refresh,
     catchUp,
     receiveFrame(frame: Frame, isReplyToClock: boolean): void {
-      isInStep = isReplyToClock && frame.now === requestedTo;
+      isInSync = isReplyToClock && frame.now === requestedTo;
       isAheadOfWorker = false;
-      if (!isInStep) targetTime = frame.now;
+      if (!isInSync) targetTime = frame.now;
       if (isReplyToClock) requestedTo = null;
       nextEventAt = frame.nextEventAt;
       live.playhead = Math.max(targetTime, frame.now);

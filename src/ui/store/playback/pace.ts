@@ -29,9 +29,7 @@ const MAX_WAIT_MS = 2100;
 const MIN_WAIT_SPEED = 0.06;
 /** The minimum speed at the end of a wait, just before the next event. */
 const MIN_APPROACH_SPEED = MIN_WAIT_SPEED / 4;
-/**
- * Routine traffic runs twice as fast after this much quiet real time, and keeps speeding up to `MAX_QUIET_SPEEDUP`.
- */
+/** Heartbeats play twice as fast after this much real time without a key event, and then keep speeding up. */
 const QUIET_DOUBLING_MS = 4000;
 const MAX_QUIET_SPEEDUP = 5;
 /** Time constants: in this much real time, the speed moves about two thirds of the way to its target. */
@@ -41,7 +39,6 @@ const SLOW_DOWN_MS = 90;
 const MIN_SPEED = 0.0001;
 const MAX_SPEED = 100;
 
-/** `stored` is a successful AppendEntries reply. */
 const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'appendEntriesSuccess']);
 
 /**

@@ -1,6 +1,4 @@
-/**
- * Plays the run: connects the clock, the pace and the worker's frames, and reports the speed that is really achieved.
- */
+/** Plays the run: connects the clock, the pace and the worker's frames, and reports the actual speed. */
 import type { Moment } from '../../../history/index.ts';
 import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
@@ -33,9 +31,9 @@ export interface GuidedPlayback {
 
 /** The real time that the worker may spend on one frame, so that it replies before the next animation frame. */
 const FRAME_BUDGET_MS = 12;
-/** With reduced motion, playback advances in steps of this much real time, at no more than `STEP_SPEED`. */
-const STEP_MS = 500;
-const STEP_SPEED = 2;
+/** With reduced motion, playback advances in steps of this much real time, at no more than `STEPWISE_SPEED`. */
+const REDUCED_MOTION_STEP_MS = 500;
+const STEPWISE_SPEED = 2;
 /** The speed factors for a slow replay, with the automatic and the manual clock. */
 const SLOW_FACTOR = 0.4;
 const SLOW_MANUAL_FACTOR = 0.5;
@@ -62,7 +60,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const getViewport = () => view.getViewport(store.getState().serverCount);
   let lastKeyEventAt = environment.realTime();
   let nextEventAt: Micros = Infinity;
-  let gapStartTime: Micros = 0;
+  let waitStartedAt: Micros = 0;
   /** The real milliseconds for which the last event is shown with the manual clock; 0 with the automatic clock. */
   let manualStepMs = 0;
   let previousStoryStep = -1;
@@ -101,7 +99,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     },
     getSpeed(elapsedMs, realTime) {
       const { speedMode, reducedMotion } = store.getState();
-      if (reducedMotion || manualStepMs > 0) return STEP_SPEED;
+      if (reducedMotion || manualStepMs > 0) return STEPWISE_SPEED;
       const factor = guidedPlayback?.isSlow === true ? SLOW_FACTOR : 1;
       const timeToNextEvent = nextEventAt - live.playhead;
       // While dwelling on an event, messages keep moving, but slowly enough that the next event doesn't come early.
@@ -111,7 +109,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const { messages } = live;
       autoSpeed = getAutoSpeed({
         messages,
-        timeBetweenEvents: nextEventAt - gapStartTime,
+        timeBetweenEvents: nextEventAt - waitStartedAt,
         timeToNextEvent,
         msSinceKeyEvent: realTime - lastKeyEventAt,
         elapsedMs,
@@ -130,7 +128,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const hasPausedServer = servers.some((server) => server?.status === 'paused');
       return hasPausedServer || to >= Math.min(stop?.now ?? Infinity, playbackLimit?.now ?? Infinity);
     },
-    getMinFrameInterval: () => Math.max(manualStepMs, store.getState().reducedMotion ? STEP_MS / stepSpeedFactor() : 0),
+    getMinFrameInterval: () =>
+      Math.max(manualStepMs, store.getState().reducedMotion ? REDUCED_MOTION_STEP_MS / stepSpeedFactor() : 0),
     onTick(realTime) {
       reportSpeed(realTime);
       frames.tick(realTime);
@@ -167,7 +166,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const stepSpeedFactor = (): number => (guidedPlayback?.isSlow === true ? SLOW_MANUAL_FACTOR : 1);
 
   function reportSpeed(realTime: number): void {
-    const { speedMode, isTooSlow: tooSlow, reducedMotion } = store.getState();
+    const { speedMode, isTooSlow: wasTooSlow, reducedMotion } = store.getState();
     const measuredSpeed = speedometer.read(live.playhead, realTime);
     const isStepwise = reducedMotion || manualStepMs > 0;
     const isTooSlow =
@@ -175,7 +174,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       speedMode.kind === 'fixed' &&
       measuredSpeed !== null &&
       measuredSpeed < MIN_SPEED_FRACTION * live.speed;
-    if (isTooSlow !== tooSlow) store.setState({ isTooSlow });
+    if (isTooSlow !== wasTooSlow) store.setState({ isTooSlow });
     live.reportedSpeed = isTooSlow || isStepwise ? (measuredSpeed ?? live.speed) : live.speed;
   }
 
@@ -204,7 +203,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     manualStepMs = frame.isClockManual ? manualStepDuration(frame) : 0;
     if (frame.nextEventAt !== nextEventAt) {
       nextEventAt = frame.nextEventAt;
-      gapStartTime = frame.now;
+      waitStartedAt = frame.now;
     }
     if (isReplyToClock && guidedPlayback !== null && frame.events > previousEventCount) {
       const decidesQuestion = guidedPlayback.decidesQuestion && frame.events >= guidedPlayback.stopAt.events;
@@ -228,7 +227,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   session.onBeforeMove(clock.catchUp);
 
   return {
-    /** With `guided`, playback pauses at the given moment. Otherwise, it continues until the user pauses. */
+    /** With `guidance`, playback pauses at the given moment. Otherwise, it continues until the user pauses. */
     play(guidance?: GuidedPlayback): void {
       if (store.getState().phase !== 'ready') return;
       if (guidance) dwell.begin(environment.realTime());

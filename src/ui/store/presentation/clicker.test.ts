@@ -103,7 +103,7 @@ test('after the first round, Previous asks again, and both rounds survive reopen
   await pressClicker(testStore, '>');
   expect([phaseOf(testStore), getCounts()]).toEqual(['asking', [7, 9]]);
   await pressClicker(testStore, '<');
-  expect(store.getState().asked, 'after two rounds, Previous goes back').toBeNull();
+  expect(store.getState().askedQuestion, 'after two rounds, Previous goes back').toBeNull();
   await testStore.actions.openLesson(TEST_LESSON.id, QUESTION_STEP);
   expect(getCounts()).toEqual([7, 9]);
 });

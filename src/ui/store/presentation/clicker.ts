@@ -5,7 +5,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
 import { countRounds, previousAsksAgain } from '../poll/instructor/rounds.ts';
-import { selectClosesRound, selectQuestion } from '../poll/instructor/state.ts';
+import { selectNextClosesRound, selectQuestion } from '../poll/instructor/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { isOnLastSlide, lastSlidePosition, previousSlidePosition } from './slide-positions.ts';
@@ -64,7 +64,7 @@ export function createClicker(
         case 'doingTask':
           return lessons.actions.skipTask();
         case 'asking':
-          return selectClosesRound(polls.store.getState()) ? polls.actions.closeRound() : reveal();
+          return selectNextClosesRound(polls.store.getState()) ? polls.actions.closeRound() : reveal();
         case 'ended':
           return openNextLesson(lesson);
         default:

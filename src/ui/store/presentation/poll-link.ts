@@ -6,7 +6,7 @@ import { countRounds, lastRoundOf, previousAsksAgain, toResults } from '../poll/
 import {
   type PollState,
   roundStatusOf,
-  selectClosesRound,
+  selectNextClosesRound,
   selectQuestion,
   selectRoom,
 } from '../poll/instructor/state.ts';
@@ -18,17 +18,17 @@ import type { PresentationState } from './state.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
-export function linkPolls(store: SliceStore<State>, polls: Polls) {
+export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls) {
   const { actions } = polls;
-  /** Each opening of a lesson has its own runs. */
+  /** Tells whether a presentation continues the same lesson, because each opening of a lesson creates new `runs`. */
   let lastPresentedRuns: OpenLesson['runs'] | undefined;
   /** Identifies the poll whose join code was shown automatically. */
-  let introducedSecret = '';
+  let secretOfIntroducedPoll = '';
 
   /** Makes this tab the one that hosts the poll. */
   const takeOver = (): void => actions.resume('presentation');
 
-  function follow(): void {
+  function syncQuestion(): void {
     const { presenting, lesson, serverCount } = store.getState();
     actions.followQuestion(presenting && lesson ? askedQuestionOf(lesson, serverCount) : null, lesson?.position.phase);
   }
@@ -37,7 +37,7 @@ export function linkPolls(store: SliceStore<State>, polls: Polls) {
     const { presenting, lesson, detour } = state;
     const hasToggled = presenting !== previousState.presenting;
     if (presenting && hasToggled) takeOver();
-    if (hasToggled || (presenting && lesson?.position !== previousState.lesson?.position)) follow();
+    if (hasToggled || (presenting && lesson?.position !== previousState.lesson?.position)) syncQuestion();
     if (previousState.presenting) lastPresentedRuns = previousState.lesson?.runs;
     // During a detour, the phones keep the slide, so that students can go on answering.
     const showsNoSlide = presenting ? lesson?.position.phase === 'ended' || (lesson === null && !hasToggled) : !detour;
@@ -46,7 +46,7 @@ export function linkPolls(store: SliceStore<State>, polls: Polls) {
   });
   // Another tab can start or end a poll during the presentation.
   polls.store.subscribe((state, previousState) => {
-    if (selectRoom(state)?.secret !== selectRoom(previousState)?.secret) follow();
+    if (selectRoom(state)?.secret !== selectRoom(previousState)?.secret) syncQuestion();
   });
 
   return {
@@ -58,11 +58,11 @@ export function linkPolls(store: SliceStore<State>, polls: Polls) {
       if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
       takeOver();
       const { poll } = polls.store.getState();
-      if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== introducedSecret) {
-        introducedSecret = poll.room.secret;
+      if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== secretOfIntroducedPoll) {
+        secretOfIntroducedPoll = poll.room.secret;
         store.setState({ dialog: 'qrCode' });
       }
-      follow();
+      syncQuestion();
     },
   };
 }
@@ -76,7 +76,7 @@ export function pollNotesOf(state: PollState): PollNotes {
     poll: {
       round: roundStatusOf(question),
       counts: question ? countRounds(question) : [],
-      closesRound: selectClosesRound(state),
+      closesRound: selectNextClosesRound(state),
       previousAsksAgain: state.isAsking && previousAsksAgain(question),
       participantCount: isConnected ? state.participantCount : null,
     },

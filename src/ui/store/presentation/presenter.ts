@@ -6,7 +6,7 @@ import { pollsOf } from '../poll/instructor/polls.ts';
 import { type Clicker, createClicker } from './clicker.ts';
 import { createDetour } from './detour.ts';
 import type { PresentationEnvironment } from './environment.ts';
-import { linkPolls, pollNotesOf } from './poll-link.ts';
+import { syncPollsWithPresentation, pollNotesOf } from './poll-link.ts';
 import { findPrecedingLesson } from './preceding-lesson.ts';
 import type { PresenterDependencies } from './presentation.ts';
 import { createProjectorConnection, type ProjectorCommand, type ProjectorConnection } from './projector-connection.ts';
@@ -20,7 +20,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   const { store, environment, pages, runCapture, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
   const polls = pollsOf(dependencies.storage);
-  const pollLink = linkPolls(store, polls);
+  const pollLink = syncPollsWithPresentation(store, polls);
   const clicker = createClicker({ ...dependencies, polls }, { openNextLesson, openPreviousLesson });
   const detour = createDetour(dependencies);
   const id = browser.randomToken();

@@ -39,9 +39,7 @@ function countChoices({
   return messagesInFlight.length + omittedMessageCount + pendingWriteCount + timerCount;
 }
 
-/**
- * A server has a heartbeat or election timer, plus a second timer for leader stickiness, CheckQuorum or a transfer.
- */
+/** A server has a heartbeat or election timer, and another for leader stickiness, CheckQuorum or a transfer. */
 const countTimers = ({
   hasRecentLeaderContact: hasStickinessTimer,
   respondedServers: checkQuorumAcks,

@@ -4,7 +4,7 @@
  */
 import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { MS } from '../../../sim/util/time.ts';
-import { type StoredRun, toStoredRun } from './stored-run.ts';
+import { UNKNOWN_EVENT_COUNT, type StoredRun, toStoredRun } from './stored-run.ts';
 
 /** The seed for a URL without a hash. Its first election starts early and succeeds on the first try. */
 export const DEFAULT_SEED = 1;
@@ -25,7 +25,7 @@ export function createDemoRun(): StoredRun {
   return {
     ...toStoredRun({ ...defaultRun(DEFAULT_SEED), commands }),
     at: OPENING_TIME,
-    recordedEnd: { events: Number.MAX_SAFE_INTEGER, now: OPENING_TIME },
+    recordedEnd: { events: UNKNOWN_EVENT_COUNT, now: OPENING_TIME },
   };
 }
 
@@ -35,7 +35,7 @@ export function withoutDemoWrites(commands: readonly RunCommand[]): readonly Run
   return firstUserCommand < 0 ? [] : commands.slice(firstUserCommand);
 }
 
-/** Whether the commands are only the demo's. The count tells them from an equal write that the user sent afterward. */
+/** Whether the commands are only the demo's. `demoWriteCount` excludes an identical write that the user sent later. */
 export const areAllDemoWrites = (commands: readonly RunCommand[], demoWriteCount: number): boolean =>
   commands.length > 0 && commands.length <= demoWriteCount && withoutDemoWrites(commands).length === 0;
 

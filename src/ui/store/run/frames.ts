@@ -95,7 +95,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     publishedFrame = mergedFrame;
     const { now: _now, nextEventAt: _nextEventAt, undoLabel: _undoLabel, ...fields } = mergedFrame;
     const state = getState();
-    const serverCount = mergedFrame.servers.length - 1;
+    const serverCount = mergedFrame.servers.length - 1; // Index 0 is unused.
     const changes = {
       ...fields,
       ...deselectMissingServers(state, serverCount),

@@ -18,6 +18,7 @@ import type {
 } from '../../../history/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { EventId, MessageId, Micros } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type {
   EventDetail,
@@ -41,10 +42,6 @@ export type QueryActions = ReturnType<typeof createQueries>;
 export function createQueries({ store, session }: Dependencies) {
   const { getState } = store;
 
-  /**
-   * Resolves with null if the worker is gone, the request failed, or another run or branch was shown in the
-   * meantime.
-   */
   async function query<Type extends keyof SimulationApi>(
     request: { readonly type: Type } & SimulationParams<Type>,
   ): Promise<RpcValue<SimulationApi, Type> | null> {
@@ -55,12 +52,12 @@ export function createQueries({ store, session }: Dependencies) {
 
   /** Caches the latest result of a query for one moment, because several views request it. */
   function cachePerMoment<Args extends readonly number[], Result>(fetch: (...args: Args) => Promise<Result | null>) {
-    let cached: { readonly at: RunState; readonly key: string; readonly result: Promise<Result | null> } | null = null;
+    let cached: Readonly<{ state: RunState; key: string; result: Promise<Result | null> }> | null = null;
     return (...args: Args): Promise<Result | null> => {
       const key = args.join(' ');
       const stateAtRequest = getState();
-      if (cached !== null && cached.key === key && isSameMoment(cached.at, stateAtRequest)) return cached.result;
-      const entry = { at: stateAtRequest, key, result: fetch(...args) };
+      if (cached !== null && cached.key === key && isSameMoment(cached.state, stateAtRequest)) return cached.result;
+      const entry = { state: stateAtRequest, key, result: fetch(...args) };
       cached = entry;
       // Don't cache a failed request, or a reply that arrived after the run had moved on.
       void entry.result.then((reply) => {
@@ -75,7 +72,8 @@ export function createQueries({ store, session }: Dependencies) {
     fetchEvent: (event: EventId): Promise<EventRow | null> => query({ type: 'getEventRow', event }),
     /** Returns the newest event, or the newest key event, up to the current moment. */
     fetchLatestEvent: async (filter: 'all' | 'key'): Promise<EventRow | null> =>
-      (await query({ type: 'getEvents', query: { filter, server: 0, before: Infinity, limit: 1 } }))?.rows[0] ?? null,
+      (await query({ type: 'getEvents', query: { filter, server: ANY_SERVER, before: Infinity, limit: 1 } }))
+        ?.rows[0] ?? null,
     /** Returns a message's fields, what has become of it, and the other half of its RPC. */
     fetchMessage: cachePerMoment((message: MessageId) => query({ type: 'getMessageDetail', message })),
     fetchExplanation: (question: ExplanationQuery): Promise<Explanation | null> => query({ type: 'explain', question }),

@@ -1,6 +1,4 @@
-/**
- * The state of the run, updated at most about ten times a second during playback. `live` has the per-frame values.
- */
+/** The state of the run, updated about ten times a second during playback. `live.ts` has the per-frame values. */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';

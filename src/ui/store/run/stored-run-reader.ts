@@ -5,7 +5,7 @@ import type { Moment } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
 import { parseRun } from '../../../sim/run-parser.ts';
 import type { Bookmark, OpenScenario } from './state.ts';
-import { FIRST_BRANCH, MAX_BOOKMARKS, type StoredRun, trimBookmarkNote } from './stored-run.ts';
+import { UNKNOWN_EVENT_COUNT, FIRST_BRANCH, MAX_BOOKMARKS, type StoredRun, trimBookmarkNote } from './stored-run.ts';
 import { fromReleasedRun } from '../../../formats/released-run.ts';
 
 /** Returns null if the value is invalid. Also reads the older format, which stored only the current branch. */
@@ -21,9 +21,7 @@ export function readStoredRun(value: unknown): StoredRun | null {
     scenario,
   } = value as Record<string, unknown>;
   const parsed = parseRun(fromReleasedRun(value.run));
-  const end = isNonNegativeInteger(storedEnd)
-    ? { events: Number.MAX_SAFE_INTEGER, now: storedEnd }
-    : readMoment(storedEnd);
+  const end = isNonNegativeInteger(storedEnd) ? { events: UNKNOWN_EVENT_COUNT, now: storedEnd } : readMoment(storedEnd);
   if (!parsed.ok || !isNonNegativeInteger(at) || end === null) return null;
   const position = isNonNegativeInteger(events) ? { at, events } : { at };
   const currentBranch = isNonNegativeInteger(branch) && branches !== null ? branch : FIRST_BRANCH;

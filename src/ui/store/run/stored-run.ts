@@ -10,6 +10,7 @@ import type { StoredBranches } from '../../../history/branches/types.ts';
 export interface StoredRun {
   /** The current branch, as a standalone run. */
   readonly run: Run;
+  /** The simulated time at which the run opens. */
   readonly at: Micros;
   /** The number of events so far. It is omitted during playback, when it isn't exact. */
   readonly events?: number;
@@ -38,6 +39,8 @@ const toReleasedScenario = ({ commands, ...fields }: OpenScenario): object => ({
   acts: toReleasedRun(commands),
 });
 
+/** Stands for the number of events in a `recordedEnd` of which only the time is known. */
+export const UNKNOWN_EVENT_COUNT = Number.MAX_SAFE_INTEGER;
 export const FIRST_BRANCH = 1;
 
 export const MAX_BOOKMARKS = 100;

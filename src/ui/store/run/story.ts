@@ -10,9 +10,7 @@ import { hasReached } from './position.ts';
 import type { RunState } from './state.ts';
 import { NO_BRANCH } from '../../../history/branches/types.ts';
 
-/**
- * The first pair of commands that differ between the scenario and the branch. A side is undefined if it has no more.
- */
+/** The first commands that differ between the scenario and the branch. One is undefined if its list has ended. */
 interface Divergence {
   readonly inScenario: RunCommand | undefined;
   readonly inBranch: RunCommand | undefined;

@@ -53,10 +53,7 @@ export function createScenarios({ store, environment, notices, storage, session,
     const loadedScenario = text === null ? null : await runner.playCached(text);
     return text !== null && loadedScenario !== null ? { ...loadedScenario, text } : null;
   }
-  /**
-   * Returns a library scenario as a run at its start. Resolves with null for an unknown name or a stopped
-   * worker.
-   */
+  /** Returns a library scenario as a run at its start, or null for an unknown name or a stopped worker. */
   async function loadRun(name: string): Promise<StoredRun | null> {
     const loadedScenario = await load({ scenario: name });
     return (

@@ -40,7 +40,6 @@ export function createStoryEditor({ store, notices, session, playback }: Depende
       name: '',
       title: title ?? state.scenario?.title ?? scenarioText.defaultTitle,
       story,
-      // The run's commands become the scenario's own commands.
       commands: state.run.commands,
       text: '',
       branch: state.branch,

@@ -2,6 +2,7 @@
 import type { EventRow } from '../../../history/index.ts';
 import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
 import { CLIENT } from '../../../sim/index.ts';
+import { NO_MESSAGE } from '../../../sim/state/types.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { formatCsv } from '../../../formats/csv.ts';
 import type { WorkerSession } from '../run/session.ts';
@@ -26,7 +27,7 @@ function cellsOf(row: EventRow): (string | number)[] {
   const rules = [...new Set(firedRules.map(({ rule }) => rule))].join(' ');
   const time = `${Math.floor(at / SECOND)}.${String(at % SECOND).padStart(6, '0')}`;
   const actor = server === CLIENT ? 'client' : `S${server}`;
-  return [time, id + 1, kind, actor, message === 0 ? '' : `m${message}`, rules, describeRow(row)];
+  return [time, id + 1, kind, actor, message === NO_MESSAGE ? '' : `m${message}`, rules, describeRow(row)];
 }
 
 const describeRow = (row: EventRow): string =>

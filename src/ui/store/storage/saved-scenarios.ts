@@ -1,7 +1,7 @@
 /** The scenarios that the user saves on this device, and the editor's draft. */
 import type { StorageLike } from '../environment.ts';
 import { UNREADABLE_SUFFIX } from './device-storage.ts';
-import { freeName } from './free-name.ts';
+import { toUniqueName } from './unique-name.ts';
 
 /** A scenario's source text under a unique name. */
 export interface SavedScenario {
@@ -60,7 +60,7 @@ export function createSavedScenarios(storage: () => StorageLike) {
       const takenNames = new Set(list.map((entry) => entry.name));
       const versionsFromOtherTab = list
         .filter((entry) => entry.name === name && entry.text !== text && !isSeen(entry))
-        .map((entry) => ({ name: freeName(name, takenNames, MAX_NAME_LENGTH), text: entry.text }));
+        .map((entry) => ({ name: toUniqueName(name, takenNames, MAX_NAME_LENGTH), text: entry.text }));
       return Promise.resolve(
         nameProblem(name) || write([...scenariosExcept(name), { name, text }, ...versionsFromOtherTab]),
       );
@@ -68,7 +68,7 @@ export function createSavedScenarios(storage: () => StorageLike) {
     /** Never overwrites: if the title is taken, a number is added to the name. */
     addScenario: (title: string, text: string): Promise<{ readonly name: string; readonly problem: string }> => {
       const list = loadScenarios();
-      const name = freeName(title, new Set(list.map((entry) => entry.name)), MAX_NAME_LENGTH);
+      const name = toUniqueName(title, new Set(list.map((entry) => entry.name)), MAX_NAME_LENGTH);
       return Promise.resolve({ name, problem: write([...list, { name, text }]) });
     },
     renameSavedScenario: (name: string, untrimmedName: string): Promise<string> => {

@@ -5,7 +5,6 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
   return {
     now: 0,
     events: 0,
-    // Whether the clock is manual.
     isClockManual: false,
     nextEventAt: Infinity,
     eventsAtCurrentTime: 0,

@@ -2,7 +2,9 @@
 import type { ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import type { FrameViewport } from '../../../workers/simulation/frame/types.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { PANEL_DESTINATIONS } from './panel-destinations.ts';
 import type { PanelDestination, Selection, PointerTool, ViewState } from './state.ts';
@@ -23,8 +25,8 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
   /** The part of the cluster that is on screen. The worker uses it to keep frames small. */
   function getViewport(clusterSize: number): FrameViewport {
     const { selection } = getState();
-    const inspectedServer = selection.kind === 'server' ? selection.server : 0;
-    const messageFilterServer = clusterSize >= LARGE_CLUSTER_SIZE ? inspectedServer : 0;
+    const inspectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
+    const messageFilterServer = clusterSize >= LARGE_CLUSTER_SIZE ? inspectedServer : ANY_SERVER;
     return {
       logEnd,
       logColumns: LOG_COLUMNS,

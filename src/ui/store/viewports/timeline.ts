@@ -33,13 +33,13 @@ export const useTimelineViewport = create<TimelineViewport>()(() => ({
   axis: null,
   automaticZoomLevel: 0,
 }));
-export const selectZoom = ({ zoomLevel }: TimelineViewport) => zoomLevel;
+export const selectZoomLevel = ({ zoomLevel }: TimelineViewport) => zoomLevel;
 export const selectIsScrolledAway = ({ isScrolledAway }: TimelineViewport) => isScrolledAway;
 
 /** Positions that differ by no more than this many pixels count as the same. */
 const ROUNDING_PX = 0.5;
 
-/** This changes on every animation frame, so it is kept out of the store. */
+/** The time at the playhead's default x position. It changes on every animation frame, so it is not in the store. */
 let origin: Micros = 0;
 
 /** Returns the playhead's time and the end of the recorded run. */

@@ -53,14 +53,14 @@ export function createWelcome({ store, environment, view, session, player }: Dep
 
   player.onTick(() => {
     const { isWelcomeOpen, demoWriteCount, run, servers, eventCount, recordedEnd, serverCount } = getState();
-    const nextWrite = run?.commands.length ?? 0;
-    const args = DEMO_WRITES[nextWrite];
-    if (!isWelcomeOpen || args === undefined || nextWrite < demoWriteCount) return;
+    const sentWriteCount = run?.commands.length ?? 0;
+    const args = DEMO_WRITES[sentWriteCount];
+    if (!isWelcomeOpen || args === undefined || sentWriteCount < demoWriteCount) return;
     // A write in the recorded past would create a branch.
     if (eventCount < recordedEnd.events) return;
-    // Each write is shown by itself, until every server knows that it is committed. The leader's no-op takes the first index.
-    if (servers.slice(1).some(({ commitIndex }) => commitIndex <= nextWrite)) return;
-    setState({ demoWriteCount: nextWrite + 1 });
+    // Wait until every server knows that the previous write is committed. The leader's no-op takes the first index.
+    if (servers.slice(1).some(({ commitIndex }) => commitIndex <= sentWriteCount)) return;
+    setState({ demoWriteCount: sentWriteCount + 1 });
     void session.request({ type: 'runCommand', name: 'write', args, view: view.getViewport(serverCount) });
   });
 

@@ -32,7 +32,7 @@ export interface YourRaftState {
   /** One of the report's findings, or a part of its diagnosis. Both are null while the page shows the leader changes. */
   readonly finding: QuotedFinding | null;
   readonly diagnosis: Diagnosis | null;
-  /** A position in the run's display order. */
+  /** The position of the selected observation, which is a fact from a log line, in the run's display order. */
   readonly selectedObservation: number;
   /** The line at which the log file viewer opened, or null while it is closed. */
   readonly viewedLine: LinePosition | null;
@@ -121,7 +121,7 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
     setState({ ...shown, report, finding, diagnosis, selectedObservation });
   }
 
-  function showCard(finding: QuotedFinding | null, diagnosis: Diagnosis | null): void {
+  function showFindingOrDiagnosis(finding: QuotedFinding | null, diagnosis: Diagnosis | null): void {
     const selectedObservation = (finding ?? diagnosis)?.evidence.at(-1)?.observation ?? getState().selectedObservation;
     setState({ finding, diagnosis, selectedObservation });
   }
@@ -147,8 +147,8 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
       },
       close: (): void => reset(),
       showPart: (part: LogPart): void => void showPart(part),
-      showFinding: (finding: QuotedFinding | null): void => showCard(finding, null),
-      showDiagnosis: (diagnosis: Diagnosis): void => showCard(null, diagnosis),
+      showFinding: (finding: QuotedFinding | null): void => showFindingOrDiagnosis(finding, null),
+      showDiagnosis: (diagnosis: Diagnosis): void => showFindingOrDiagnosis(null, diagnosis),
       showHistoryExcerpt: (query: ExcerptQuery): void => void showHistoryExcerpt(query),
       selectObservation: (selectedObservation: number): void => setState({ selectedObservation }),
       /** Opens the log file viewer at a line. Null closes it. */

@@ -25,7 +25,7 @@ import { lessonPlayerText } from './text.ts';
 import styles from './AnswerInput.module.css';
 
 const selectDraft = ({ lesson }: State) => lesson?.answerDraft ?? null;
-const selectSize = (state: State) => state.serverCount;
+const selectServerCount = (state: State) => state.serverCount;
 
 export function AnswerInput({
   prompt,
@@ -114,12 +114,12 @@ function AnswerButtons(props: {
 
 /** A button for each server. Clicking a server in the cluster view has the same effect. */
 function Servers({ allowsMultiple }: { readonly allowsMultiple: boolean }) {
-  const size = useStore(selectSize);
+  const serverCount = useStore(selectServerCount);
   const draft = useStore(selectDraft);
   const selectedServers = draft?.kind === 'server' ? draft.servers : [];
   return (
     <AnswerButtons instructions={lessonPlayerText.servers(allowsMultiple)} inRow>
-      {range(1, size + 1).map((id) => (
+      {range(1, serverCount + 1).map((id) => (
         <Button
           key={id}
           className={styles.option}
@@ -168,12 +168,12 @@ function Messages() {
 
 /** A button for each log entry, with one row per server. */
 function Entries() {
-  const size = useStore(selectSize);
+  const serverCount = useStore(selectServerCount);
   const logs = useStore((state) => state.logs);
   const draft = useStore(selectDraft);
   return (
     <AnswerButtons instructions={logs.longestLogLength === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
-      {range(1, size + 1).map((server) => (
+      {range(1, serverCount + 1).map((server) => (
         <div key={server} className={styles.log}>
           <b>{lessonPlayerText.server(server)}</b>
           {entriesOfServer(logs, server).map(({ index, term, command }) => (

@@ -17,13 +17,13 @@ export function LessonHeadline() {
   const isPictureShown = useStore((state) => state.isPictureShown);
   const headline = useStore(useShallow(lessonHeadline));
   // A phone shows two runs one at a time, and has no room to say why the status is hidden.
-  const isBrief = useLayout() === 'phone' && isPictureShown;
-  const runNotice = useStore((state) => (isBrief && slide?.comparison ? '' : selectRunNotice(state)));
-  const statusDetail = isBrief && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
+  const isPhoneWithPicture = useLayout() === 'phone' && isPictureShown;
+  const runNotice = useStore((state) => (isPhoneWithPicture && slide?.comparison ? '' : selectRunNotice(state)));
+  const statusDetail = isPhoneWithPicture && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
   // An event could answer the open question. With two runs in the picture, it would be unclear which one it is in.
-  const describesSteps = useStore(selectShowsVerdicts) && !slide?.comparison;
+  const mayDescribeEvent = useStore(selectShowsVerdicts) && !slide?.comparison;
   const stepText = useStepText();
-  const detail = describesSteps && stepText !== '' ? stepText : statusDetail;
+  const detail = mayDescribeEvent && stepText !== '' ? stepText : statusDetail;
   return (
     <>
       <StatusHeadline {...headline} detail={`${runNotice} ${detail}`.trim()} />

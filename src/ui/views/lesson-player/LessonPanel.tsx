@@ -49,7 +49,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const { phase } = position;
   const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
-  // A phone scrolls to the question by itself, so it points out the text that the user hasn't seen.
+  // On a phone, the panel scrolls to the question, so the header says that there is more text above.
   const isPhone = useLayout() === 'phone';
   const [isScrolled, setScrolled] = useState(false);
   const positionKey = `${lesson.id} ${position.step} ${phase}`;
@@ -111,9 +111,7 @@ function headingText(openLesson: OpenLesson): string {
       : lessonPlayerText.phaseHeadings[phase];
 }
 
-/**
- * Moves the focus to the next heading only after a click on a navigation button. Other clicks leave the focus in place.
- */
+/** Moves the focus to the next heading after a click on a navigation button, but not after other clicks. */
 function requestFocusOnNavigation({ target }: { readonly target: EventTarget }): void {
   if (target instanceof Element && target.closest('[data-navigation-buttons]')) requestPanelFocus();
 }

@@ -16,11 +16,11 @@ interface Props {
   readonly slide: Slide;
   readonly phase: LessonPhase;
   /** Reports the terms that decide the picture's term colors, so that the text next to it can use the same colors. */
-  readonly onLastingTerms: (terms: readonly number[]) => void;
+  readonly onReservedColorTerms: (terms: readonly number[]) => void;
 }
 
 /** The picture of a slide of the open lesson. It follows the run. A phone shows one part of it, and offers the other. */
-export function LessonPicture({ slide, phase, onLastingTerms }: Props) {
+export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   const isPhone = useLayout() === 'phone';
   const parts = useMemo(() => (isPhone ? picturePartsOf(slide) : []), [isPhone, slide]);
   // The user's choice lasts until the lesson moves on.
@@ -32,8 +32,8 @@ export function LessonPicture({ slide, phase, onLastingTerms }: Props) {
   const fetchedScene = useScene(query);
   const settledScene = fetchedScene.isOutdated ? null : fetchedScene.scene;
   useEffect(() => {
-    if (settledScene !== null) onLastingTerms(settledScene.lastingTerms);
-  }, [settledScene, onLastingTerms]);
+    if (settledScene !== null) onReservedColorTerms(settledScene.lastingTerms);
+  }, [settledScene, onReservedColorTerms]);
   return (
     <div className={styles.picture} data-step-picture="">
       <InteractivePicture {...fetchedScene} half={half} hidesVerdicts={!useStore(selectShowsVerdicts)} />

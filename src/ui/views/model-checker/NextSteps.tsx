@@ -8,20 +8,16 @@ import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 /** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
-export function NextSteps({
-  start,
-  outcomes,
-  selectedPath: selection,
-}: Extract<ModelCheckOutput, { kind: 'nextOutcomes' }>) {
+export function NextSteps({ start, outcomes, selectedPath }: Extract<ModelCheckOutput, { kind: 'nextOutcomes' }>) {
   return (
     <>
       <ResultHeading
         overline={modelCheckerText.whatCouldHappenNext}
         title={modelCheckerText.changeCount(outcomes.length)}
       >
-        {selection && <RunActions start={start} run={selection.run} title={selection.outcome.change} />}
+        {selectedPath && <RunActions start={start} run={selectedPath.run} title={selectedPath.outcome.change} />}
       </ResultHeading>
-      {selection && <RunPicture run={selection.run} isUnfinished />}
+      {selectedPath && <RunPicture run={selectedPath.run} isUnfinished />}
       <div className={styles.groups}>
         {groups(outcomes, ({ category: topic }) => topic).map(([topic, group]) => (
           <div key={topic} role="group" aria-label={modelCheckerText.topics[topic]}>
@@ -29,7 +25,7 @@ export function NextSteps({
             {group.map((outcome) => (
               <Button
                 key={outcome.change}
-                aria-pressed={outcome === selection?.outcome}
+                aria-pressed={outcome === selectedPath?.outcome}
                 onClick={() => void queryFormActions.selectOutcome(outcome)}
               >
                 {outcome.change}

@@ -1,6 +1,6 @@
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { selectClosesRound, usePolls } from '../../store/instructor-polls.ts';
+import { selectNextClosesRound, usePolls } from '../../store/instructor-polls.ts';
 import { isOnLastSlide } from '../../store/presentation/slide-positions.ts';
 import styles from './projector.module.css';
 import { nextActionOf } from './next-action.ts';
@@ -16,7 +16,7 @@ export function ClickerButtons() {
   const endedLesson = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson : null));
   const isEndOfCourse = useNextLesson(endedLesson)?.next === null;
   const isEndOfEmbed = useStore(({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson));
-  const [label, name] = projectorText.next[usePolls(selectClosesRound) ? 'closeRound' : action];
+  const [label, name] = projectorText.next[usePolls(selectNextClosesRound) ? 'closeRound' : action];
   return (
     <span className={styles.steps}>
       <Button

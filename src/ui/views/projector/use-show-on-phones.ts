@@ -33,7 +33,7 @@ export function useShowOnPhones({
           choicesOf(slide, scene.servers.length),
           scene,
         ),
-        asked: askedQuestionOf({ lesson, position, runs }, scene.servers.length),
+        askedQuestion: askedQuestionOf({ lesson, position, runs }, scene.servers.length),
         isRevealed: slide.kind === 'answer',
       });
   }, [secret, lesson, position, runs]);

@@ -20,7 +20,7 @@ import {
   panTimeline,
   publishTimelineAxis,
   selectIsScrolledAway,
-  selectZoom,
+  selectZoomLevel,
   useTimelineViewport,
   zoomTimeline,
 } from '../../store/viewports/timeline.ts';
@@ -54,7 +54,7 @@ export const Timeline = memo(function Timeline() {
   const { layout, ids } = rows;
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, DEFAULT_WIDTH);
-  const zoom = useTimelineViewport(selectZoom);
+  const zoom = useTimelineViewport(selectZoomLevel);
   const margin = screen === 'phone' ? 12 : MARGIN;
   const plotWidth = Math.max(MIN_PLOT_WIDTH, width - layout.gutterWidth - margin);
   const automaticZoomLevel = useAutomaticZoomLevel() - (plotWidth < NARROW_WIDTH ? 1 : 0);

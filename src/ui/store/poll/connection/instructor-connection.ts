@@ -38,24 +38,24 @@ export type InstructorConnection = ReturnType<typeof connectInstructor>;
 
 export function connectInstructor(options: InstructorOptions) {
   const { key, secret, transport } = options;
-  const tab = createSecret();
+  const tabId = createSecret();
   let { code } = options;
   let status: InstructorStatus = 'connecting';
   let isReconnecting = false;
   /** The latest broadcast, or the request to end the poll. */
-  let latest: FromInstructor | undefined;
+  let latestMessage: FromInstructor | undefined;
 
   const socket = openRelaySocket<ToInstructor, FromInstructor>({
     role: 'instructor',
     schema: ToInstructor,
     transport,
-    onOpen: () => socket.send({ type: 'host', key, secret, code, tab, isReconnecting }),
+    onOpen: () => socket.send({ type: 'host', key, secret, code, tab: tabId, isReconnecting }),
     onDisconnect: () => setStatus('connecting'),
     onMessage(message) {
       if (message.type === 'hosting') {
         ({ code } = message);
         isReconnecting = true;
-        if (latest) socket.send(latest);
+        if (latestMessage) socket.send(latestMessage);
         options.onHosting(message);
         setStatus('connected');
       } else if (message.type === 'participants') options.onParticipants(message.count);
@@ -73,8 +73,8 @@ export function connectInstructor(options: InstructorOptions) {
     options.onStatus(next);
   }
   function sendLatest(message: FromInstructor): void {
-    if (latest?.type === 'end') return;
-    latest = message;
+    if (latestMessage?.type === 'end') return;
+    latestMessage = message;
     if (status === 'connected') socket.send(message);
   }
 

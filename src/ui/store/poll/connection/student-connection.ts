@@ -4,7 +4,7 @@ import type { PollBroadcast, RoundId } from '../../../../formats/poll/types.ts';
 import { openRelaySocket, type RelayTransport } from './relay-socket.ts';
 
 const RESEND_INTERVAL_MS = 4000;
-/** An answer that was delayed on its way looks later than it was. If it is rejected after this delay, it is sent again. */
+/** Network delay makes an answer look later than it was, so one that is rejected after a longer delay is resent. */
 const MAX_TRUSTED_DELAY_MS = 1500;
 
 /**
@@ -30,7 +30,7 @@ export interface StudentAnswer {
 export interface StudentOptions {
   /** Six digits. */
   readonly code: string;
-  /** The value from an earlier `onJoined`. With it, the phone waits for that poll instead of reporting a wrong code. */
+  /** The poll's id from an earlier `onJoined`. With it, the phone waits instead of reporting a wrong code. */
   readonly room?: string | undefined;
   /** From `createSecret`. Keep it across reloads and tabs, so that the student counts once. */
   readonly secret: string;

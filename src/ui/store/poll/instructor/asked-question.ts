@@ -5,8 +5,8 @@ import { optionText } from '../../../../formats/multiple-choice.ts';
 import type { OpenLesson } from '../../lessons/state.ts';
 import type { AskedQuestion } from './record.ts';
 
-/** The key uses the options for a fixed cluster size, because the cluster may change before the answer's slide. */
-const KEY_SERVER_COUNT = 5;
+/** A question's `key` assumes a fixed cluster size, because the cluster may change before the answer is shown. */
+const SERVER_COUNT_FOR_KEY = 5;
 
 /** Returns null unless the lesson shows a question that has options, its outcome or its answer. */
 export function askedQuestionOf(
@@ -24,7 +24,7 @@ export function askedQuestionOf(
   if (options.length === 0) return null;
   // A plan can ask the same question about different runs or moments.
   const run = runs[runNameOfStep(lesson, position.step)]!;
-  const picture = [run.storedRun.run.seed, run.momentOf(markerOfStep(lesson, position.step))];
-  const key = JSON.stringify([lesson.title, id, picture, text, optionsFor(KEY_SERVER_COUNT)]);
+  const runAndMoment = [run.storedRun.run.seed, run.momentOf(markerOfStep(lesson, position.step))];
+  const key = JSON.stringify([lesson.title, id, runAndMoment, text, optionsFor(SERVER_COUNT_FOR_KEY)]);
   return { key, title: lesson.title, text, options };
 }

@@ -13,7 +13,7 @@ import { type PollState, selectRoom } from './state.ts';
 
 export interface PhoneSlide<Encoded> {
   readonly encoded: Encoded;
-  readonly asked: AskedQuestion | null;
+  readonly askedQuestion: AskedQuestion | null;
   readonly isRevealed: boolean;
 }
 
@@ -42,7 +42,7 @@ export function createHosting(
   function broadcast(): void {
     const { poll } = getState();
     if (connection === null || poll === null || slide === undefined) return;
-    const question = slide?.asked ? toBroadcastQuestion(poll, slide.asked, slide.isRevealed) : null;
+    const question = slide?.askedQuestion ? toBroadcastQuestion(poll, slide.askedQuestion, slide.isRevealed) : null;
     const message = { slide: slide?.encoded ?? null, question };
     const json = JSON.stringify(message);
     if (json !== lastBroadcastJson) connection.broadcast(message);

@@ -8,7 +8,7 @@ import { formatPollCsv } from './results-csv.ts';
 import { countRounds } from './rounds.ts';
 import { selectQuestion, selectRoom } from './state.ts';
 
-const asked = {
+const askedQuestion = {
   key: 'leader',
   title: 'Elections',
   text: '=Who wins?',
@@ -40,7 +40,7 @@ function openTab(localStorage = new FakeStorage(), clock = { now: 100_000 }) {
       actions.connect('key');
       relay.onHosting({ code: '482917', networkUrls: ['http://192.0.2.1:8080/'] });
       relay.onStatus('connected');
-      actions.followQuestion(asked, 'asking');
+      actions.followQuestion(askedQuestion, 'asking');
       return this;
     },
     /** Returns whether the answer was acknowledged as counted; undefined if it was not acknowledged. */
@@ -70,7 +70,7 @@ test('a participant counts once, with the latest answer, and a late answer count
 test('only the answer’s slide names the correct option, and a slide that was encoded too late is dropped', async () => {
   const { actions, connection } = openTab().host();
   const show = (encoded: string, isRevealed: boolean) =>
-    actions.showOnPhones({ encoded: Promise.resolve(encoded), asked, isRevealed });
+    actions.showOnPhones({ encoded: Promise.resolve(encoded), askedQuestion, isRevealed });
   await show('question', false);
   actions.closeRound();
   await show('answer', true);

@@ -20,7 +20,7 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
     status: 'idle',
     participantCount: 0,
     siteUrls: [],
-    asked: null,
+    askedQuestion: null,
     isAsking: false,
     isTypingHandCounts: false,
     countedHands: [],

@@ -15,10 +15,10 @@ export function createQuestionActions(
   now: () => number,
 ) {
   function change(changeRounds: (question: PollQuestion) => PollQuestion): void {
-    const { poll, asked } = getState();
-    if (asked === null) return;
+    const { poll, askedQuestion } = getState();
+    if (askedQuestion === null) return;
     const oldPoll = poll ?? { startedAt: now(), changedAt: 0, room: null, questions: [] };
-    const newPoll = changeQuestion(oldPoll, asked, changeRounds);
+    const newPoll = changeQuestion(oldPoll, askedQuestion, changeRounds);
     if (newPoll !== oldPoll) pollStorage.save(newPoll);
   }
 
@@ -30,17 +30,17 @@ export function createQuestionActions(
   }
 
   function changeHands(option: number, count: number, countedHands: readonly number[]): void {
-    const { asked, isAsking } = getState();
-    if (!isAsking || asked?.options[option] === undefined || count > MAX_HANDS) return;
+    const { askedQuestion, isAsking } = getState();
+    if (!isAsking || askedQuestion?.options[option] === undefined || count > MAX_HANDS) return;
     change((question) => setHands(question, option, count));
     setState({ countedHands });
   }
 
   return {
     /** Call whenever the presentation moves. Leaving a question keeps its round open, and revealing it closes the round. */
-    followQuestion(asked: AskedQuestion | null, phase: LessonPhase | undefined): void {
-      const isAsking = asked !== null && phase === 'asking';
-      setState({ asked, isAsking, ...NOT_COUNTING });
+    followQuestion(askedQuestion: AskedQuestion | null, phase: LessonPhase | undefined): void {
+      const isAsking = askedQuestion !== null && phase === 'asking';
+      setState({ askedQuestion, isAsking, ...NOT_COUNTING });
       const question = selectQuestion(getState());
       if (isAsking) {
         const isUnanswered = question ? countRounds(question).length === 0 : selectRoom(getState()) !== null;

@@ -10,7 +10,7 @@ const time = v.pipe(count, v.maxValue(MAX_TIME));
 const round = v.object({
   /** Null while the round is open. */
   closedAt: v.nullable(time),
-  /** The latest answer of each participant. */
+  /** The latest answer of each participant, by id. `version` increases with each of the participant's answers. */
   answers: v.array(v.tuple([v.string(), v.object({ option: count, version: count })])),
   /** The raised hands for each option. */
   hands: v.array(count),

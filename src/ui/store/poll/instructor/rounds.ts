@@ -1,4 +1,4 @@
-/** The rules for the rounds of a poll's questions, as pure functions. */
+/** A poll can ask a question several times, and each time is a round. These pure functions are the rules for rounds. */
 import type { BroadcastQuestion, PollAnswer, RoundId } from '../../../../formats/poll/types.ts';
 import type { AskedQuestion, Poll, PollQuestion, PollResults, Round } from './record.ts';
 
@@ -34,9 +34,13 @@ export const previousAsksAgain = (question: PollQuestion | undefined): boolean =
   question !== undefined && !isOpen(question) && !question.wasRevealed && countRounds(question).length <= 1;
 
 /** Changes a question. A question that is new to the poll starts with an open round. */
-export function changeQuestion(poll: Poll, asked: AskedQuestion, change: (old: PollQuestion) => PollQuestion): Poll {
-  const old = findQuestion(poll, asked.key);
-  const changed = change(old ?? { ...asked, rounds: [OPEN_ROUND], wasRevealed: false });
+export function changeQuestion(
+  poll: Poll,
+  askedQuestion: AskedQuestion,
+  change: (old: PollQuestion) => PollQuestion,
+): Poll {
+  const old = findQuestion(poll, askedQuestion.key);
+  const changed = change(old ?? { ...askedQuestion, rounds: [OPEN_ROUND], wasRevealed: false });
   if (changed === old) return poll;
   const questions = old ? poll.questions.with(poll.questions.indexOf(old), changed) : [...poll.questions, changed];
   return { ...poll, questions };
@@ -98,12 +102,12 @@ export const hasAnswer = ({ questions }: Poll, answer: PollAnswer): boolean =>
   );
 
 /** Describes a question for the phones. Only the answer's slide names the correct options. */
-export function toBroadcastQuestion(poll: Poll, asked: AskedQuestion, isRevealed: boolean): BroadcastQuestion {
-  const question = findQuestion(poll, asked.key);
+export function toBroadcastQuestion(poll: Poll, askedQuestion: AskedQuestion, isRevealed: boolean): BroadcastQuestion {
+  const question = findQuestion(poll, askedQuestion.key);
   return {
     rounds: question?.rounds.map((_, i) => roundId(poll.questions.indexOf(question), i)) ?? [],
     isOpen: !isRevealed && question !== undefined && isOpen(question),
-    correctOptions: isRevealed ? asked.options.flatMap(({ isCorrect }, i) => (isCorrect ? [i] : [])) : null,
+    correctOptions: isRevealed ? askedQuestion.options.flatMap(({ isCorrect }, i) => (isCorrect ? [i] : [])) : null,
   };
 }
 

@@ -17,7 +17,7 @@ export interface PollState {
   /** The URLs at which students may be able to reach this site. */
   readonly siteUrls: readonly string[];
   /** The question on the projector, including while its answer is shown. */
-  readonly asked: AskedQuestion | null;
+  readonly askedQuestion: AskedQuestion | null;
   /** Whether that question is waiting for the reveal. */
   readonly isAsking: boolean;
   /** Whether the presenter is typing the hand counts, instead of clicking once for each hand. */
@@ -29,10 +29,11 @@ export interface PollState {
 export const selectRoom = ({ poll }: PollState): PollRoom | null => poll?.room ?? null;
 
 /** Selects the rounds of the question on the projector; undefined if it has none yet. */
-export const selectQuestion = ({ poll, asked }: PollState): PollQuestion | undefined => findQuestion(poll, asked?.key);
+export const selectQuestion = ({ poll, askedQuestion }: PollState): PollQuestion | undefined =>
+  findQuestion(poll, askedQuestion?.key);
 
-/** Whether Next closes a round. Without phones or hands, there are no bars to show, so Next reveals the answer. */
-export function selectClosesRound(state: PollState): boolean {
+/** Whether Next on the clicker closes the round. Without phones or counted hands, it reveals the answer instead. */
+export function selectNextClosesRound(state: PollState): boolean {
   const question = selectQuestion(state);
   if (!state.isAsking || question === undefined || !isOpen(question)) return false;
   return selectRoom(state) !== null || countRounds(question).length > 0;

@@ -40,20 +40,20 @@ export function createStudentPoll(code: string) {
   });
   let connection: StudentConnection | undefined;
   let latestBroadcast: PollBroadcast | undefined;
-  let joined = { secret: createSecret(), polls: [] as JoinedPoll[] };
+  let joinedPolls = { secret: createSecret(), polls: [] as JoinedPoll[] };
   let room: string | undefined;
 
   /** Adds what other tabs have stored, so that saving doesn't overwrite it. */
   function load(): void {
-    joined = storage.load(STORAGE_KEY, readJoinedPolls) ?? joined;
-    const stored = joined.polls.find((poll) => poll.code === code);
+    joinedPolls = storage.load(STORAGE_KEY, readJoinedPolls) ?? joinedPolls;
+    const stored = joinedPolls.polls.find((poll) => poll.code === code);
     room ??= stored?.room;
     store.setState(({ answers }) => ({ answers: mergeAnswers(...answers, ...(stored?.answers ?? [])) }));
   }
   function save(...changedAnswers: readonly SavedAnswer[]): void {
     load();
     const answers = mergeAnswers(...store.getState().answers, ...changedAnswers);
-    storage.save(STORAGE_KEY, withPoll(joined, { code, room, answers }));
+    storage.save(STORAGE_KEY, withPoll(joinedPolls, { code, room, answers }));
     store.setState({ answers });
   }
 
@@ -76,11 +76,11 @@ export function createStudentPoll(code: string) {
     if (signal.aborted) return;
     // Another tab may have stored a secret in the meantime, and both tabs must use the same one.
     load();
-    storage.save(STORAGE_KEY, joined);
+    storage.save(STORAGE_KEY, joinedPolls);
     connection = connectStudent({
       code,
       room,
-      secret: joined.secret,
+      secret: joinedPolls.secret,
       onStatus: (status) => store.setState({ status }),
       onJoined(joinedRoom) {
         room = joinedRoom;

@@ -19,7 +19,7 @@ const READ_MODES = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: '
 const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 
 /** Returns the id of the radio button that represents a question. */
-function rowOf(question: ModelCheckQuery): string {
+function radioIdOf(question: ModelCheckQuery): string {
   if (question.kind === 'winsElection' && question.missingEntryIndex !== undefined) return 'winsWithoutEntry';
   if (isAboutEntry(question)) return 'entry';
   return ['violatesProperty', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
@@ -29,8 +29,8 @@ function rowOf(question: ModelCheckQuery): string {
 export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
   const name = useId();
   const { index, server } = fieldValuesOf(question, cluster);
-  const row = (query: ModelCheckQuery, text: ReactNode = queryText(query)) => {
-    const isChosen = rowOf(query) === rowOf(question);
+  const radioButton = (query: ModelCheckQuery, text: ReactNode = queryText(query)) => {
+    const isChosen = radioIdOf(query) === radioIdOf(question);
     return (
       <label className={styles.question}>
         <input
@@ -112,10 +112,10 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
   return (
     <fieldset>
       <legend>{queryFormText.question}</legend>
-      {start.kind === 'claim' && row({ kind: 'claim', claim: start.claim })}
+      {start.kind === 'claim' && radioButton({ kind: 'claim', claim: start.claim })}
       {start.kind === 'logs' && (
         <>
-          {row({ kind: 'logs', logs: start.logs })}
+          {radioButton({ kind: 'logs', logs: start.logs })}
           <ul className={styles.other}>
             {start.logs.map((log, i) => (
               <li key={i} className="mono">
@@ -125,18 +125,18 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           </ul>
         </>
       )}
-      {row({ kind: 'committedEntryLost' })}
+      {radioButton({ kind: 'committedEntryLost' })}
       {cluster.longestLogLength > 0 &&
-        row(
+        radioButton(
           entryQuery(index),
           <>
             Can entry {entryField(queryFormText.entry, entryQuery)} be {outcomeField}?
           </>,
         )}
       {isAboutEntry(question) && termField((term) => ({ ...question, term }))}
-      {row(winQuery(server), <>Can {serverField(winQuery)} still win an election?</>)}
+      {radioButton(winQuery(server), <>Can {serverField(winQuery)} still win an election?</>)}
       {cluster.longestLogLength > 0 &&
-        row(
+        radioButton(
           winWithoutEntryQuery(server),
           <>
             Can {serverField(winWithoutEntryQuery)} win without entry{' '}
@@ -146,7 +146,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       {question.kind === 'winsElection' &&
         question.missingEntryIndex !== undefined &&
         termField((missingEntryTerm) => ({ ...question, missingEntryTerm }))}
-      {row({ kind: 'staleRead' })}
+      {radioButton({ kind: 'staleRead' })}
       {question.kind === 'staleRead' && (
         <div className={styles.other}>
           <SelectField
@@ -162,8 +162,8 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           </SelectField>
         </div>
       )}
-      {row({ kind: 'violatesProperty', property: 'any' }, queryFormText.customQuestion)}
-      {rowOf(question) === 'other' && <CustomQuery question={question} serverCount={cluster.servers.length} />}
+      {radioButton({ kind: 'violatesProperty', property: 'any' }, queryFormText.customQuestion)}
+      {radioIdOf(question) === 'other' && <CustomQuery question={question} serverCount={cluster.servers.length} />}
     </fieldset>
   );
 }

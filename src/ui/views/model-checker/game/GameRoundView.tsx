@@ -24,8 +24,8 @@ import styles from './Game.module.css';
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
   const { level, areAllRulesOn, run, violatesProperty } = round;
-  const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
-  const nextLevel = levels[number];
+  const levelNumber = levels.findIndex(({ rule }) => rule === level.rule) + 1;
+  const nextLevel = levels[levelNumber];
   const canContinue = !violatesProperty && getStepsLeft(round) > 0 && round.nextSteps.length > 0;
   const heading = describeRound(round);
   const toolbar = useRef<HTMLDivElement>(null);
@@ -39,7 +39,7 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
   }, [canContinue]);
   return (
     <section className={pageStyles.main} aria-label={gameText.round}>
-      <ResultHeading overline={gameText.levelOverline(number, round)} {...heading}>
+      <ResultHeading overline={gameText.levelOverline(levelNumber, round)} {...heading}>
         {violatesProperty && (
           <RunActions start={toRoundQuery(round).start} run={run} title={gameText.solution(round)} />
         )}

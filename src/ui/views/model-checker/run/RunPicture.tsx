@@ -11,6 +11,9 @@ import { StepReason } from './StepReason.tsx';
 import { runPictureText } from './text.ts';
 import styles from './RunPicture.module.css';
 
+/** In pixels. */
+const NARROW_WIDTH_BESIDE_LOGS = 110;
+
 interface RunPictureProps {
   readonly run: RunDiagram;
   /** Whether more steps may follow, in which case no step is marked as the key step yet. */
@@ -40,13 +43,13 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
   const radioGroupName = useId();
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box, { width: 1000, height: 0 });
-  const isList = useIsNarrowWindow();
+  const isNarrowWindow = useIsNarrowWindow();
   const columns = runLogColumns(
     Math.max(gameLayout ? 2 : 1, ...clusters.map(({ longestLogLength }) => longestLogLength)),
-    isList ? width - 110 : width / 3,
+    isNarrowWindow ? width - NARROW_WIDTH_BESIDE_LOGS : width / 3,
   );
   const slotCount = gameLayout?.slotCount ?? Math.max(1, steps.length);
-  const slotsPerLine = isList || gameLayout ? slotCount : stepsPerLine(slotCount, width, columns);
+  const slotsPerLine = isNarrowWindow || gameLayout ? slotCount : stepsPerLine(slotCount, width, columns);
   useEffect(() => {
     if (selectedStep !== null) box.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
   }, [selectedStep]);
@@ -73,7 +76,7 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
         <b>
           {i + 1} {i === keyStep?.stepIndex && !gameLayout && <small>{runPictureText.keyStep}</small>}
         </b>{' '}
-        <span className={gameLayout && !isList ? 'visually-hidden' : undefined}>
+        <span className={gameLayout && !isNarrowWindow ? 'visually-hidden' : undefined}>
           {runPictureText.caption(step.description)}
         </span>
         <StepDiagram clusterBefore={clusters[i]!} step={step} serverCount={serverCount} />

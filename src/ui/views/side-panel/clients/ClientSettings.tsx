@@ -21,10 +21,8 @@ const labels = {
   guarantees: 'Client guarantees',
 } as const;
 
-const PER_CLIENT_SETTINGS = catalog.settings.filter(({ scope: settingScope }) => settingScope === 'eachClient');
-const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(
-  ({ scope: settingScope }) => settingScope === 'clients',
-);
+const PER_CLIENT_SETTINGS = catalog.settings.filter(({ scope }) => scope === 'eachClient');
+const [CLIENT_COUNT_SETTING, ...SHARED_SETTINGS] = catalog.settings.filter(({ scope }) => scope === 'clients');
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
 /** The read mode, workload and options of the clients. Some settings can be overridden for one client. */

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../../narration/index.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { type ClientOperationState, useStore } from '../../../store/index.ts';
 import { PanelNote, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -11,7 +12,7 @@ const labels = {
   /** Special results, which are shown instead of the returned value. */
   remark: { noValue: 'no value', repeated: 'saved response', expired: 'session expired' },
   sentTo: (target: number, attempts: number) =>
-    `${target === 0 ? 'looking for the leader' : `sent to S${target}`}${attempts > 1 ? `, attempt ${attempts}` : ''}`,
+    `${target === NO_SERVER ? 'looking for the leader' : `sent to S${target}`}${attempts > 1 ? `, attempt ${attempts}` : ''}`,
   returned: (value: string) => `returned “${value}”`,
   took: (span: string) => `after ${span}`,
 } as const;

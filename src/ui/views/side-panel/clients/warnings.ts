@@ -36,6 +36,5 @@ export function leaseWarning(
 ): string {
   if (!options.leases) return defaultReadMode === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';
-  // This id disables the rule that leases require leader stickiness.
   return disabledRules.includes('leasesWithoutStickiness') ? labels.staleLeaseReads : labels.noStickiness;
 }

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { ChangedLabel } from '../../../components/fields/fields.tsx';
+import { VOTE_GRANTED } from '../../../components/quorum/pending-decisions.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { formatDuration, formatEntryRange, plural } from '../../../../narration/index.ts';
 import type { EventDetail, ServerState } from '../../../store/index.ts';
@@ -122,8 +124,7 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), true),
     ...row(labels.votedFor, ({ votedFor }) => sidePanelText.serverOrNone(votedFor), true),
     ...row(labels.role, ({ role }) => sidePanelText.role[role], true),
-    // A vote of 1 means granted.
-    ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === 1).length)),
+    ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === VOTE_GRANTED).length)),
     ...timerRow(timerBefore, timerAfter),
     ...row(labels.log, ({ lastIndex }) => labels.entries(lastIndex), true),
     ...row(labels.snapshot, ({ snapshotIndex }) => labels.upTo(snapshotIndex)),
@@ -133,7 +134,7 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row(labels.recentlyHeardFrom, ({ respondedServers }) =>
       respondedServers ? sidePanelText.servers(respondedServers) : labels.none,
     ),
-    ...row(labels.transferTarget, ({ transferee = 0 }) => sidePanelText.serverOrNone(transferee)),
+    ...row(labels.transferTarget, ({ transferee = NO_SERVER }) => sidePanelText.serverOrNone(transferee)),
     ...row(labels.disk, ({ durable }) => labels.onDisk(durable.currentTerm, durable.lastIndex)),
     ...serverIds.flatMap((id) => [
       ...row(labels.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),

@@ -1,5 +1,6 @@
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import {
@@ -180,7 +181,7 @@ interface DifferencesProps {
 
 /** A table of differences with one column for each branch. Clicking a row about servers selects the first of them. */
 function Differences({ title, list, columns, currentBranchId: currentBranch }: DifferencesProps) {
-  const selectedServer = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : 0));
+  const selectedServer = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : NO_SERVER));
   return (
     <PanelTable
       className={styles.table}

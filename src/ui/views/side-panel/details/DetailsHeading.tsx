@@ -9,7 +9,7 @@ interface Props {
   readonly title: ReactNode;
   /** A short description that follows the title on the same line, such as "Leader of term 1". */
   readonly description?: string;
-  /** Whether a short panel hides the heading, because its tab names the selection. */
+  /** Whether the tab's label names the selection too, so that a panel with little height can hide this heading. */
   readonly isNamedByTab?: boolean;
 }
 

@@ -5,6 +5,7 @@ import {
   pendingCommit,
   nextPendingCommit,
 } from '../../../components/quorum/pending-decisions.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
@@ -50,9 +51,7 @@ const labels = {
     `This entry is from an earlier term, so S${leader} can advance commitIndex past it only by replicating an entry from term ${term} on a majority (§5.4.2).`,
 } as const;
 
-/**
- * Describes an entry across all logs. By Log Matching, the index and term identify it, unless a term had two leaders.
- */
+/** Describes an entry across all logs. Its index and term identify it (Log Matching), unless a term had two leaders. */
 export function EntryDetails({ server, index, term }: { server: number; index: number; term: number }) {
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
@@ -70,10 +69,9 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const diagnosis = useNotCommittedDiagnosis(index, term, isFromInitialLogs || holders.length === serverCount);
   const replicationStatus = diagnosis?.isOnEveryServer ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
-  // The servers whose commitIndex covers the entry.
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
-  const informedServers = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
-  const isWronglyCommitted = !entry.committed && informedServers.length > 0;
+  const awareOfCommit = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
+  const isWronglyCommitted = !entry.committed && awareOfCommit.length > 0;
   const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
   const isUnknownToLeader = entry.committed && leader && holders.includes(leader.id) && leader.commitIndex < index;
   const committedStatus = hasViolation ? 'committedAfterViolation' : 'committed';
@@ -104,7 +102,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
         <StoredOnField holders={holders} />
         {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
         <FieldRow name={showsVerdicts && isWronglyCommitted ? labels.treatedAsCommitted : labels.withinCommitIndex}>
-          {sidePanelText.servers(informedServers)}
+          {sidePanelText.servers(awareOfCommit)}
         </FieldRow>
       </FieldList>
       {showsVerdicts && !entry.committed && <CommitQuorum index={index} term={term} />}
@@ -138,7 +136,7 @@ function effectOf({ index, command, duplicateOfIndex }: State['logs']['entries']
  */
 function CommitQuorum({ index, term }: { index: number; term: number }) {
   const state = useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules');
-  const leader = state.servers[leaderOf(state)?.id ?? 0];
+  const leader = state.servers[leaderOf(state)?.id ?? NO_SERVER];
   if (leader === undefined || entryAt(state.logs, leader.id, index)?.term !== term) return null;
   // With the commit rule disabled, a majority commits an entry from any term.
   const canCommitDirectly = term === leader.currentTerm || state.disabledRules.includes('commitsByCount');

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { FieldGroup, FieldRow, isTermField, TermValue } from '../../../components/fields/fields.tsx';
 import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { cx } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
 import { type MessageDetail, type MessageField, type MessageRecord, useStore } from '../../../store/index.ts';
@@ -63,9 +64,11 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
   );
 }
 
+type FieldValue = MessageField[1];
+
 /** The most characters that a field's name and value can have to fit in half of a phone's width. */
 const MAX_SHORT_FIELD_LENGTH = 17;
-const isShort = (name: string, value: MessageField[1]): boolean =>
+const isShort = (name: string, value: FieldValue): boolean =>
   typeof value !== 'object' && name.length + String(value).length <= MAX_SHORT_FIELD_LENGTH;
 
 const fieldRows = ({ fields }: MessageRecord): ReactNode =>
@@ -75,10 +78,10 @@ const fieldRows = ({ fields }: MessageRecord): ReactNode =>
     </FieldRow>
   ));
 
-function fieldValue(name: string, value: MessageField[1]): ReactNode {
+function fieldValue(name: string, value: FieldValue): ReactNode {
   if (typeof value === 'object')
     return value.length === 0 ? labels.noEntries : value.map((entry) => <div key={entry}>{entry}</div>);
   if (name === 'candidateId' || name === 'leaderId')
-    return value === 0 ? labels.unknown : sidePanelText.server(Number(value));
+    return value === NO_SERVER ? labels.unknown : sidePanelText.server(Number(value));
   return isTermField(name) ? <TermValue term={Number(value)} /> : String(value);
 }

@@ -135,7 +135,7 @@ function VariableRows({ storage, ...states }: ServerWithPrevious & { readonly st
 function FollowerState(states: ServerWithPrevious) {
   const { id } = states.server;
   const { servers, viewpointServer } = useStoreFields('servers', 'viewpointServer');
-  const leaderId = useStore((state) => leaderOf(state)?.id ?? 0);
+  const leaderId = useStore((state) => leaderOf(state)?.id ?? NO_SERVER);
   // A follower can't know these values, so "View as" omits them.
   const leader = viewpointServer === NO_SERVER ? servers[leaderId] : undefined;
   // A leader keeps no progress for a server that is not a member, which shows as a nextIndex of 0.

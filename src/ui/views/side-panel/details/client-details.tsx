@@ -53,8 +53,8 @@ export function MoreClientDetails({ id }: { readonly id: number }) {
   const count = useStore(({ network }) => network.settings.clients);
   const { runCommand, rejection } = useCommand();
   const add = async () => {
-    // `runCommand` resolves to '' on success.
-    if ((await runCommand('changeSetting', { setting: 'clients', value: count + 1 })) === '') selectClient(count + 1);
+    const problem = await runCommand('changeSetting', { setting: 'clients', value: count + 1 });
+    if (problem === '') selectClient(count + 1);
   };
   return (
     <>

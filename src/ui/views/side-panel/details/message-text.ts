@@ -1,6 +1,7 @@
 /** The text that describes a message and what has become of it. */
 import { formatClock } from '../../../../narration/index.ts';
 import type { MessageKind } from '../../../../sim/state/types.ts';
+import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
 import { type MessageDetail, type MessageRecord, NO_EVENT } from '../../../store/index.ts';
 import { sidePanelText } from '../shared/text.ts';
 
@@ -48,9 +49,8 @@ const STATUS_LABELS: Readonly<Record<MessageRecord['status'], string>> = {
 
 const isLost = ({ status }: MessageRecord): boolean => ['loss', 'cut', 'down', 'discarded', 'dropped'].includes(status);
 
-/** The id 0 stands for the message's client. */
 const endpointName = (id: number, { client = 1 }: MessageRecord): string =>
-  id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
+  id === CLIENT_ENDPOINT ? sidePanelText.client(client) : sidePanelText.server(id);
 
 export const routeText = (message: MessageRecord): string =>
   `from ${endpointName(message.from, message)} to ${endpointName(message.to, message)}`;

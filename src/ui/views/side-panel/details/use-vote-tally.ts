@@ -1,4 +1,5 @@
 import { configurationKnownTo, quorumOf, quorumRows } from '../../../../narration/index.ts';
+import { VOTE_GRANTED } from '../../../components/quorum/pending-decisions.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import type { ServerState } from '../../../store/index.ts';
 
@@ -11,7 +12,7 @@ interface VoteTally {
   readonly quorumText: string;
 }
 
-/** Counts votes in the configuration that a server uses. In joint consensus, each group needs its own majority (JC-1). */
+/** Counts votes in the configuration that a server uses. In joint consensus, each group needs its own majority (§6). */
 export function useVoteTally(id: number): VoteTally {
   const state = useStoreFields('membership', 'serverCount', 'disabledRules');
   const { configuration } = configurationKnownTo(state, id);
@@ -22,9 +23,8 @@ export function useVoteTally(id: number): VoteTally {
       needed: quorumOf({ serverCount: members.length, disabledRules: state.disabledRules }),
     }));
   return {
-    // `votes` is indexed by server id, and 1 means granted.
     describeVotes: ({ votes }) =>
-      groupsOf(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])))
+      groupsOf(votes.flatMap((vote, voter) => (vote === VOTE_GRANTED ? [voter] : [])))
         .map(({ voteCount, needed, suffix }) => `has ${voteCount}${suffix}, needs ${needed}`)
         .join('; '),
     quorumText: groupsOf([])

@@ -43,10 +43,7 @@ interface ListProps {
 export function EventList({ eventList, selectedEventId }: ListProps) {
   const lines = useMemo(() => groupRepeatedEvents(eventList.rows), [eventList.rows]);
   const scrollArea = useRef<HTMLDivElement>(null);
-  const [focusedCell, setFocusedCell] = useState<{ row: number; column: number }>({
-    row: NO_EVENT,
-    column: EVENT_COLUMN,
-  });
+  const [focusedCell, setFocusedCell] = useState({ eventId: NO_EVENT, column: EVENT_COLUMN });
   const hasOlder = eventList.rows.length < eventList.matchCount;
   const loadOlder = () => {
     const { scrollTop, scrollHeight, clientHeight, offsetParent } = scrollArea.current!;
@@ -57,7 +54,7 @@ export function EventList({ eventList, selectedEventId }: ListProps) {
   const oldestEventId = eventList.rows.at(-1)?.id ?? NO_EVENT;
   useEffect(loadOlder, [hasOlder, oldestEventId]);
 
-  const focusedIndex = lines.findIndex(({ row }) => row.id === focusedCell.row);
+  const focusedIndex = lines.findIndex(({ row }) => row.id === focusedCell.eventId);
   const selectedIndex = lines.findIndex(({ eventIds }) => eventIds.includes(selectedEventId));
   const tabStopIndex = [focusedIndex, selectedIndex, 0].find((index) => index !== -1)!;
 
@@ -76,7 +73,7 @@ export function EventList({ eventList, selectedEventId }: ListProps) {
     event.stopPropagation();
     const row = Math.min(lines.length - 1, Math.max(0, targetRow ?? tabStopIndex));
     const column = targetColumn ?? focusedCell.column;
-    setFocusedCell({ row: lines[row]!.row.id, column });
+    setFocusedCell({ eventId: lines[row]!.row.id, column });
     const cells = scrollArea.current!.querySelectorAll('[role=row]')[row]!.querySelectorAll<HTMLElement>('button');
     (cells[column] ?? cells[0])?.focus();
   };
@@ -103,7 +100,7 @@ interface LineProps {
   readonly selected: boolean;
   /** Whether this line is the list's tab stop. */
   readonly isTabStop: boolean;
-  readonly onFocus: (cell: { row: number; column: number }) => void;
+  readonly onFocus: (cell: { eventId: number; column: number }) => void;
 }
 
 /** Compares lines by content, because every new event rebuilds all `Line` objects although most don't change. */
@@ -128,7 +125,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
           className={styles.eventButton}
           tabIndex={isTabStop ? 0 : -1}
           aria-current={selected || undefined}
-          onFocus={() => onFocus({ row: row.id, column: EVENT_COLUMN })}
+          onFocus={() => onFocus({ eventId: row.id, column: EVENT_COLUMN })}
           onClick={() => actions.seekEvent(row.id)}
         >
           <span className="visually-hidden">{labels.mark[sentence.mark]}</span>
@@ -159,7 +156,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
               tabIndex={-1}
               title={rule.line}
               aria-label={openRuleLabel(sentence.rule as RuleId)}
-              onFocus={() => onFocus({ row: row.id, column: RULE_COLUMN })}
+              onFocus={() => onFocus({ eventId: row.id, column: RULE_COLUMN })}
               onClick={() => openRule(row.id, sentence.rule as RuleId)}
             >
               <span className={styles.chip}>{labels.rule}</span>

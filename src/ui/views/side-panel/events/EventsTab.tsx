@@ -1,6 +1,13 @@
 import { Button } from '../../../kit/controls/index.ts';
 import { formatCount } from '../../../../narration/index.ts';
-import { actions, useStore, type EventListState, type State, selectSelectedEventId } from '../../../store/index.ts';
+import {
+  ANY_SERVER,
+  actions,
+  useStore,
+  type EventListState,
+  type State,
+  selectSelectedEventId,
+} from '../../../store/index.ts';
 import { NextEvents } from '../next-events/NextEvents.tsx';
 import { EventList } from './EventList.tsx';
 import styles from './EventsTab.module.css';
@@ -59,17 +66,17 @@ export function EventsTab() {
 }
 
 const FILTERS = Object.keys(labels.filter) as EventListState['filter'][];
-/** Returns the server for the "Only S1" button: the server being filtered on, or otherwise the selected one, or 0. */
+/** Returns the server for the "Only S1" button: the server being filtered on, or otherwise the selected one, if any. */
 const selectServer = (state: State) =>
-  state.eventList.server !== 0
+  state.eventList.server !== ANY_SERVER
     ? state.eventList.server
     : state.selection.kind === 'server'
       ? state.selection.server
-      : 0;
+      : ANY_SERVER;
 
 function Filters({ eventList }: { eventList: EventListState }) {
   const server = useStore(selectServer);
-  const isFilteringByServer = eventList.server !== 0;
+  const isFilteringByServer = eventList.server !== ANY_SERVER;
   return (
     <div className={styles.filters} role="group" aria-label={labels.filters}>
       {FILTERS.map((filter) => (
@@ -82,11 +89,11 @@ function Filters({ eventList }: { eventList: EventListState }) {
           {labels.filter[filter]}
         </Button>
       ))}
-      {server !== 0 && (
+      {server !== ANY_SERVER && (
         <Button
           className={styles.filter}
           aria-pressed={isFilteringByServer}
-          onClick={() => actions.setEventFilter(eventList.filter, isFilteringByServer ? 0 : server)}
+          onClick={() => actions.setEventFilter(eventList.filter, isFilteringByServer ? ANY_SERVER : server)}
         >
           {labels.only(server)}
         </Button>
@@ -100,11 +107,11 @@ function Filters({ eventList }: { eventList: EventListState }) {
 
 function EmptyState({ eventList }: { eventList: EventListState }) {
   if (eventList.totalCount === 0) return <p className={styles.empty}>{labels.nothing}</p>;
-  const isFiltered = eventList.filter !== 'all' || eventList.server !== 0;
+  const isFiltered = eventList.filter !== 'all' || eventList.server !== ANY_SERVER;
   return (
     <div className={styles.empty}>
-      <p>{eventList.server === 0 ? labels.none[eventList.filter] : labels.noneForServer(eventList.server)}</p>
-      {isFiltered && <Button onClick={() => actions.setEventFilter('all', 0)}>{labels.showAll}</Button>}
+      <p>{eventList.server === ANY_SERVER ? labels.none[eventList.filter] : labels.noneForServer(eventList.server)}</p>
+      {isFiltered && <Button onClick={() => actions.setEventFilter('all', ANY_SERVER)}>{labels.showAll}</Button>}
     </div>
   );
 }

@@ -14,7 +14,6 @@ const SINGLE_SERVER_PHASES = ['old', 'new'] as const;
 
 /** The phases of the current membership change, with the quorum that each phase needs. */
 export function ConfigurationSteps() {
-  // Null if no change is in progress.
   const step = useStore((state) => state.membership.step);
   if (step === null) return null;
   return (

@@ -76,7 +76,7 @@ export function QuorumSection({ decision, isSubsection = false, isReached = fals
   );
 }
 
-/** Explains what a joint quorum still lacks. Students often assume that a majority of all servers is enough (JC-1). */
+/** Explains what a joint quorum still lacks. Students often assume that a majority of all servers is enough (§6). */
 function JointQuorumNote({ kind, server, index, configuration, agreeingServers }: PendingDecision) {
   const rows = quorumRows(configuration, agreeingServers);
   const groupsWithoutMajority = rows.filter((row) => row.agreeingServers.length < row.quorumSize);

@@ -39,7 +39,7 @@ interface ReplacementGuideProps {
   readonly server?: number;
 }
 
-/** A step-by-step guide to replacing a server (MC-14). */
+/** A step-by-step guide to replacing a server (dissertation §4.4). */
 export function ReplacementGuide({ server }: ReplacementGuideProps) {
   const replacement = useStore(useShallow(currentReplacement));
   const isOldServerDown = useStore(

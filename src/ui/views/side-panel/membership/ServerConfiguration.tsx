@@ -13,7 +13,7 @@ const labels = {
   note: 'Servers can use different configurations at the same time.',
   uses: 'this server uses',
   none: 'none yet, because its log has no configuration entry',
-  since: (members: string, index: number) => (index === 0 ? members : `${members}, from entry ${index}`),
+  withEntryIndex: (members: string, index: number) => (index === 0 ? members : `${members}, from entry ${index}`),
   others: 'other servers use',
   other: (ids: readonly number[], members: string) => `${sidePanelText.servers(ids)}: ${members}`,
   status: 'membership',
@@ -28,24 +28,24 @@ const labels = {
 } as const;
 
 /**
- * Shows the configuration that a server uses, those that other servers use, and whether the server is a voter (MC-2).
+ * Shows the configuration that a server uses, those that other servers use, and whether the server is a voter.
  * Renders nothing if the membership has never changed.
  */
 export function ServerConfiguration({ server }: { readonly server: ServerState }) {
-  const members = useStore((state) => state.membership);
+  const membership = useStore((state) => state.membership);
   const hasChanged = useStore(selectHasMembershipChanged);
   // `configurationByServer` holds positions in `configurationsInUse`.
-  const ownPosition = members.configurationByServer[server.id] ?? -1;
-  const ownConfiguration = members.configurationsInUse[ownPosition];
+  const ownPosition = membership.configurationByServer[server.id] ?? -1;
+  const ownConfiguration = membership.configurationsInUse[ownPosition];
   if (!hasChanged || ownConfiguration === undefined) return null;
   const { index, configuration } = ownConfiguration;
   const isNew = configuration.voters.length === 0;
-  const otherConfigurationLines = otherConfigurations(members, ownPosition);
+  const otherConfigurationLines = otherConfigurations(membership, ownPosition);
   return (
     <PanelSection title={labels.title} note={labels.note}>
       <FieldList>
         <FieldRow name={labels.uses}>
-          {isNew ? labels.none : labels.since(configurationText(configuration), index)}
+          {isNew ? labels.none : labels.withEntryIndex(configurationText(configuration), index)}
         </FieldRow>
         {otherConfigurationLines.length > 0 && (
           <FieldRow name={labels.others}>
@@ -68,7 +68,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
 
 /**
  * A button that opens the answer to a question under Why?. `voter` asks why the server doesn't count toward a
- * majority, and `members` asks why it uses its configuration.
+ * majority, and `configuration` asks why it uses its configuration.
  */
 function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'configuration' }>) {
   return <Button onClick={() => actions.askWhy({ ...question })}>{plainText(whyQuestionText(question))}</Button>;

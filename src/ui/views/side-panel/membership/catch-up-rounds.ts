@@ -1,13 +1,9 @@
-/**
- * Reconstructs the rounds in which new voters catch up with the leader's log, from the events that fired rule MC-7.
- */
+/** Reconstructs the rounds in which new voters catch up with the leader's log (dissertation §4.2.1) from the events. */
 import type { Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import type { FiringsQuery } from '../../../store/index.ts';
 
-/**
- * Fetches the events that started or ended a catch-up round. The limit covers the most rounds that a change can take.
- */
+/** Rule MC-7 fires when a catch-up round starts or ends. The limit covers the most rounds that a change can take. */
 export const CATCH_UP_QUERY: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
 
 export interface CatchUpRoundSummary {
@@ -24,7 +20,7 @@ export interface CatchUpSummary {
   readonly abortEvent: EventRow | null;
 }
 
-/** Summarizes the most recent catch-up. `rows` are the events that fired MC-7, newest first. */
+/** Summarizes the most recent catch-up. `rows` are the events from `CATCH_UP_QUERY`, newest first. */
 export function lastCatchUp(rows: readonly EventRow[]): CatchUpSummary {
   const rounds: CatchUpRoundSummary[] = [];
   let roundEndedAt = Number.NaN;

@@ -77,11 +77,11 @@ export function FaultyLinks() {
     <>
       <Button onClick={() => void runCommand('healAll', {})}>{labels.healAll}</Button>
       <ul className={styles.links}>
-        {faults.slice(0, MAX_LISTED).map(({ name, description, selection, healCommand }) => (
+        {faults.slice(0, MAX_LISTED).map(({ name, description, selection, healCommand: [commandName, args] }) => (
           <li key={name}>
             <TextButton onClick={() => actions.select(selection)}>{name}</TextButton>
             <span>{description}</span>
-            <Button aria-label={labels.heal(name)} onClick={() => void runCommand(healCommand[0], healCommand[1])}>
+            <Button aria-label={labels.heal(name)} onClick={() => void runCommand(commandName, args)}>
               {labels.healShort}
             </Button>
           </li>

@@ -34,7 +34,7 @@ export function NetworkSettings() {
       <PanelSection title={labels.settings}>
         {catalog.settings
           // Settings with a scope are client settings.
-          .filter(({ scope: settingScope }) => !settingScope)
+          .filter(({ scope }) => !scope)
           .map((setting) => (
             <SettingRow
               key={setting.id}

@@ -26,9 +26,9 @@ const optionsIn = (group: OptionDefinition['group']) => catalog.options.filter((
 
 /** The protocol options beyond Figure 2, which can be set with a preset or individually. */
 export function ProtocolOptions() {
-  const switches = useStore((state) => state.network.options);
+  const optionValues = useStore((state) => state.network.options);
   const { runCommand, rejection } = useCommand();
-  const preset = presetOf(switches);
+  const preset = presetOf(optionValues);
   const choices = catalog.presets.map(({ id, label }) => ({ value: id, label }));
   return (
     <section className={styles.options} aria-label={labels.title}>
@@ -45,9 +45,9 @@ export function ProtocolOptions() {
       </div>
       <OptionSwitches options={optionsIn('leadership')} />
       {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}
-      {needsCheckQuorum(switches) && (
+      {needsCheckQuorum(optionValues) && (
         <div role="status">
-          <RuleCard rule="CQ-4">{labels.whyStuck(switches.preVote ? 'PreVote' : 'leader stickiness')}</RuleCard>
+          <RuleCard rule="CQ-4">{labels.whyStuck(optionValues.preVote ? 'PreVote' : 'leader stickiness')}</RuleCard>
         </div>
       )}
       <OptionSwitches options={optionsIn('log')} />

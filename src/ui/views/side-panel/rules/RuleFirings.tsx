@@ -46,7 +46,7 @@ function useRetainedFirings(
 
 /** Lists the events in which a rule fired, newest first. Clicking one seeks to it. */
 export function RuleFirings({
-  rule: { id, section, byConstruction },
+  rule: { id, section, byConstruction: whyNeverReported },
   hasRejections,
 }: {
   rule: RuleRow;
@@ -56,10 +56,9 @@ export function RuleFirings({
   const selectedEvent = useStore(selectSelectedEventId);
   const [verdict, setVerdict] = useState<Verdict>('both');
   const [limit, setLimit] = useState(PAGE_SIZE);
-  // `byConstruction` explains why no event reports this rule. It is '' for rules that have firings to list.
   const query = useMemo(
-    () => (byConstruction ? null : { rule: id, verdict, before: Infinity, limit }),
-    [byConstruction, id, verdict, limit],
+    () => (whyNeverReported ? null : { rule: id, verdict, before: Infinity, limit }),
+    [whyNeverReported, id, verdict, limit],
   );
   const fetchedRows = useWorkerQuery(actions.fetchRuleFirings, query);
   // The retained rows are dropped when another run or branch is shown.
@@ -85,7 +84,7 @@ export function RuleFirings({
   return (
     <div className={styles.firings} onKeyDown={stepThrough}>
       <PanelNote size="small">
-        {labels.source(section)}. <SubscriptText text={byConstruction} />
+        {labels.source(section)}. <SubscriptText text={whyNeverReported} />
       </PanelNote>
       {hasRejections && (
         <ToggleGroup label={labels.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />
@@ -111,7 +110,7 @@ export function RuleFirings({
           );
         })}
       </ul>
-      {rows?.length === 0 && !byConstruction && <PanelNote size="small">{labels.none}</PanelNote>}
+      {rows?.length === 0 && !whyNeverReported && <PanelNote size="small">{labels.none}</PanelNote>}
       {fetchedRows?.length === limit && <Button onClick={() => setLimit(limit + PAGE_SIZE)}>{labels.older}</Button>}
       {rows && rows.length > 1 && <PanelNote size="small">{labels.stepHint}</PanelNote>}
     </div>

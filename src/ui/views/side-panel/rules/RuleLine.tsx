@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { ruleName } from '../../../components/text/rule-label.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { icons } from '../../../kit/controls/index.ts';
 import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
@@ -51,22 +52,21 @@ interface Props {
 
 /** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
 export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disabledRules }: Props) {
-  // `line` is the rule's statement. `byConstruction` is set for a rule that no event reports, so it has no count.
-  const { id, name, line, byConstruction } = rule;
+  const { id, name, line: statement, byConstruction: whyNeverReported } = rule;
   const verdict = firings.some(({ verdict }) => verdict === 'rejected')
     ? 'rejected'
     : firings.length > 0
       ? 'tookEffect'
       : undefined;
   const { tookEffect: allowedCount = 0, rejected: rejectedCount = 0 } = count ?? {};
-  const variants = waysToDisableRule(id);
-  const activeVariants = variants.filter((variant) => disabledRules.includes(variant.id));
+  const waysToDisable = waysToDisableRule(id);
+  const activeWaysToDisable = waysToDisable.filter((variant) => disabledRules.includes(variant.id));
   return (
     <li
       className={styles.rule}
       data-highlighted={verdict}
       data-rule={id}
-      data-off={activeVariants.length > 0 || undefined}
+      data-off={activeWaysToDisable.length > 0 || undefined}
     >
       <TextButton className={styles.line} aria-expanded={isOpen} onClick={() => actions.openRule(isOpen ? '' : id)}>
         <span className={styles.text}>
@@ -76,21 +76,21 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
             </b>{' '}
             <code>{id}</code>
           </span>{' '}
-          <SubscriptText text={line} />
+          <SubscriptText text={statement} />
           {verdict && (
             <span className="visually-hidden">{` (${labels.highlightAnnouncements[firings.some(({ isViolated }) => isViolated) ? 'off' : verdict]})`}</span>
           )}
         </span>
         <span className={styles.count}>
-          {activeVariants.length > 0 && <b className={styles.off}>{labels.off}</b>}
-          <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(allowedCount, rejectedCount)}</span>
+          {activeWaysToDisable.length > 0 && <b className={styles.off}>{labels.off}</b>}
+          <span aria-hidden="true">{whyNeverReported ? labels.dash : labels.count(allowedCount, rejectedCount)}</span>
           <span className="visually-hidden">
-            {byConstruction ? labels.notCounted : labels.spokenCount(allowedCount, rejectedCount)}
+            {whyNeverReported ? labels.notCounted : labels.spokenCount(allowedCount, rejectedCount)}
           </span>
         </span>
       </TextButton>
-      {variants.length > 0 && <RuleSwitch rule={id} variants={variants} disabledRules={disabledRules} />}
-      {variants.map(({ id: variant, requirementName: shortName }) => (
+      {waysToDisable.length > 0 && <RuleSwitch rule={id} waysToDisable={waysToDisable} disabledRules={disabledRules} />}
+      {waysToDisable.map(({ id: variant, requirementName: shortName }) => (
         <TextButton
           key={variant}
           className={styles.needed}
@@ -100,7 +100,7 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
           <SubscriptText text={labels.isRuleNeeded(shortName)} />
         </TextButton>
       ))}
-      {activeVariants.map(({ id: variant, requirementName: shortName, help }) => (
+      {activeWaysToDisable.map(({ id: variant, requirementName: shortName, help }) => (
         <p key={variant} className={styles.live}>
           <b>
             <SubscriptText text={labels.disabledRuleNotice(shortName)} />
@@ -111,7 +111,7 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
       {highlightedEvent &&
         firings.map((firing, i) => (
           <p key={i} className={styles.live}>
-            {highlightedEvent.server !== 0 && (
+            {highlightedEvent.server !== NO_SERVER && (
               <b className={styles.token}>{sidePanelText.server(highlightedEvent.server)}</b>
             )}
             {labels.firedAt(formatClock(highlightedEvent.at))}
@@ -125,13 +125,13 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
 
 interface SwitchProps {
   readonly rule: RuleRow['id'];
-  readonly variants: readonly DisabledRuleText[];
+  readonly waysToDisable: readonly DisabledRuleText[];
   /** All rules that are turned off. */
   readonly disabledRules: readonly DisabledRuleId[];
 }
 
 /** A menu with one item for each way to turn a rule off, or back on. */
-function RuleSwitch({ rule, variants, disabledRules }: SwitchProps) {
+function RuleSwitch({ rule, waysToDisable, disabledRules }: SwitchProps) {
   const { runCommand, rejection } = useCommand();
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isOff = (id: string) => disabledRules.some((disabledId) => disabledId === id);
@@ -153,7 +153,7 @@ function RuleSwitch({ rule, variants, disabledRules }: SwitchProps) {
       {menuPosition && (
         <LazyMenu
           label={ruleName(rule)}
-          items={variants.map(({ id, requirementName: shortName }) => {
+          items={waysToDisable.map(({ id, requirementName: shortName }) => {
             const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
@@ -161,7 +161,7 @@ function RuleSwitch({ rule, variants, disabledRules }: SwitchProps) {
           onChoose={(id) => {
             setMenuPosition(null);
             void runCommand('setRule', {
-              rule: variants.find((variant) => variant.id === id)!.id,
+              rule: waysToDisable.find((variant) => variant.id === id)!.id,
               state: isOff(id) ? 'on' : 'off',
             });
           }}

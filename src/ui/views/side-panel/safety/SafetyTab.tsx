@@ -193,10 +193,7 @@ function Card({ event, number }: { event: EventId; number: number }) {
   );
 }
 
-/**
- * Removes the violation from an event's description, so that its card describes the cause instead of repeating the
- * title.
- */
+/** Removes the violation from an event, so that its card describes the cause instead of repeating the title. */
 function withoutViolation<Row extends { readonly outcomes: readonly { readonly what: string }[] }>(row: Row): Row {
   const causes = row.outcomes.filter(({ what }) => what !== 'violates');
   return causes.length === 0 ? row : { ...row, outcomes: causes };

@@ -1,6 +1,13 @@
 import { useState } from 'react';
 import { Button, icons } from '../../../kit/controls/index.ts';
-import { actions, type ModelCheckPreset, type Explanation, type Selection, useStore } from '../../../store/index.ts';
+import {
+  ANY_SERVER,
+  actions,
+  type ModelCheckPreset,
+  type Explanation,
+  type Selection,
+  useStore,
+} from '../../../store/index.ts';
 import { LinkButton, PanelNote } from './parts.tsx';
 
 const labels = {
@@ -25,11 +32,9 @@ function suggestionsFor(selection: Selection, explanation: Explanation | null): 
   if (selection.kind === 'server')
     return [[`Can S${selection.server} win an election?`, { kind: 'winsElection', server: selection.server }]];
   if (explanation?.diagnosis?.kind === 'notCommitted') return [entryLostSuggestion(explanation.diagnosis)];
-  // `server: 0` accepts any server as the leader.
+  const condition = { name: 'leaderElected', args: { server: ANY_SERVER } } as const;
   if (explanation?.diagnosis?.kind === 'noLeader')
-    return [
-      ['Can a leader be elected?', { kind: 'condition', condition: { name: 'leaderElected', args: { server: 0 } } }],
-    ];
+    return [['Can a leader be elected?', { kind: 'condition', condition }]];
   return (
     explanation?.event?.outcomes
       .flatMap((outcome) => (outcome.what === 'cannotCommitOlderTerm' ? [entryLostSuggestion(outcome)] : []))

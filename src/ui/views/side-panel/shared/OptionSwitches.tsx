@@ -15,7 +15,7 @@ const labels = {
 
 /** A switch for each option, with a link to the option's rule. */
 export function OptionSwitches({ options }: { readonly options: readonly OptionDefinition[] }) {
-  const switches = useStore((state) => state.network.options);
+  const optionValues = useStore((state) => state.network.options);
   const { runCommand, rejection } = useCommand();
   return (
     <>
@@ -24,7 +24,7 @@ export function OptionSwitches({ options }: { readonly options: readonly OptionD
           <Switch
             key={id}
             {...option}
-            on={switches[id]}
+            on={optionValues[id]}
             onChange={(on) => void runCommand('setOption', { option: id, state: on ? 'on' : 'off' })}
           />
         ))}

@@ -1,6 +1,7 @@
 /** Text shared by several tabs of the side panel. */
 import { formatList } from '../../../../narration/index.ts';
 import { SERVER_LABELS } from '../../../components/text/server-labels.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 
 const server = (id: number) => `S${id}`;
 
@@ -8,7 +9,7 @@ export const sidePanelText = {
   server,
   client: (id: number) => `C${id}`,
   servers: (ids: readonly number[]) => (ids.length === 0 ? sidePanelText.none : formatList(ids.map(server), 'and')),
-  serverOrNone: (id: number) => (id === 0 ? sidePanelText.none : server(id)),
+  serverOrNone: (id: number) => (id === NO_SERVER ? sidePanelText.none : server(id)),
   none: 'none',
   changed: 'changed',
   role: SERVER_LABELS,

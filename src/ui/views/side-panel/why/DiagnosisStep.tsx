@@ -17,14 +17,15 @@ interface Props {
 export function DiagnosisStep({ diagnosis, now }: Props) {
   const { headline, reasons, serverNotes } = diagnosisText(diagnosis, now);
   // The reasons for an uncommitted entry start by naming the entry and counting its replicas.
-  const repeatsReason = diagnosis.kind === 'notCommitted' && diagnosis.copies < diagnosis.needed && !diagnosis.safety;
+  const headlineRepeatsReason =
+    diagnosis.kind === 'notCommitted' && diagnosis.copies < diagnosis.needed && !diagnosis.safety;
   return (
     <li className={`${partStyles.moment} ${styles.diagnosis}`}>
       <span>{formatClock(now)}</span>
       <EventMarker mark="solid" />
       <div>
         <p>
-          {!repeatsReason && <NarrationText parts={[...headline, '. ']} />}
+          {!headlineRepeatsReason && <NarrationText parts={[...headline, '. ']} />}
           {reasons.map((sentence, i) => (
             <span key={i}>
               <NarrationText parts={sentence} />{' '}

@@ -4,6 +4,7 @@ import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { explanationTitle, ruleText } from '../../../../narration/index.ts';
 import { catalogRuleOf } from '../../../../narration/rules/disabled-rules.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { type Explanation, useStore } from '../../../store/index.ts';
 import { CausalChain, Consequences } from './CausalChain.tsx';
 import { DiagnosisStep } from './DiagnosisStep.tsx';
@@ -30,7 +31,7 @@ interface Props {
 export function ExplanationView({ explanation, question, showsEffects = true, currentEvent, onJump }: Props) {
   const { now, event, causes, diagnosis } = explanation;
   const isCommitRuleOn = useStore(({ disabledRules }) => !disabledRules.includes('commitsByCount'));
-  const waitsForCommitRule = diagnosis?.kind === 'notCommitted' && diagnosis.leader !== 0 && isCommitRuleOn;
+  const waitsForCommitRule = diagnosis?.kind === 'notCommitted' && diagnosis.leader !== NO_SERVER && isCommitRuleOn;
   return (
     <div className={styles.explanation} key={event?.id}>
       <div>

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { hasWorkingLeader } from '../../../../narration/index.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import {
   actions,
   useStore,
@@ -21,7 +22,9 @@ const selectIsLeaderless = (state: State) => !hasWorkingLeader(state);
 function selectUnsentEntry({ servers }: State): string {
   for (const { id, status, role, nextIndex, snapshotIndex } of servers.slice(1)) {
     if (status !== 'up' || role !== 'leader') continue;
-    const neededIndex = nextIndex.find((next, server) => server !== 0 && server !== id && next <= snapshotIndex);
+    const neededIndex = nextIndex.find(
+      (next, server) => server !== NO_SERVER && server !== id && next <= snapshotIndex,
+    );
     if (neededIndex !== undefined) return `${id} ${neededIndex}`;
   }
   return '';
@@ -75,7 +78,7 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
   const nonVoter = useStore(selectNonVoter);
   const outOfSyncServer = useStore(selectOutOfSyncServer);
   const waitingClient = useStore(selectWaitingClient);
-  const busyLeader = useStore(selectLeaderWithPendingCommit);
+  const leaderWithPendingCommit = useStore(selectLeaderWithPendingCommit);
   const questions = useMemo(() => {
     const [server, index] = unsentEntry.split(' ').map(Number);
     const queries: ExplanationQuery[] = [];
@@ -94,9 +97,9 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
     .map((question) => <QuestionLink key={question.about} question={question} />);
   return (
     <>
-      {busyLeader && currentQuestion === null && (
-        <LinkButton onClick={() => actions.askWhy({ about: 'role', server: busyLeader.id })}>
-          {roleQuestion(busyLeader)}
+      {leaderWithPendingCommit && currentQuestion === null && (
+        <LinkButton onClick={() => actions.askWhy({ about: 'role', server: leaderWithPendingCommit.id })}>
+          {roleQuestion(leaderWithPendingCommit)}
         </LinkButton>
       )}
       {links}

@@ -34,7 +34,8 @@ export function WhySection({ why }: { readonly why: WhyState }) {
   const isLatest = query === LATEST_EVENT;
   const title = isLatest && hasAnswer ? `${question}: ${plainText(explanationTitle(explanation))}` : question;
   // The causes of a violation matter too much to be a click away, and a presentation can't show a selected event.
-  const briefEvent = isLatest && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
+  const eventToSummarize =
+    isLatest && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
   return (
     <div ref={anchor} role="group" aria-label={labels.section} className={styles.why} {...why.readingHandlers}>
       {pinnedStep !== null && (
@@ -42,8 +43,8 @@ export function WhySection({ why }: { readonly why: WhyState }) {
           {labels.pinned} <LinkButton onClick={why.unpin}>{labels.unpin}</LinkButton>
         </div>
       )}
-      {briefEvent ? (
-        <LatestEvent title={title} row={briefEvent} />
+      {eventToSummarize ? (
+        <LatestEvent title={title} row={eventToSummarize} />
       ) : hasAnswer ? (
         <ExplanationView
           explanation={explanation}
