@@ -183,3 +183,23 @@ test('LN-1: describes a heartbeat at a learner without an election timer reset',
     { what: 'receivesHeartbeat', leader: 1, term: 1, hasNoElectionTimer: true },
   ]);
 });
+
+test('applying a configuration entry reports the configuration', () => {
+  const world = manualWorld();
+  execute(world, 'timeout', { server: 1 });
+  deliver(world, 'requestVote', 1, 2);
+  deliver(world, 'voteGranted', 2, 1);
+  // A leader changes the membership only after it has committed an entry from its own term.
+  execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+  deliver(world, 'clientRequest', 0, 1);
+  deliver(world, 'appendEntries', 1, 2);
+  deliver(world, 'appendEntriesSuccess', 2, 1);
+  execute(world, 'removeServer', { server: 3, leader: 1 });
+  deliver(world, 'appendEntries', 1, 2);
+  expect(deliver(world, 'appendEntriesSuccess', 2, 1)).toContainEqual({
+    what: 'applies',
+    index: 2,
+    command: '',
+    configuration: { voters: [1, 2], outgoing: [], learners: [] },
+  });
+});

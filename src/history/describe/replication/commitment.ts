@@ -106,8 +106,8 @@ export function applyOutcomes(event: SimEvent, before: Server, after: Server): E
       continue;
     const entry = entryAt(after.persistent.log, index);
     const { payload } = entry ?? {};
-    const members = payload?.kind === 'configuration' ? { members: payload.configuration } : {};
-    outcomes.push({ what: 'applies', index, command: textOf(entry), ...members });
+    const configurationField = payload?.kind === 'configuration' ? { configuration: payload.configuration } : {};
+    outcomes.push({ what: 'applies', index, command: textOf(entry), ...configurationField });
   }
   return outcomes;
 }
