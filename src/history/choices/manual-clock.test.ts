@@ -242,10 +242,15 @@ test('the user can time out a new server’s catch-up, or complete it by deliver
   deliver(world, 'heartbeat', 1, 2);
   expect(world.nodes[1]!.hasBooted).toBe(true);
   const leaderRole = () => world.nodes[0]!.server.volatile.role;
+  const offeredTimers = () =>
+    listChoices(world).flatMap(({ subject }) =>
+      subject.kind === 'timer' && subject.server === 1 ? subject.timer : [],
+    );
+  expect(offeredTimers()).toContain('minElection');
   // No response has arrived since the catch-up round began, so the leader aborts the change.
   fireTimer(world, 1, 'minElection');
   expect(leaderRole()).toMatchObject({ name: 'leader', extras: { changes: [], catchUp: null } });
-  expect(choiceKinds(world)).not.toContain('silence');
+  expect(offeredTimers()).not.toContain('minElection');
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   executeCommand(world, 'promote', { server: 2, leader: 0 });
   for (const [kind, from, to] of [
