@@ -6,9 +6,9 @@ import { fromBase64url, toBase64url } from '../../../../formats/link/payload/bas
 import { deflate, inflate } from '../../../../formats/link/payload/deflate.ts';
 import type { AnswerOption } from '../../../../formats/multiple-choice.ts';
 import { MAX_SLIDE_LENGTH } from '../../../../formats/poll/messages.ts';
+import { fromWireValue, toWireValue } from '../../../../formats/poll/scene-wire-format.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { withoutVerdicts } from './verdicts.ts';
-import { STANDARD_MESSAGE_KINDS } from '../../../../formats/former-names.ts';
 
 /** Each option is named by a letter. */
 const MAX_OPTIONS = 26;
@@ -73,19 +73,3 @@ export async function decodeSlide(text: string): Promise<PhoneSlide | null> {
 
 const pack = async (slide: PhoneSlide): Promise<string> =>
   toBase64url(await deflate(JSON.stringify(slide, toWireValue)));
-
-/** Message kinds keep their former names on the wire, because a phone may have an older copy of the app. */
-const KIND_FIELDS = new Set(['kind', 'message']);
-const STANDARD_KINDS = new Map<unknown, string>(Object.entries(STANDARD_MESSAGE_KINDS));
-const FORMER_KINDS = new Map<unknown, string>(Array.from(STANDARD_KINDS, ([former, kind]) => [kind, String(former)]));
-
-function toWireValue(key: string, value: unknown): unknown {
-  if (KIND_FIELDS.has(key)) return FORMER_KINDS.get(value) ?? value;
-  // JSON has no Infinity, which a scene uses for a period that has not ended.
-  return typeof value === 'number' && !Number.isFinite(value) ? { nonFinite: String(value) } : value;
-}
-
-function fromWireValue(key: string, value: unknown): unknown {
-  if (KIND_FIELDS.has(key)) return STANDARD_KINDS.get(value) ?? value;
-  return typeof value === 'object' && value !== null && 'nonFinite' in value ? Number(value.nonFinite) : value;
-}
