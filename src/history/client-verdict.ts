@@ -18,7 +18,7 @@ export interface OperationBar {
   readonly server?: ServerId;
   /** The number of retries; absent if there were none. */
   readonly retries?: number;
-  /** Set if the operation ended because its session had expired (CL-4). */
+  /** Set if the operation ended because its session had expired. */
   readonly sessionExpired?: true;
   /**
    * Set for a read that missed a value that some client had already seen. The history chart sets it only for reads

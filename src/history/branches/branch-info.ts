@@ -15,7 +15,7 @@ export function branchInfos(branches: Branches): readonly BranchInfo[] {
   if (infoCache !== null && infoCache.list === list && infoCache.shownId === shownId) {
     const position = list.findIndex(({ id }) => id === shownId);
     // The cache is also out of date if the shown branch has since elected its first leader.
-    if ((infoCache.infos[position]!.firstLeader === null) === (leaderOf(list[position]!) === null))
+    if ((infoCache.infos[position]!.firstLeader === null) === (firstLeaderOf(list[position]!) === null))
       return infoCache.infos;
   }
   const infos = list.map(infoOf);
@@ -26,11 +26,20 @@ export function branchInfos(branches: Branches): readonly BranchInfo[] {
 function infoOf(branch: Branch): BranchInfo {
   const { id, name, parent, fork, firstCommand, history } = branch;
   const message = firstCommand === null ? {} : messageOfCommand(history.timeline, firstCommand, fork.events);
-  return { id, name, parent, fork, firstCommand, ...message, end: endMoment(history), firstLeader: leaderOf(branch) };
+  return {
+    id,
+    name,
+    parent,
+    fork,
+    firstCommand,
+    ...message,
+    end: endMoment(history),
+    firstLeader: firstLeaderOf(branch),
+  };
 }
 
 /** Returns the first leader elected after the fork, or null if there is none. */
-function leaderOf({ history, fork }: Branch): BranchInfo['firstLeader'] {
+function firstLeaderOf({ history, fork }: Branch): BranchInfo['firstLeader'] {
   const { timeline } = history;
   const { items: leaderMarks } = timeline.marks.leader;
   const electionMark = leaderMarks[countWhile(leaderMarks, ({ event }) => event < fork.events)];

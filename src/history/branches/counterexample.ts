@@ -15,7 +15,6 @@ export function openCounterexample(branches: Branches, commands: readonly RunCom
   const history = forkHistory(currentBranch.history);
   const { world } = history;
   world.run = { ...world.run, commands: [...world.run.commands, ...commands] };
-  // The callback says whether the time budget is used up. This replay has no limit.
   advanceToMoment(history, end);
   seek(history, fork);
   // This record lets undo remove the whole branch. `enabledSwitch` is null, because no rule or option was changed.

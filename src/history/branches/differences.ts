@@ -19,34 +19,34 @@ type Value = string | number;
 /** The server fields to compare, in display order. Volatile fields are skipped for a crashed server. */
 const SERVER_FIELDS: readonly {
   what: BranchDifference['what'];
-  volatile: boolean;
+  isVolatile: boolean;
   value(node: SimNode, world: World): Value;
 }[] = [
-  { what: 'role', volatile: true, value: ({ server }) => server.volatile.role.name },
-  { what: 'currentTerm', volatile: false, value: ({ server }) => server.persistent.currentTerm },
-  { what: 'votes', volatile: true, value: votesFor },
-  { what: 'votedFor', volatile: false, value: ({ server }) => server.persistent.votedFor },
-  { what: 'leaderId', volatile: true, value: ({ server }) => server.volatile.leaderId },
+  { what: 'role', isVolatile: true, value: ({ server }) => server.volatile.role.name },
+  { what: 'currentTerm', isVolatile: false, value: ({ server }) => server.persistent.currentTerm },
+  { what: 'votes', isVolatile: true, value: voteCountOf },
+  { what: 'votedFor', isVolatile: false, value: ({ server }) => server.persistent.votedFor },
+  { what: 'leaderId', isVolatile: true, value: ({ server }) => server.volatile.leaderId },
   {
     // A server is 'stalled' if it is paused but its clock keeps running.
     what: 'status',
-    volatile: false,
+    isVolatile: false,
     value: ({ status, isPausedWithClockRunning }) => (isPausedWithClockRunning ? 'stalled' : status),
   },
-  { what: 'log', volatile: false, value: ({ server }, world) => termsOf(world, server.persistent.log) },
-  { what: 'commitIndex', volatile: true, value: ({ server }) => server.volatile.commitIndex },
-  { what: 'lastApplied', volatile: true, value: ({ server }) => server.volatile.lastApplied },
-  { what: 'snapshot', volatile: false, value: ({ server }) => server.persistent.log.base.index },
+  { what: 'log', isVolatile: false, value: ({ server }, world) => termsOf(world, server.persistent.log) },
+  { what: 'commitIndex', isVolatile: true, value: ({ server }) => server.volatile.commitIndex },
+  { what: 'lastApplied', isVolatile: true, value: ({ server }) => server.volatile.lastApplied },
+  { what: 'snapshot', isVolatile: false, value: ({ server }) => server.persistent.log.base.index },
 ];
 
 /** Servers that differ in the same way are grouped into one difference. */
 export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
-  const differences = SERVER_FIELDS.flatMap(({ what, volatile, value }) =>
+  const differences = SERVER_FIELDS.flatMap(({ what, isVolatile, value }) =>
     groupByValues(
       what,
       a.nodes.flatMap((node, i) => {
         const other = b.nodes[i];
-        if (other === undefined || (volatile && (node.status === 'down' || other.status === 'down'))) return [];
+        if (other === undefined || (isVolatile && (node.status === 'down' || other.status === 'down'))) return [];
         const values = { a: value(node, a), b: value(other, b) };
         return values.a === values.b ? [] : [{ server: node.id, ...values }];
       }),
@@ -119,7 +119,7 @@ function groupByValues(
 }
 
 /** Returns 0 for a server that is not a candidate. */
-function votesFor({ server }: SimNode): number {
+function voteCountOf({ server }: SimNode): number {
   const { role } = server.volatile;
   return role.name === 'candidate' ? role.votes.filter((vote) => vote === Vote.granted).length : 0;
 }

@@ -219,7 +219,6 @@ function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch 
 
 /** The manual clock advances only for commands, so undoing a command also reverts that time step. */
 function momentBeforeCommand(history: History, id: EventId): Moment {
-  // With `now: 0`, the moment is directly after the previous event.
   const { isClockManual, now } = worldAt(history, afterEvents(id));
   return { events: id, now: isClockManual ? now : eventById(history, id)!.at };
 }

@@ -15,7 +15,7 @@ export type ClientOutcome = { readonly client: number } & (
       readonly readMode: ReadModeId;
       readonly attempt: number;
     }
-  /** The client requests a session, in which it will then send `command` (CL-2). */
+  /** The client requests a session, in which it will then send `command`. */
   | { readonly what: 'clientRegisters'; readonly to: ServerId; readonly command: string }
   /** The client queues a write until the session that it has already requested is open. */
   | { readonly what: 'clientQueues'; readonly command: string }
@@ -70,7 +70,7 @@ export type RequestHandlingOutcome =
       readonly client: number;
       readonly leader: ServerId;
       readonly command: string;
-      /** Set if the server is the leader but is transferring leadership to this target (LT-1). */
+      /** Set if the server is the leader but is transferring leadership to this target. */
       readonly transferee?: ServerId;
     }
   | {
@@ -109,8 +109,8 @@ export type RequestHandlingOutcome =
       readonly noLeaseReason: NoLeaseReason | null;
     } & Omit<WaitingRead, 'request'>)
   /**
-   * A response leaves the oldest read short of a majority (RI-3). `isFromEarlierRound` means that it belongs to an
-   * earlier round.
+   * A response leaves the oldest read short of a majority. `isFromEarlierRound` means that it belongs to an earlier
+   * round.
    */
   | {
       readonly what: 'countsHeartbeatResponse';
@@ -119,13 +119,13 @@ export type RequestHandlingOutcome =
       readonly missingResponseCount: number;
       readonly isFromEarlierRound: boolean;
     }
-  /** The leader replies to a follower's ReadIndex request (RI-5). `readIndex` is null for a rejection. */
+  /** The leader replies to a follower's ReadIndex request. `readIndex` is null for a rejection. */
   | { readonly what: 'repliesToReadIndexRequest'; readonly follower: ServerId; readonly readIndex: Index | null }
-  /** The leader extends its lease (LL-1). `leaseUntil` is a time on the leader's own clock. */
+  /** The leader extends its lease. `leaseUntil` is a time on the leader's own clock. */
   | { readonly what: 'renewsLease'; readonly round: number; readonly leaseUntil: Micros }
-  /** The server ignores candidates although it knows no leader, because a lease may still depend on it (LL-2). */
+  /** The server ignores candidates although it knows no leader, because a lease may still depend on it. */
   | { readonly what: 'honorsLease' }
-  /** A session opens (CL-2) or expires (CL-5). Its id is the index of the entry that opened it. */
+  /** A session opens or expires. Its id is the index of the entry that opened it. */
   | { readonly what: 'opensSession'; readonly session: Index }
   | { readonly what: 'expiresSession'; readonly session: Index }
   /** The server applies entry `index` without executing its command. */

@@ -2,7 +2,7 @@
 import { bySeverity } from '../../sim/checks/severity.ts';
 import { clientOfMessage, messageKind, summarizeMessage } from '../../sim/network/message-kind.ts';
 import type { EventOutcome } from './outcome.ts';
-import { EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
+import { NO_MESSAGE, EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
 import type { EventRow } from './types.ts';
 import { responseOutcomes } from './clients/responses.ts';
 import { consequenceOutcomes } from './consequences.ts';
@@ -24,7 +24,7 @@ export function describeEvent(event: SimEvent, violations: readonly Violation[] 
     server,
     cause,
     previousEventAtServer,
-    message: envelope?.id ?? 0,
+    message: envelope?.id ?? NO_MESSAGE,
     marks,
     outcomes,
     firedRules,

@@ -55,12 +55,10 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
   const context = {
     before,
     after,
-    // The server's state just before it compacted its log in this event, if it did.
     beforeCompaction,
     envelope,
     command,
-    // The last log index on disk, if a disk write finished in this event.
-    written: writtenIndex,
+    writtenIndex,
     firedRules,
     outcomes,
     options,

@@ -10,13 +10,11 @@ import type { CommandName } from '../../sim/index.ts';
 import type { ClientOutcome, RequestHandlingOutcome } from './client-outcome.ts';
 import type { LossReason, MessageKind, MessageSummary, Micros, Violation } from '../../sim/state/types.ts';
 
-/**
- * During joint consensus, `group` says whether a count refers to C_old or C_new (JC-1). It is absent at other times.
- */
+/** During joint consensus, `group` says whether a count refers to C_old or C_new. It is absent at other times. */
 export interface CountedGroup {
   readonly group?: 'old' | 'new';
 }
-/** `excludesLeader` is set if the leader does not count itself, because it is no longer a voter (MC-9). */
+/** `excludesLeader` is set if the leader does not count itself, because it is no longer a voter. */
 export interface QuorumCheck extends CountedGroup {
   readonly responseCount: number;
   readonly needed: number;
@@ -24,8 +22,9 @@ export interface QuorumCheck extends CountedGroup {
 }
 
 /**
- * One thing that happened in an event, as plain data. Every event has one or more, most important first. `needed` is
- * the size of a majority.
+ * One thing that happened in an event, as plain data. `what` names it. Every event has one or more, most important
+ * first. `needed` is the size of a majority. `rule` is the rule that decided, and `facts` are the values that it
+ * compared.
  */
 export type EventOutcome =
   | { readonly what: 'boots' }
@@ -38,9 +37,9 @@ export type EventOutcome =
       readonly term: Term;
       readonly waited: Micros;
       readonly isRepeat: boolean;
-      /** The leader whose TimeoutNow started the election (LT-3). */
+      /** The leader whose TimeoutNow started the election. */
       readonly timeoutNowSender?: ServerId;
-      /** Set if the election follows a majority of pre-votes (PV-4). */
+      /** Set if the election follows a majority of pre-votes. */
       readonly followsPreVote?: true;
     }
   | {
@@ -75,7 +74,7 @@ export type EventOutcome =
       readonly voterCount: number;
       readonly isJointConsensus?: true;
     }
-  /** The server saw a higher term, adopted it and cleared its vote (TM-1). */
+  /** The server saw a higher term, adopted it and cleared its vote. */
   | {
       readonly what: 'adoptsTerm';
       readonly term: Term;
@@ -92,11 +91,11 @@ export type EventOutcome =
       readonly what: 'receivesHeartbeat';
       readonly leader: ServerId;
       readonly term: Term;
-      /** Set if the server never starts elections, and so has no election timer to reset (LN-1). */
+      /** Set if the server never starts elections, and so has no election timer to reset. */
       readonly hasNoElectionTimer?: true;
     }
   | { readonly what: 'storesEntries'; readonly leader: ServerId; readonly firstIndex: Index; readonly lastIndex: Index }
-  /** The follower already had every entry in the request, because of a duplicate or an overlap (AE-8). */
+  /** The follower already had every entry in the request, because of a duplicate or an overlap. */
   | { readonly what: 'alreadyHasEntries'; readonly leader: ServerId; readonly lastIndex: Index }
   | {
       readonly what: 'rejectsEntries';
@@ -117,7 +116,7 @@ export type EventOutcome =
       readonly index: Index;
       readonly copies: number;
       readonly needed: number;
-      /** Set if this replica does not count, because its server is a learner (LN-1) or is not a member. */
+      /** Set if this replica does not count, because its server is a learner or is not a member. */
       readonly nonVoterStatus?: 'learner' | 'none';
     } & CountedGroup)
   | {
@@ -138,10 +137,7 @@ export type EventOutcome =
       readonly isJointConsensus?: true;
     }
   | { readonly what: 'learnsCommit'; readonly firstIndex: Index; readonly lastIndex: Index; readonly leader: ServerId }
-  /**
-   * The entry is on a majority but is from an earlier term, so the leader cannot commit it by counting (Figure 8,
-   * CM-1).
-   */
+  /** The entry is on a majority but is from an earlier term, so the leader cannot commit it by counting (Figure 8). */
   | { readonly what: 'cannotCommitOlderTerm'; readonly index: Index; readonly term: Term; readonly copies: number }
   /** `configuration` is set for a configuration entry, which has no command. */
   | {
@@ -150,9 +146,7 @@ export type EventOutcome =
       readonly command: string;
       readonly configuration?: Configuration;
     }
-  /**
-   * The election timer expired after `waited`, and the server starts a pre-vote for `term` (PV-1).
-   */
+  /** The election timer expired after `waited`, and the server starts a pre-vote for `term`. */
   | {
       readonly what: 'startsPreVote';
       readonly term: Term;
@@ -178,8 +172,8 @@ export type EventOutcome =
       readonly term: Term;
     } & CountedGroup)
   /**
-   * Leader stickiness (CQ-3): the server ignores `candidate` and its term. `leader` is 0 if the reason is a lease that
-   * may still be valid (LL-2).
+   * Leader stickiness: the server ignores `candidate` and its term. `leader` is 0 if the reason is a lease that may
+   * still be valid.
    */
   | { readonly what: 'ignoresCandidate'; readonly candidate: ServerId; readonly term: Term; readonly leader: ServerId }
   /**
@@ -188,21 +182,18 @@ export type EventOutcome =
    */
   | { readonly what: 'losesLeaderContact'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
   /**
-   * The result of CheckQuorum (CQ-1). `responseCount` counts the servers that responded since the last check, including
-   * the leader.
+   * The result of CheckQuorum. `responseCount` counts the servers that responded since the last check, including the
+   * leader.
    */
   | ({ readonly what: 'checksQuorum' } & QuorumCheck)
   | ({ readonly what: 'stepsDownWithoutQuorum'; readonly term: Term } & QuorumCheck)
-  /**
-   * The steps of a leadership transfer: it starts, the leader sends TimeoutNow, or it times out (LT-1
-   * to LT-4).
-   */
+  /** The steps of a leadership transfer: it starts, the leader sends TimeoutNow, or it times out (diss. §3.10). */
   | { readonly what: 'transfersLeadership'; readonly to: ServerId }
   | { readonly what: 'sendsTimeoutNow'; readonly to: ServerId }
   | { readonly what: 'abortsTransfer'; readonly to: ServerId }
-  /** The leader delays a membership change (MC-4, MC-5, LT-1). `index` is the latest configuration entry. */
+  /** The leader delays a membership change because of `rule`. `index` is the latest configuration entry. */
   | { readonly what: 'delaysMembershipChange'; readonly rule: ChangeBlocker; readonly index: Index }
-  /** New servers start a round of catching up to entry `targetIndex`, or finish the last round in time (MC-7). */
+  /** New servers start a round of catching up to entry `targetIndex`, or finish the last round in time. */
   | {
       readonly what: 'beginsCatchUpRound' | 'finishesCatchUp';
       readonly servers: readonly ServerId[];
@@ -229,21 +220,18 @@ export type EventOutcome =
       readonly configuration: Configuration;
       readonly step: ConfigurationStep;
     }
-  /**
-   * The latest configuration in a follower's log changed (MC-2). `index` is 0 if it reverted because an entry was
-   * deleted.
-   */
+  /** The latest configuration in a follower's log changed. `index` is 0 if it reverted because an entry was deleted. */
   | { readonly what: 'learnsConfiguration'; readonly index: Index; readonly configuration: Configuration }
-  /** The leader steps down because entry `index`, which removes it from the voters, is committed (MC-9). */
+  /** The leader steps down because entry `index`, which removes it from the voters, is committed. */
   | { readonly what: 'stepsDownAfterRemoval'; readonly index: Index }
   /**
-   * The election timer was forced to expire, but the server is not a voter and starts no election (LN-1). `newServer`
-   * is a new server that has no configuration yet.
+   * The election timer was forced to expire, but the server is not a voter and starts no election. `newServer` is a new
+   * server that has no configuration yet.
    */
   | { readonly what: 'doesNotCampaign'; readonly because: 'learner' | 'removed' | 'newServer' }
-  /** A snapshot replaced all entries up to `lastIndex` (SN-1). */
+  /** A snapshot replaced all entries up to `lastIndex`. */
   | { readonly what: 'compacts'; readonly lastIndex: Index }
-  /** The follower received a snapshot chunk that is not the last (SN-5). `chunkNumber` counts from 1. */
+  /** The follower received a snapshot chunk that is not the last. `chunkNumber` counts from 1. */
   | {
       readonly what: 'receivesChunk';
       readonly leader: ServerId;
@@ -251,8 +239,7 @@ export type EventOutcome =
       readonly chunkNumber: number;
     }
   /**
-   * The follower installed a snapshot that ends at `lastIndex` and discarded `removedEntryCount` entries from its log
-   * (SN-8).
+   * The follower installed a snapshot that ends at `lastIndex` and discarded `removedEntryCount` entries from its log.
    */
   | {
       readonly what: 'installsSnapshot';
@@ -260,7 +247,7 @@ export type EventOutcome =
       readonly lastIndex: Index;
       readonly removedEntryCount: number;
     }
-  /** The follower already has every entry that the snapshot covers (SN-6, SN-7). */
+  /** The follower already has every entry that the snapshot covers. */
   | {
       readonly what: 'needsNoSnapshot';
       readonly leader: ServerId;
@@ -269,10 +256,7 @@ export type EventOutcome =
       readonly hasLastEntry: boolean;
       readonly rule: RuleId;
     }
-  /**
-   * The leader sends a snapshot chunk because it has compacted entry `nextIndex`, which the follower needs (SN-3,
-   * SN-5).
-   */
+  /** The leader sends a snapshot chunk because it has compacted entry `nextIndex`, which the follower needs. */
   | {
       readonly what: 'sendsChunk';
       readonly to: ServerId;

@@ -11,7 +11,7 @@ export interface PendingOperationDiagnosis {
   readonly client: number;
   readonly command: string;
   readonly targetServer: ServerId;
-  /** Whether the pending request is for a session rather than for the command itself (CL-2). */
+  /** Whether the pending request is for a session rather than for the command itself. */
   readonly isOpeningSession: boolean;
   readonly wait: OperationWait;
   /** For a lease read that waits for a round of heartbeats instead: why it could not use the lease. */

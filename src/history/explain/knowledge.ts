@@ -4,7 +4,7 @@ import type { Envelope } from '../../sim/state/envelope.ts';
 import { findLastEvent } from '../queries/event-search.ts';
 import type { History } from '../record/history.ts';
 import { messageTerm } from '../../sim/network/message-kind.ts';
-import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
+import { CLIENT, type EventId, EventMark, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import { isCommand } from './lookup/faults.ts';
 import { eventOf } from './lookup/events.ts';
 import type { LastHeard, ServerKnowledge } from './types.ts';
@@ -47,7 +47,7 @@ function collectLastMessages(
     if (kind === 'boot' || isCommand(event, 'restart')) return;
     const wasReceived =
       envelope !== null && lossReason === null && rejection === null && (marks & EventMark.queuedWhilePaused) === 0;
-    if (wasReceived && event.before !== null && envelope.from !== 0 && !lastHeardById.has(envelope.from)) {
+    if (wasReceived && event.before !== null && envelope.from !== CLIENT && !lastHeardById.has(envelope.from)) {
       lastHeardById.set(envelope.from, toLastHeard(event, envelope));
     }
     if (lastHeardById.size === peerCount) return;
@@ -83,7 +83,7 @@ function senderStateIn({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'
       return { role: 'leader', lastIndex: 0 };
     case 'RequestVoteRequest':
       return { role: 'candidate', lastIndex: body.lastLogIndex };
-    // A PreVote request carries the term after its sender's own (PV-1).
+    // A PreVote request carries the term after its sender's own.
     case 'PreVoteRequest':
       return { role: 'preCandidate', lastIndex: body.lastLogIndex, term: body.term - 1 };
     case 'AppendEntriesResponse':
@@ -94,7 +94,7 @@ function senderStateIn({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'
         : { role: body.received > 0 ? 'follower' : 'unknown', lastIndex: 0 };
     case 'RequestVoteResponse':
       return { role: body.voteGranted ? 'follower' : 'unknown', lastIndex: 0 };
-    // A granted pre-vote carries the requested term, not the voter's own (PV-3).
+    // A granted pre-vote carries the requested term, not the voter's own.
     case 'PreVoteResponse':
       return { role: body.voteGranted ? 'preVoteGranter' : 'unknown', lastIndex: 0 };
     default:

@@ -4,14 +4,14 @@ import type { Micros } from '../../sim/state/types.ts';
 
 export interface Candidacy {
   readonly server: ServerId;
-  /** Whether the server is only requesting pre-votes and has not started the term (PV-1). */
+  /** Whether the server is only requesting pre-votes and has not started the term. */
   readonly isPreVote: boolean;
   readonly term: Term;
   readonly votes: number;
   readonly needed: number;
   /** During joint consensus, the configuration that `votes` and `needed` refer to: C_old or C_new. */
   readonly group?: 'old' | 'new';
-  /** Set if the candidate is a removed server or a learner, so its own vote does not count (MC-10). */
+  /** Set if the candidate is a removed server or a learner, so its own vote does not count. */
   readonly isNonVoter?: true;
   /** Whether the votes that can still arrive would complete a majority. */
   readonly mayWin: boolean;
@@ -45,7 +45,7 @@ export type MissingVoteReason =
     >
   | 'votedForAnother'
   | 'logNotUpToDate'
-  /** The vote is denied only because the election restriction (RV-3) has been replaced by a faulty version. */
+  /** The vote is denied only because the election restriction has been replaced by a faulty version. */
   | 'electionRestrictionDisabled'
   /**
    * The server voted for the candidate, but its reply cannot get back (`voteBlockedByCut`) or was lost (`voteLost`).
@@ -54,7 +54,7 @@ export type MissingVoteReason =
   | 'voteLost'
   /** The candidate sends its requests only after it has persisted the new term. */
   | 'requestNotSentYet'
-  /** The server hears from a leader and rejects other candidates, at least until `at` (PV-2, CQ-3). */
+  /** The server hears from a leader and rejects other candidates, at least until `at`. */
   | 'leaderStickiness'
   /**
    * The request was ignored or lost (`unanswered`), or the pre-vote was denied (`preVoteWasDenied`). The next election
@@ -71,7 +71,7 @@ export interface MissingReplica {
   readonly at: Micros;
 }
 export type MissingReplicaReason =
-  /** The server is a learner, so its replica never counts (LN-1). */
+  /** The server is a learner, so its replica never counts. */
   | 'learner'
   | 'down'
   | 'paused'
@@ -91,7 +91,7 @@ export type MissingReplicaReason =
   | 'consistencyCheckFailed'
   /** The server lost entries that it had acknowledged, and a leader never resends those. */
   | 'lostAcknowledgedEntries'
-  /** The leader has compacted entries that the server needs, and sends a snapshot first (SN-3). */
+  /** The leader has compacted entries that the server needs, and sends a snapshot first. */
   | 'needsSnapshotFirst'
   /** The server is in a newer term and rejects the leader's requests. */
   | 'newerTerm'
@@ -101,7 +101,7 @@ export type MissingReplicaReason =
   | 'noLongerStored'
   /** The next heartbeat will carry the new commitIndex. */
   | 'awaitsNextHeartbeat'
-  /** The heartbeat round that the server must respond to has not started (RI-3). */
+  /** The heartbeat round that the server must respond to has not started. */
   | 'heartbeatRoundNotStarted'
   | 'commitIndexNotSent'
   | 'commitIndexMessageLost'

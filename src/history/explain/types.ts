@@ -33,7 +33,7 @@ export type ExplanationQuery =
   | { readonly about: 'leader' }
   /** Why this server's votes and replicas do not count. */
   | { readonly about: 'voter'; readonly server: ServerId }
-  /** Why this server uses a different configuration than the leader (MC-2). */
+  /** Why this server uses a different configuration than the leader. */
   | { readonly about: 'configuration'; readonly server: ServerId }
   /** What a pending membership change is waiting for, or how the last change ended. */
   | { readonly about: 'membershipChange' };
@@ -116,7 +116,7 @@ export type OverlapFailure =
   | 'neverHadEntry'
   /**
    * The server had the committed entry but voted for a candidate without it, whose log was more up-to-date (`newerLog`)
-   * or was not (`olderLog`, which breaks RV-3).
+   * or was not (`olderLog`, which breaks the election restriction).
    */
   | 'newerLog'
   | 'olderLog'
@@ -157,7 +157,7 @@ export type Diagnosis =
       readonly leaderTerm: Term;
       /**
        * The obstacle other than missing replicas; '' if there is none. `olderTerm` means that the entry needs a later
-       * entry from the leader's own term (CM-1), and `ruleDisabled` that it would if that rule were on. A
+       * entry from the leader's own term (§5.4.2), and `ruleDisabled` that it would if that rule were on. A
        * `LeaderStuckReason` means that the leader cannot commit anything new.
        */
       readonly obstacle: 'noLeader' | 'leaderLacksEntry' | 'olderTerm' | 'ruleDisabled' | LeaderStuckReason | '';
@@ -184,7 +184,7 @@ export type Diagnosis =
       readonly leaderTerm: Term;
       /**
        * Why the server has not been informed. There is no leader, or the leader lacks the entry. The leader is itself
-       * waiting for responses (`awaitingResponses`) or for an entry of its own term (`olderTerm`, CM-1). The leader
+       * waiting for responses (`awaitingResponses`) or for an entry of its own term (`olderTerm`, §5.4.2). The leader
        * cannot reach the server (`leaderCannotReachServer`). '' means that the server is about to be informed.
        */
       readonly obstacle:
@@ -208,10 +208,7 @@ export type Diagnosis =
       /** The servers that are missing the entry; empty if this server is not a leader. */
       readonly missing: readonly MissingReplica[];
     }
-  /**
-   * The leader accepts no commands because it is transferring leadership to `to` (LT-1). The transfer times out at
-   * `at`.
-   */
+  /** The leader accepts no commands because it is transferring leadership to `to`. The transfer times out at `at`. */
   | {
       readonly kind: 'transfersLeadership';
       readonly leader: ServerId;
@@ -229,9 +226,7 @@ export type Diagnosis =
       readonly nonVoterKind: 'learner' | 'newServer' | 'removed';
       /** What the server's promotion to voter is waiting for; null if none was requested. */
       readonly wait: MembershipChangeWait | null;
-      /**
-       * Whether a removed server's elections depose leaders (MC-12) or are ignored (PV-2, CQ-3); '' if it starts none.
-       */
+      /** Whether a removed server's elections depose leaders or are ignored; '' if it starts none. */
       readonly disruption: 'deposes' | 'ignored' | '';
     }
   /**
@@ -269,14 +264,14 @@ export type Diagnosis =
       readonly upCount: number;
       readonly maxConnected: number;
       readonly candidates: readonly Candidacy[];
-      /** The servers that still hear from that leader, and therefore reject other candidates (PV-2, CQ-3). */
+      /** The servers that still hear from that leader, and therefore reject other candidates. */
       readonly stickyVoters: readonly ServerId[];
       /**
-       * Whether CheckQuorum will make that leader step down (CQ-1). `newerTerm` means that a response with a newer term
-       * will do so first.
+       * Whether CheckQuorum will make that leader step down. `newerTerm` means that a response with a newer term will
+       * do so first.
        */
       readonly checksQuorum: 'on' | 'off' | 'ruleDisabled' | 'newerTerm';
-      /** Set if a vote round can take longer than the shortest election timeout (EL-7); otherwise null. */
+      /** Set if a vote round can take longer than the shortest election timeout; otherwise null. */
       readonly slowVoteRound: {
         readonly roundTime: Micros;
         readonly minElectionTimeout: Micros;
@@ -290,7 +285,6 @@ export type Diagnosis =
        */
       readonly nextToTimeOut: ServerId;
       readonly at: Micros;
-      /** Whether the clock is manual. */
       readonly isClockManual: boolean;
     };
 
@@ -300,12 +294,12 @@ export interface MembershipChangeWait {
   readonly leader: ServerId;
   /**
    * The rule that keeps the change from starting. Once it has started, the rule by which it commits: majorities of both
-   * C_old and C_new (JC-1), or of C_new only (MC-3).
+   * C_old and C_new, or of C_new only.
    */
   readonly rule: ChangeBlocker | CatchUpBlocker | ChangeCommitRule | 'noLeader';
   /** The entry that must be committed, or that the new servers must catch up to; 0 if there is none yet. */
   readonly index: Index;
-  /** The current catch-up round, and the servers that are catching up (MC-7). */
+  /** The current catch-up round, and the servers that are catching up. */
   readonly round: number;
   readonly servers: readonly ServerId[];
   readonly missing: readonly MissingReplica[];
@@ -322,7 +316,7 @@ export interface LastHeard {
   readonly at: Micros;
   /** The sender's term. For a `preVoteGranter`, this is the term that the pre-vote was for. */
   readonly term: Term;
-  /** The sender's role as far as the message shows it. A `preVoteGranter` granted this server a pre-vote (PV-2). */
+  /** The sender's role as far as the message shows it. A `preVoteGranter` granted this server a pre-vote. */
   readonly role: 'leader' | 'candidate' | 'preCandidate' | 'follower' | 'preVoteGranter' | 'unknown';
   /** The last log index that the message shows the sender to have; 0 if it shows none. */
   readonly lastIndex: Index;

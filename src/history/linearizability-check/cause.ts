@@ -72,7 +72,7 @@ export function findDuplicateExecution(history: History, operations: readonly Si
     if (operation === null) continue;
     const laterCopy = laterCopies.get(operation.id);
     laterCopies.set(operation.id, write);
-    // Two entries that both carry a session and sequence number (`serialOf`) are executed only once (CL-3).
+    // Two entries that both carry a session and sequence number (`serialOf`) are executed only once.
     if (laterCopy === undefined || (serialOf(write.command) && serialOf(laterCopy.command))) continue;
     return {
       kind: 'appliedTwice',

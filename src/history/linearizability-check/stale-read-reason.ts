@@ -37,7 +37,7 @@ export function findStaleReadReason(
     : reasonIfRuleDisabled(world, 'readsUnconfirmed');
 }
 
-/** Finds why another leader could be elected while the lease was valid (LL-1, LL-2). */
+/** Finds why another leader could be elected while the lease was valid. */
 function whyLeaseFailed(history: History, world: World, response: SimEvent): AnomalyReason {
   // This is the id of the disabled rule that allows leases without leader stickiness.
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutStickiness' };

@@ -33,7 +33,7 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   return { kind: 'linearizable' };
 }
 
-// Returns the value of the write that a read missed, if the key still has that value, and otherwise null.
+/** Returns the value of the write that a read missed, if the key still has that value, and otherwise null. */
 function missedValueOf(
   { nodes, ghostState }: World,
   { missedOperation: missedWrite }: LinearizabilityConflict,

@@ -39,7 +39,7 @@ export function listEvents(history: History, query: EventQuery): EventPage {
 }
 
 /** Counts the events up to the present that pass `filter`. */
-export function countEvents(history: History, filter: EventFilter, server: ServerId = 0): number {
+export function countEvents(history: History, filter: EventFilter, server: ServerId = ANY_SERVER): number {
   const { world, tallies, segmentSize } = history;
   if (filter === 'all' && server === ANY_SERVER) return world.events;
   const segment = segmentOf(history, world.events);

@@ -8,9 +8,15 @@ import { concernsServer } from '../record/event-filter.ts';
 import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedMarks } from '../record/tally.ts';
+import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 
 /** Returns the first event at or after `from` with one of `marks`, or null. */
-export function findNextEvent(history: History, from: EventId, marks: number, server: ServerId = 0): SimEvent | null {
+export function findNextEvent(
+  history: History,
+  from: EventId,
+  marks: number,
+  server: ServerId = ANY_SERVER,
+): SimEvent | null {
   const { segmentSize, tallies, end } = history;
   for (let id = Math.max(0, from); id < end.events;) {
     const segment = segmentOf(history, id);
@@ -25,7 +31,12 @@ export function findNextEvent(history: History, from: EventId, marks: number, se
 }
 
 /** Returns the last event before `before` with one of `marks`, or null. */
-export function findLastEvent(history: History, before: EventId, marks: number, server: ServerId = 0): SimEvent | null {
+export function findLastEvent(
+  history: History,
+  before: EventId,
+  marks: number,
+  server: ServerId = ANY_SERVER,
+): SimEvent | null {
   const { segmentSize, end } = history;
   for (let id = Math.min(before, end.events) - 1; id >= 0;) {
     const segment = segmentOf(history, id);

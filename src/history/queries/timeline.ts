@@ -70,7 +70,7 @@ export interface TimelineMessage {
   /** The number of entries in an AppendEntries request; otherwise 0. */
   readonly entryCount: number;
   readonly end: 'arrived' | 'inFlight' | LossReason;
-  /** Set if the receiver ignored the request because of leader stickiness (CQ-3). */
+  /** Set if the receiver ignored the request because of leader stickiness. */
   readonly ignored?: true;
   /** The events that sent and ended the message. `endEventId` is NO_EVENT while it is in flight. */
   readonly sendEventId: EventId;
@@ -143,13 +143,13 @@ const timeOf =
   (position: number): Micros =>
     items[position]!.at;
 
+/** Returns the position of the last point at or before `time`, or the first position if there is none. */
+const positionInEffectAt = (points: readonly { readonly at: Micros }[], time: Micros): number =>
+  Math.max(0, countWhile(points, ({ at }) => at <= time) - 1);
+
 /** Returns the track segments in the range, starting with the one in effect at `from`. */
 function trackSegmentsIn(points: readonly TrackSegment[], from: Micros, to: Micros, limit: number): TrackSegment[] {
-  const firstPosition =
-    Math.max(
-      1,
-      countWhile(points, ({ at }) => at <= from),
-    ) - 1;
+  const firstPosition = positionInEffectAt(points, from);
   const firstStartTime = points[firstPosition]!.at;
   const laterPositions = sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, limit);
   return [firstPosition, ...laterPositions].map((position) => {
@@ -187,11 +187,7 @@ function configurationsBetween(
   to: Micros,
 ): readonly TimelineConfiguration[] {
   if (points.length === 1) return [];
-  const firstPosition =
-    Math.max(
-      1,
-      countWhile(points, ({ at }) => at <= from),
-    ) - 1;
+  const firstPosition = positionInEffectAt(points, from);
   const firstStartTime = points[firstPosition]!.at;
   const laterPositions = sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, MAX_MARKS);
   return [firstPosition, ...laterPositions].map((position, i, positions) => {
@@ -203,11 +199,7 @@ function configurationsBetween(
 
 /** Includes the last partition that began before `from` if it lasts into the range. */
 function partitionsBetween(points: readonly PartitionPoint[], from: Micros, to: Micros): TimelinePartition[] {
-  const firstPosition =
-    Math.max(
-      1,
-      countWhile(points, ({ at }) => at <= from),
-    ) - 1;
+  const firstPosition = positionInEffectAt(points, from);
   const partitions: TimelinePartition[] = [];
   const firstStartTime = points[firstPosition]?.at ?? 0;
   for (const position of [

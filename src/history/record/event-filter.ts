@@ -1,4 +1,4 @@
-/** Filters events by kind and by server. */
+/** Filters events by server, and by their marks, which are `EventMark` bit flags for kinds of event. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/state/types.ts';
 import { ANY_SERVER } from '../../sim/util/wildcards.ts';
@@ -24,7 +24,7 @@ export function passesFilter({ marks }: SimEvent, filter: EventFilter): boolean 
 }
 
 /**
- * Whether the event happened at the server, or happened at no server and ended a message from or to it. A `server` of 0
+ * Whether the event happened at the server, or happened at no server and ended a message from or to it. `ANY_SERVER`
  * matches every event.
  */
 export function concernsServer(event: SimEvent, server: ServerId): boolean {

@@ -1,6 +1,7 @@
 /**
- * Event counts at each segment boundary, so that queries need not scan millions of events. The counts are cumulative,
- * so the difference between two tallies covers the events in between.
+ * A history stores its events in segments of equal size. A tally has the event counts at a segment boundary, so that
+ * queries need not scan millions of events. The counts are cumulative, so the difference between two tallies covers the
+ * events in between.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';

@@ -77,7 +77,7 @@ export interface PartitionPoint {
   readonly sides: readonly (readonly ServerId[])[];
 }
 
-/** The configuration in effect from `at` on (MC-2). */
+/** The configuration in effect from `at` on. */
 export interface ConfigurationPoint {
   readonly at: Micros;
   readonly event: EventId;
@@ -171,7 +171,7 @@ function addConfiguration({ configurations }: TimelineRecord, world: World, { at
     pushBounded(configurations, { at, event: id, configuration });
 }
 
-/** Returns the last index that the server compacted in this event (SN-1), or 0 if it took no snapshot. */
+/** Returns the last index that the server compacted in this event (rule SN-1), or 0 if it took no snapshot. */
 function compactedIndex({ before, after, firedRules }: SimEvent): Index {
   const snapshotBase = after?.persistent.log.base;
   if (snapshotBase === undefined || snapshotBase === before?.persistent.log.base) return 0;

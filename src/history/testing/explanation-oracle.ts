@@ -224,7 +224,7 @@ export function reasonHolds(world: World, reason: string, id: number, waitingId:
     case 'voteLost':
       return hasVoted && canReply;
     case 'leaderStickiness':
-      return node.server.volatile.role.name === 'leader' || node.server.volatile.leaderId !== 0;
+      return node.server.volatile.role.name === 'leader' || node.server.volatile.leaderId !== NOBODY;
     case 'needsSnapshotFirst':
       return canReachServer && canReply && waitingNode.server.persistent.log.base.index > 0;
     default:

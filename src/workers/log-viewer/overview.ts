@@ -1,4 +1,4 @@
-/** Lists what a log contains, and chooses the part that the page opens on. */
+/** Lists the parts of a log file (runs, tests and client histories), and chooses the one that the page shows first. */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import type { TestResult } from '../../log-analysis/observation.ts';
 import { shorten } from './display-text.ts';

@@ -47,13 +47,15 @@ export type ReadingStep =
   | { readonly type: 'failed'; readonly problem: string }
   | { readonly type: 'done'; readonly overview: LogOverview };
 
-/** If every part is a test, nothing was recognized. */
+/** What the files contain. If every part has the type `test`, no run or client history was recognized. */
 export interface LogOverview {
   readonly files: readonly { readonly name: string; readonly lineCount: number }[];
   readonly runCount: number;
   readonly testCount: number;
   readonly failedTestCount: number;
-  /** The runs and tests, and then the client histories. Of thousands, this lists the first ones and those with a problem. */
+  /**
+   * The runs and tests, and then the client histories. A very long list keeps its start and the parts with a problem.
+   */
   readonly parts: readonly LogPart[];
   /** The position of the part that the page opens on. */
   readonly firstPart: number;
@@ -63,7 +65,7 @@ export interface LogOverview {
 }
 
 export interface LogPart {
-  /** A `test` did not pass, and has no run. */
+  /** The type `test` is for a test that did not pass and has no run. */
   readonly type: 'run' | 'test' | 'history';
   readonly index: number;
   /** The name of a run's test, or of a history's file. */

@@ -1,4 +1,4 @@
-/** The methods of a thread that expands batches for a search that runs in another thread. */
+/** The methods of a helper thread of a search. To expand a batch of states is to compute their successors. */
 import type { Batch, ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
 import type { SearchRoot } from '../../model-checker/engine/search/expander.ts';
 import { type BoundedExpander, createBoundedExpander } from '../../model-checker/search-setup.ts';

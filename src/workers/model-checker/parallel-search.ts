@@ -1,6 +1,6 @@
 /**
  * Runs a search on several cores. A short search finishes in the calling thread. A longer one can start a thread for
- * each core, and from then on the calling thread only hands out batches and merges the results in order.
+ * each core, and from then on the calling thread only hands out batches of states and merges the results in order.
  */
 import type { ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
 import { MAX_CACHE_BYTES, MAX_DEFAULT_THREADS } from '../../model-checker/limits.ts';
@@ -54,7 +54,8 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       void thread.client
         .request({ type: 'setUpExpander', definition: check.definition, maxCacheBytes })
         .then((reply) => {
-          // A thread that couldn't load, or didn't arrive at the same starting state, never gets a batch.
+          // A thread that couldn't load, or didn't arrive at the same starting state, never gets a batch. `low` and
+          // `high` are the two halves of that state's fingerprint.
           thread.isReady = reply?.value?.low === check.root.low && reply.value.high === check.root.high;
         });
     }

@@ -30,10 +30,10 @@ import {
 export function buildRunDiagram(startWorld: World, { run, start, steps, decisiveEvent }: WitnessRun): RunDiagram {
   const world = forkWorld(startWorld);
   world.run = run;
-  takeUntil(world, start);
+  runEventsUntil(world, start);
   const clusterBefore = buildDiagramCluster(world);
   const diagramSteps = steps.map(({ choice, description, end }): RunDiagramStep => {
-    const events = takeUntil(world, end);
+    const events = runEventsUntil(world, end);
     const violations = toArray(world.violations);
     const rows = events
       .map((event) =>
@@ -70,7 +70,7 @@ export function buildRunDiagram(startWorld: World, { run, start, steps, decisive
   };
 }
 
-function takeUntil(world: World, end: Moment): readonly SimEvent[] {
+function runEventsUntil(world: World, end: Moment): readonly SimEvent[] {
   return Array.from({ length: end.events - world.events }, () => processNextEvent(world)!);
 }
 

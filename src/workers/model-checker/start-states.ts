@@ -38,7 +38,6 @@ function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
   const { run, moment } = start;
   const history = createHistory(run);
   // The model checker has no steps to choose from until every server has booted.
-  // The callback says whether the time budget is used up. This replay has no limit.
   advanceToMoment(history, { ...moment, events: Math.max(moment.events, run.options.servers) });
   return { world: history.world, problem: null };
 }

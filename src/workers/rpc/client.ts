@@ -2,18 +2,18 @@
 import type { WorkerLike } from './port.ts';
 import type { RpcCall, RpcReplyMessage } from './types.ts';
 
-export interface RpcClient<Api, Kind extends string = never> {
+export interface RpcClient<Api, ErrorKind extends string = never> {
   /** Never rejects. Resolves with null if the worker crashes or is closed before it replies. */
-  readonly request: RpcCall<Api, Kind, null>;
+  readonly request: RpcCall<Api, ErrorKind, null>;
   /** Terminates the worker, which cancels its work. */
   close(): void;
 }
 
 /** A client for one worker. If the worker crashes, the client closes itself and then calls `onCrash` once. */
-export function connectWorker<Api, Kind extends string = never>(
+export function connectWorker<Api, ErrorKind extends string = never>(
   worker: WorkerLike,
   onCrash?: () => void,
-): RpcClient<Api, Kind> & {
+): RpcClient<Api, ErrorKind> & {
   /** Treats the worker as crashed, for example because it has stopped replying. */
   crash(): void;
 } {
@@ -59,14 +59,14 @@ export function connectWorker<Api, Kind extends string = never>(
 }
 
 /** A client that starts its worker with the first request, and starts a new one after a crash or `close`. */
-export function connectWorkerOnDemand<Api, Kind extends string = never>(
+export function connectWorkerOnDemand<Api, ErrorKind extends string = never>(
   startWorker: () => WorkerLike,
   onCrash?: () => void,
-): RpcClient<Api, Kind> {
-  let client: RpcClient<Api, Kind> | null = null;
+): RpcClient<Api, ErrorKind> {
+  let client: RpcClient<Api, ErrorKind> | null = null;
   return {
     request(request) {
-      client ??= connectWorker<Api, Kind>(startWorker(), () => {
+      client ??= connectWorker<Api, ErrorKind>(startWorker(), () => {
         client = null;
         onCrash?.();
       });

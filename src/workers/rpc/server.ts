@@ -9,22 +9,24 @@ export type RpcMethods<Api> = {
 };
 
 /** A method throws this to report a failure that its API expects. */
-export class RpcError<Kind extends string = string> extends Error {
-  readonly kind: Kind;
+export class RpcError<ErrorKind extends string = string> extends Error {
+  readonly kind: ErrorKind;
 
-  constructor(kind: Kind, message = '') {
+  constructor(kind: ErrorKind, message = '') {
     super(message);
     this.kind = kind;
   }
 }
 
-function failureReply<Kind extends string>(error: unknown): RpcReply<never, Kind> {
-  const kind = error instanceof RpcError ? (error.kind as Kind) : 'crashed';
+function failureReply<ErrorKind extends string>(error: unknown): RpcReply<never, ErrorKind> {
+  const kind = error instanceof RpcError ? (error.kind as ErrorKind) : 'crashed';
   return { ok: false, error: { kind, message: messageOfError(error) } };
 }
 
 /** The handler calls the method immediately and never rejects. It needs no worker, so tests can call it directly. */
-export function createRpcHandler<Api, Kind extends string = never>(methods: RpcMethods<Api>): RpcCall<Api, Kind> {
+export function createRpcHandler<Api, ErrorKind extends string = never>(
+  methods: RpcMethods<Api>,
+): RpcCall<Api, ErrorKind> {
   return async (request) => {
     try {
       return { ok: true, value: await methods[request.type](request) };

@@ -16,21 +16,21 @@ export type RpcRequest<Api, Types extends keyof Api = keyof Api> = {
   [Type in Types]: { readonly type: Type } & RpcParams<Api, Type>;
 }[Types];
 
-/** `Kind` lists the failures that the API expects. Any other exception in the worker is reported as `crashed`. */
-export interface RpcFailure<Kind extends string = never> {
-  readonly kind: Kind | 'crashed';
+/** `ErrorKind` lists the failures that the API expects. Any other exception in the worker is reported as `crashed`. */
+export interface RpcFailure<ErrorKind extends string = never> {
+  readonly kind: ErrorKind | 'crashed';
   readonly message: string;
 }
 
 /** A caller that needs only one of the two outcomes can read `value` or `error` without checking `ok`. */
-export type RpcReply<Value, Kind extends string = never> =
+export type RpcReply<Value, ErrorKind extends string = never> =
   | { readonly ok: true; readonly value: Value; readonly error?: undefined }
-  | { readonly ok: false; readonly value?: undefined; readonly error: RpcFailure<Kind> };
+  | { readonly ok: false; readonly value?: undefined; readonly error: RpcFailure<ErrorKind> };
 
 /** Sends a request and resolves with its reply. `NoReply` is the result when there can be no reply. */
-export type RpcCall<Api, Kind extends string = never, NoReply = never> = <Type extends keyof Api>(
+export type RpcCall<Api, ErrorKind extends string = never, NoReply = never> = <Type extends keyof Api>(
   request: { readonly type: Type } & RpcParams<Api, Type>,
-) => Promise<RpcReply<RpcValue<Api, Type>, Kind> | NoReply>;
+) => Promise<RpcReply<RpcValue<Api, Type>, ErrorKind> | NoReply>;
 
 /** What the page posts to a worker. */
 export interface RpcRequestMessage<Request = unknown> {

@@ -220,7 +220,6 @@ export interface NameAndArgs {
  * more slices. A search that finds nothing returns to where it began and discards what it simulated.
  */
 export interface EventSearchSlice extends WithViewport {
-  /** True for the first slice. */
   readonly isFirstSlice: boolean;
   /** The simulated time at which the search gives up. */
   readonly giveUpAt: Micros;
@@ -275,7 +274,7 @@ export interface FiringsQuery {
 
 export interface EventsQuery {
   readonly filter: EventFilter;
-  /** Only this server's events are included. 0 includes all servers. */
+  /** Only this server's events are included, unless it is `ANY_SERVER`. */
   readonly server: ServerId;
   /** Only events with a lower id are included. Infinity starts with the newest event. */
   readonly before: EventId;

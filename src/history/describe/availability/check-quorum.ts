@@ -33,7 +33,7 @@ export function responseTally(context: RuleContext): QuorumTally | null {
   return { valuesByServer: responsesById, threshold: 1, index: 0 };
 }
 
-/** Notes that a leader that is no longer a voter does not count itself (MC-9), as the fact `without: 1`. */
+/** Notes that a leader that is no longer a voter does not count itself, as the fact `without: 1`. */
 const leaderNotCounted: FactReader = (context, reportedFacts) =>
   quorumGroupOf(context, reportedFacts).countedServers.includes(context.before.id) ? undefined : { without: 1 };
 

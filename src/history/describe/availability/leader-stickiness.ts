@@ -1,5 +1,5 @@
 /** Leader stickiness (§6, diss. §4.2.3): a server that has a leader ignores candidates. */
-import type { ServerId, Term } from '../../../raft/core/types.ts';
+import { NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
@@ -7,11 +7,12 @@ import { type FactReader, onRequestVote, reportOf, senderFactReader } from '../c
 import type { EventOutcome } from '../outcome.ts';
 
 /**
- * Describes a vote or pre-vote request that the server ignored (CQ-3). Returns null if the server handled the request.
+ * Describes a vote or pre-vote request that the server ignored (rule CQ-3). Returns null if the server handled the
+ * request.
  */
 export function stickinessOutcomes(delivery: MessageDelivery, candidate: ServerId, term: Term): EventOutcome[] | null {
   const rejection = rejectionByRules(delivery, 'CQ-3');
-  return rejection && [{ what: 'ignoresCandidate', candidate, term, leader: rejection.facts['leaderId'] ?? 0 }];
+  return rejection && [{ what: 'ignoresCandidate', candidate, term, leader: rejection.facts['leaderId'] ?? NOBODY }];
 }
 
 export function leaderContactTimeoutOutcomes({
@@ -21,7 +22,7 @@ export function leaderContactTimeoutOutcomes({
   firedRules,
 }: SimEvent): EventOutcome[] {
   const { leaderId: leader, role } = before!.volatile;
-  // A leader uses this timer for the catch-up rounds of new servers instead (MC-7).
+  // A leader uses this timer for the catch-up rounds of new servers instead.
   if (role.name === 'leader') return [];
   return firedRules.map(({ rule }) => ({ what: 'losesLeaderContact', leader, waited: at - timerSetAt, rule }));
 }

@@ -10,7 +10,7 @@ import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../cor
 import type { EventOutcome } from '../outcome.ts';
 import { readSilentLeaderId } from './leader-stickiness.ts';
 
-/** Describes an election timeout that started a pre-vote (PV-1). Returns null if no pre-vote started. */
+/** Describes an election timeout that started a pre-vote (rule PV-1). Returns null if no pre-vote started. */
 export function preVoteStartOutcomes({
   before,
   after,

@@ -8,8 +8,7 @@ import { type RuleContext, leaderRoleIn, reportOf, senderFactReader } from '../c
 import type { EventOutcome } from '../outcome.ts';
 
 /**
- * Describes the start of a transfer (LT-1). If the target is up to date, the leader sends TimeoutNow immediately
- * (LT-3).
+ * Describes the start of a transfer. If the target is up to date, the leader sends TimeoutNow immediately (rule LT-3).
  */
 export function transferStartOutcomes({ firedRules, command }: SimEvent): EventOutcome[] {
   if (command?.name !== 'transfer') return [];
@@ -20,7 +19,7 @@ export function transferStartOutcomes({ firedRules, command }: SimEvent): EventO
     : [transferStart];
 }
 
-/** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date (LT-3). */
+/** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date (rule LT-3). */
 export const timeoutNowSentOutcomes = ({ firedRules, from }: MessageDelivery): EventOutcome[] =>
   firedRules.some(({ rule }) => rule === 'LT-3') ? [{ what: 'sendsTimeoutNow', to: from }] : [];
 
@@ -28,15 +27,13 @@ export const timeoutNowSentOutcomes = ({ firedRules, from }: MessageDelivery): E
 export const timeoutNowOutcomes = (delivery: MessageDelivery): EventOutcome[] =>
   rejectionByRules(delivery, 'LT-3') === null ? [] : ignoredMessageOutcomes(delivery);
 
-/** Describes a transfer that was aborted because the leader's election timer expired (LT-4). */
+/** Describes a transfer that was aborted because the leader's election timer expired (rule LT-4). */
 export function transferTimeoutOutcomes(event: SimEvent): EventOutcome[] {
   const report = reportOf(event, 'LT-4');
   return report === undefined ? [] : [{ what: 'abortsTransfer', to: report.facts['transferee'] ?? NOBODY }];
 }
 
-/**
- * Describes the membership changes that the leader accepted in this event but delays until its transfer ends (LT-1).
- */
+/** Describes the membership changes that the leader accepted in this event but delays until its transfer ends. */
 export function delayedChangeOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   if ((leaderRoleIn(after)?.extras.transferee ?? NOBODY) === NOBODY) return [];
   return event.firedRules
@@ -44,7 +41,7 @@ export function delayedChangeOutcomes(event: SimEvent, after: Server): EventOutc
     .map(() => ({ what: 'delaysMembershipChange', rule: 'LT-1', index: 0 }));
 }
 
-/** Returns the transfer target if the leader rejected a client command because of a transfer (LT-1). */
+/** Returns the transfer target if the leader rejected a client command because of a transfer (rule LT-1). */
 export const blockingTransferTarget = (event: SimEvent): ServerId | undefined =>
   reportOf(event, 'LT-1')?.facts['transferee'];
 
@@ -54,7 +51,7 @@ const targetOf = ({ before, after }: RuleContext): ServerId =>
 export const TRANSFER_READERS: RuleReaders = {
   'LT-1': { rejectionDependsOn: () => 'transfer' },
   'LT-2': {
-    // A removed leader steps down in the same event (MC-9) and loses matchIndex. The target is up to date in that case.
+    // A removed leader steps down in the same event and loses matchIndex. The target is up to date in that case.
     tookEffect: (context) => {
       const transferee = targetOf(context);
       const { log } = context.after.persistent;
@@ -73,6 +70,6 @@ export const TRANSFER_READERS: RuleReaders = {
   'LT-4': {
     // A transfer ends when it times out or when a new transfer replaces it. The `successor` fact is the new target.
     tookEffect: ({ after, command }) =>
-      command?.name === 'transfer' ? { successor: leaderRoleIn(after)?.extras.transferee ?? 0 } : undefined,
+      command?.name === 'transfer' ? { successor: leaderRoleIn(after)?.extras.transferee ?? NOBODY } : undefined,
   },
 };

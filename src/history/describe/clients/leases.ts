@@ -26,7 +26,7 @@ export function noLeaseReasonOf({ firedRules, after }: SimEvent): NoLeaseReason 
   return rejection.facts['leaseUntil'] === 0 ? 'notConfirmed' : 'expired';
 }
 
-/** Whether the server began to ignore candidates in this event because a lease may still depend on it (LL-2). */
+/** Whether the server began to ignore candidates in this event because a lease may still depend on it (rule LL-2). */
 export const startsHonoringLease = (event: SimEvent): boolean => didRuleTakeEffect(event, 'LL-2');
 
 export const LEASE_READERS: RuleReaders = {

@@ -27,8 +27,8 @@ export function pendingReadOutcomes(event: SimEvent, before: Server, after: Serv
 }
 
 /**
- * A follower ignores a readIndex that no read is waiting for (RI-5). Otherwise the read's own outcome describes the
- * event.
+ * A follower ignores a readIndex that no read is waiting for (rule RI-5). Otherwise the read's own outcome describes
+ * the event.
  */
 export function readIndexResponseOutcomes(
   { from, before }: MessageDelivery,
@@ -76,9 +76,7 @@ function roundCountOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   ];
 }
 
-/**
- * Describes the leader's replies to followers: each ReadIndex request that is no longer waiting got a reply (RI-5).
- */
+/** Describes the leader's replies to followers: each ReadIndex request that is no longer waiting got a reply. */
 function followerReplyOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   const finishedReads = [...waitingReadsOf(before), ...readIndexRequestIn(event)];
   for (const { request, follower } of waitingReadsOf(after)) {

@@ -2,7 +2,7 @@
  * Describes how client sessions handled the entries that a server applied (diss. §6.3).
  *
  * `serialOf` returns a command's session id and sequence number, or null if it has none. Applying an entry can open a
- * session (CL-2), expire one (CL-5), or skip a command (CL-3, CL-4, CL-7).
+ * session, expire one, or skip a command.
  */
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
@@ -41,6 +41,7 @@ export function sessionOutcomes(
   });
 }
 
+/** Yields the commands in the index range that have a session id and a sequence number. */
 export function* numberedCommands(
   log: Log,
   firstIndex: Index,
@@ -54,7 +55,7 @@ export function* numberedCommands(
 
 export const SESSION_READERS: RuleReaders = {
   'CL-3': {
-    // The rule is violated if the leader appended the command (LR-1) without its session id and sequence number.
+    // The rule is violated if the leader appended the command (rule LR-1) without its session id and sequence number.
     findViolation: onMessage('ClientRequest', ({ command }, context) => {
       const serial = serialOf(command);
       if (

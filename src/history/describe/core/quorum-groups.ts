@@ -1,6 +1,6 @@
 /**
- * The servers whose majority an event needed, according to the configuration that the server used at that time (MC-2).
- * Joint consensus has two such groups (JC-1).
+ * The servers whose majority an event needed, according to the configuration that the server used at that time. Joint
+ * consensus has two such groups.
  */
 import { configurationOf, isVoterIn, majorityOf } from '../../../raft/core/configuration.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
@@ -54,8 +54,7 @@ export const groupField = ({ group }: QuorumGroup): Pick<QuorumGroup, 'group'> =
   group === undefined ? {} : { group };
 
 /**
- * Returns the `nonVoterStatus` field that says why a server's replica does not count (LN-1, MC-8), or an empty object
- * for a voter.
+ * Returns the `nonVoterStatus` field that says why a server's replica does not count, or an empty object for a voter.
  */
 export function nonVoterField(
   event: ServerTransition,

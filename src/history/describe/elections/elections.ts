@@ -78,7 +78,7 @@ export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Serv
   const { currentTerm: term } = after.persistent;
   const previousRole = before.volatile.role.name;
   if (envelope !== null && term > before.persistent.currentTerm) {
-    // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow (LT-3).
+    // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow.
     const startsElection = firedRules.some(({ rule }) => rule === 'EL-1');
     const trigger =
       envelope.body.type === 'TimeoutNowRequest'
@@ -206,7 +206,7 @@ export const ELECTION_READERS: RuleReaders = {
     }),
   },
   'EL-1': {
-    // The election was started by a timer, by TimeoutNow (LT-3) or by a majority of pre-votes (PV-4).
+    // The election was started by a timer, by TimeoutNow or by a majority of pre-votes (rule PV-4).
     tookEffect: ({ after, envelope, firedRules }) => {
       const { currentTerm } = after.persistent;
       if (envelope?.body.type === 'TimeoutNowRequest') return { currentTerm, leaderId: envelope.from };

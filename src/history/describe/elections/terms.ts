@@ -12,7 +12,7 @@ export const TERM_READERS: RuleReaders = {
     },
     findViolation: ({ before, after, envelope, firedRules }) => {
       if (envelope === null || !('term' in envelope.body)) return undefined;
-      // Even a correct server does not adopt the term of a pre-vote or of an ignored RequestVote (PV-3, CQ-3).
+      // Even a correct server does not adopt the term of a pre-vote or of an ignored RequestVote.
       if (carriesProposedTerm(envelope.body) || firedRules.some(isIgnoredVoteRequest)) return undefined;
       const { term } = envelope.body;
       const { currentTerm } = after.persistent;
@@ -27,7 +27,7 @@ export const TERM_READERS: RuleReaders = {
       const { before, envelope } = context;
       const { currentTerm } = before.persistent;
       if (envelope === null || !envelope.body.type.endsWith('Response') || !('term' in envelope.body)) return undefined;
-      // A readIndex stays valid however late it arrives (RI-5).
+      // A readIndex stays valid however late it arrives.
       if (envelope.body.type === 'ReadIndexResponse') return undefined;
       const { term } = envelope.body;
       return term < currentTerm && reportOf(context, 'TM-3') === undefined

@@ -22,7 +22,7 @@ import { replicaTally } from '../replication/commitment.ts';
 
 export const JOINT_QUORUM_READERS: RuleReaders = {
   'JC-1': {
-    // With a disabled rule, servers merge C_old and C_new into one group (JC-1), or count only C_new (JC-3).
+    // With a disabled rule, servers merge C_old and C_new into one group (rule JC-1), or count only C_new (rule JC-3).
     findViolation: (context) => (countsOldVoters(context) ? recount(context, 'quorumGroups') : undefined),
   },
   'JC-3': {

@@ -62,7 +62,7 @@ function onRestart(read: (before: Server, after: Server) => Facts | undefined) {
  * entries.
  */
 function findUnpersistedReplica(context: RuleContext): Facts | undefined {
-  const { after, written: lastIndexOnDisk } = context;
+  const { after, writtenIndex: lastIndexOnDisk } = context;
   const { writes } = after.volatile;
   const ownMatchIndex = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
   const isCountedEarly = didRuleTakeEffect(context, 'PS-3') && !isLogDurable(writes) && ownMatchIndex > lastIndexOnDisk;

@@ -47,8 +47,8 @@ export function countsReplica(delivery: MessageDelivery, index: Index): EventOut
 }
 
 /**
- * Returns the last index of a snapshot installed in this event (SN-8), or 0. Its entries are not described as committed
- * or applied here.
+ * Returns the last index of a snapshot installed in this event (rule SN-8), or 0. Its entries are not described as
+ * committed or applied here.
  */
 const installedSnapshotIndex = ({ firedRules }: SimEvent): Index =>
   firedRules.find(({ rule }) => rule === 'SN-8')?.facts['lastIncludedIndex'] ?? 0;
@@ -60,7 +60,7 @@ export function commitOutcomes(event: SimEvent, before: Server, after: Server): 
   const { role, leaderId } = after.volatile;
   const countReports = firedRules.filter(({ rule }) => rule === 'CM-1');
   const countFacts = (countReports.find(({ verdict }) => verdict === 'tookEffect') ?? countReports[0])?.facts;
-  // A leader may step down in the same event, when it commits its own removal (MC-9).
+  // A leader may step down in the same event, when it commits its own removal.
   const wasLeader = before.volatile.role.name === 'leader' && countFacts !== undefined;
   if (lastIndex >= firstIndex) {
     if (role.name !== 'leader' && !wasLeader)
@@ -107,12 +107,12 @@ export function applyOutcomes(event: SimEvent, before: Server, after: Server): E
     const entry = entryAt(after.persistent.log, index);
     const { payload } = entry ?? {};
     const configurationField = payload?.kind === 'configuration' ? { configuration: payload.configuration } : {};
-    outcomes.push({ what: 'applies', index, command: textOf(entry), ...configurationField });
+    outcomes.push({ what: 'applies', index, command: commandTextOf(entry), ...configurationField });
   }
   return outcomes;
 }
 
-const textOf = (entry: Entry | undefined): string =>
+const commandTextOf = (entry: Entry | undefined): string =>
   entry?.payload.kind === 'command' ? clientCommandText(entry.payload.command) : '';
 
 /** The replicas of an entry that a leader counted in the event; null if it counted none. */
@@ -125,7 +125,7 @@ export function replicaTally(context: RuleContext): QuorumTally | null {
     : { valuesByServer: matchIndexesIn(context), threshold: index, index };
 }
 
-/** `from` and `to` are the first and last index of the entries. */
+/** In the facts, `from` and `to` are the first and last index of the entries that were committed or applied. */
 export const COMMITMENT_READERS: RuleReaders = {
   'CM-1': {
     tookEffect: (context, { to = 0 }) => ({

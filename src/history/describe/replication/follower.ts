@@ -73,7 +73,7 @@ export const FOLLOWER_READERS: RuleReaders = {
   'AE-2': {
     tookEffect: onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
       const { index } = before.persistent.log.base;
-      // The consistency check skips entries that a snapshot covers (SN-9).
+      // The consistency check skips entries that a snapshot covers.
       return prevLogIndex < index ? { prevLogIndex, lastIncludedIndex: index } : { prevLogIndex, prevLogTerm };
     }),
     findViolation: onAppendEntries((request, context) => {

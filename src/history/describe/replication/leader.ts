@@ -45,7 +45,7 @@ export function appendResponseOutcomes(
   return [{ what: 'lowersNextIndex', follower: from, nextIndex, previousNextIndex: roleBefore.nextIndex[from]! }];
 }
 
-/** Whether the leader ignored a response because its sender is not a member (MC-8). */
+/** Whether the leader ignored a response because its sender is not a member (rule MC-8). */
 export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionByRules(delivery, 'MC-8') !== null;
 
 export const LEADER_READERS: RuleReaders = {
@@ -92,7 +92,7 @@ function backtrackFacts({ before, after, envelope }: RuleContext): Facts | undef
   }));
 }
 
-/** Recovers the follower's progress when this response made the leader step down and discard that state (MC-9). */
+/** Recovers the follower's progress when this response made the leader step down and discard that state. */
 function finalResponseFacts(before: Server, envelope: Envelope | null): Facts | undefined {
   const roleBefore = leaderRoleIn(before);
   if (roleBefore === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;

@@ -21,7 +21,7 @@ import type { EventOutcome } from '../outcome.ts';
 import { countsReplica } from '../replication/commitment.ts';
 import { isFromNonMember } from '../replication/leader.ts';
 
-/** Describes a log compaction, whether automatic or requested by the user (SN-1). */
+/** Describes a log compaction, whether automatic or requested by the user (rule SN-1). */
 export function compactionOutcomes({ firedRules }: SimEvent, after: Server): EventOutcome[] {
   const didCompact = firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'tookEffect');
   return didCompact ? [{ what: 'compacts', lastIndex: after.persistent.log.base.index }] : [];
@@ -75,7 +75,7 @@ export function snapshotResponseOutcomes(
   return [...timeoutNowSentOutcomes(delivery), countsReplica(delivery, snapshotIndex)];
 }
 
-/** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending (SN-3). */
+/** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending (rule SN-3). */
 export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
   const { before, after, firedRules } = event;
   const leader = after && leaderRoleIn(after);
@@ -118,7 +118,7 @@ export const SNAPSHOT_READERS: RuleReaders = {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }, context) => {
       const { commitIndex } = context.before.volatile;
       const isAccepted = reportOf(context, 'SN-4')?.verdict === 'tookEffect' && reportOf(context, 'SN-6') === undefined;
-      // If the log contains the snapshot's last entry, the follower keeps its log anyway (SN-7).
+      // If the log contains the snapshot's last entry, the follower keeps its log anyway (rule SN-7).
       const isUnnecessary =
         isAccepted &&
         reportOf(context, 'SN-7') === undefined &&

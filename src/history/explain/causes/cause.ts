@@ -69,11 +69,11 @@ function senderStep(history: History, { cause }: SimEvent): CausalStep | null {
 
 const sendsSnapshot = ({ firedRules }: SimEvent, nextEvent: SimEvent | null): boolean =>
   nextEvent === null
-    ? // SN-3 is the rule that sends a snapshot to a follower that needs compacted entries.
+    ? // Rule SN-3 sends a snapshot to a follower that needs compacted entries.
       firedRules.some(({ rule }) => rule === 'SN-3')
     : nextEvent.envelope?.body.type === 'InstallSnapshotRequest';
 
-/** Each chunk triggers the next (SN-5), so all chunks are attributed to the event that started the transfer. */
+/** Each chunk triggers the next, so all chunks are attributed to the event that started the transfer. */
 function causeOfSnapshot(history: History, { cause, server }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
   return stepTo(snapshotTransferStart(history, sender, server) ?? sender, 'message');
@@ -102,19 +102,19 @@ function causeOfElectionTimeout(history: History, event: SimEvent, nextEvent: Si
 
 /** Finds why a server stopped hearing from its leader, which lets it grant votes again. */
 function causeOfLeaderContactTimeout(history: History, event: SimEvent): CausalStep | null {
-  // The server was waiting for a lease to expire, not for a leader (LL-2).
+  // The server was waiting for a lease to expire, not for a leader.
   if (event.before?.volatile.leaderId === NOBODY) return stepToEventId(history, event.cause, 'timer');
   return stepTo(findTimeoutCause(history, event), 'blockedMessage');
 }
 
-/** A leader's election timer expires for a transfer timeout (LT-4) or a quorum check (CQ-1). */
+/** A leader's election timer expires for a transfer timeout (rule LT-4) or a quorum check. */
 function causeOfLeaderTimeout(history: History, event: SimEvent): CausalStep | null {
   if (event.firedRules.some(({ rule }) => rule === 'LT-4')) return stepToEventId(history, event.cause, 'timer');
   const [blockingFault] = findMissingResponseCauses(history, event);
   return blockingFault === undefined ? null : { event: blockingFault, linkKind: 'blockedMessage' };
 }
 
-/** A repeated election (EL-4) leads back to the previous one, and from there directly to the first of the series. */
+/** A repeated election leads back to the previous one, and from there directly to the first of the series. */
 function causeOfRepeatedElection(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   let firstElection = eventOf(history, event.cause);
   if (nextEvent === null || nextEvent.timer !== 'election') return stepTo(firstElection, 'timer');
@@ -125,14 +125,13 @@ function causeOfRepeatedElection(history: History, event: SimEvent, nextEvent: S
   }
   return stepTo(firstElection, 'timer');
 }
+/** The most consecutive failed elections that are followed back. */
 const MAX_HOPS = 64;
 
-/** Whether the server was already a candidate or a pre-candidate. The pattern matches the end of both role names. */
+/** Whether the server was already a candidate or a pre-candidate. */
 const wasCampaigning = ({ before }: SimEvent): boolean => before !== null && isCampaigning(before);
 
-/**
- * Heartbeat rounds all look alike (AE-6), so the cause is what this round carried, or otherwise the sender's election.
- */
+/** Heartbeat rounds all look alike, so the cause is what this round carried, or otherwise the sender's election. */
 function causeOfHeartbeatRound(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   const content =
     nextEvent === null
@@ -141,7 +140,7 @@ function causeOfHeartbeatRound(history: History, event: SimEvent, nextEvent: Sim
   return content ?? stepTo(electionWinEvent(history, event.server, termAfter(event), event.id), 'timer');
 }
 
-/** Returns the arrival of the oldest read that is waiting for this heartbeat round (RI-3). */
+/** Returns the arrival of the oldest read that is waiting for this heartbeat round. */
 function waitingReadStep(history: History, { after, previousAtServer }: SimEvent): CausalStep | null {
   const read = waitingReadsOf(after!).find(({ waitsFor }) => waitsFor === 'round');
   return read === undefined ? null : stepTo(arrivalOf(history, previousAtServer, read.request), 'client');

@@ -84,7 +84,7 @@ function readCauses(history: History, response: ServerResponse): Candidates {
 
 /**
  * Finds what allowed an election during a lease: clock drift, a pause, a forced timeout, or a voter that restarted and
- * did not wait (LL-2).
+ * did not wait.
  */
 function leaseViolationCauses(history: History, read: SimEvent, election: SimEvent): Candidates {
   const renewalEventId = lastLeaseRenewal(history, read)?.id ?? 0;
@@ -96,7 +96,7 @@ function leaseViolationCauses(history: History, read: SimEvent, election: SimEve
   return [...drifts, commandEvent !== null && commandEvent.id > renewalEventId ? commandEvent : null];
 }
 
-/** Returns the last renewal of the lease that a read used or found expired (LL-1). */
+/** Returns the last renewal of the lease that a read used or found expired. */
 function lastLeaseRenewal(history: History, { firedRules, previousAtServer }: SimEvent): SimEvent | null {
   // Only the report of a read that checked the lease has a `now` fact.
   const leaseExpiry = firedRules.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
@@ -105,7 +105,7 @@ function lastLeaseRenewal(history: History, { firedRules, previousAtServer }: Si
     : lastEventAtServer(history, previousAtServer, (other) => other.firedRules.some(isLeaseRenewal));
 }
 
-/** Returns the first TimeoutNow of the term, if it ended the lease that a read asked for (LT-5). */
+/** Returns the first TimeoutNow of the term, if it ended the lease that a read asked for. */
 function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
   if (noLeaseReasonOf(arrival) !== 'sentTimeoutNow') return null;
   return lastEventAtServer(
@@ -115,13 +115,11 @@ function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
   );
 }
 
-/**
- * For a skipped command, returns the duplicate that was executed (CL-3) or the event that expired its session (CL-4).
- */
+/** For a skipped command, returns the duplicate that was executed or the event that expired its session. */
 function skippedCommandCauses(history: History, event: SimEvent): Candidates {
   const skipOutcome = describeEvent(event).outcomes.find((outcome) => outcome.what === 'skipsCommand');
   if (skipOutcome === undefined) return [];
-  // The reason is `'refuses'` if the session had expired, and 'repeat' if the command was a duplicate.
+  // The reason is 'refuses' if the session had expired, and 'repeat' if the command was a duplicate.
   const reason = sessionEventOf({ rule: skipOutcome.rule, verdict: 'rejected' });
   if (reason === 'refuses') {
     const expiresSession = ({ firedRules }: SimEvent) =>
@@ -143,7 +141,7 @@ const isTimeout = ({ kind, operation }: SimEvent): boolean =>
 /** Returns the operation's most recent retry and the events that caused it. */
 function retryCauses(history: History, operation: SimOperation | null, before: EventId): Candidates {
   if (operation === null || operation.retries === 0) return [];
-  // Searches all servers (0), back to the start of the operation.
+  // The search stops at the start of the operation.
   const retry = lastEventWhere(history, before, EventMark.client, ANY_SERVER, ({ id, operation: other }) => {
     return (
       id <= operation.invokeEventId ||
@@ -165,7 +163,7 @@ function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Ca
     history,
     id,
     EventMark.client | EventMark.messageLost | EventMark.queuedWhilePaused | EventMark.userAction,
-    0,
+    ANY_SERVER,
     (other) => {
       if (isAboutRequest(other.envelope, request)) requestEvents.push(other);
       return other.id <= cause;

@@ -72,8 +72,8 @@ function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Ru
 }
 
 /**
- * Returns the event that makes a server reject other candidates (CQ-3, PV-2): the last request from its leader, its own
- * election, or a restart, after which it must not vote while a leader may still hold a lease (LL-2).
+ * Returns the event that makes a server reject other candidates: the last request from its leader, its own election, or
+ * a restart, after which it must not vote while a leader may still hold a lease.
  */
 function lastLeaderContact(
   history: History,

@@ -56,7 +56,10 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
   }
 }
 
-/** An entry may be as old as the run, so a galloping search first finds the segment in which the log gained it. */
+/**
+ * An entry may be as old as the run, so an exponential search over the history's segments first finds where the log
+ * gained it.
+ */
 function originOfEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
   const { world, segmentSize } = history;
   const hasEntry = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
@@ -80,10 +83,7 @@ function originOfEntry(history: History, server: ServerId, index: Index, term: T
 const isCompacted = ({ world }: History, server: ServerId, index: Index): boolean =>
   index <= nodeOf(world, server).server.persistent.log.base.index;
 
-/**
- * For a compacted entry (SN-3), returns the start of the snapshot transfer that replaces it, or otherwise the
- * compaction.
- */
+/** For a compacted entry, returns the start of the snapshot transfer that replaces it, or otherwise the compaction. */
 function originOfCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
   const { world } = history;
   const { volatile } = nodeOf(world, server).server;
@@ -224,7 +224,7 @@ function originOfOperation(history: History, operation: SimOperation | undefined
     history,
     history.world.events,
     EventMark.client | EventMark.messageLost | EventMark.queuedWhilePaused,
-    0,
+    ANY_SERVER,
     (event) => event.id <= lastRequestEventId || isAboutRequest(event.envelope, request),
   );
   return latestRequestEvent !== null && latestRequestEvent.id > lastRequestEventId

@@ -1,6 +1,7 @@
 /**
  * Explains a safety violation in terms of quorums. Two majorities of one configuration always overlap (§5.2). So if two
- * decisions conflict, either their quorums were disjoint or a server in both behaved inconsistently.
+ * decisions conflict, either their quorums were disjoint or a server in both behaved inconsistently. The ghost state is
+ * the simulator's global record of all leaders and committed entries.
  */
 import { votersAmong, isMajority } from '../../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../../raft/core/log.ts';
@@ -159,7 +160,7 @@ function voteFor(history: History, voter: ServerId, { event, server, term }: Quo
   });
 }
 
-/** Whether the candidate's log passes the paper's election restriction (§5.4.1, RV-3). */
+/** Whether the candidate's log passes the paper's election restriction (§5.4.1). */
 function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
   if (envelope?.body.type !== 'RequestVoteRequest') return false;
   const { lastLogTerm, lastLogIndex } = envelope.body;

@@ -1,6 +1,6 @@
 /**
  * Searches the causal past of a violation for events in which a server deviated from published Raft. A restart that
- * loses persisted state counts as a deviation too (PS-6).
+ * loses persisted state counts as a deviation too.
  */
 import { isFault } from '../../../sim/commands/index.ts';
 import { describeEvent } from '../../describe/event-row.ts';
@@ -40,4 +40,4 @@ const voidsGuarantees = ({ name, args }: RunCommand): boolean =>
 /** Whether the event is an unsafe command, or has a rule report that deviates from the published rule. */
 const deviatesFromRaft = (event: SimEvent): boolean =>
   (event.command !== null && event.rejection === null && voidsGuarantees(event.command)) ||
-  describeEvent(event).firedRules.some(({ isViolated: deviates }) => deviates);
+  describeEvent(event).firedRules.some(({ isViolated }) => isViolated);

@@ -1,6 +1,6 @@
 /**
- * Explains why a follower is sent a snapshot (SN-3): the fault that made it fall behind, the compaction of the entry
- * that it needs, and the command that reconnected it.
+ * Explains why a follower is sent a snapshot: the fault that made it fall behind, the compaction of the entry that it
+ * needs, and the command that reconnected it.
  */
 import { snapshotTransferTo, snapshotTransfersOf } from '../../../raft/replication/snapshot-chunks.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
@@ -13,7 +13,7 @@ import type { CausalStep } from './cause.ts';
 import type { CausalLinkKind, MissingReplica } from '../types.ts';
 
 /** The most leader events that are searched for the start of a snapshot transfer. */
-const MAX_EVENTS = 4000;
+const MAX_SCANNED_EVENTS = 4000;
 
 /** Whether a leader begins to send `to` a snapshot in this event. */
 const beginsSending = ({ before, after }: SimEvent, to: ServerId): boolean =>
@@ -32,7 +32,7 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
   let currentEvent = event;
   for (
     let scannedCount = 0;
-    currentEvent !== null && isSending(currentEvent.after, to) && scannedCount < MAX_EVENTS;
+    currentEvent !== null && isSending(currentEvent.after, to) && scannedCount < MAX_SCANNED_EVENTS;
     scannedCount++
   ) {
     if (!isSending(currentEvent.before, to)) return currentEvent;

@@ -56,14 +56,14 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
 
 /**
  * Returns the event in which a leader removed the server. The leader then sends it nothing, not even the entry that
- * removes it (MC-12).
+ * removes it.
  */
 function removalOf(history: History, { id, server }: SimEvent, lastContact: EventId): SimEvent | null {
   const matchingEvent = lastEventWhere(
     history,
     id,
     EventMark.append,
-    0,
+    ANY_SERVER,
     ({ id: other, before, after, firedRules, options }) => {
       if (other <= lastContact) return true;
       // Only a single-server change or the C_new entry of joint consensus can remove a server.
@@ -75,8 +75,8 @@ function removalOf(history: History, { id, server }: SimEvent, lastContact: Even
 }
 
 /**
- * For a leader that steps down after a quorum check (CQ-1), returns the commands that blocked the responses, newest
- * first. If there are none, returns a message loss since the previous check.
+ * For a leader that steps down after a quorum check, returns the commands that blocked the responses, newest first. If
+ * there are none, returns a message loss since the previous check.
  */
 export function findMissingResponseCauses(history: History, event: SimEvent): readonly SimEvent[] {
   const { before, server, id, waitStartedAt: previousCheckAt, firedRules } = event;
@@ -84,7 +84,7 @@ export function findMissingResponseCauses(history: History, event: SimEvent): re
   if (role?.name !== 'leader' || !firedRules.some(isQuorumLoss)) return [];
   const respondingServers = recentRespondersOf(role);
   const silentServers = [...role.nextIndex.keys()].filter(
-    (other) => other !== 0 && other !== server && !respondingServers.includes(other),
+    (other) => other !== NOBODY && other !== server && !respondingServers.includes(other),
   );
   const faults = silentServers.flatMap((other) => {
     const separation = lastCommand(history, id, (command) => separates(command, other, server));

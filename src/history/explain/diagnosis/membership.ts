@@ -116,8 +116,8 @@ function wasMember({ nodes, run, options }: World, { id }: SimNode): boolean {
 }
 
 /**
- * Whether a server that is unaware of its removal starts elections, and whether they depose the leader (MC-12); '' if
- * it starts none.
+ * Whether a server that is unaware of its removal starts elections, and whether they depose the leader; '' if it starts
+ * none.
  */
 function disruptionBy(world: World, node: SimNode): 'deposes' | 'ignored' | '' {
   const { options } = world;
@@ -126,8 +126,8 @@ function disruptionBy(world: World, node: SimNode): 'deposes' | 'ignored' | '' {
 }
 
 /**
- * Explains why a server uses a different configuration than the leader (MC-2). Returns null if it does not, or if there
- * is no leader.
+ * Explains why a server uses a different configuration than the leader. Returns null if it does not, or if there is no
+ * leader.
  */
 export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | null {
   const { options } = world;

@@ -48,7 +48,7 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
   return indefiniteWait(wasSent ? 'lost' : 'notSent');
 }
 
-/** Explains why `leader` has no response from `node` to this heartbeat round or a later one (RI-3). */
+/** Explains why `leader` has no response from `node` to this heartbeat round or a later one. */
 export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimNode, round: number): WaitReason {
   const { currentTerm, log } = leader.server.persistent;
   const isAwaitedResponse = (body: Envelope['body']) =>
@@ -119,11 +119,14 @@ function whyUnreachable(world: World, sender: SimNode, node: SimNode): WaitReaso
   return isCut(world, sender.id, node.id) ? indefiniteWait('cut') : null;
 }
 
-/** Reports a pending disk write of the entry at `index`, or of the term and vote if `index` is 0. */
+/** Pass this as the `index` of `diskWriteWait` to ask about currentTerm and votedFor instead of an entry. */
+export const TERM_AND_VOTE: Index = 0;
+
+/** Reports a pending disk write of the entry at `index`. */
 export function diskWriteWait(world: World, node: SimNode, index: Index): WaitReason<'writing'> | null {
   const { currentTerm, votedFor, log } = node.server.persistent;
   const isOnDisk = (disk: Persistent) =>
-    index === 0
+    index === TERM_AND_VOTE
       ? disk.currentTerm === currentTerm && disk.votedFor === votedFor
       : termAt(disk.log, index) === termAt(log, index);
   if (isOnDisk(node.durable) || !node.pendingWrites.some(({ persistent }) => isOnDisk(persistent))) return null;
@@ -164,10 +167,7 @@ export function nextArrivalTime(
   return matchingArrivals.length === 0 ? null : Math.min(...matchingArrivals.map(({ at }) => at));
 }
 
-/**
- * Whether accepting this request makes a follower's log match the leader's up to `index`, even without new entries
- * (AE-7).
- */
+/** Whether accepting this request makes a follower's log match the leader's up to `index`, even without new entries. */
 function coversIndex({ body }: Envelope, currentTerm: Term, index: Index): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.term !== currentTerm) return false;
   return body.prevLogIndex + body.entries.length >= index;
@@ -180,8 +180,8 @@ function passesConsistencyCheck({ server }: SimNode, { body }: Envelope): boolea
 }
 
 /**
- * Reports why the next AppendEntries would fail the consistency check (AE-2), or null if it would pass. A leader never
- * lowers nextIndex to matchIndex or below.
+ * Reports why the next AppendEntries would fail the consistency check, or null if it would pass. A leader never lowers
+ * nextIndex to matchIndex or below.
  */
 function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { nextIndex, matchIndex } = leaderStateOf(leader)!;

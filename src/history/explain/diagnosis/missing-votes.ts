@@ -1,16 +1,16 @@
-/** Explains why a candidate is missing a vote, or why a pre-candidate is missing a pre-vote (PV-1). */
+/** Explains why a candidate is missing a vote, or why a pre-candidate is missing a pre-vote. */
 import { configurationOf, allVotersIn, isVoterIn } from '../../../raft/core/configuration.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import { activeRules } from '../../../raft/core/rules.ts';
-import { type Term, Vote } from '../../../raft/core/types.ts';
+import { NOBODY, type Term, Vote } from '../../../raft/core/types.ts';
 import { hasQuorum } from '../../../raft/core/quorum.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { messageTerm } from '../../../sim/network/message-kind.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
-import { indefiniteWait, type WaitReason, nextArrivalTime, diskWriteWait } from './missing-acks.ts';
+import { TERM_AND_VOTE, indefiniteWait, type WaitReason, nextArrivalTime, diskWriteWait } from './missing-acks.ts';
 import { quorumStatusAt } from '../../../sim/analysis/connectivity.ts';
 import { replicatesTo } from '../lookup/leaders.ts';
 import type { Candidacy, MissingVote, MissingVoteReason } from '../types.ts';
@@ -27,7 +27,7 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
     const voter = nodeOf(world, id);
     if (id === node.id || role.votes[id] === Vote.granted) return [];
     const { persistent, volatile } = voter.server;
-    const votedFor = persistent.currentTerm === term ? persistent.votedFor : 0;
+    const votedFor = persistent.currentTerm === term ? persistent.votedFor : NOBODY;
     const waitReason = isPreVote
       ? whyNoPreVote(world, node, voter, term, role.votes[voter.id] === Vote.denied)
       : whyNoVote(world, node, voter, term);
@@ -71,7 +71,7 @@ function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term):
   if (voterState.currentTerm === term && voterState.votedFor === candidate.id)
     return isCut(world, node.id, candidate.id)
       ? indefiniteWait('voteBlockedByCut')
-      : (diskWriteWait(world, node, 0) ?? indefiniteWait('voteLost'));
+      : (diskWriteWait(world, node, TERM_AND_VOTE) ?? indefiniteWait('voteLost'));
   return (
     whyCannotVote(world, candidate, node, term) ??
     whyRequestNotReceived(world, candidate, node, term, 'RequestVoteRequest')
@@ -132,16 +132,15 @@ function whyRequestNotReceived(
     return envelope.body.type === type && messageTerm(envelope) === term;
   });
   if (requestArrival !== null) return { because: 'requestInFlight', at: requestArrival };
-  // Index 0 asks about the disk write of the term and vote.
-  const pendingWrite = diskWriteWait(world, candidate, 0);
+  const pendingWrite = diskWriteWait(world, candidate, TERM_AND_VOTE);
   if (pendingWrite !== null) return { because: 'requestNotSentYet', at: pendingWrite.at };
-  // With leader stickiness, the server may have ignored the request without replying (CQ-3).
+  // With leader stickiness, the server may have ignored the request without replying.
   return indefiniteWait(world.options.stickiness === true ? 'unanswered' : 'lost');
 }
 
 /**
- * Returns the time until which the server rejects other candidates (PV-2, CQ-3): Infinity while it keeps hearing from
- * its leader, and null if it does not reject them.
+ * Returns the time until which the server rejects other candidates: Infinity while it keeps hearing from its leader,
+ * and null if it does not reject them.
  */
 function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term): Micros | null {
   const { preVote, stickiness } = world.options;
@@ -153,7 +152,7 @@ function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term
   if (transferRequest !== null) return null;
   const { persistent, volatile } = node.server;
   if (!hasRecentLeaderContact(node.server)) {
-    return isPreVote && persistent.currentTerm === term && volatile.leaderId !== 0 ? Infinity : null;
+    return isPreVote && persistent.currentTerm === term && volatile.leaderId !== NOBODY ? Infinity : null;
   }
   // This timer expires when the server has not heard from its leader for the minimum election timeout.
   return world.isClockManual || stillHearsLeader(world, node) ? Infinity : node.minElectionTimer.deadline;
@@ -162,7 +161,7 @@ function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term
 /** Whether the server's leader is up, in the same term and able to keep sending to it. */
 export function stillHearsLeader(world: World, node: SimNode): boolean {
   const { leaderId } = node.server.volatile;
-  if (leaderId === 0 || leaderId === node.id) return leaderId === node.id;
+  if (leaderId === NOBODY || leaderId === node.id) return leaderId === node.id;
   const leader = nodeOf(world, leaderId);
   const isSending = leader.status === 'up' && replicatesTo(world, leader, node.id);
   return (

@@ -74,7 +74,7 @@ export function whyCommitNeverArrived(history: History, node: SimNode, index: In
   };
 }
 
-/** A request from an earlier term is rejected on arrival (AE-1). */
+/** A request from an earlier term is rejected on arrival. */
 const isAccepted = ({ server }: SimNode, envelope: Envelope): boolean =>
   messageTerm(envelope) >= server.persistent.currentTerm;
 

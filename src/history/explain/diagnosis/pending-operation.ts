@@ -2,7 +2,7 @@
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
-import type { WaitingRead } from '../../../raft/core/types.ts';
+import { NOBODY, type WaitingRead } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { clientOf } from '../../../sim/state/clients.ts';
 import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
@@ -133,14 +133,14 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
     case 'apply': {
       const leader = leadersOf(world).find((candidate) => candidate.server.volatile.commitIndex >= readIndex);
       const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
-      return { server, for: 'apply', indexOrRound: readIndex, leader: leader?.id ?? 0, missing };
+      return { server, for: 'apply', indexOrRound: readIndex, leader: leader?.id ?? NOBODY, missing };
     }
     case 'leader':
       return readIndexWait(world, node, request);
   }
 }
 
-/** A follower's ReadIndex request (RI-5) is in flight, is waiting at a leader, has a reply in flight, or was lost. */
+/** A follower's ReadIndex request is in flight, is waiting at a leader, has a reply in flight, or was lost. */
 function readIndexWait(world: World, node: SimNode, request: number): OperationWait {
   const replyWait = messageWait(world, request, 'ReadIndexResponse');
   if (replyWait !== null) return replyWait;

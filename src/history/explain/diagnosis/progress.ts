@@ -73,7 +73,7 @@ export function diagnoseUnsentEntry(world: World, server: ServerId, index: Index
   return index <= node.server.persistent.log.base.index ? diagnoseCompacted(world, node, index) : null;
 }
 
-/** The entry has been compacted, so a follower that is missing it gets the snapshot instead (SN-3). */
+/** The entry has been compacted, so a follower that is missing it gets the snapshot instead. */
 function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis {
   const { log } = node.server.persistent;
   const entry = entryAtEvenIfCompacted(world, log, index);
@@ -94,9 +94,7 @@ function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis
   };
 }
 
-/**
- * Explains what a leadership transfer is waiting for (LT-1). Returns null if the server is not transferring leadership.
- */
+/** Explains what a leadership transfer is waiting for. Returns null if the server is not transferring leadership. */
 export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null {
   const leader = leaderStateOf(node);
   const to = leader?.extras.transferee ?? NOBODY;
@@ -194,13 +192,13 @@ function diagnoseUncommitted(
 }
 
 const leaderFields = (leader: SimNode | null) => ({
-  leader: leader?.id ?? 0,
+  leader: leader?.id ?? NOBODY,
   leaderTerm: leader?.server.persistent.currentTerm ?? 0,
 });
 
 /**
- * Returns the index of the current-term entry that would commit the inherited entry at `index` (§5.4.2, CM-1). Returns
- * 0 if the leader has no such entry yet, and null if it can count replicas of `index` directly.
+ * Returns the index of the current-term entry that would commit the inherited entry at `index` (§5.4.2). Returns 0 if
+ * the leader has no such entry yet, and null if it can count replicas of `index` directly.
  */
 function ownTermEntryIndex(world: World, leader: SimNode, index: Index): Index | null {
   const progress = progressOfLeader(world, leader);
@@ -279,7 +277,7 @@ export function diagnoseElection(world: World, onlyCandidate?: SimNode): Diagnos
     checksQuorum:
       stuckLeader !== null && canReachNewerTerm(world, stuckLeader) ? 'newerTerm' : checkQuorumStatus(world),
     slowVoteRound: candidates.length === 0 ? null : slowVoteRound(world),
-    nextToTimeOut: isClockManual ? 0 : (nextNode?.id ?? 0),
+    nextToTimeOut: isClockManual ? NOBODY : (nextNode?.id ?? NOBODY),
     at: isClockManual ? Infinity : (nextNode?.electionTimer.deadline ?? Infinity),
     isClockManual,
   };
@@ -293,7 +291,7 @@ function checkQuorumStatus({ options, disabledRules }: World) {
   return disabledRules.includes('leadsWithoutQuorum') ? 'ruleDisabled' : 'on';
 }
 
-/** Whether a server in a newer term can respond to the leader, which makes the leader step down (TM-1). */
+/** Whether a server in a newer term can respond to the leader, which makes the leader step down. */
 function canReachNewerTerm(world: World, leader: SimNode): boolean {
   const { currentTerm } = leader.server.persistent;
   const { responding: responders } = reachabilityOf(connectivityOf(world), leader.id);
@@ -301,7 +299,7 @@ function canReachNewerTerm(world: World, leader: SimNode): boolean {
   return responders.some(isNewer) && !world.disabledRules.includes('ignoresTermOfReplies');
 }
 
-/** Whether the server keeps hearing from this leader, and therefore rejects other candidates (PV-2, CQ-3). */
+/** Whether the server keeps hearing from this leader, and therefore rejects other candidates. */
 const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): boolean =>
   leader !== null &&
   node !== leader &&
@@ -310,8 +308,8 @@ const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): bo
   stillHearsLeader(world, node);
 
 /**
- * Reports a vote round (two disk writes and a round trip) that can outlast the minimum election timeout (EL-7). Returns
- * null if it cannot.
+ * Reports a vote round (two disk writes and a round trip) that can outlast the minimum election timeout. Returns null
+ * if it cannot.
  */
 function slowVoteRound({ settings, run, isClockManual }: World) {
   const {

@@ -1,4 +1,4 @@
-/** Helpers that look up events by id, or search backward by event marks. */
+/** Looks up events by id, or searches backward by their marks, which are `EventMark` bit flags for kinds of event. */
 import { allLeaders, allTerms, findCreatedEntry } from '../../../sim/state/ghost.ts';
 import { findLastEvent } from '../../queries/event-search.ts';
 import type { History } from '../../record/history.ts';
@@ -55,7 +55,7 @@ export function lastEventAtServer(
 
 /** Returns the event before `before` in which `server` became the leader of `term`. */
 export function electionWinEvent(history: History, server: ServerId, term: Term, before: EventId): SimEvent | null {
-  // The ghost state is null if the checks are off.
+  // The ghost state is the simulator's global record of leaders and entries. It is null if the safety checks are off.
   const { ghostState } = history.end;
   for (const leader of ghostState === null ? [] : allLeaders(ghostState)) {
     if (leader.term === term && leader.server === server && leader.electionEventId < before) {
@@ -103,7 +103,7 @@ export function lastLogIndexBefore(history: History, server: ServerId, before: E
   return history.world.run.initial?.find(({ id }) => id === server)?.log.length ?? 0;
 }
 
-/** Entries that a snapshot covers are committed, so they match any leader's log (SN-9). */
+/** Entries that a snapshot covers are committed, so they match any leader's log. */
 export const logMatchesAt = (log: Log, index: Index, term: Term): boolean =>
   index < log.base.index || termAt(log, index) === term;
 

@@ -53,7 +53,7 @@ export function leaderStateOf({ server }: SimNode): Leader | null {
   return role.name === 'leader' ? role : null;
 }
 
-/** Whether the leader sends to the server. It sends nothing to non-members (MC-8). */
+/** Whether the leader sends to the server. It sends nothing to non-members. */
 export function replicatesTo({ options }: World, leader: SimNode, server: ServerId): boolean {
   const role = leaderStateOf(leader);
   return role !== null && replicationTargetsOf(leader.server, role, options).includes(server);

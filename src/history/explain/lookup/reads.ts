@@ -1,6 +1,6 @@
 /** Finds the write that a read observed, and the write that a stale read missed. */
 import { entryAt, type Log, termAt } from '../../../raft/core/log.ts';
-import type { Index } from '../../../raft/core/types.ts';
+import { NOBODY, type Index } from '../../../raft/core/types.ts';
 import { allLeaders } from '../../../sim/state/ghost.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { findStaleReadEvidence } from '../../../sim/clients/stale-reads.ts';
@@ -41,9 +41,7 @@ export function writeObservedBy(history: History, { event, servedIndex }: Server
     : entryCreationEvent(history, lastWriteIndex, termAt(log, lastWriteIndex), event.id);
 }
 
-/**
- * Returns the index of the earlier entry with the same session and sequence number (CL-3); 0 if it has been compacted.
- */
+/** Returns the index of the earlier entry with the same session and sequence number; 0 if it has been compacted. */
 export function firstExecutionIndex(log: Log, duplicateIndex: Index): Index {
   const payload = entryAt(log, duplicateIndex)?.payload;
   if (payload?.kind !== 'command') return 0;
@@ -92,7 +90,7 @@ export function explainStaleRead(
       server: event.server,
       response,
       newerOperation: newer,
-      newLeader: election?.server ?? 0,
+      newLeader: election?.server ?? NOBODY,
     },
     observationEvent: eventOf(history, newerOperation.returnEventId),
     electionEvent: election,
@@ -108,7 +106,7 @@ function tookEffectAt(history: History, { remark, index, responseEventId }: SimO
 
 /** Returns the first election in a term later than the term of this event's server. */
 function electionAfter(history: History, event: SimEvent): SimEvent | null {
-  // The ghost state is null if the checks are off.
+  // The ghost state is the simulator's global record of leaders and entries. It is null if the safety checks are off.
   const { ghostState } = history.end;
   const laterLeaders = [...(ghostState === null ? [] : allLeaders(ghostState))].filter(
     ({ term, electionEventId }) => term > termAfter(event) && electionEventId < event.id,

@@ -1,13 +1,16 @@
-/** Describes an observation as a mark on its server's row. */
+/**
+ * Describes an observation as a mark on its server's row of the timeline. An observation is what one line of a log file
+ * says about one server, and is referred to by its position in the run.
+ */
 import type { ServerKey } from '../../../log-analysis/observation.ts';
 import { changeAt, type RunIndex } from './run-index.ts';
 import { type EventMark, MARK_KINDS } from './types.ts';
 
 export function markOf(index: RunIndex, observation: number): EventMark {
-  const { run, tracks, rowOf, ranks } = index;
+  const { run, tracks, rowOf, importanceRanks } = index;
   const row = rowOf(run.observations[observation]!.server);
   const { role, term } = changeAt(tracks[row]!.roles, observation)!;
-  const kind = MARK_KINDS[ranks[observation]!]!;
+  const kind = MARK_KINDS[importanceRanks[observation]!]!;
   return { observation, row, time: run.times[observation]!, kind, role, term, label: voteLabel(index, observation) };
 }
 

@@ -1,4 +1,7 @@
-/** The messages of a run, as arrows and as RPCs with their fields. */
+/**
+ * The messages of a run, as arrows and as RPCs with their fields. An observation is what one line of a log file says
+ * about one server, and is referred to by its position in the run.
+ */
 import type { ObservedMessage } from '../../../log-analysis/observation.ts';
 import { shorten } from '../display-text.ts';
 import { isReply } from './network-index.ts';
@@ -6,11 +9,11 @@ import { changeAt, type RunIndex } from './run-index.ts';
 import type { MessageArrow, MessageDetail, MessageEnd, RpcDetail, RunMoment } from './types.ts';
 
 const MAX_ARROWS = 600;
-const MAX_DETAILS = 20;
+const MAX_DETAILED_MESSAGES = 20;
 const MAX_FIELDS = 20;
 const MAX_TEXT_LENGTH = 200;
-const SPAN_MESSAGES = 16;
-const MAX_SPAN = 10_000;
+const MESSAGES_PER_SPAN = 16;
+const MAX_OBSERVATIONS_PER_SPAN = 10_000;
 
 const shortenText = (text: string): string => shorten(text, MAX_TEXT_LENGTH);
 
@@ -20,7 +23,10 @@ const rpcIdOf = ({ counterparts }: RunIndex, message: ObservedMessage): number =
 
 const NO_ENTRIES = /^(\[\]|0|null)$/;
 
-/** Returns the Playground's kind of message whose line fits. It draws all replies to the same request alike. */
+/**
+ * Returns the simulator's message kind whose line style fits this message. Successful and failed replies have the same
+ * style, so one kind stands for both.
+ */
 function kindOf(message: ObservedMessage): MessageArrow['kind'] {
   const { type, fields } = message;
   if (/vote/i.test(type)) return 'requestVote';
@@ -77,10 +83,13 @@ export function arrowsBetween(
   return arrows.length > MAX_ARROWS ? null : arrows;
 }
 
-/** Hundreds of saves and applies can follow the last message. */
+/**
+ * Returns how many observations, counting back from this one, it takes to include `MESSAGES_PER_SPAN` messages. A fixed
+ * number would not do, because hundreds of lines about saving and applying can follow the last message.
+ */
 export function messageSpanAt({ run }: RunIndex, observation: number): number {
   let span = 0;
-  for (let count = 0; count < SPAN_MESSAGES && span <= Math.min(observation, MAX_SPAN); span++) {
+  for (let count = 0; count < MESSAGES_PER_SPAN && span <= Math.min(observation, MAX_OBSERVATIONS_PER_SPAN); span++) {
     const { event } = run.observations[observation - span]!;
     if (event?.type === 'messages') count += event.sent.length;
   }
@@ -122,7 +131,7 @@ export function rpcsAt(index: RunIndex, observation: number): Pick<RunMoment, 'r
 
   const isAnswered = sent.some((message) => isReply(message) && counterparts.get(message.id)?.id === received?.id);
   return {
-    rpcs: [...(received && !isAnswered ? [received] : []), ...sent.slice(0, MAX_DETAILS)].map(describeRpc),
-    omittedMessages: Math.max(0, sent.length - MAX_DETAILS),
+    rpcs: [...(received && !isAnswered ? [received] : []), ...sent.slice(0, MAX_DETAILED_MESSAGES)].map(describeRpc),
+    omittedMessages: Math.max(0, sent.length - MAX_DETAILED_MESSAGES),
   };
 }

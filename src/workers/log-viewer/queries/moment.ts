@@ -1,4 +1,7 @@
-/** Collects what the log has said about each server, up to one observation. */
+/**
+ * Collects what the log has said about each server, up to one observation. An observation is what one line of a log
+ * file says about one server, and is referred to by its position in the run.
+ */
 import type { Observation, ObservedLog } from '../../../log-analysis/observation.ts';
 import { commandIn, lastIndexOf, termIn } from '../../../log-analysis/observed-log.ts';
 import type { Index } from '../../../raft/core/types.ts';
@@ -23,7 +26,7 @@ const shortenCommand = (command: string | null): string | null => command && sho
 
 export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, 'sentence'> {
   const { observation, entryCount } = query;
-  const { run, ranks, labelOf, features } = index;
+  const { run, importanceRanks, labelOf, features } = index;
   const { file, line } = run.observations[observation]!;
   const mark = markOf(index, observation);
   const tracks = index.tracks.slice(0, MAX_ROWS);
@@ -71,8 +74,8 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
 
   function nearestKeyEvent(step: 1 | -1): number | null {
     let i = observation + step;
-    while (ranks[i] === ROUTINE_RANK) i += step;
-    return i >= 0 && i < ranks.length ? i : null;
+    while (importanceRanks[i] === ROUTINE_RANK) i += step;
+    return i >= 0 && i < importanceRanks.length ? i : null;
   }
 
   return {

@@ -1,4 +1,7 @@
-/** Indexes a run's messages and partitions, and pairs each reply with its request. */
+/**
+ * Indexes a run's messages and partitions, and pairs each reply with its request. An observation is what one line of a
+ * log file says about one server, and is referred to by its position in the run.
+ */
 import type { ObservedMessage, ServerKey } from '../../../log-analysis/observation.ts';
 import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 

@@ -1,4 +1,7 @@
-/** Indexes a run by server in one pass, so that a query never has to replay it. */
+/**
+ * Indexes a run by server in one pass, so that a query never has to replay it. An observation is what one line of a log
+ * file says about one server, and is referred to by its position in the run.
+ */
 import type { Observation, ObservedEvent, ServerKey } from '../../../log-analysis/observation.ts';
 import { lastIndexOf } from '../../../log-analysis/observed-log.ts';
 import { createServerLabeler } from '../../../log-analysis/server-label.ts';
@@ -37,8 +40,8 @@ export interface RunIndex extends NetworkIndex {
   readonly tracks: readonly ServerTrack[];
   readonly rowOf: (server: ServerKey) => number;
   readonly labelOf: (server: ServerKey) => string;
-  /** For each observation, the position of its kind in `MARK_KINDS`. */
-  readonly ranks: Uint8Array;
+  /** For each observation, the position of its kind in `MARK_KINDS`. The lowest is the most important. */
+  readonly importanceRanks: Uint8Array;
   readonly features: ReadonlySet<RunFeature>;
   readonly maxTerm: Term;
   readonly maxIndex: Index;
@@ -65,7 +68,7 @@ export function indexRun(run: OrderedRun): RunIndex {
     appliesAndStarts: [],
   }));
   const progress = run.servers.map((): Pick<Observation, 'log' | 'commitIndex' | 'lastIndex'> => ({}));
-  const ranks = new Uint8Array(run.observations.length);
+  const importanceRanks = new Uint8Array(run.observations.length);
   const features = new Set<RunFeature>();
   // Servers of these formats print their progress so rarely that it would almost always be out of date.
   const showsProgress = run.format !== 'etcd' && run.format !== 'hashicorp';
@@ -77,7 +80,7 @@ export function indexRun(run: OrderedRun): RunIndex {
   let maxIndex = 0;
 
   /** Marks a server as silent from the first term that starts after its last line, or otherwise from `fallback`. */
-  function fallSilent({ observations, roles }: ServerTrack, fallback: number | undefined): void {
+  function markAsSilent({ observations, roles }: ServerTrack, fallback: number | undefined): void {
     const last = roles.at(-1)!;
     if (!showsSilence || last.status !== 'up') return;
     const lastLine = observations.at(-1)!;
@@ -93,7 +96,7 @@ export function indexRun(run: OrderedRun): RunIndex {
     const track = tracks[row]!;
     const before = track.roles.at(-1)!;
     // A leader prints nothing while all is well, so only a new term shows that it was gone before its restart.
-    if (event?.type === 'start') fallSilent(track, before.role === 'leader' ? undefined : track.observations.at(-1));
+    if (event?.type === 'start') markAsSilent(track, before.role === 'leader' ? undefined : track.observations.at(-1));
     track.observations.push(i);
     const after = roleAfter(track.roles.at(-1)!, observation, i);
     if (after !== track.roles.at(-1)) track.roles.push(after);
@@ -126,7 +129,7 @@ export function indexRun(run: OrderedRun): RunIndex {
       (isNewVote && vote.candidate !== null
         ? 'vote'
         : (kindOfEvent(observation) ?? (hasProgressed || hasNewLeaderState || applies ? 'progress' : 'routine')));
-    ranks[i] = MARK_KINDS.indexOf(kind);
+    importanceRanks[i] = MARK_KINDS.indexOf(kind);
 
     if (log) maxIndex = Math.max(maxIndex, lastIndexOf(log));
     if (log) features.add('logs');
@@ -143,11 +146,11 @@ export function indexRun(run: OrderedRun): RunIndex {
   for (const track of tracks) {
     const { role, term } = track.roles.at(-1)!;
     // A follower that doesn't log its term has no reason to print anything in a new one.
-    if (role !== 'follower' || term !== null) fallSilent(track, undefined);
+    if (role !== 'follower' || term !== null) markAsSilent(track, undefined);
   }
   const fullLabelOf = createServerLabeler(run.servers);
   const labelOf = (server: ServerKey) => shorten(fullLabelOf(server), MAX_LABEL_LENGTH);
-  return { run, tracks, rowOf, labelOf, ranks, features, maxTerm, maxIndex, ...indexNetwork(run, rowOf) };
+  return { run, tracks, rowOf, labelOf, importanceRanks, features, maxTerm, maxIndex, ...indexNetwork(run, rowOf) };
 }
 
 /** Returns whether the observation changes a leader's nextIndex or matchIndex. */

@@ -1,4 +1,7 @@
-/** Summarizes a range of a run for the timeline. The size of the result depends on the width, and not on the run. */
+/**
+ * Summarizes a range of a run for the timeline. The size of the result depends on the width, and not on the run. An
+ * observation is what one line of a log file says about one server, and is referred to by its position in the run.
+ */
 import type { LeaderlessPeriod } from '../../../log-analysis/timeline/types.ts';
 import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
 import { markOf } from './marks.ts';
@@ -17,7 +20,7 @@ export function summarizeRange(
   query: TimelineQuery,
 ): RunTimeline {
   const { axis, from, to, width, pinned } = query;
-  const { run, ranks, partitions } = index;
+  const { run, importanceRanks, partitions } = index;
   const { times } = run;
   const tracks = index.tracks.slice(0, MAX_ROWS);
   const positionOf = (observation: number) => (axis === 'time' ? times[observation]! : observation);
@@ -53,7 +56,7 @@ export function summarizeRange(
       const [observation, last] = [observations[i]!, kept.at(-1)];
       if (observation >= end) break;
       if (last === undefined || slotOf(last) !== slotOf(observation)) kept.push(observation);
-      else if (ranks[observation]! <= ranks[last]!) kept[kept.length - 1] = observation;
+      else if (importanceRanks[observation]! <= importanceRanks[last]!) kept[kept.length - 1] = observation;
     }
     return kept;
   }
@@ -72,7 +75,7 @@ export function summarizeRange(
   const sampled = tracks.flatMap(({ observations }) => sample(observations));
   const observations = new Set([
     ...pinned.filter((observation) => observation >= first && observation < end),
-    ...sampled.sort((a, b) => ranks[a]! - ranks[b]! || b - a),
+    ...sampled.sort((a, b) => importanceRanks[a]! - importanceRanks[b]! || b - a),
   ]);
   return {
     axis,

@@ -5,7 +5,9 @@ import type { MessagePortLike, WorkerLike } from '../port.ts';
 import { serveRpc } from '../server.ts';
 import type { RpcCall } from '../types.ts';
 
-export function connectOverChannel<Api, Kind extends string = never>(handle: RpcCall<Api, Kind>): RpcClient<Api, Kind> {
+export function connectOverChannel<Api, ErrorKind extends string = never>(
+  handle: RpcCall<Api, ErrorKind>,
+): RpcClient<Api, ErrorKind> {
   const { port1, port2 } = new MessageChannel();
   serveRpc(port2 as unknown as MessagePortLike, handle);
   const worker = Object.assign(port1, { terminate: () => port1.close() }) as unknown as WorkerLike;

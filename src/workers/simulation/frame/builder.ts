@@ -65,8 +65,9 @@ export function buildFrame(
   // Each changed part of the frame is stamped with this number. The `new...` functions return only what has changed.
   const revision = ++sent.revision;
   const isNewConflict =
-    passedFields.clientVerdict?.kind === 'notLinearizable' && passedFields.clientVerdict.conflict.event >= sent.events;
-  const hasNewViolation = (isNewConflict || world.violations.length > sent.violations) && !needsFullState;
+    passedFields.clientVerdict?.kind === 'notLinearizable' &&
+    passedFields.clientVerdict.conflict.event >= sent.eventCount;
+  const hasNewViolation = (isNewConflict || world.violations.length > sent.violationCount) && !needsFullState;
   return {
     ...passedFields,
     ...recentEventsOf(sent, history, eventFilter, needsFullState),
@@ -117,8 +118,8 @@ function recentEventsOf(
   isFullState: boolean,
 ): Pick<Frame, 'recentEvents' | 'skippedEventCount'> {
   const { events: eventCount } = history.world;
-  const before = sent.events;
-  sent.events = eventCount;
+  const before = sent.eventCount;
+  sent.eventCount = eventCount;
   if (isFullState)
     return filter === 'all' ? { recentEvents: lastEvent(history), skippedEventCount: 0 } : NO_RECENT_EVENTS;
   const newEventCount = filter === 'all' ? eventCount - before : keyEventsBetween(history, before, eventCount);
@@ -157,7 +158,7 @@ function newServers(
   revision: number,
 ): Frame['servers'] {
   // A newly inspected server must be sent again, because earlier frames had only part of its key-value store.
-  if (sent.inspectedServer !== inspectedServer) sent.servers[inspectedServer] = [];
+  if (sent.inspectedServer !== inspectedServer) sent.serverInputs[inspectedServer] = [];
   sent.inspectedServer = inspectedServer;
   const nodes = takeChangedNodes(sent, world);
   const sampleStore = createKeyValueSampler(nodes, inspectedServer);
@@ -238,8 +239,8 @@ function newDisabledRules(sent: SentState, { disabledRules }: World): Frame['dis
 }
 
 function newViolations(sent: SentState, { violations }: World): Frame['violations'] {
-  if (sent.violations === violations.length) return null;
-  sent.violations = violations.length;
+  if (sent.violationCount === violations.length) return null;
+  sent.violationCount = violations.length;
   const allViolations = toArray(violations);
   return allViolations.filter(
     ({ check }, i) => i < MAX_VIOLATIONS || allViolations.findIndex((other) => other.check === check) === i,

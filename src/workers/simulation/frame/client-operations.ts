@@ -57,7 +57,7 @@ export function clientOperation(world: World, operation: SimOperation): ClientOp
     attempts,
     ...(readMode !== null && { readMode }),
     ...(remark !== '' && { remark }),
-    // Set while the client is requesting a session for this operation (CL-2).
+    // Set while the client is requesting a session for this operation.
     ...(needsSession && { isOpeningSession: needsSession }),
     ...(isStale(world, operation) && { isStale: true }),
   };

@@ -90,7 +90,7 @@ function changeState(world: World): MembershipChangeState | null {
     leader: server.id,
     requestedConfigurations: changes,
     catchUp: isCatchingUp ? { servers: catchUp.servers, round: catchUp.round, targetIndex: catchUp.upTo } : null,
-    // The rule that blocks the change. A leadership transfer (LT-1) takes precedence.
+    // The rule that blocks the change. A leadership transfer (rule LT-1) takes precedence.
     waitsFor: rule === 'LT-1' ? rule : (catchUpRule ?? rule),
   };
 }

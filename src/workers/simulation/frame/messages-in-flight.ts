@@ -7,6 +7,7 @@ import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts
 import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../sim/index.ts';
 import type { MessageInFlight, FrameViewport } from './types.ts';
 import { NO_MESSAGE } from '../../../sim/state/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
 export interface MessagesInFlight {
   readonly messages: readonly MessageInFlight[];
@@ -19,7 +20,7 @@ export function selectMessagesInFlight(
 ): MessagesInFlight {
   const allMessages = messagesInFlight(world);
   const matchingMessages =
-    selectedServer === 0
+    selectedServer === ANY_SERVER
       ? allMessages
       : allMessages.filter(({ from, to }) => from === selectedServer || to === selectedServer);
   const shownMessages =
@@ -55,7 +56,7 @@ const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'requestKind'
   register: { requestKind: 'session' },
 };
 
-// Whether the message is a heartbeat whose reply a pending read is waiting for (RI-3).
+// Whether the message is a heartbeat whose reply a pending read is waiting for.
 function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;

@@ -22,7 +22,6 @@ export function networkState(world: World, revision: number): NetworkState {
     settings: world.settings,
     options: optionValuesOf(world),
     degradedLinks: world.degradedLinks,
-    // The default read mode.
     defaultReadMode: world.clients.readMode,
     clients,
   };

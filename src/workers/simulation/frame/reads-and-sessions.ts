@@ -11,7 +11,7 @@ export interface ReadsAndSessionsState {
   readonly pendingReads?: Pick<WaitingRead, 'waitsFor' | 'readIndex' | 'round'> & { readonly count: number };
   /**
    * When the latest lease ends (Infinity while the server's clock is stopped), and how long a full lease lasts. Both
-   * are in simulated time, not on the server's own clock (LL-1).
+   * are in simulated time, not on the server's own clock.
    */
   readonly lease?: { readonly endsAt: Micros; readonly duration: Micros };
   /** The speed of a drifting clock, as a percentage of normal speed. */

@@ -5,6 +5,7 @@ import type { BranchInfo } from '../../../history/index.ts';
 import type { RunCommand, SimNode, World } from '../../../sim/index.ts';
 import { displayedConfiguration } from './membership-state.ts';
 import { serverDependencies } from './server-state.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 export interface SentState {
   /** Increases with every frame, so an object stamped with it differs from all earlier versions. */
@@ -12,10 +13,10 @@ export interface SentState {
   /** Whether the next frame must contain the whole state. */
   needsFullState: boolean;
   /**
-   * The values that each server's state was last built from, by server id. The `...Inputs` fields below work the same
+   * The values that each server's state was last built from, by server id. The other `...Inputs` fields work the same
    * way.
    */
-  readonly servers: (readonly unknown[])[];
+  readonly serverInputs: (readonly unknown[])[];
   inspectedServer: number;
   networkInputs: readonly unknown[];
   membershipInputs: readonly unknown[];
@@ -26,17 +27,17 @@ export interface SentState {
   disabledRules: readonly DisabledRuleId[] | null;
   verdict: ClientVerdict | null;
   /** The number of violations sent, or -1 if not even an empty list has been sent. */
-  violations: number;
+  violationCount: number;
   /** The number of events that had happened at the last frame. */
-  events: number;
+  eventCount: number;
 }
 
 export function createSentState(): SentState {
   return {
     revision: 0,
     needsFullState: true,
-    servers: [],
-    inspectedServer: 0,
+    serverInputs: [],
+    inspectedServer: NOBODY,
     networkInputs: [],
     membershipInputs: [],
     logInputs: [],
@@ -46,8 +47,8 @@ export function createSentState(): SentState {
     branches: null,
     disabledRules: null,
     verdict: null,
-    violations: -1,
-    events: 0,
+    violationCount: -1,
+    eventCount: 0,
   };
 }
 
@@ -64,9 +65,9 @@ export function takeChangedNodes(sent: SentState, world: World): SimNode[] {
   const members = displayedConfiguration(world);
   return world.nodes.filter((node) => {
     const dependencies = serverDependencies(node, world.options, members);
-    const sentDependencies = sent.servers[node.id];
+    const sentDependencies = sent.serverInputs[node.id];
     if (sentDependencies !== undefined && sameList(sentDependencies, dependencies)) return false;
-    sent.servers[node.id] = dependencies;
+    sent.serverInputs[node.id] = dependencies;
     return true;
   });
 }

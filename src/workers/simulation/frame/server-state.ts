@@ -1,4 +1,4 @@
-/** Builds a server's state for a frame. While the server is down, the page sees what is on its disk (PS-4). */
+/** Builds a server's state for a frame. While the server is down, the page sees what is on its disk. */
 import {
   type Configuration,
   type Follower,
@@ -44,7 +44,7 @@ export function serverState(
     ...(memberStatus !== 'voter' && { nonVoterStatus: memberStatus }),
     currentTerm,
     votedFor,
-    leaderId: isDown ? 0 : volatile.leaderId,
+    leaderId: isDown ? NOBODY : volatile.leaderId,
     // A crash loses these two values, but they are still sent so that the page can draw what was lost.
     commitIndex: volatile.commitIndex,
     lastApplied: volatile.lastApplied,
@@ -74,9 +74,9 @@ export function serverState(
 function leaderExtras(leader: Leader, id: ServerId, checksQuorum: boolean): Partial<ServerState> {
   const { transferee, sending: snapshotTransfers } = leader.extras;
   return {
-    ...(checksQuorum && { respondedServers: heardBy(leader, id) }),
+    ...(checksQuorum && { respondedServers: respondedServersOf(leader, id) }),
     ...(transferee !== NOBODY && { transferee }),
-    ...(snapshotTransfers.length > 0 && { outgoingSnapshots: snapshotTransfers.map(sendingState) }),
+    ...(snapshotTransfers.length > 0 && { outgoingSnapshots: snapshotTransfers.map(snapshotTransferState) }),
   };
 }
 
@@ -95,12 +95,12 @@ function followerExtras({
   };
 }
 
-/** Lists the servers that the leader has heard from, including itself (CQ-2). */
-function heardBy({ matchIndex, extras }: Leader, id: ServerId): readonly ServerId[] {
+/** Lists the servers that the leader has heard from, including itself. */
+function respondedServersOf({ matchIndex, extras }: Leader, id: ServerId): readonly ServerId[] {
   return matchIndex.flatMap((_, server) => (server === id || extras.heard.includes(server) ? [server] : []));
 }
 
-function sendingState({ to, snapshot, offset, size: chunkSize }: SnapshotTransfer): SnapshotTransferState {
+function snapshotTransferState({ to, snapshot, offset, size: chunkSize }: SnapshotTransfer): SnapshotTransferState {
   const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / chunkSize));
   return { to, last: snapshot.index, chunkNumber: offset / chunkSize + 1, chunkCount, chunkSize };
 }

@@ -239,7 +239,7 @@ export interface MembershipState {
 export interface MembershipChangeStep {
   /** The configuration that makes decisions: C_old, C_old,new ('both') or C_new. */
   readonly decidingConfiguration: 'old' | 'both' | 'new';
-  /** Whether the change uses joint consensus (JC-1). */
+  /** Whether the change uses joint consensus. */
   readonly isJoint: boolean;
 }
 export interface KnownConfiguration {
@@ -254,7 +254,7 @@ export interface MembershipChangeState {
   readonly leader: ServerId;
   /** The requested configurations, in the order in which they will be applied. */
   readonly requestedConfigurations: readonly Configuration[];
-  /** The catch-up round in progress (MC-7), or null if no server has to catch up. */
+  /** The catch-up round in progress, or null if no server has to catch up. */
   readonly catchUp: {
     readonly servers: readonly ServerId[];
     readonly round: number;
@@ -308,7 +308,7 @@ export interface ClientOperationState extends ClientStatus {
   readonly readMode?: ReadModeId;
   /** Set for a duplicate command, an expired session, or a read of a key without a value. */
   readonly remark?: Exclude<ResultRemark, ''>;
-  /** Set while the client is requesting a session for this operation (CL-2). */
+  /** Set while the client is requesting a session for this operation. */
   readonly isOpeningSession?: true;
   /** Set for a read that returned an older value than some client had already seen. The reading client can't tell. */
   readonly isStale?: true;
@@ -328,10 +328,10 @@ export interface MessageInFlight {
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
   readonly duplicate: boolean;
-  /** The client that sends or receives the message, if `from` or `to` is 0. */
+  /** The client that sends or receives the message, if `from` or `to` is `CLIENT`. */
   readonly client?: number;
   /** The kind of client request. Absent for a write. */
   readonly requestKind?: 'read' | 'session';
-  /** Set for a heartbeat whose reply a pending read is waiting for (RI-3). */
+  /** Set for a heartbeat whose reply a pending read is waiting for. */
   readonly isAwaitedByRead?: true;
 }

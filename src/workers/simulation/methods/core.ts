@@ -10,7 +10,7 @@ import {
 import type { Run } from '../../../sim/index.ts';
 import { parseRun } from '../../../sim/run-parser.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
-import type { Frame, FrameViewport } from '../frame/types.ts';
+import { FOLLOW_LOG_END, type Frame, type FrameViewport } from '../frame/types.ts';
 import type { OpenRunOptions, SimulationApi } from '../protocol.ts';
 import { queryBoundedTimeline } from '../queries/timeline.ts';
 import { changeBranch, redoCommand, runCommand, undoCommand } from '../session/commands.ts';
@@ -26,13 +26,15 @@ import {
   requireSession,
   SimulationError,
 } from './context.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
 /** The viewport of a run's first frame, before the page has sent its own. */
 const INITIAL_VIEWPORT: FrameViewport = {
-  logEnd: 0,
+  logEnd: FOLLOW_LOG_END,
   logColumns: 40,
-  messageFilterServer: 0,
-  inspectedServer: 0,
+  messageFilterServer: ANY_SERVER,
+  inspectedServer: NOBODY,
   maxMessages: 100,
 };
 const INVALID_TIME =

@@ -1,16 +1,17 @@
 /** The data for the small picture of a run on a lesson's card. */
 import type { ScenarioWithHistory } from '../../../formats/scenario/index.ts';
 import { createBranches, type History, seek } from '../../../history/index.ts';
-import type { FrameViewport } from '../frame/types.ts';
+import { FOLLOW_LOG_END, type FrameViewport } from '../frame/types.ts';
 import type { ScenarioPreview } from '../protocol.ts';
 import { buildSessionFrame, createSession } from '../session/session.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
-/** A card shows the ends of the logs (`logEnd: 0`). The other zeros select no server and no messages. */
 const VIEWPORT: FrameViewport = {
-  logEnd: 0,
+  logEnd: FOLLOW_LOG_END,
   logColumns: 12,
-  messageFilterServer: 0,
-  inspectedServer: 0,
+  messageFilterServer: ANY_SERVER,
+  inspectedServer: NOBODY,
   maxMessages: 0,
 };
 

@@ -9,7 +9,7 @@ import {
   executeCommand,
   type World,
 } from '../../../sim/index.ts';
-import type { ServerId } from '../../../raft/core/types.ts';
+import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import {
   createRandomSource,
@@ -44,7 +44,7 @@ export function createSurpriseRun(seed: number): ScenarioResult {
   return { run: world.run, end: { events: world.events, now: world.now }, story: [], markers: {}, failures: [] };
 }
 
-/** Picks a command that a user might try. */
+/** Picks a command that a user might try. `random(n)` returns a whole number from 0 to n, including n. */
 function randomCommand(world: World, random: RandomSource): CommandCall {
   const leader = leaderOf(world);
   const randomServer = 1 + random(world.nodes.length - 1);
@@ -84,7 +84,7 @@ function tryCommand(world: World, [name, args]: CommandCall): void {
   if (commandRejection(world, name, args) === null) executeCommand(world, name, args);
 }
 
-/** Returns the id of a running leader, or 0 if there is none. */
+/** Returns the id of a running leader, or `NOBODY` if there is none. */
 function leaderOf({ nodes }: World): ServerId {
-  return nodes.find(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')?.id ?? 0;
+  return nodes.find(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')?.id ?? NOBODY;
 }

@@ -1,8 +1,8 @@
-/** Builds the scene for the current moment of a history. */
+/** Builds the scene, which is the data behind one picture, for the current moment of a history. */
 import type { Focus } from '../../../formats/focus.ts';
 import { type History, worldAt } from '../../../history/index.ts';
 import { checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
-import type { Term } from '../../../raft/core/types.ts';
+import { NOBODY, type Term } from '../../../raft/core/types.ts';
 import { toArray, type World } from '../../../sim/index.ts';
 import { allTerms } from '../../../sim/state/ghost.ts';
 import { clientOperation, newestOperations } from '../frame/client-operations.ts';
@@ -22,11 +22,11 @@ import { sceneTimeline } from './timeline.ts';
 import type { Scene, SceneQuery } from './types.ts';
 
 /** Frames use revision numbers to skip unchanged parts, but a scene is always complete. */
-const REVISION = 0;
+const UNUSED_REVISION = 0;
 const MAX_LOG_COLUMNS = 16;
 const MAX_EARLY_VIOLATIONS = 8;
-/** There are eight term colors, so later terms can't keep one for themselves. */
-const MAX_LASTING_TERMS = 8;
+/** Each term that had a leader or is in a log reserves one of the eight term colors, until none is left. */
+const MAX_TERMS_WITH_RESERVED_COLOR = 8;
 
 export function buildScene(history: History, query: SceneQuery): Scene {
   const { focus, since } = query;
@@ -47,9 +47,9 @@ export function buildScene(history: History, query: SceneQuery): Scene {
     hasOmittedMessages,
     activity: serverActivity(history, events, messages),
     tally: buildTally(history, focus, since),
-    lastingTerms: lastingTermsOf(world),
+    lastingTerms: termsWithReservedColor(world),
     timeline: focus.views.includes('timeline') ? sceneTimeline(history, focus, since) : null,
-    network: networkState(world, REVISION),
+    network: networkState(world, UNUSED_REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),
     linearizability: world.clients.all.length > 0 ? checkLinearizability(history) : null,
@@ -65,16 +65,16 @@ function violationsOf(world: World): Scene['violations'] {
   return violations.filter((violation, i) => i < MAX_EARLY_VIOLATIONS || latest.get(violation.check) === violation);
 }
 
-function lastingTermsOf({ ghostState }: World): readonly Term[] {
+function termsWithReservedColor({ ghostState }: World): readonly Term[] {
   const terms = ghostState === null ? [] : Array.from(allTerms(ghostState), ({ term }) => term);
-  return terms.sort((a, b) => a - b).slice(0, MAX_LASTING_TERMS);
+  return terms.sort((a, b) => a - b).slice(0, MAX_TERMS_WITH_RESERVED_COLOR);
 }
 
 function serverStates(world: World): readonly ServerState[] {
   const configuration = displayedConfiguration(world);
-  const sampleStore = createKeyValueSampler(world.nodes, 0);
+  const sampleStore = createKeyValueSampler(world.nodes, NOBODY);
   return world.nodes.map((node) => ({
-    ...serverState(node, world.options, configuration, REVISION, sampleStore(node)),
+    ...serverState(node, world.options, configuration, UNUSED_REVISION, sampleStore(node)),
     ...readsAndSessionsState(world, node),
     ...inspectedSnapshot(node),
     ...sessionsAt(world, node),
@@ -86,5 +86,5 @@ function logsOf(world: World, { entries = [] }: Focus): LogWindow {
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   const indexes = entries.map(({ index }) => index);
   const logEnd = Math.max(Math.min(...indexes) + MAX_LOG_COLUMNS - 1, ...indexes);
-  return logWindow(logs, world, { logEnd, logColumns: MAX_LOG_COLUMNS }, REVISION);
+  return logWindow(logs, world, { logEnd, logColumns: MAX_LOG_COLUMNS }, UNUSED_REVISION);
 }

@@ -19,11 +19,11 @@ import type { KeyValues, LogWindow } from '../frame/types.ts';
 
 export interface LogDetails {
   /**
-   * The entries that the log had at the scene's `since` and no longer has. Compacted entries don't count, unless
-   * a snapshot has replaced a log that conflicted with it.
+   * The entries that the log had at the start of the scene's time range and no longer has. Compacted entries don't
+   * count, unless a snapshot has replaced a log that conflicted with it.
    */
   readonly deletedEntries: readonly LogCell[];
-  /** The last consistency check (AE-2) since then at each index of the log window. */
+  /** The last consistency check since then at each index of the log window. */
   readonly consistencyChecks: readonly ConsistencyCheck[];
   /** Counts every failed check since then. */
   readonly failedCheckCount: number;

@@ -1,4 +1,7 @@
-/** Selects the messages of a scene: for each pattern of the focus, the latest message on each link. */
+/**
+ * Selects the messages of a scene. The focus, which says what the picture shows, lists message patterns. Each pattern
+ * selects the latest matching message on each link.
+ */
 import type { Focus, FocusMessageType, MessageCondition, MessagePattern } from '../../../formats/focus.ts';
 import {
   describeRecordedEvent,
@@ -54,6 +57,7 @@ export interface SceneMessage extends MessageSummary {
   readonly outcomes: readonly EventOutcome[];
 }
 
+/** A message, and what has become of it by the current moment. */
 interface Sighting {
   readonly envelope: Envelope;
   readonly status: SceneMessage['status'];
@@ -80,7 +84,7 @@ const FOCUS_TYPES: Readonly<Record<Envelope['body']['type'], FocusMessageType>> 
   ClientResponse: 'ClientResponse',
 };
 
-const KINDS: Readonly<Partial<Record<MessageCondition, readonly MessageKind[]>>> = {
+const KINDS_BY_CONDITION: Readonly<Partial<Record<MessageCondition, readonly MessageKind[]>>> = {
   heartbeat: ['heartbeat'],
   entries: ['appendEntries'],
   accepted: ['voteGranted', 'preVoteGranted', 'appendEntriesSuccess', 'snapshotChunkReply', 'readIndexGranted'],
@@ -168,7 +172,9 @@ function matchesPattern(envelope: Envelope, pattern: MessagePattern, { servers, 
 }
 
 function meetsCondition({ envelope, status }: Sighting, condition: MessageCondition | undefined): boolean {
-  return condition === undefined || (KINDS[condition]?.includes(messageKind(envelope)) ?? condition === status);
+  return (
+    condition === undefined || (KINDS_BY_CONDITION[condition]?.includes(messageKind(envelope)) ?? condition === status)
+  );
 }
 
 export function toSceneMessage(history: History, sighting: Sighting, pattern: MessagePattern): SceneMessage {

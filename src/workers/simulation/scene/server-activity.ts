@@ -8,15 +8,15 @@ export interface ServerActivity {
   /** Null if the timer is not running. */
   readonly electionTimer: { readonly timeLeft: Micros; readonly timeout: Micros } | null;
   /**
-   * The outcomes of the latest events since `since`, newest first, in which the server changed its role, started an
-   * election, handled one of the scene's messages or sent one of its replies.
+   * The outcomes of the latest events in the scene's time range, newest first, in which the server changed its role,
+   * started an election, handled one of the scene's messages or sent one of its replies.
    */
   readonly recentOutcomes: readonly (readonly EventOutcome[])[];
 }
 
 const MAX_EVENTS_PER_SERVER = 4;
 
-/** Returns the activity of each server, S1 first. `recentEvents` are the events since `since`, newest first. */
+/** Returns the activity of each server, S1 first. `recentEvents` are those in the scene's time range, newest first. */
 export function serverActivity(
   history: History,
   recentEvents: readonly SimEvent[],

@@ -67,7 +67,7 @@ const hearsLeader = ({ volatile: { role } }: Server): boolean => isFollowerInCon
 const endsStickiness = ({ before, after, command }: SimEvent): boolean =>
   command?.name !== 'restart' && hearsLeader(before!) && (command?.name === 'crash' || !hearsLeader(after!));
 
-/** Each message from the leader begins the period again. So does a restart (LL-2). */
+/** Each message from the leader begins the period again. So does a restart. */
 function beginsStickiness({ after, envelope, lossReason, command }: SimEvent): boolean {
   const isFromLeader = envelope?.from === after!.volatile.leaderId && envelope.body.type.endsWith('Request');
   return hearsLeader(after!) && lossReason === null && (isFromLeader || command?.name === 'restart');

@@ -15,6 +15,7 @@ import type { Tally } from './tally/types.ts';
 import type { SceneTimeline } from './timeline-types.ts';
 
 export interface SceneQuery {
+  /** The views, servers, messages and entries that the picture shows. */
   readonly focus: Focus;
   /** The picture shows the messages and the timeline from this moment on. */
   readonly since: Moment;
@@ -44,7 +45,10 @@ export interface Scene {
   /** In the same order as `servers`. */
   readonly activity: readonly ServerActivity[];
   readonly tally: Tally;
-  /** The terms that had a leader or are in a log, in ascending order. Later terms avoid their colors. */
+  /**
+   * The terms that reserve a color: the first ones that had a leader or are in a log, in ascending order. The poll
+   * protocol has released this name.
+   */
   readonly lastingTerms: readonly Term[];
   /** Null unless the focus has the `timeline` view. */
   readonly timeline: SceneTimeline | null;

@@ -43,7 +43,12 @@ export function runSearchSlice(session: SimulationSession, isFirstSlice: boolean
   const history = currentHistory(session);
   if (isFirstSlice) {
     const { violations } = history.end;
-    session.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
+    session.search = {
+      history,
+      from: currentMoment(history),
+      end: endMoment(history),
+      violationCount: violations.length,
+    };
   }
   const result = slice();
   if ('search' in result && result.search.isFinished && !result.search.found) returnToSearchStart(session);
@@ -56,7 +61,7 @@ function returnToSearchStart(session: SimulationSession): void {
   // A lesson can freeze the history to hide the rest of the run. If the search has reached that point, stay there.
   if (history.isFrozen && history.world === history.end) return;
   // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
-  if (search?.history !== history || history.end.violations.length > search.violations) return;
+  if (search?.history !== history || history.end.violations.length > search.violationCount) return;
   const verdict = currentVerdict(session);
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
   const { events, now } = currentMoment(history);

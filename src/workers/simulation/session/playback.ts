@@ -56,7 +56,7 @@ export function stepSessionBack(session: SimulationSession): MoveResult {
 
 export function seekSession(session: SimulationSession, to: SeekTarget): MoveResult {
   const history = currentHistory(session);
-  const message = problemOf(history, to);
+  const message = seekTargetProblem(history, to);
   if (message !== '') return moveFailure('badRequest', message);
   const previousMoment = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
@@ -85,16 +85,18 @@ function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time'
 /** A branch may have been truncated since the moment was saved. */
 const clampToEnd = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
 
-function problemOf(history: History, to: SeekTarget): string {
-  if (to.kind === 'time') return isTime(to.at) ? '' : INVALID_TIME;
-  if (to.kind === 'moment') return isTime(to.moment.now) && isTime(to.moment.events) ? '' : INVALID_TIME;
+function seekTargetProblem(history: History, to: SeekTarget): string {
+  if (to.kind === 'time') return isNonNegativeInteger(to.at) ? '' : INVALID_TIME;
+  if (to.kind === 'moment')
+    return isNonNegativeInteger(to.moment.now) && isNonNegativeInteger(to.moment.events) ? '' : INVALID_TIME;
   if (to.kind === 'before' || to.kind === 'after')
-    return isKnown(history, to.event) ? '' : unknownEventMessage(history);
+    return isRecordedEvent(history, to.event) ? '' : unknownEventMessage(history);
   return '';
 }
 
-const isTime = (time: number) => Number.isSafeInteger(time) && time >= 0;
-const isKnown = (history: History, event: EventId) => isTime(event) && event < endMoment(history).events;
+const isNonNegativeInteger = (time: number) => Number.isSafeInteger(time) && time >= 0;
+const isRecordedEvent = (history: History, event: EventId) =>
+  isNonNegativeInteger(event) && event < endMoment(history).events;
 const INVALID_TIME = 'A time must be a whole number of microseconds, 0 or more.';
 const unknownEventMessage = (history: History) =>
   `There is no such event. The last recorded event is number ${endMoment(history).events - 1}.`;

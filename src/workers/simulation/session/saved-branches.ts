@@ -14,26 +14,26 @@ interface OpenedBranches {
 /** The number of problems to list. The rest are only counted. */
 const MAX_MESSAGES = 3;
 
-/** Restores the branches, or opens only `run` if they are unusable. `budget` is in milliseconds of wall time. */
+/** Restores the branches, or opens only `run` if they are unusable. */
 export function openSavedBranches(
   run: Run,
   request: OpenPosition & { readonly branches: unknown },
   startDeadline: StartDeadline,
-  budget: number,
+  budgetMs: number,
   options: HistoryOptions,
 ): OpenedBranches {
   // `startDeadline` starts a new time limit for each stage of the work.
   const { validBranches: storedBranches, problems } = parseBranches(request.branches, run);
   const restoreResult =
-    storedBranches === null ? null : restoreBranches(run, storedBranches, startDeadline(budget), options);
+    storedBranches === null ? null : restoreBranches(run, storedBranches, startDeadline(budgetMs), options);
   if (restoreResult === null) {
-    const singleBranch = createBranches(openHistoryAt(run, request, startDeadline(budget), options));
+    const singleBranch = createBranches(openHistoryAt(run, request, startDeadline(budgetMs), options));
     return {
       branches: singleBranch,
       restoreProblems: limitMessages([...problems, 'Only the current run was restored, without its other branches.']),
     };
   }
-  seekToOpenPosition(shownHistory(restoreResult.branches), request, startDeadline(budget));
+  seekToOpenPosition(shownHistory(restoreResult.branches), request, startDeadline(budgetMs));
   return {
     branches: restoreResult.branches,
     restoreProblems: limitMessages([...problems, ...describeLosses(restoreResult)]),

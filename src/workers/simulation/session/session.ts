@@ -51,7 +51,7 @@ interface EventSearchStart {
   readonly history: History;
   readonly from: Moment;
   readonly end: Moment;
-  readonly violations: number;
+  readonly violationCount: number;
 }
 
 /** The result of a request that moves through the run or changes it: either data for the next frame, or a failure. */

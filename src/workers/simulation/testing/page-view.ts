@@ -5,11 +5,24 @@ import { selectMessagesInFlight } from '../frame/messages-in-flight.ts';
 import { logWindow } from '../frame/log-window.ts';
 import { membershipState } from '../frame/membership-state.ts';
 import { networkState } from '../frame/network-state.ts';
-import type { MembershipState, LogWindow, NetworkState, ServerState } from '../frame/types.ts';
+import {
+  FOLLOW_LOG_END,
+  type MembershipState,
+  type LogWindow,
+  type NetworkState,
+  type ServerState,
+} from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
-// The zeros mean: follow the end of the longest log, show every server's messages, and inspect no server.
-const VIEWPORT = { logEnd: 0, logColumns: 500, messageFilterServer: 0, inspectedServer: 0, maxMessages: 500 };
+const VIEWPORT = {
+  logEnd: FOLLOW_LOG_END,
+  logColumns: 500,
+  messageFilterServer: ANY_SERVER,
+  inspectedServer: NOBODY,
+  maxMessages: 500,
+};
 
 export interface PageView extends ClusterView {
   readonly servers: readonly ServerState[];

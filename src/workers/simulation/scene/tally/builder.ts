@@ -36,10 +36,10 @@ function latestChange({ nodes, options }: World): Tally['change'] {
   const [newest] = changes.toSorted((a, b) => b.index - a.index);
   if (newest === undefined) return null;
   const { oldVoters, newVoters } = newest;
-  const names = new Set([oldVoters, newVoters].map(String));
+  const voterSets = new Set([oldVoters, newVoters].map(String));
   const hasThirdConfiguration = nodes.some(({ server }) => {
     const { voters } = configurationOf(server, options);
-    return voters.length > 0 && !names.has(String(voters));
+    return voters.length > 0 && !voterSets.has(String(voters));
   });
-  return names.size === 2 && !hasThirdConfiguration ? { oldVoters, newVoters } : null;
+  return voterSets.size === 2 && !hasThirdConfiguration ? { oldVoters, newVoters } : null;
 }

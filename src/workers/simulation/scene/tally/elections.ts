@@ -85,13 +85,13 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
   const { status, cells } = followCampaign(history, campaign);
   const cellOf = (voter: ServerId): TallyCell => {
     const cell = cells.get(voter);
-    if (cell?.note === 'voteInFlight' && !mayStillArrive(world, voter, candidate)) return missing('voteLost');
+    if (cell?.note === 'voteInFlight' && !mayStillArrive(world, voter, candidate)) return missingVote('voteLost');
     if (cell && cell.note !== 'requestLost') return cell;
-    if (voter === candidate) return missing(status === 'open' ? 'writing' : 'voteLost');
+    if (voter === candidate) return missingVote(status === 'open' ? 'writing' : 'voteLost');
     if (!isVoterIn(configuration, voter)) return { hasAgreed: false };
-    const votedFor = isPreVote ? 0 : voteIn(history, voter, term);
-    if (votedFor !== NOBODY && votedFor !== candidate) return missing('votedFor', votedFor);
-    return missing(obstacleBetween(world, candidate, voter) ?? cell?.note ?? 'awaitingReply');
+    const votedFor = isPreVote ? NOBODY : voteIn(history, voter, term);
+    if (votedFor !== NOBODY && votedFor !== candidate) return missingVote('votedFor', votedFor);
+    return missingVote(obstacleBetween(world, candidate, voter) ?? cell?.note ?? 'awaitingReply');
   };
   const kind = isPreVote ? 'preVotes' : 'votes';
   return { kind, candidate, term, status, configuration, cells: world.nodes.map(({ id }) => cellOf(id)) };
@@ -108,14 +108,18 @@ function mayStillArrive(world: World, voter: ServerId, candidate: ServerId): boo
 
 const AGREED: TallyCell = { hasAgreed: true };
 const STALE_VOTE: TallyCell = { hasAgreed: true, note: 'staleVote' };
-const missing = (note: TallyNote, value?: number): TallyCell => ({ hasAgreed: false, note, ...(value && { value }) });
+const missingVote = (note: TallyNote, value?: number): TallyCell => ({
+  hasAgreed: false,
+  note,
+  ...(value && { value }),
+});
 
-/** Returns the candidate that a server voted for in a term, or 0. */
+/** Returns the candidate that a server voted for in a term, or `NOBODY`. */
 function voteIn(history: History, voter: ServerId, term: Term): ServerId {
   const isInTermOrEarlier = ({ after }: SimEvent): boolean => after !== null && after.persistent.currentTerm <= term;
   const marks = EventMark.vote | EventMark.termChange;
   const state = lastEventWhere(history, history.world.events, marks, voter, isInTermOrEarlier)?.after?.persistent;
-  return state?.currentTerm === term ? state.votedFor : 0;
+  return state?.currentTerm === term ? state.votedFor : NOBODY;
 }
 
 /** Follows a campaign's events up to the present, and notes the last thing that happened to each voter's vote. */
@@ -129,16 +133,16 @@ function followCampaign(history: History, campaign: Campaign) {
   for (const event of eventsFrom(history, start.id)) {
     if (event.id >= Math.min(history.world.events, start.id + MAX_SCANNED_EVENTS)) break;
     if ((event.marks & EventMark.queuedWhilePaused) !== 0) continue;
-    const { from = 0, to = 0, body } = event.envelope ?? {};
+    const { from = NOBODY, to = NOBODY, body } = event.envelope ?? {};
     if (body?.type === requestType && from === candidate && body.term === term && !cells.get(to)?.hasAgreed) {
       if (event.lossReason === null) cells.set(to, decisionIn(event));
-      else if (!cells.has(to)) cells.set(to, missing('requestLost'));
+      else if (!cells.has(to)) cells.set(to, missingVote('requestLost'));
     }
     const isGrant = body?.type === responseType && to === candidate && body.voteGranted && body.term === term;
     if (isGrant && event.lossReason === null && cells.get(from) === STALE_VOTE) cells.set(from, AGREED);
     if (isGrant && !cells.get(from)?.hasAgreed) {
-      if (event.lossReason !== null) cells.set(from, missing('voteLost'));
-      else cells.set(from, status === 'abandoned' ? missing('voteTooLate') : AGREED);
+      if (event.lossReason !== null) cells.set(from, missingVote('voteLost'));
+      else cells.set(from, status === 'abandoned' ? missingVote('voteTooLate') : AGREED);
     }
     if (event.server !== candidate || event.after === null || status !== 'open') continue;
     // A pre-candidate that times out again starts over, with the same term and without a change of role.
@@ -192,7 +196,7 @@ function countedVoters(event: SimEvent, status: ElectionTally['status']): readon
 function decisionIn({ firedRules }: SimEvent): TallyCell {
   for (const report of firedRules) {
     const reason = isIgnoredVoteRequest(report) ? 'hearsLeader' : voteDenialReasonOf(report);
-    if (reason !== null) return missing(reason, report.facts['votedFor']);
+    if (reason !== null) return missingVote(reason, report.facts['votedFor']);
   }
-  return missing('voteInFlight');
+  return missingVote('voteInFlight');
 }

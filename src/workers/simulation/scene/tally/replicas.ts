@@ -84,6 +84,9 @@ function decidingConfiguration(world: World, entry: Entry, node: SimNode, cells:
   return isMajority(atEntry, (id) => cells[id - 1]!.hasAgreed) ? atEntry : current;
 }
 
+/** If a log ends more than this many indexes before the entry, its cell says where the log ends. */
+const MAX_NEAR_GAP = 2;
+
 function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | undefined): TallyCell {
   const matchIndex = leader && leaderStateOf(leader)!.matchIndex[node.id];
   if (hasStored(world, node, entry)) {
@@ -102,6 +105,6 @@ function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | und
   if (node.status !== 'up') return { hasAgreed, note: node.status };
   if ((matchIndex ?? 0) >= entry.index) return { hasAgreed, note: 'lostEntry' };
   if (leader && isCut(world, leader.id, node.id)) return { hasAgreed, note: 'unreachable' };
-  const isFarBehind = lastIndex(log) < entry.index - 2;
+  const isFarBehind = lastIndex(log) < entry.index - MAX_NEAR_GAP;
   return isFarBehind ? { hasAgreed, note: 'logEnds', value: lastIndex(log) } : { hasAgreed, note: 'notStored' };
 }

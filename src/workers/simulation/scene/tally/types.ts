@@ -3,7 +3,10 @@ import type { Configuration, Index, ServerId, Term } from '../../../../raft/core
 
 export interface Tally {
   readonly decisions: readonly TallyDecision[];
-  /** The voters before and after the latest membership change; null if no change is described by two names alone. */
+  /**
+   * The voters before and after the latest membership change. Null if there was none, if it left the voters as they
+   * were, or if a server uses a third set of voters.
+   */
   readonly change: { readonly oldVoters: readonly ServerId[]; readonly newVoters: readonly ServerId[] } | null;
 }
 
