@@ -70,8 +70,8 @@ export const withStandardKeys = <Value>(fields: Readonly<Record<string, Value>>)
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [standardName(name), value]));
 
 /**
- * Returns a condition's name, or the value of one of its arguments, as the model checker's links and phrases have
- * always spelled it. Those never had `splitVote`, which only scenario files did.
+ * Returns a condition's name, or the value of one of its arguments, as the model checker's links and phrases spell it:
+ * by its former name. `candidateTimesOut` is an exception, because only scenario files called it `splitVote`.
  */
 export const releasedConditionWord = (word: string): string =>
   word === 'candidateTimesOut' ? word : (formerName(word) ?? word);

@@ -3,7 +3,7 @@ import type { ModelMessage } from './engine/choice.ts';
 import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
 import type { RaftModel, ModelNode } from './engine/types.ts';
 import { bootNewServer, type Server } from '../raft/index.ts';
-import { findOpenOperation } from '../sim/clients/client.ts';
+import { findPendingOperation } from '../sim/clients/client.ts';
 import type { Envelope, World } from '../sim/index.ts';
 import { stateMachineAt, serializeStateMachine } from '../sim/state/state-machine.ts';
 import type { SearchTarget } from './search-target.ts';
@@ -61,6 +61,6 @@ export function toPreexistingMessage(envelope: Envelope): ModelMessage | null {
 function withWaitingClients(server: Server, world: World): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return server;
-  const pending = role.pending.filter(({ request }) => findOpenOperation(world, request)?.needsSession === false);
+  const pending = role.pending.filter(({ request }) => findPendingOperation(world, request)?.needsSession === false);
   return { ...server, volatile: { ...server.volatile, role: { ...role, pending } } };
 }

@@ -7,8 +7,8 @@ import { countQuorum, hasQuorum, highestIndexOnQuorum, quorumIn } from './core/q
 import { type Index, NOBODY, type ServerId, NO_INDEX } from './core/types.ts';
 
 /**
- * CM-1, JC-1: returns the highest index that a majority stores. An entry at that index is committed if it is from the
- * leader's term. A server that is missing from `matchIndex` counts as having no entries.
+ * Rules CM-1, JC-1: returns the highest index that a majority stores. An entry at that index is committed if it is from
+ * the leader's term. A server that is missing from `matchIndex` counts as having no entries.
  */
 export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
   highestIndexOnQuorum(quorumIn(configurationFromSpec(members), NOBODY), matchIndex, NO_INDEX);

@@ -3,7 +3,7 @@ import type { Options } from './core/types.ts';
 
 /**
  * Returns the options for basic Raft on servers 1 to `n`, with no-op entries and fast log backtracking. All other
- * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum (CQ-4).
+ * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum (rule CQ-4).
  */
 export function defaultOptions(n: number): Options {
   return {

@@ -44,7 +44,7 @@ export interface ServerSpec {
   readonly lastApplied?: Index;
   readonly leaderId?: ServerId;
   readonly role?: RoleName;
-  /** For a follower: whether it has heard from the leader within the minimum election timeout (PV-2, CQ-3). */
+  /** For a follower: whether it has heard from the leader within the minimum election timeout (rules PV-2, CQ-3). */
   readonly hearsLeader?: boolean;
   /** For a candidate or pre-candidate: the servers that have granted their votes. Defaults to only itself. */
   readonly votes?: readonly ServerId[];

@@ -15,7 +15,7 @@ import { handleLeaderContactTimeout } from './roles/leader-stickiness.ts';
 export const TIMEOUT_RULES = {
   /**
    * Followers: "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to
-   * candidate: convert to candidate" (EL-1). Candidates: "If election timeout elapses: start new election" (EL-4).
+   * candidate: convert to candidate" (rule EL-1). Candidates: "If election timeout elapses: start new election" (EL-4).
    */
   startsElection: (role: RoleName): boolean => role !== 'leader',
 };

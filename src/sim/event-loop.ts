@@ -2,18 +2,25 @@
  * The event loop. It advances the clock to the next event, calls the event's handler, and returns what happened as
  * data.
  */
-import { timeOutRequest, findOpenOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
+import { timeOutRequest, findPendingOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
 import { clientOf } from './state/clients.ts';
 import { executeNextCommand } from './command-handlers/execution.ts';
 import { beginEvent } from './state/event-draft.ts';
 import { finishEvent } from './engine/event-completion.ts';
-import { deliverMessage, bootNode, finishWrite, fireTimer, loseMessage, reportWrite } from './engine/event-handlers.ts';
+import {
+  deliverMessage,
+  bootNode,
+  finishWrite,
+  fireTimer,
+  loseMessage,
+  notifyWriteAfterResume,
+} from './engine/event-handlers.ts';
 import { ScheduledKind, dequeue, type QueueEntry } from './state/event-queue.ts';
 import { isTimerDue, requeueTimer, markTimerDequeued } from './engine/timers.ts';
 import type { EventId, EventKind, Micros, RunCommand, SimEvent } from './state/types.ts';
 import { nodeOf, type World } from './state/world.ts';
 
-const TIMER_BY_DUE_KIND = {
+const TIMER_BY_SCHEDULED_KIND = {
   [ScheduledKind.electionTimer]: 'election',
   [ScheduledKind.heartbeatTimer]: 'heartbeat',
   [ScheduledKind.minElectionTimer]: 'minElection',
@@ -31,7 +38,10 @@ export function processNextEvent(world: World): SimEvent | null {
   return processNextEventDueBy(world, Infinity) ? world.currentEvent : null;
 }
 
-/** Processes the next event if it is due by `time`, and leaves it in `world.currentEvent`. Returns false if there is none. */
+/**
+ * Processes the next event if it is due by `time`, and leaves it in `world.currentEvent`. Returns false if there is
+ * none.
+ */
 export function processNextEventDueBy(world: World, time: Micros): boolean {
   const entry = nextEntry(world);
   const command = nextCommand(world);
@@ -49,7 +59,10 @@ export function processNextEventDueBy(world: World, time: Micros): boolean {
   return true;
 }
 
-/** Handles a dequeued event and returns its kind. */
+/**
+ * Handles a dequeued event and returns its kind. Depending on `kind`, `data` is the id of a server, a client, a request
+ * or an event.
+ */
 function dispatchEvent(world: World, { kind, data, envelope }: QueueEntry): EventKind {
   switch (kind) {
     case ScheduledKind.message:
@@ -63,7 +76,7 @@ function dispatchEvent(world: World, { kind, data, envelope }: QueueEntry): Even
     case ScheduledKind.electionTimer:
     case ScheduledKind.heartbeatTimer:
     case ScheduledKind.minElectionTimer: {
-      const timer = TIMER_BY_DUE_KIND[kind];
+      const timer = TIMER_BY_SCHEDULED_KIND[kind];
       markTimerDequeued(nodeOf(world, data), timer);
       fireTimer(world, nodeOf(world, data), timer);
       return 'timeout';
@@ -73,16 +86,16 @@ function dispatchEvent(world: World, { kind, data, envelope }: QueueEntry): Even
       return 'written';
     // A resumed server learns of a disk write that finished while it was paused.
     case ScheduledKind.writeNotification:
-      reportWrite(world, nodeOf(world, data));
+      notifyWriteAfterResume(world, nodeOf(world, data));
       return 'written';
     case ScheduledKind.boot:
       bootNode(world, nodeOf(world, data));
       return 'boot';
     case ScheduledKind.clientTimeout:
-      timeOutRequest(world, findOpenOperation(world, data)!);
+      timeOutRequest(world, findPendingOperation(world, data)!);
       return 'client';
     case ScheduledKind.clientRetry:
-      retryOperation(world, findOpenOperation(world, data)!);
+      retryOperation(world, findPendingOperation(world, data)!);
       return 'client';
     case ScheduledKind.workloadOperation:
       startWorkloadOperation(world, clientOf(world.clients, data));
@@ -144,7 +157,7 @@ function dropIfObsolete(world: World, entry: QueueEntry): boolean {
     kind === ScheduledKind.heartbeatTimer ||
     kind === ScheduledKind.minElectionTimer
   )
-    requeueTimer(world, nodeOf(world, data), TIMER_BY_DUE_KIND[kind], seq);
+    requeueTimer(world, nodeOf(world, data), TIMER_BY_SCHEDULED_KIND[kind], seq);
   return true;
 }
 
@@ -153,7 +166,7 @@ function isStillDue(world: World, { kind, data, seq }: QueueEntry): boolean {
     case ScheduledKind.electionTimer:
     case ScheduledKind.heartbeatTimer:
     case ScheduledKind.minElectionTimer:
-      return isTimerDue(nodeOf(world, data), TIMER_BY_DUE_KIND[kind], seq);
+      return isTimerDue(nodeOf(world, data), TIMER_BY_SCHEDULED_KIND[kind], seq);
     case ScheduledKind.diskWrite:
       return nodeOf(world, data).oldestWriteSeq === seq;
     case ScheduledKind.boot:
@@ -162,7 +175,7 @@ function isStillDue(world: World, { kind, data, seq }: QueueEntry): boolean {
       return nodeOf(world, data).writeNotifications[0]?.seq === seq;
     case ScheduledKind.clientTimeout:
     case ScheduledKind.clientRetry:
-      return findOpenOperation(world, data) !== undefined;
+      return findPendingOperation(world, data) !== undefined;
     case ScheduledKind.workloadOperation:
       return clientOf(world.clients, data).nextWorkloadSeq === seq;
     case ScheduledKind.message:

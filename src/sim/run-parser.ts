@@ -34,7 +34,9 @@ const MAX_TERM = 1_000_000;
 
 /** The optional numeric options, each with its minimum and maximum. */
 const NUMERIC_OPTIONS = [
+  // The longest random time that is added to a disk write.
   ['writeJitter', 0, SECOND],
+  // The longest delay before a candidate sends RequestVote, if it doesn't wait for its disk.
   ['requestVoteWithin', 0, SECOND],
   // The number of InstallSnapshot chunks per snapshot.
   ['snapshotParts', 1, 100],

@@ -33,6 +33,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
   // Every server boots at time 0, in order of id.
   ids.forEach((id, position) => enqueue(queue, 0, position, ScheduledKind.boot, id, null));
   const disabledRules = sortDisabledRules([...(run.options.disabledRules ?? []), ...extraDisabledRules]);
+  // Each end of a link is a server or, with the id 0, the clients.
   const linkCount = (servers + 1) * (servers + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
   const options = optionsOf(run.options, ids, overridesDisabling(disabledRules));
@@ -62,6 +63,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     ghostState: runsSafetyChecks ? createGhost(servers) : null,
     violations: emptyList(),
     eventHash: 0,
+    // A placeholder until the first event begins.
     currentEvent: createEventDraft(0, 0, 1, options),
     firstResultIndex: 0,
     applyResults: [],
@@ -72,8 +74,8 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
 }
 
 /**
- * Every world's options are a copy of this object. That keeps their shape the same and alive between runs, so V8 doesn't
- * discard the optimized code that reads them.
+ * Every world's options are a copy of this object. That keeps their shape the same and alive between runs, so V8
+ * doesn't discard the optimized code that reads them.
  */
 const OPTIONS_TEMPLATE: World['options'] = { ...defaultOptions(1), ...DEFAULT_OPTIONS };
 

@@ -1,4 +1,9 @@
-/** Reads and writes `task.json`, and the copy of it that the link for students contains. */
+/**
+ * Reads and writes `task.json`, and the copy of it that the link for students contains.
+ *
+ * In the file, `raftarium` is the format's version, and `key` is a puzzle's answer key. `right` marks a correct option,
+ * and `because` explains an option.
+ */
 import * as v from 'valibot';
 import { textHash } from '../../sim/util/random.ts';
 import { isRecord } from '../../sim/util/validation.ts';

@@ -4,7 +4,7 @@ import { cleanUpHash } from '../link/cleanup.ts';
 import { linkMessages } from '../link/messages.ts';
 import { decodePayload } from '../link/payload/decoder.ts';
 import { encodePayload } from '../link/payload/encoder.ts';
-import { LINK_VERSION, unwrapPayload, wrapPayload } from '../link/payload/envelope.ts';
+import { LINK_VERSION, unwrapPayload, wrapPayload, hasNewerVersion } from '../link/payload/envelope.ts';
 import { describeLinkError } from '../link/reader.ts';
 import { plainIntegerSchema } from '../scenario/values/schemas.ts';
 import { readAssignment, writeStudentAssignment } from './file.ts';
@@ -13,18 +13,21 @@ import type { Assignment, StudentAssignment, StudentWork, Submission } from './t
 
 type Problem = { readonly problem: string };
 
-const pack = async (path: string, text: string): Promise<string> => `#${path}/${(await wrapPayload(text)).slice(1)}`;
+const pack = async (path: string, text: string): Promise<string> =>
+  `#${path}/${(await wrapPayload(text)).slice('#'.length)}`;
 
 /** `packed` is the text after the slash. It gets the same repairs as a link to a run. */
 async function unpack(packed: string): Promise<{ readonly text: string } | Problem> {
   const text = cleanUpHash(`#${packed}`);
-  if (/^[2-9]/.test(text)) return withoutFileAdvice(linkMessages.needsNewerVersion(linkMessages.unknownFormat));
+  if (hasNewerVersion(text)) return withoutFileAdvice(linkMessages.needsNewerVersion(linkMessages.unknownFormat));
   if (!text.startsWith(LINK_VERSION)) return { problem: linkMessages.damagedContents };
-  const payload = await unwrapPayload(text.slice(1));
+  const payload = await unwrapPayload(text.slice(LINK_VERSION.length));
   return 'problem' in payload ? withoutFileAdvice(payload.problem) : payload;
 }
 
-/** The messages for a run's link suggest its scenario file. A submission has none, and a task's file has the answers. */
+/**
+ * The messages for a run's link suggest its scenario file. A submission has none, and a task's file has the answers.
+ */
 const withoutFileAdvice = (message: string): Problem => ({
   problem: message.replace(/, or (ask the sender )?for the scenario file/, ''),
 });
@@ -50,6 +53,13 @@ const smallNumber = plainIntegerSchema(0, 1000);
 const shortList = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(v.array(item), v.maxLength(ASSIGNMENT_LIMITS.questions));
 
+/** The kind of assignment, followed by the student's answers. See `encodeWork`. */
+const workSchema = v.union([
+  v.strictTuple([v.literal('run'), v.string()]),
+  v.strictTuple([v.literal('puzzle'), shortList(smallNumber), smallNumber]),
+  v.strictTuple([v.literal('quiz'), shortList(v.nullable(smallNumber))]),
+]);
+
 /** The assignment's id, its title, the student's name, the time, and the work. */
 const submissionSchema = v.strictTuple([
   shortText(20),
@@ -57,13 +67,9 @@ const submissionSchema = v.strictTuple([
   shortText(ASSIGNMENT_LIMITS.studentName),
   // This is the latest time that a Date can hold.
   plainIntegerSchema(0, 8.64e15),
-  v.union([
-    v.strictTuple([v.literal('run'), v.string()]),
-    v.strictTuple([v.literal('puzzle'), shortList(smallNumber), smallNumber]),
-    v.strictTuple([v.literal('quiz'), shortList(v.nullable(smallNumber))]),
-  ]),
+  workSchema,
 ]);
-type EncodedWork = v.InferOutput<typeof submissionSchema>[4];
+type EncodedWork = v.InferOutput<typeof workSchema>;
 
 export function writeSubmissionLink({ assignmentId, title, name, createdAt, work }: Submission): Promise<string> {
   const shortName = name.trim().slice(0, ASSIGNMENT_LIMITS.studentName);
@@ -91,7 +97,18 @@ export async function readSubmissionLink(packed: string): Promise<{ readonly sub
 }
 
 function decodeWork(work: EncodedWork): StudentWork {
-  if (work[0] === 'run') return { kind: 'run', sharedRun: decodePayload(work[1]) };
-  if (work[0] === 'quiz') return { kind: 'quiz', choices: work[1] };
-  return { kind: 'puzzle', answers: { winners: [...new Set(work[1])].sort((a, b) => a - b), lastSafeIndex: work[2] } };
+  switch (work[0]) {
+    case 'run': {
+      const [kind, payload] = work;
+      return { kind, sharedRun: decodePayload(payload) };
+    }
+    case 'quiz': {
+      const [kind, choices] = work;
+      return { kind, choices };
+    }
+    case 'puzzle': {
+      const [kind, winners, lastSafeIndex] = work;
+      return { kind, answers: { winners: [...new Set(winners)].sort((a, b) => a - b), lastSafeIndex } };
+    }
+  }
 }

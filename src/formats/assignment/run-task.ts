@@ -7,7 +7,7 @@ import { writeScenario } from '../scenario/file/writer.ts';
 import type { ScenarioExpectation, ScenarioStep } from '../scenario/types.ts';
 import type { RunAssignment } from './types.ts';
 
-/** The note also keeps the last opening step from being taken for an end marker. */
+/** The note of the last opening step. Without a note, `isEndMarker` could match that step, which would drop it. */
 const START_NOTE = 'The task starts here.';
 
 export interface RunTaskFields extends Pick<RunAssignment, 'title' | 'instructions'> {
@@ -20,7 +20,7 @@ export interface RunTaskFields extends Pick<RunAssignment, 'title' | 'instructio
 /** Returns the text of `task.json`, for `readAssignment`. */
 export function writeRunTask({ title, instructions, run, start, expect }: RunTaskFields): string {
   const commands = run.commands.filter(
-    ({ at, eventsAtTime }) => (at - start.at || eventsAtTime - start.eventsAtTime) < 0,
+    ({ at, eventsAtTime }) => at < start.at || (at === start.at && eventsAtTime < start.eventsAtTime),
   );
   const scenario = recordScenario({ run: { ...run, commands }, end: start, title });
   const steps = start.at === 0 && commands.length === 0 ? [] : withStartNote(scenario.steps);

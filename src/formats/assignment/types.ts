@@ -21,6 +21,7 @@ export interface RunAssignment extends AssignmentHeader {
 export interface PuzzleAssignment extends AssignmentHeader {
   readonly kind: 'puzzle';
   readonly puzzle: LogPuzzle;
+  /** The answer key. */
   readonly key: PuzzleAnswers;
 }
 

@@ -1,4 +1,7 @@
-/** Parses one EDN map. Its brackets must already be known to match: the library doesn't check them. */
+/**
+ * Parses one map in EDN, the Clojure notation of Jepsen's histories. Its brackets must already be known to match,
+ * because the `edn-data` library doesn't check them.
+ */
 import { parseEDNString } from 'edn-data';
 import type { EDNVal } from 'edn-data/dist/types.js';
 import { type FieldValue, RecordFields, NESTED_OBJECT } from './fields.ts';

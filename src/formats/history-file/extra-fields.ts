@@ -36,7 +36,7 @@ export class ExtraFieldChecker {
   /** Fields that appear next to "result" or "return" somewhere in the file, and so cannot be aliases for them. */
   readonly #seenBeside: Record<MissingField, Set<string>> = { result: new Set(), return: new Set() };
   /** For each possible alias of "result" or "return", the first record in which it appears. */
-  readonly #suspects: Record<MissingField, Map<string, RecordFields>> = { result: new Map(), return: new Map() };
+  readonly #possibleAliases: Record<MissingField, Map<string, RecordFields>> = { result: new Map(), return: new Map() };
 
   constructor(warn: WarningHandler) {
     this.#warn = warn;
@@ -58,7 +58,7 @@ export class ExtraFieldChecker {
   /** Call this after the last record. */
   finish(): void {
     for (const missingField of ['return', 'result'] as const) {
-      for (const [name, fields] of this.#suspects[missingField]) {
+      for (const [name, fields] of this.#possibleAliases[missingField]) {
         if (!this.#seenBeside[missingField].has(name)) throw misnamedFieldError(fields, name, missingField);
       }
     }
@@ -69,7 +69,7 @@ export class ExtraFieldChecker {
     else if (isPlaceholder(fieldValue) || fieldValue === 0 || reportsFailure || name === 'timeout') return;
     else if (RETURN_NAME.test(name) || closestMatch(name, ['return'])) throw misnamedFieldError(fields, name, 'return');
     else if (!HISTORY_FIELDS.includes(name) && isScalar(fieldValue) && isNumeral(String(fieldValue)))
-      this.#suspect('return', name, fields);
+      this.#recordPossibleAlias('return', name, fields);
   }
 
   #checkResult(
@@ -88,11 +88,11 @@ export class ExtraFieldChecker {
     const mayHoldResult = isPlaceholder(fieldValue) ? isMissing && op === 'get' : result == null || result === '';
     if (mayHoldResult && (RESULT_NAME.test(name) || closestMatch(name, ['result'])))
       throw misnamedFieldError(fields, name, 'result');
-    if (isMissing && !HISTORY_FIELDS.includes(name)) this.#suspect('result', name, fields);
+    if (isMissing && !HISTORY_FIELDS.includes(name)) this.#recordPossibleAlias('result', name, fields);
   }
 
-  #suspect(missingField: MissingField, name: string, fields: RecordFields): void {
-    if (!this.#suspects[missingField].has(name)) this.#suspects[missingField].set(name, fields);
+  #recordPossibleAlias(missingField: MissingField, name: string, fields: RecordFields): void {
+    if (!this.#possibleAliases[missingField].has(name)) this.#possibleAliases[missingField].set(name, fields);
   }
 }
 
@@ -125,7 +125,10 @@ function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: str
   }
 }
 
-/** Returns whether the field says that the request did not succeed. Throws if the field contradicts the rest of the record. */
+/**
+ * Returns whether the field says that the request did not succeed. Throws if the field contradicts the rest of the
+ * record.
+ */
 function checkOutcome(
   fields: RecordFields,
   action: RegisterAction,

@@ -1,7 +1,7 @@
 /** Parses the hash of a URL. An invalid link gives an `unreadable` result instead of an exception. */
 import { NewerLinkError, InvalidLinkError } from './payload/errors.ts';
 import { parseReadableLink } from './readable/reader.ts';
-import { LINK_VERSION, unwrapPayload } from './payload/envelope.ts';
+import { LINK_VERSION, unwrapPayload, hasNewerVersion } from './payload/envelope.ts';
 import { cleanUpHash } from './cleanup.ts';
 import { PLAN_SECTION_PREFIX } from './page-paths.ts';
 import type { ParsedLink } from './types.ts';
@@ -26,9 +26,8 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
   // These pages read their own section, which is case-sensitive.
   const [, page, section] = /^(assignment|submission)\/(.+)/i.exec(text) ?? [];
   if (page && section) return { kind: 'page', page: page.toLowerCase() as 'assignment' | 'submission', section };
-  const version = text.charAt(0);
-  if (version === LINK_VERSION) return readRun(text.slice(1));
-  return /[2-9]/.test(version)
+  if (text.startsWith(LINK_VERSION)) return readRun(text.slice(LINK_VERSION.length));
+  return hasNewerVersion(text)
     ? { problem: linkMessages.needsNewerVersion(linkMessages.unknownFormat) }
     : parseReadableLink(text);
 }

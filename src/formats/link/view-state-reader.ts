@@ -36,6 +36,7 @@ export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReade
     allowedValuesText: `a server number from 1 to ${MAX_SERVER_ID}, such as 2`,
     read(text) {
       const number = text.replace(/^S/i, '');
+      // The pattern matches 1 to 51, which is `MAX_SERVER_ID`.
       return /^([1-9]|[1-4]\d|5[01])$/.test(number) ? Number(number) : undefined;
     },
   },

@@ -10,6 +10,7 @@ export interface Plan {
 
 export type PlanItem = TrimmableItem | QuizQuestionItem | OwnQuestionItem;
 
+/** An item with steps, some of which the instructor may skip. */
 export type TrimmableItem = { readonly skippedSteps?: readonly string[] } &
   /** A built-in lesson or scenario. */
   (

@@ -1,4 +1,9 @@
-/** The JSON messages between the relay and its clients. Each receiver validates what it gets with these schemas. */
+/**
+ * The JSON messages between the relay and its clients. Each receiver validates what it gets with these schemas.
+ *
+ * The relay passes slides from the instructor's browser to the students' phones, and answers back. A room is one poll.
+ * `types.ts` describes the fields of a broadcast and of an answer.
+ */
 import * as v from 'valibot';
 
 /** A page that was cached before an incompatible change of these messages is told to update. */
@@ -17,6 +22,7 @@ const wholeNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const id = v.pipe(v.string(), v.regex(/^[\w-]{16,64}$/));
 const code = v.pipe(v.string(), v.regex(/^\d{6}$/));
 const round = text(200);
+/** The position of one of at most 26 options. */
 const option = v.pipe(wholeNumber, v.maxValue(25));
 
 const answer = { round, option, version: wholeNumber, age: wholeNumber };
@@ -34,10 +40,13 @@ const ping = v.object({ type: v.literal('ping') });
 export const FromInstructor = v.variant('type', [
   v.object({
     type: v.literal('host'),
+    /** The instructor key, which is needed to start a poll. */
     key: text(1000),
+    /** The room's id is derived from this secret. */
     secret: id,
     /** The code that the poll had before. */
     code: v.optional(code),
+    /** Identifies the browser tab that hosts the poll. */
     tab: id,
     /** A tab that is only reconnecting never takes the poll from another tab, and never reopens an ended poll. */
     isReconnecting: v.boolean(),
@@ -57,6 +66,7 @@ export const ToInstructor = v.variant('type', [
 ]);
 
 export const FromStudent = v.variant('type', [
+  /** The participant's id is derived from `secret`. */
   v.object({ type: v.literal('join'), code: text(20), room: v.optional(id), secret: id }),
   v.object({ type: v.literal('answer'), ...answer }),
   ping,

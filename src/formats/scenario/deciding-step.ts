@@ -1,7 +1,12 @@
-/** Says which step decides a question in links and exported scenarios, which don't keep the labels of steps. */
+/**
+ * Says which step reveals a question's answer in links and exported scenarios, which don't keep the labels of steps.
+ */
 import type { ScenarioQuestion } from './types.ts';
 
-/** In a story, the `until` of a question that its own step decides. No label can have this form. */
+/**
+ * A question's `until` is the label of the step that reveals its answer. This value stands for the question's own step.
+ * No label can have this form.
+ */
 export const OWN_STEP = '(this step)';
 
 /** A question that plays until a later labeled step plays until the end instead. */

@@ -30,7 +30,6 @@ export function readTraceHeader(line: string): ParseResult<{ header: TraceHeader
 /** Replays the run of a trace up to the end of the trace. */
 export function replayTrace({ run, end }: { readonly run: Run; readonly end: Moment }): History {
   const history = createHistory(run);
-  // The callback says that there is no time budget to run out of.
   advanceToMoment(history, end);
   return history;
 }

@@ -8,16 +8,18 @@ import type { TraceHeader, TraceLine } from './types.ts';
 import { toReleasedRun } from '../released-run.ts';
 import { releasedReason } from './released-rejections.ts';
 
+/** The line of event 0, after the header and the initial state. */
+const FIRST_EVENT_LINE = 2;
+
 /**
  * Yields the JSON lines, without newlines, starting at line `from`. Line 0 is the header, line 1 is the initial state,
  * and each later line is an event.
  */
 export function* traceLines(history: History, from = 0): Generator<string> {
   if (from <= 0) yield JSON.stringify({ ...headerOf(history), run: toReleasedRun(history.end.run) });
-  const firstEventLine = Math.max(from, 2);
-  // Replay in a separate copy of the world, so that the history's current position doesn't move. Event 0 is on line 2,
-  // so subtracting 3 gives the id of the event just before the first one to write.
-  const world = worldAt(history, momentAfter(history, firstEventLine - 3));
+  const firstEventId = Math.max(from - FIRST_EVENT_LINE, 0);
+  // Replay in a separate copy of the world, so that the history's current position doesn't move.
+  const world = worldAt(history, momentAfter(history, firstEventId - 1));
   if (from <= 1) yield JSON.stringify(initialStateLine(world));
   while (world.events < history.end.events) {
     const before = serverStatesOf(world);
@@ -36,7 +38,7 @@ export interface TraceSlice {
 
 /**
  * Returns whole lines, starting at line `from`, until they reach `limit` characters. The last line may exceed the
- * limit. A trace has two more lines than events: the header and the initial state.
+ * limit.
  */
 export function traceSlice(history: History, from: number, limit: number): TraceSlice {
   let lines = '';
@@ -46,7 +48,7 @@ export function traceSlice(history: History, from: number, limit: number): Trace
     nextLine++;
     if (lines.length >= limit) break;
   }
-  return { lines, next: nextLine < history.end.events + 2 ? nextLine : null };
+  return { lines, next: nextLine < history.end.events + FIRST_EVENT_LINE ? nextLine : null };
 }
 
 function headerOf(history: History): TraceHeader {

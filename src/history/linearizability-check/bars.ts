@@ -11,7 +11,7 @@ import { countWhile } from '../../sim/util/binary-search.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
 import { checkLinearizability, checkTimeRange, updateLinearization } from './verdict.ts';
-import { endedOperations, isWrite } from '../../sim/linearization/checker-calls.ts';
+import { finishedOperationsOf, isWrite } from '../../sim/linearization/checker-calls.ts';
 import { toOperationBar } from './operation-bar.ts';
 import { type LinearizedCall, countLinearizedBefore } from '../../sim/linearization/record.ts';
 import type { OperationBar, LinearizationTail, CheckedTimeRange } from '../client-verdict.ts';
@@ -34,7 +34,7 @@ export function operationBarsIn(
   clients: readonly number[],
 ): OperationBar[] | null {
   const { world } = history;
-  const closedOperations = endedOperations(world, ({ returnedAt }) => returnedAt < from);
+  const closedOperations = finishedOperationsOf(world, ({ returnedAt }) => returnedAt < from);
   const allOperations = [...closedOperations, ...world.clients.pendingOperations].filter(
     ({ invokedAt }) => invokedAt <= to,
   );

@@ -1,4 +1,8 @@
-/** The rules for PreVote, CheckQuorum, leader stickiness and leadership transfer. */
+/**
+ * The rules for PreVote, CheckQuorum, leader stickiness and leadership transfer.
+ *
+ * Each rule has a name, its sources, a statement, and optionally a note on how the simulator implements it.
+ */
 import { defineAvailabilityRule, type RuleEntry } from './define.ts';
 
 export const AVAILABILITY_RULES = {

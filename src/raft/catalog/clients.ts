@@ -1,4 +1,8 @@
-/** The rules for client interaction: sessions, ReadIndex and leases. */
+/**
+ * The rules for client interaction: sessions, ReadIndex and leases.
+ *
+ * Each rule has a name, its sources, a statement, and optionally a note on how the simulator implements it.
+ */
 import { defineClientRule, type RuleEntry } from './define.ts';
 
 export const CLIENT_RULES = {

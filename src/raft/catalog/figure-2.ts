@@ -1,4 +1,8 @@
-/** The rules of basic Raft (Figure 2), grouped by topic. */
+/**
+ * The rules of basic Raft (Figure 2), grouped by topic.
+ *
+ * Each rule has a name, its sources, a statement, and optionally a note on how the simulator implements it.
+ */
 import {
   defineAppendEntriesRule,
   defineServerRule,

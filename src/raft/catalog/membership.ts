@@ -1,4 +1,8 @@
-/** The rules for membership changes: single-server changes, joint consensus and learners. */
+/**
+ * The rules for membership changes: single-server changes, joint consensus and learners.
+ *
+ * Each rule has a name, its sources, a statement, and optionally a note on how the simulator implements it.
+ */
 import { defineMembershipRule, type RuleEntry } from './define.ts';
 
 export const MEMBERSHIP_RULES = {

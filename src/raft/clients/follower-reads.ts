@@ -1,4 +1,4 @@
-/** Follower reads (RI-5, diss. §6.4): a follower gets a readIndex from the leader, then serves the read itself. */
+/** Follower reads (rule RI-5, diss. §6.4): a follower gets a readIndex from the leader, then serves the read itself. */
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { readIndexRequest, type ReadIndexRequest, type ReadIndexResponse } from '../core/messages.ts';
 import { reportRejected, reportTookEffect } from '../core/reports.ts';

@@ -15,7 +15,7 @@ import { replicateToAll } from '../replication/leader.ts';
 import { redirectClient } from './requests.ts';
 
 export const READ_INDEX_RULES = {
-  /** RI-1, LL-3: a leader serves reads only once it has committed an entry from its current term. */
+  /** Rules RI-1, LL-3: a leader serves reads only once it has committed an entry from its current term. */
   hasCommittedInCurrentTerm: (currentTerm: Term, committedTerm: Term): boolean => committedTerm === currentTerm,
   /** RI-3: a majority must acknowledge the round. The leader counts itself. */
   isLeadershipConfirmed: (ackCount: number, needed: number): boolean => ackCount >= needed,

@@ -8,8 +8,8 @@ import { beginReadIndex, enqueueRead, hasCommittedInOwnTerm } from './read-index
 import { redirectClient } from './requests.ts';
 
 /**
- * RI-6: in every mode, the read waits until lastApplied reaches `lastSeenIndex`, the highest index that the client has
- * seen.
+ * Rule RI-6: in every mode, the read waits until lastApplied reaches `lastSeenIndex`, the highest index that the client
+ * has seen.
  */
 export function handleRead(context: StepContext, request: RequestId, mode: ReadMode, lastSeenIndex: Index): void {
   const { role, leaderId, lastApplied } = context.server.volatile;

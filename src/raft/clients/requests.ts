@@ -13,7 +13,7 @@ import { countOwnReplica } from '../replication/commitment.ts';
 import { replicate } from '../replication/leader.ts';
 
 export const CLIENT_REQUEST_RULES = {
-  /** LR-1, CL-1: only the leader accepts commands. */
+  /** Rules LR-1, CL-1: only the leader accepts commands. */
   acceptsCommands: (role: RoleName): boolean => role === 'leader',
   /** CL-3: the whole command goes into the log, including its session and its sequence number. */
   commandToLog: (command: Command): Command => command,

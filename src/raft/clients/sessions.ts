@@ -1,8 +1,8 @@
 /**
  * Client sessions, which let a client retry a command without having it executed twice (§8, diss. §6.3). Sessions are
  * part of the state machine, which calls these functions as it applies entries and includes the sessions in its
- * snapshots (CL-6). Checking for duplicates when the leader receives a command is not enough, because the first attempt
- * may be in another server's log.
+ * snapshots (rule CL-6). Checking for duplicates when the leader receives a command is not enough, because the first
+ * attempt may be in another server's log.
  */
 import { type RuleReport, rejectedReport, tookEffectReport } from '../core/reports.ts';
 import type { Command, Index } from '../core/types.ts';

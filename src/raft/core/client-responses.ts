@@ -6,7 +6,7 @@ import { changeRole, emitEffect, type StepContext } from './step-context.ts';
 import { type Answer, type Effect, type Index, NO_WRITE, type PendingRequest, type RequestId } from './types.ts';
 
 export const CLIENT_RESPONSE_RULES = {
-  /** "Respond after entry applied to state machine" (§5.3, LR-2). */
+  /** "Respond after entry applied to state machine" (§5.3, rule LR-2). */
   mayRespond: (index: Index, lastApplied: Index): boolean => index <= lastApplied,
 };
 

@@ -14,7 +14,7 @@ export const votersOf = (options: Options): readonly ServerId[] => options.voter
 /** Whether a configuration takes effect when its entry is applied, as in etcd, instead of when it is appended. */
 export const takesEffectAtApply = (options: Options): boolean => options.configurationAtApply === true;
 
-/** EL-3: a strict majority of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
+/** Rule EL-3: a strict majority of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
 export const majorityOf = (voters: { readonly length: number }): number => Math.floor(voters.length / 2) + 1;
 
 /**

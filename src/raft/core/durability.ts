@@ -1,7 +1,12 @@
 /**
  * Orders disk writes before the messages that depend on them (Figure 2: "updated on stable storage before responding to
- * RPCs"). A server never blocks on its disk: it updates its state in memory, and its messages wait for the write.
- * Writes are numbered and complete in order, so a single number records the disk's progress.
+ * RPCs"). A server never blocks on its disk: it updates its state in memory and emits its messages immediately. Each
+ * `send` effect names the write that it depends on (`after`), and the caller of `step` holds the message until that
+ * write completes.
+ *
+ * Writes are numbered and complete in order, so a single number, `writes.written`, records the disk's progress.
+ * `writes.term` and `writes.log` are the numbers of the writes that contain the current term and vote, and the current
+ * log.
  */
 import { lastIndex, type Log } from './log.ts';
 import type { Message } from './messages.ts';
@@ -22,7 +27,7 @@ import {
 } from './types.ts';
 
 export const DURABILITY_RULES = {
-  /** PS-1, RV-4: a message that contains currentTerm or a vote waits until they are on disk. */
+  /** Rules PS-1, RV-4: a message that contains currentTerm or a vote waits until they are on disk. */
   pendingTermWrite: (writes: Writes): WriteId => (isTermDurable(writes) ? NO_WRITE : writes.term),
   /** PS-3: an acknowledgment of log entries waits until the log is on disk. */
   pendingLogWrite: (writes: Writes): WriteId => (isLogDurable(writes) ? NO_WRITE : writes.log),

@@ -9,7 +9,7 @@ import type { Snapshot } from './log.ts';
 export interface Configuration {
   /** The servers whose votes and replicas count. During joint consensus, these are the voters of C_new. */
   readonly voters: readonly ServerId[];
-  /** JC-1: the voters of C_old during joint consensus. Empty otherwise. */
+  /** Rule JC-1: the voters of C_old during joint consensus. Empty otherwise. */
   readonly outgoing: readonly ServerId[];
   /** LN-1: the servers that receive entries but do not count toward any majority. */
   readonly learners: readonly ServerId[];

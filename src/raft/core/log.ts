@@ -30,7 +30,7 @@ export interface LogBase {
   readonly lastConfig?: Configuration;
 }
 
-/** SN-1: replaces the entries up to and including `index`. */
+/** Rule SN-1: replaces the entries up to and including `index`. */
 export interface Snapshot extends LogBase {
   readonly lastConfig: Configuration;
   /** The serialized state machine as of `index`, including its client sessions. */
@@ -42,9 +42,12 @@ export interface Log {
   /** `entries[i]` has index `base.index + 1 + i`. Only the first `length` entries belong to this log. */
   readonly entries: readonly Entry[];
   readonly length: number;
-  /** Read this through `lastConfigurationEntry`. The name is fixed, because users of the package store their logs. */
+  /**
+   * The last configuration entry. Read it through `lastConfigurationEntry`. The name is fixed, because users of the
+   * package store their logs.
+   */
   readonly change?: Entry | null;
-  /** Read this through `appliedConfigurationIndex`. */
+  /** The index of the last applied configuration entry. Read it through `appliedConfigurationIndex`. */
   readonly applied?: Index;
 }
 

@@ -33,7 +33,7 @@ export interface RequestVoteRequest {
   readonly candidateId: ServerId;
   readonly lastLogIndex: Index;
   readonly lastLogTerm: Term;
-  /** LT-3: set if TimeoutNow started this election, which exempts the request from leader stickiness. */
+  /** Rule LT-3: set if TimeoutNow started this election, which exempts the request from leader stickiness. */
   readonly transfer?: true;
 }
 export interface RequestVoteResponse {

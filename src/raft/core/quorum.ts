@@ -5,7 +5,7 @@ import { activeRules } from './rules.ts';
 import type { Configuration, Index, Options, Server, ServerId } from './types.ts';
 
 export const QUORUM_RULES = {
-  /** EL-3, CM-1: the number of votes or replicas needed is a majority of all voters. */
+  /** Rules EL-3, CM-1: the number of votes or replicas needed is a majority of all voters. */
   quorumSize: (voters: readonly ServerId[]): number => majorityOf(voters),
   /** JC-1: during joint consensus, C_new and C_old each need their own majority. */
   quorumGroups: (configuration: Configuration): QuorumGroups => quorumGroupsIn(configuration),

@@ -35,7 +35,7 @@ export function createPersistentState(currentTerm: Term, votedFor: ServerId, log
 export const initialPersistentState = (): Persistent => createPersistentState(0, NOBODY, emptyLog());
 
 /**
- * PS-4: the volatile state after a start or restart. commitIndex and lastApplied start at 0, or at the end of the
+ * Rule PS-4: the volatile state after a start or restart. commitIndex and lastApplied start at 0, or at the end of the
  * snapshot, whose entries count as committed and applied.
  */
 export const initialVolatileState = (log: Log, writes: Writes): Volatile => ({

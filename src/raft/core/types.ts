@@ -27,7 +27,7 @@ export interface Persistent {
   readonly log: Log;
 }
 
-/** The state that a crash loses (Figure 2, "Volatile state"), including the role (PS-4). */
+/** The state that a crash loses (Figure 2, "Volatile state"), including the role (rule PS-4). */
 export interface Volatile {
   /** The highest index known to be committed. */
   readonly commitIndex: Index;
@@ -57,9 +57,7 @@ export interface Writes {
 export type Role = Follower | PreCandidate | Candidate | Leader;
 export interface Follower {
   readonly name: 'follower';
-  /**
-   * Whether the leader was heard from within the minimum election timeout. Tracked for PreVote and stickiness only.
-   */
+  /** Whether the leader was heard from within the minimum election timeout. Tracked for PreVote and stickiness only. */
   readonly hearsLeader?: boolean;
   /** SN-5: the snapshot that the follower has partly received. */
   readonly receiving?: PartialSnapshot | null;

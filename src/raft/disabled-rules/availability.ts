@@ -1,4 +1,9 @@
-/** The rules for PreVote, CheckQuorum and leader stickiness that can be disabled. */
+/**
+ * The rules for PreVote, CheckQuorum and leader stickiness that can be disabled.
+ *
+ * `rule` is an id from `../catalog`, and `referenceNumber` is only a stable label. `replacement` is the faulty
+ * function.
+ */
 import type { DisabledRule } from './define.ts';
 
 export const DISABLED_AVAILABILITY_RULES = {

@@ -1,4 +1,9 @@
-/** Disabling one of these rules preserves all five safety properties, but gives a client a wrong result. */
+/**
+ * Disabling one of these rules preserves all five safety properties, but gives a client a wrong result.
+ *
+ * `rule` is an id from `../catalog`, and `referenceNumber` is only a stable label. `replacement` is the faulty
+ * function.
+ */
 import type { DisabledRule } from './define.ts';
 
 export const DISABLED_CLIENT_RULES = {

@@ -1,4 +1,9 @@
-/** The rules of Figure 2 that can be disabled, in the order of its boxes. Each key names the resulting bug. */
+/**
+ * The rules of Figure 2 that can be disabled, in the order of its boxes. Each key names the resulting bug.
+ *
+ * `rule` is an id from `../catalog`, and `referenceNumber` is only a stable label. `replacement` is the faulty
+ * function.
+ */
 import { lastIndex, termAt } from '../core/log.ts';
 import { createPersistentState } from '../core/state.ts';
 import { NO_INDEX, NOBODY } from '../core/types.ts';

@@ -1,4 +1,9 @@
-/** The rules for membership changes that can be disabled. Each key names the resulting bug. */
+/**
+ * The rules for membership changes that can be disabled. Each key names the resulting bug.
+ *
+ * `rule` is an id from `../catalog`, and `referenceNumber` is only a stable label. `replacement` is the faulty
+ * function.
+ */
 import { union } from '../core/configuration.ts';
 import type { DisabledRule } from './define.ts';
 

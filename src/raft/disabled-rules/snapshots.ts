@@ -1,4 +1,9 @@
-/** The rules for snapshots that can be disabled. Each key names the resulting bug. */
+/**
+ * The rules for snapshots that can be disabled. Each key names the resulting bug.
+ *
+ * `rule` is an id from `../catalog`, and `referenceNumber` is only a stable label. `replacement` is the faulty
+ * function.
+ */
 import { termAt } from '../core/log.ts';
 import type { DisabledRule } from './define.ts';
 

@@ -18,7 +18,7 @@ import { becomeLeader } from './new-leader.ts';
 import * as report from './reports.ts';
 
 export const CANDIDATE_RULES = {
-  /** "Increment currentTerm" (EL-1). */
+  /** "Increment currentTerm" (rule EL-1). */
   electionTerm: (currentTerm: Term): Term => currentTerm + 1,
   /** PS-2: a candidate counts its own vote only once the vote is on disk. */
   mayCountOwnVote: (writes: Writes): boolean => isTermDurable(writes),

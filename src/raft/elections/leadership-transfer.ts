@@ -13,7 +13,7 @@ import { canCampaign } from '../roles/election-timer.ts';
 import { startElection } from './candidate.ts';
 
 export const TRANSFER_RULES = {
-  /** LT-1: a leader accepts commands only while no transfer is in progress. */
+  /** Rule LT-1: a leader accepts commands only while no transfer is in progress. */
   acceptsCommands: (transferee: ServerId): boolean => transferee === NOBODY,
   /** LT-3: only a follower starts an election on TimeoutNow. */
   obeysTimeoutNow: (role: RoleName): boolean => role === 'follower',

@@ -13,7 +13,7 @@ import { sendHeartbeats } from '../replication/leader.ts';
 import * as report from './reports.ts';
 
 export const NEW_LEADER_RULES = {
-  /** nextIndex is "initialized to leader last log index + 1" (EL-5). */
+  /** nextIndex is "initialized to leader last log index + 1" (rule EL-5). */
   initialNextIndex: (lastLogIndex: Index): Index => lastLogIndex + 1,
   /** matchIndex is "initialized to 0" (EL-5). */
   initialMatchIndex: (_lastLogIndex: Index): Index => 0,
@@ -35,8 +35,11 @@ export function becomeLeader(context: StepContext): void {
   const members = union(membersOf(server, options), [id]);
   const nextIndex = perServerArray(members, rules.initialNextIndex(lastLogIndex));
   const matchIndex = perServerArray(members, rules.initialMatchIndex(lastLogIndex));
+  // `sentIndex` is not in Figure 2. It is the highest index sent to each follower, which keeps a reply from triggering
+  // a resend of entries that are still in flight.
   const sentIndex = perServerArray(members, NO_INDEX);
-  // The old entries are normally durable, because RequestVote waited for a later write and writes complete in order.
+  // The leader counts toward a majority through its own slot of matchIndex, which says how much of its log is on disk.
+  // The old entries are normally on disk, because RequestVote waited for a later write and writes complete in order.
   const durableIndex = isLogDurable(server.volatile.writes) ? lastLogIndex : NO_INDEX;
   matchIndex[id] = activeRules(COMMIT_RULES, options).ownMatchIndex(
     durableIndex,

@@ -21,7 +21,7 @@ import { passesElectionRestriction, REQUEST_VOTE_RULES } from './voter.ts';
 import * as report from './reports.ts';
 
 export const PRE_VOTE_RULES = {
-  /** PV-3: a granted pre-vote carries the proposed term, not the voter's currentTerm. */
+  /** Rule PV-3: a granted pre-vote carries the proposed term, not the voter's currentTerm. */
   termOfGrantedPreVote: (proposedTerm: Term, _currentTerm: Term): Term => proposedTerm,
   /** PV-4: a pre-vote is not a vote, so it never resets the election timer. */
   resetsElectionTimer: (_isGranted: boolean): boolean => false,
@@ -46,9 +46,7 @@ export function startPreVote(context: StepContext): void {
   countPreVote(context, preCandidate, id, true);
 }
 
-/**
- * PV-2: decides like RequestVote, but also denies if the server has recently heard from a leader. No state changes.
- */
+/** PV-2: decides like RequestVote, but also denies if the server has recently heard from a leader. No state changes. */
 export function handlePreVoteRequest(context: StepContext, from: ServerId, request: PreVoteRequest): void {
   const rules = activeRules(PRE_VOTE_RULES, context.options);
   const isGranted = wouldVote(context, request);

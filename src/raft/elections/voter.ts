@@ -1,6 +1,6 @@
 /**
- * The receiver of RequestVote (Figure 2, §5.2, §5.4.1). It never checks the configuration (RV-6, MC-11). Even a learner
- * votes (LN-2), because it may have been promoted without knowing it.
+ * The receiver of RequestVote (Figure 2, §5.2, §5.4.1). It never checks the configuration (rules RV-6, MC-11). Even a
+ * learner votes (LN-2), because it may have been promoted without knowing it.
  */
 import { changeTermAndVote, sendAfterTermWrite, sendAfterVoteWrite } from '../core/durability.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';

@@ -14,7 +14,7 @@ import { sendAppendEntries } from '../replication/leader.ts';
 import { snapshotTransferTo, withoutSnapshotTransfersTo } from '../replication/snapshot-chunks.ts';
 
 export const CATCH_UP_RULES = {
-  /** MC-7: a new server catches up before it becomes a voter. */
+  /** Rule MC-7: a new server catches up before it becomes a voter. */
   mustCatchUp: (): boolean => true,
   /** MC-7: a server's progress gives the round more time only if that server had not finished the round. */
   progressExtendsRound: (wasLagging: boolean): boolean => wasLagging,
@@ -23,7 +23,10 @@ export const CATCH_UP_RULES = {
 const FIRST_ROUND = 1;
 const MAX_ROUNDS = 10;
 
-/** Whether the new servers have caught up. The change may still have to wait for a commit (MC-4, MC-5). */
+/**
+ * Whether the new servers have caught up, which the released field `isLevel` records. The change may still have to wait
+ * for a commit (MC-4, MC-5).
+ */
 export const hasCompletedCatchUp = (leader: Leader): boolean => leaderExtrasOf(leader).catchUp?.isLevel === true;
 
 /** MC-7: whether these servers have caught up. If they have not, starts or continues the catch-up. */
@@ -119,9 +122,7 @@ function progressOf(leader: Leader, servers: readonly ServerId[]): readonly numb
   return progress;
 }
 
-/**
- * Resets the leader's progress for new servers. A former member may have lost its data since it was removed (PS-6).
- */
+/** Resets the leader's progress for new servers. A former member may have lost its data since it was removed (PS-6). */
 export function withNewServers(leader: Leader, newServers: readonly ServerId[], lastLogIndex: Index): Leader {
   if (newServers.length === 0) return leader;
   const updatedLeader = withProgress(leader, {

@@ -36,7 +36,9 @@ import { stepDown } from '../roles/terms.ts';
 import { haveCaughtUp, withNewServers } from './catch-up.ts';
 
 export const MEMBERSHIP_CHANGE_RULES = {
-  /** MC-1: adding or removing one voter keeps all majorities overlapping. A larger change needs joint consensus. */
+  /**
+   * Rule MC-1: adding or removing one voter keeps all majorities overlapping. A larger change needs joint consensus.
+   */
   needsJointConsensus: (oldVoters: readonly ServerId[], newVoters: readonly ServerId[]): boolean =>
     countDifferences(oldVoters, newVoters) > 1,
   /** MC-4, JC-4: a leader appends a configuration entry only once the previous one is committed. */
@@ -177,7 +179,9 @@ function reportChangeBlocker(context: StepContext): void {
   if (rule === 'MC-5') reportRejected(context, 'MC-5', { currentTerm: persistent.currentTerm, commitIndex });
 }
 
-/** The entry that must be committed to lift a blocker: the latest configuration entry, or one from the leader's term. */
+/**
+ * The entry that must be committed to lift a blocker: the latest configuration entry, or one from the leader's term.
+ */
 export function awaitedEntryOf(blocker: ChangeBlocker): 'configuration' | 'ownTerm' | null {
   if (blocker === 'LT-1') return null;
   return blocker === 'MC-4' ? 'configuration' : 'ownTerm';

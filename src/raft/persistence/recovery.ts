@@ -1,4 +1,4 @@
-/** Starts a server, for the first time or after a crash (§5.1, PS-4). */
+/** Starts a server, for the first time or after a crash (§5.1, rule PS-4). */
 import { takesEffectAtApply } from '../core/configuration.ts';
 import { appliedConfigurationIndex, lastIndex, newServerLog, snapshotOf } from '../core/log.ts';
 import { reporterOf } from '../core/reports.ts';

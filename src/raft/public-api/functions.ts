@@ -22,7 +22,7 @@ export function step(server: core.Server, input: Input, options: Options, clock?
 
 /**
  * Returns the options for basic Raft on servers 1 to `n`, with no-op entries and fast log backtracking. All other
- * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum (CQ-4).
+ * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum (rule CQ-4).
  */
 export function defaultOptions(n: number): Options {
   const { ruleOverrides: _, ...options } = defaultCoreOptions(n);

@@ -10,7 +10,7 @@ export type TimerKind = 'election' | 'heartbeat' | 'silence';
 export type Input =
   | Exclude<core.Input, { type: 'timeout' | 'read' }>
   | { readonly type: 'timeout'; readonly timer: TimerKind }
-  /** `way` is the read mode, and `seen` is the highest index that the client has seen (RI-6). */
+  /** `way` is the read mode, and `seen` is the highest index that the client has seen (rule RI-6). */
   | {
       readonly type: 'read';
       readonly request: core.RequestId;

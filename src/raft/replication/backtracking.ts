@@ -5,7 +5,7 @@ import { activeRules } from '../core/rules.ts';
 import { type Index, NO_INDEX, NO_TERM, type Options, type Term } from '../core/types.ts';
 
 export const BACKTRACKING_RULES = {
-  /** LR-5: a rejection is stale if its request was sent before nextIndex last changed. */
+  /** Rule LR-5: a rejection is stale if its request was sent before nextIndex last changed. */
   isStaleRejection: (prevLogIndex: Index, nextIndex: Index): boolean => prevLogIndex !== nextIndex - 1,
   /**
    * "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (§5.3, LR-5). With a conflict

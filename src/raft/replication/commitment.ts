@@ -21,7 +21,7 @@ import { syncElectionTimer } from '../roles/election-timer.ts';
 import * as report from './reports.ts';
 
 export const COMMIT_RULES = {
-  /** CM-1: "log[N].term == currentTerm". A majority of replicas doesn't protect an older entry (Figure 8). */
+  /** Rule CM-1: "log[N].term == currentTerm". A majority of replicas doesn't protect an older entry (Figure 8). */
   isFromCurrentTerm: (log: Log, index: Index, currentTerm: Term, _commitIndex: Index): boolean =>
     termAt(log, index) === currentTerm,
   /** PS-3: the leader counts its own replica only up to the last index on its disk. */

@@ -19,7 +19,7 @@ import * as report from './reports.ts';
 
 /** The numbers are those of "Receiver implementation" in Figure 2. */
 export const APPEND_ENTRIES_RULES = {
-  /** 1. "Reply false if term < currentTerm" (§5.1, AE-1). */
+  /** 1. "Reply false if term < currentTerm" (§5.1, rule AE-1). */
   isStaleRequest: (term: Term, currentTerm: Term): boolean => term < currentTerm,
 
   /**
@@ -54,7 +54,11 @@ export const APPEND_ENTRIES_RULES = {
   newCommitIndex: (commitIndex: Index, leaderCommit: Index, lastNewIndex: Index, _lastLogIndex: Index): Index =>
     Math.max(commitIndex, Math.min(leaderCommit, lastNewIndex)),
 
-  /** Candidates: "If AppendEntries RPC received from new leader: convert to follower" (§5.2, RO-2, PV-5). */
+  /**
+   * Candidates: "If AppendEntries RPC received from new leader: convert to follower" (§5.2, RO-2, PV-5). A leader that
+   * saw a higher term has already stepped down in `updateTerm`, so only a disabled rule lets a leader get here. It
+   * remains leader, so that the user can see both leaders.
+   */
   convertsToFollower: (role: RoleName): boolean => role !== 'leader',
 
   /** Followers: AppendEntries from the current leader resets the election timer, even after a log mismatch (§5.2). */
@@ -90,8 +94,7 @@ export function handleAppendEntriesRequest(context: StepContext, from: ServerId,
 
 /**
  * RO-2, LR-7: makes the server a follower of the sender, because only followers accept entries. Returns false if the
- * server is itself the leader of that term, which only a disabled rule can cause. It then remains leader, so that the
- * user can see both leaders.
+ * server is itself the leader of that term, which only a disabled rule can cause.
  */
 export function followLeader(context: StepContext, request: Pick<AppendEntriesRequest, 'term' | 'leaderId'>): boolean {
   const { role } = context.server.volatile;

@@ -18,7 +18,7 @@ import {
 } from '../core/types.ts';
 
 export const LEASE_RULES = {
-  /** LL-2: a lease is safe only with leader stickiness. */
+  /** Rule LL-2: a lease is safe only with leader stickiness. */
   mayUseLease: (hasStickiness: boolean): boolean => hasStickiness,
 };
 

@@ -1,4 +1,9 @@
-/** The leader's side of log replication (Figure 2, §5.3): sending AppendEntries and handling the replies. */
+/**
+ * The leader's side of log replication (Figure 2, §5.3): sending AppendEntries and handling the replies.
+ *
+ * Besides nextIndex and matchIndex, a leader keeps `sentIndex`: for each follower, the index up to which it last sent
+ * the log, acknowledged or not.
+ */
 import { isReplicationTarget, replicationTargetsOf } from '../core/configuration.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { entriesFrom, lastIndex, termAt } from '../core/log.ts';
@@ -18,7 +23,7 @@ import { isUpToDate, sendTimeoutNowIfTarget } from './timeout-now.ts';
 import * as report from './reports.ts';
 
 export const REPLICATION_RULES = {
-  /** SN-3: a follower needs the snapshot if the entry at its nextIndex has been compacted. */
+  /** Rule SN-3: a follower needs the snapshot if the entry at its nextIndex has been compacted. */
   needsSnapshot: (nextIndex: Index, lastIncludedIndex: Index): boolean => nextIndex <= lastIncludedIndex,
   /** TM-3: a reply from an earlier term is ignored. */
   isStaleResponse: (term: Term, currentTerm: Term): boolean => term < currentTerm,

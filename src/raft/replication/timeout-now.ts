@@ -10,7 +10,7 @@ import type { Index, ServerId } from '../core/types.ts';
 import { giveUpLease } from './heartbeat-rounds.ts';
 
 export const TIMEOUT_NOW_RULES = {
-  /** LT-2: the target must have the leader's whole log, so that it can win the election. */
+  /** Rule LT-2: the target must have the leader's whole log, so that it can win the election. */
   isUpToDate: (matchIndex: Index, lastLogIndex: Index): boolean => matchIndex === lastLogIndex,
 };
 

@@ -11,7 +11,7 @@ import type { Leader, ServerId } from '../core/types.ts';
 import { stepDown } from './terms.ts';
 
 export const CHECK_QUORUM_RULES = {
-  /** CQ-1: a majority must have replied since the last check. The leader counts itself if it is a voter. */
+  /** Rule CQ-1: a majority must have replied since the last check. The leader counts itself if it is a voter. */
   hasHeardFromMajority: (replyCount: number, needed: number): boolean => replyCount >= needed,
 };
 

@@ -1,4 +1,4 @@
-/** The election timer. It runs only on servers that may start an election (LN-1, MC-13). */
+/** The election timer. It runs only on servers that may start an election (rules LN-1, MC-13). */
 import {
   configurationAt,
   configurationOf,

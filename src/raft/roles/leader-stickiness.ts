@@ -11,7 +11,7 @@ import { CLEAR_MIN_ELECTION_TIMER, SET_MIN_ELECTION_TIMER } from '../core/timers
 import type { Server } from '../core/types.ts';
 
 export const STICKINESS_RULES = {
-  /** CQ-3: a server may ignore any vote request, except one that a leadership transfer caused (LT-3). */
+  /** Rule CQ-3: a server may ignore any vote request, except one that a leadership transfer caused (LT-3). */
   mayIgnoreRequest: (isTransfer: boolean): boolean => !isTransfer,
 };
 

@@ -1,4 +1,4 @@
-/** Terms (§5.1): the logical clock that every message carries, including rejections (TM-2). */
+/** Terms (§5.1): the logical clock that every message carries, including rejections (rule TM-2). */
 import { respondUnknown } from '../core/client-responses.ts';
 import { changeTermAndVote } from '../core/durability.ts';
 import type { Message } from '../core/messages.ts';
@@ -11,6 +11,7 @@ import { NOBODY, type RoleName, type ServerId, type Term } from '../core/types.t
 import { resetElectionTimer } from './election-timer.ts';
 import { clearLeaderContact, honorLease } from './leader-stickiness.ts';
 
+/** The parameters that start with an underscore matter only if a rule is disabled or replaced. */
 export const TERM_RULES = {
   /** "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (TM-1). */
   adoptsTerm: (message: Message, currentTerm: Term, _role: RoleName): boolean => message.term > currentTerm,
@@ -50,6 +51,8 @@ export function becomeFollowerInTerm(context: StepContext, term: Term): void {
   const { currentTerm, votedFor } = context.server.persistent;
   const clearsVote = rules.clearsVote(term, currentTerm) && votedFor !== NOBODY;
   if (clearsVote) reportVoteCleared(context);
+  // With the correct rules, `term` is never below currentTerm, and only a higher term clears the vote. So the second
+  // condition and `Math.max` matter only if a rule is disabled or replaced.
   if (term > currentTerm || clearsVote)
     changeTermAndVote(context, Math.max(term, currentTerm), clearsVote ? NOBODY : votedFor);
   if (term > currentTerm) forgetLeader(context);

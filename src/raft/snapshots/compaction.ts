@@ -8,7 +8,7 @@ import type { StepContext } from '../core/step-context.ts';
 import type { Index } from '../core/types.ts';
 
 export const COMPACTION_RULES = {
-  /** SN-1: a snapshot may replace only applied entries. */
+  /** Rule SN-1: a snapshot may replace only applied entries. */
   mayCompact: (index: Index, lastApplied: Index): boolean => index <= lastApplied,
 };
 

@@ -12,7 +12,7 @@ import { APPEND_ENTRIES_RULES, followLeader } from '../replication/follower.ts';
 import { canCampaign, resetElectionTimer, syncElectionTimer } from '../roles/election-timer.ts';
 
 export const INSTALL_SNAPSHOT_RULES = {
-  /** SN-6: a follower needs a snapshot only if it extends past the follower's commitIndex. */
+  /** Rule SN-6: a follower needs a snapshot only if it extends past the follower's commitIndex. */
   extendsPastCommitIndex: (lastIncludedIndex: Index, commitIndex: Index): boolean => lastIncludedIndex > commitIndex,
   /** SN-7: if the log contains the snapshot's last included entry, the follower keeps the entries that follow it. */
   containsLastIncludedEntry: (log: Log, lastIncludedIndex: Index, lastIncludedTerm: Term): boolean =>

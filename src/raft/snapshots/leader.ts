@@ -7,8 +7,8 @@ import { acceptResponse, recordMatch } from '../replication/leader.ts';
 import { sendSnapshotChunk, snapshotTransferTo, withSnapshotTransfer } from '../replication/snapshot-chunks.ts';
 
 /**
- * SN-5: sends the next chunk once the previous one is acknowledged, and resumes AppendEntries after the last (LR-4). If
- * a follower has lost chunks in a crash, its `received` count makes the leader resend from that offset.
+ * Rule SN-5: sends the next chunk once the previous one is acknowledged, and resumes AppendEntries after the last
+ * (LR-4). If a follower has lost chunks in a crash, its `received` count makes the leader resend from that offset.
  */
 export function handleInstallSnapshotResponse(
   context: StepContext,

@@ -1,3 +1,4 @@
+/** An example of ReadIndex and client sessions for users of the package. A test checks the exported values. */
 import { defaultOptions, executeOnce, registerClient, serverFromSpec, step } from '../public-api/index.ts';
 
 const options = defaultOptions(3);

@@ -1,3 +1,4 @@
+/** An example of snapshots and leadership transfer for users of the package. A test checks the exported values. */
 import {
   defaultOptions,
   type Effect,

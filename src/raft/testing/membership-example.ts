@@ -1,3 +1,4 @@
+/** An example of membership changes for users of the package. A test checks the exported values. */
 import {
   committedIndex,
   configurationOf,

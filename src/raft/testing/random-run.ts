@@ -7,7 +7,7 @@ import type { Options, ReadMode } from '../core/types.ts';
 import { Cluster } from './cluster.ts';
 
 export interface RandomStep {
-  /** Selects the kind of event. */
+  /** From 0 to 99. Selects the kind of event: each kind has a range, whose width is its probability in percent. */
   readonly action: number;
   /** Selects the server or message that the event affects. */
   readonly operand: number;

@@ -157,7 +157,6 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       cluster.elect(2, { voters: [3] });
       writeAndReplicate(cluster, 2, { to: [3] });
       // A leader that is searching for the last matching entry may send AppendEntries without entries (diss. §3.5).
-      // The arguments are term, leaderId, prevLogIndex, prevLogTerm, entries and leaderCommit.
       cluster.deliverMessages([
         {
           from: 2,

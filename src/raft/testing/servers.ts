@@ -149,7 +149,7 @@ export const effectsOf = <T extends Effect['type']>(step: Step, type: T): Extrac
 export const setsTimer = (step: Step, timer: TimerKind): boolean =>
   effectsOf(step, 'setTimer').some((effect) => effect.timer === timer);
 
-/** Returns the step's reports, such as 'RV-2' or 'RV-2 rejected'. */
+/** Returns the step's reports: for rule RV-2, either 'RV-2' or 'RV-2 rejected'. */
 export const reportedRules = (step: Step): string[] =>
   step.reports.map(({ rule, verdict }) => (verdict === 'tookEffect' ? rule : `${rule} rejected`));
 

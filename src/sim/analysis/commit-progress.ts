@@ -1,5 +1,5 @@
 /**
- * Determines what a leader still needs before it can advance commitIndex (CM-1), for both the page and the
+ * Determines what a leader still needs before it can advance commitIndex, for both the page and the
  * explanations. The leader must know that a majority has stored an entry from its own term. Counting replicas never
  * commits an entry from an earlier term (Figure 8).
  */
@@ -16,7 +16,7 @@ export interface LeaderLog {
   readonly termAt: (index: Index) => Term;
   /** Returns how many servers have stored the entry at an index, and how many are needed. */
   readonly replicationAt: (index: Index) => QuorumStatus;
-  /** Whether the current-term commit rule (CM-1) is off, so that replicas of an entry from any term count. */
+  /** Whether the current-term commit rule is off, so that replicas of an entry from any term count. */
   readonly countsAnyTerm: boolean;
 }
 
@@ -31,8 +31,8 @@ export type CommitProgress =
   /** The leader's newest entries are outside the known part of the log. */
   | { readonly needs: 'unknown' }
   /**
-   * The leader has no entry from its own term. `earlierTermEntry` is the last earlier-term entry that is on a majority, or the
-   * last entry if there is none.
+   * The leader has no entry from its own term. `earlierTermEntry` is the last earlier-term entry that is on a majority,
+   * or the last entry if there is none.
    */
   | { readonly needs: 'currentTermEntry'; readonly earlierTermEntry: EntryReplication }
   /**
@@ -50,7 +50,8 @@ export function commitProgressOf(leader: LeaderLog): CommitProgress {
   const { currentTerm, commitIndex, lastIndex, countsAnyTerm, termAt, replicationAt } = leader;
   let nextToCommit: EntryReplication | null = null;
   let earlierTermEntry: EntryReplication | null = null;
-  // Earlier entries have at least as many replicas, so the search can stop at the first earlier-term entry on a majority.
+  // Earlier entries have at least as many replicas, so the search can stop at the first earlier-term entry on a
+  // majority.
   for (let index = lastIndex; index > commitIndex && termAt(index) > 0; index--) {
     const entry = { index, term: termAt(index), ...replicationAt(index) };
     if (countsAnyTerm || entry.term === currentTerm) nextToCommit = entry;

@@ -44,7 +44,7 @@ export function isInLog(world: World, log: Log, entry: Entry): boolean {
 }
 
 /**
- * Returns the log's entry at `index`, even if it was compacted (SN-10). A compacted entry is looked up in the list of
+ * Returns the log's entry at `index`, even if it was compacted. A compacted entry is looked up in the list of
  * committed entries, so it is unknown when the checks are off or after a safety violation.
  */
 export function entryAtEvenIfCompacted({ ghostState, violations }: World, log: Log, index: Index): Entry | undefined {
@@ -58,10 +58,7 @@ export function entryAtEvenIfCompacted({ ghostState, violations }: World, log: L
 export const holdersOf = (world: World, entry: Entry): readonly ServerId[] =>
   world.nodes.filter((node) => hasStored(world, node, entry)).map(({ id }) => id);
 
-/**
- * Whether a majority has stored the entry. During joint consensus, that takes majorities of both C_old and C_new
- * (JC-1).
- */
+/** Whether a majority has stored the entry. During joint consensus, that takes majorities of both C_old and C_new. */
 export const isOnMajority = (world: World, entry: Entry): boolean =>
   isMajority(currentConfiguration(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
@@ -85,8 +82,7 @@ export function committedConflictIn({ ghostState }: World, log: Log, index: Inde
 }
 
 /**
- * Whether the log conflicts with a committed entry at or before `index`, so that a later leader will delete the entry
- * (AE-3).
+ * Whether the log conflicts with a committed entry at or before `index`, so that a later leader will delete the entry.
  */
 export const willBeOverwritten = (world: World, log: Log, index: Index): boolean =>
   !world.hasLostSafetyGuarantees && committedConflictIn(world, log, index) > 0;

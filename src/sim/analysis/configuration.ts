@@ -38,8 +38,8 @@ type EntryPosition = Pick<Entry, 'index' | 'term'>;
 const configurationPositionOf = ({ server: { persistent } }: SimNode): EntryPosition =>
   // If the log's last configuration entry was compacted, the snapshot takes its place.
   lastConfigurationEntry(persistent.log) ??
-  (persistent.log.base.lastConfig === undefined ? NO_CHANGE : persistent.log.base);
-const NO_CHANGE: EntryPosition = { index: 0, term: 0 };
+  (persistent.log.base.lastConfig === undefined ? INITIAL_CONFIGURATION_POSITION : persistent.log.base);
+const INITIAL_CONFIGURATION_POSITION: EntryPosition = { index: 0, term: 0 };
 const isNewer = (a: EntryPosition, b: EntryPosition): boolean =>
   a.term > b.term || (a.term === b.term && a.index > b.index);
 

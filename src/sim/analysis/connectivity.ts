@@ -8,9 +8,7 @@ import type { SimNode } from '../state/node.ts';
 import type { Connectivity } from './reachability.ts';
 import { isCut, nodeOf, type World } from '../state/world.ts';
 
-/**
- * Counts `agreeingIds` toward a quorum, using the server's own configuration (MC-2) and the rules that are on.
- */
+/** Counts `agreeingIds` toward a quorum, using the server's own configuration and the rules that are on. */
 export const quorumStatusAt = (
   { options }: World,
   { server }: SimNode,

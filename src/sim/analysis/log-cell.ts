@@ -27,7 +27,7 @@ export interface LogCell {
   readonly isOnMajority: boolean;
   /** Whether the entry will be deleted, because the log conflicts with a committed entry at or before this index. */
   readonly willBeOverwritten: boolean;
-  /** The index of an earlier entry with the same session and sequence number (CL-3); absent if none is found. */
+  /** The index of an earlier entry with the same session and sequence number; absent if none is found. */
   readonly duplicateOfIndex?: Index;
 }
 
@@ -68,7 +68,7 @@ function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCel
 const serialIn = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
 
-/** Returns the index of an earlier entry with the same session and sequence number (CL-3), or 0 if none is found. */
+/** Returns the index of an earlier entry with the same session and sequence number, or 0 if none is found. */
 function firstCopyIndex(entry: Entry, log: Log, world: World): number {
   const serial = serialIn(entry);
   if (serial === null) return 0;

@@ -14,7 +14,7 @@ export interface QuorumDecision {
   readonly term: Term;
   /** The leader's new commitIndex; 0 for an election. */
   readonly index: Index;
-  /** The configuration that the server used. Other servers may use a different one (MC-2). */
+  /** The configuration that the server used. Other servers may use a different one. */
   readonly configuration: Configuration;
   /** The servers that voted or stored the entry, in ascending order. May include servers that are not voters. */
   readonly agreeingServers: readonly ServerId[];
@@ -43,15 +43,13 @@ export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
   return { ...commonFields, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreeingServers };
 }
 
-/**
- * Whether a leader advanced commitIndex by counting replicas (CM-1), as opposed to a follower copying leaderCommit.
- */
+/** Whether a leader advanced commitIndex by counting replicas, as opposed to a follower copying leaderCommit. */
 export const leaderAdvancesCommit = ({ firedRules }: Pick<SimEvent, 'firedRules'>): boolean =>
   firedRules.some(advancesCommitIndex);
 
 /**
  * Returns the leader's matchIndex after the event, indexed by server id. A removed leader steps down in the event that
- * commits its removal (MC-9) and discards matchIndex, so in that case the last update is reconstructed from the event.
+ * commits its removal and discards matchIndex, so in that case the last update is reconstructed from the event.
  */
 export function matchIndexesIn({
   before,
@@ -71,14 +69,14 @@ export function matchIndexesIn({
 
 /**
  * Returns the configuration that the server used to commit the entry at `index`, or to count votes if `index` is 0. A
- * configuration entry appended in this event already governs its own commitment (MC-3), unless configurations take
+ * configuration entry appended in this event already governs its own commitment, unless configurations take
  * effect at apply time.
  */
 export function configurationUsedFor(
   { before, after, options, firedRules }: ServerTransition,
   index: Index = 0,
 ): Configuration {
-  // The leader may have appended a configuration entry (MC-1) before it counted replicas. Removing a voter can
+  // The leader may have appended a single-server change (rule MC-1) before it counted replicas. Removing a voter can
   // immediately turn the existing replicas of earlier entries into a majority.
   const wasConfigurationAppendedFirst =
     firedRules.find((report) => report.rule === 'MC-1' || isReplicaCountReport(report))?.rule === 'MC-1' &&

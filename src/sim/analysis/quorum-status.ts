@@ -1,6 +1,6 @@
 /**
  * Counts progress toward a quorum, for both the page and the explanations. A quorum is a majority of the voters in the
- * server's configuration (EL-3, CM-1), or of both C_old and C_new during joint consensus (JC-1). A disabled rule can
+ * server's configuration, or of both C_old and C_new during joint consensus. A disabled rule can
  * change this.
  */
 import { countQuorum, hasQuorum, type QuorumRules } from '../../raft/core/quorum.ts';
@@ -32,9 +32,9 @@ export function quorumStatusOf(
     const { agreedCount, needed } = countQuorum({ groups: [group], self, rules }, (id) => agreed.includes(id));
     return { agreedCount, needed, voterCount: group.length };
   };
-  // Group 0 is C_new, and group 1 is C_old.
-  if (groups.length === 1) return countIn(groups[0]!);
-  const joint = { old: countIn(groups[1]!), new: countIn(groups[0]!) };
+  const [newVoters, oldVoters] = groups;
+  if (oldVoters === undefined) return countIn(newVoters!);
+  const joint = { old: countIn(oldVoters), new: countIn(newVoters!) };
   const group = hasQuorum(joint.new) && !hasQuorum(joint.old) ? 'old' : 'new';
   return { ...joint[group], group, joint };
 }

@@ -1,13 +1,15 @@
 /**
  * Returns a 32-bit hash of the world's state, which is the same on every machine. Only the ends of logs are hashed,
  * together with the running hash of all events (`eventHash`), so the cost doesn't grow with the run.
+ *
+ * Hashes are released, so the order of the values and marker strings such as 'hears' must never change.
  */
 import { lastIndex, lastTerm, snapshotOf, lastConfigurationEntry } from '../../raft/core/log.ts';
 import { usesNoExtensions, isFollowerInContact, partialSnapshotOf } from '../../raft/core/state.ts';
-import type { Persistent, Role, Server } from '../../raft/core/types.ts';
+import { type Persistent, type Role, type Server, NO_WRITE } from '../../raft/core/types.ts';
 import { releasedRuleId } from '../../raft/disabled-rules/released-ids.ts';
 import type { SimOperation } from '../state/operation.ts';
-import type { SimClient } from '../state/clients.ts';
+import { type SimClient, NO_SESSION } from '../state/clients.ts';
 import { DEFAULT_READ_MODE } from '../settings/read-modes.ts';
 import { type SettingDefinition, SETTINGS } from '../settings/settings.ts';
 import type { Envelope } from '../state/envelope.ts';
@@ -17,6 +19,7 @@ import { OPTIONS } from '../settings/options.ts';
 import { type SimNode, ACCURATE_CLOCK, type ServerTimer } from '../state/node.ts';
 import { mixBits } from '../util/random.ts';
 import type { World } from '../state/world.ts';
+import { NO_MESSAGE } from '../state/types.ts';
 
 export function stateHash(world: World): number {
   let hash = world.eventHash;
@@ -35,9 +38,9 @@ export function stateHash(world: World): number {
   // Hash the clock mode only if it differs from the initial one, so that older runs keep their hashes.
   if (world.isClockManual !== (world.run.clock === 'manual')) add('clock');
   world.disabledRules.map(releasedRuleId).forEach(add);
-  for (const { id, default: defaultValue, addedAfterFirstRelease: addedAfterRelease } of SETTING_LIST) {
+  for (const { id, default: defaultValue, addedAfterFirstRelease } of SETTING_LIST) {
     // A newer setting is hashed only if it differs from its default, for the same reason.
-    if (addedAfterRelease !== true) add(world.settings[id]);
+    if (addedAfterFirstRelease !== true) add(world.settings[id]);
     else if (world.settings[id] !== defaultValue) [hashedName(id), world.settings[id]].forEach(add);
   }
   // An option is hashed by its released id.
@@ -50,17 +53,11 @@ export function stateHash(world: World): number {
   world.nodes.forEach((node) => addNode(add, node));
   messagesInFlight(world).forEach((envelope) => addEnvelope(add, envelope));
   world.degradedLinks.forEach(({ from, to, loss, delay }) => [from, to, loss, delay].forEach(add));
-  const {
-    all: allClients,
-    readMode,
-    pendingOperations: openOperations,
-    finishedOperations: closedOperations,
-    nextRequestId,
-  } = world.clients;
+  const { all: allClients, readMode, pendingOperations, finishedOperations, nextRequestId } = world.clients;
   if (readMode !== DEFAULT_READ_MODE) add(readMode);
-  for (const value of [closedOperations.length, nextRequestId]) add(value);
+  for (const value of [finishedOperations.length, nextRequestId]) add(value);
   allClients.forEach((client) => addClient(add, client));
-  openOperations.forEach((operation) => addOperation(add, operation));
+  pendingOperations.forEach((operation) => addOperation(add, operation));
   return hash >>> 0;
 }
 
@@ -90,7 +87,7 @@ function addNode(add: AddToHash, node: SimNode): void {
     add(value);
   node.pendingWrites.forEach(({ write, dueAt }) => [write, dueAt].forEach(add));
   node.sendsAwaitingDisk.forEach(({ requiredWriteId: requiredWrite, to }) => [requiredWrite, to].forEach(add));
-  node.inbox.forEach(({ envelope, write }) => [envelope?.id ?? 0, write?.write ?? 0].forEach(add));
+  node.inbox.forEach(({ envelope, write }) => [envelope?.id ?? NO_MESSAGE, write?.write ?? NO_WRITE].forEach(add));
   add(node.electionDrawCount);
   add(node.heartbeatDrawCount);
   add(node.stateMachine.lastApplied);
@@ -132,6 +129,7 @@ function addRole(add: AddToHash, role: Role): void {
   add(transferee);
   respondingServers.forEach(add);
   snapshotTransfers.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
+  // The 0 separates the voters from the learners.
   changes.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
   if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.progress.reduce((a, b) => a + b)].forEach(add);
   if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
@@ -157,16 +155,14 @@ function addClient(
   }: SimClient,
 ): void {
   [presumedLeader, randomDrawCount, ...disconnectedServers, ...Object.entries(clientSettings).flat()].forEach(add);
-  if (clientId !== 0) [clientId, sequenceNum].forEach(add);
+  if (clientId !== NO_SESSION) [clientId, sequenceNum].forEach(add);
 }
 
 function addOperation(add: AddToHash, { id, contactedServer, request, attempts }: SimOperation): void {
   for (const value of [id, contactedServer, request, attempts]) add(value);
 }
 
-/**
- * Mixes a value into the hash. Numbers are split into two halves, because times exceed 32 bits after about an hour.
- */
+/** Mixes a value into the hash. Numbers are split into two halves, because times exceed 32 bits after about an hour. */
 function fold(hash: number, value: number | string): number {
   if (typeof value === 'string') {
     let folded = fold(hash, value.length);

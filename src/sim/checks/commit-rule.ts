@@ -1,13 +1,13 @@
 import { type Entry, entryAt, sameEntry } from '../../raft/core/log.ts';
-import type { Persistent } from '../../raft/core/types.ts';
+import { type Persistent, NOBODY } from '../../raft/core/types.ts';
 import { type GhostState, type LeaderRecord, findLeaderRecord } from '../state/ghost.ts';
 import { NO_EVENT } from '../state/types.ts';
 import { itemAt } from '../util/append-only-list.ts';
 import type { CheckHooks } from './hooks.ts';
 
 /**
- * Checks that commitIndex covers only committed entries. It fails at Figure 8 (c); State Machine Safety holds until
- * (d).
+ * Checks that commitIndex covers only committed entries. In the paper's Figure 8, it already fails at step (c), while
+ * State Machine Safety holds until step (d).
  */
 export const commitRule: CheckHooks = {
   commitAdvanced: ({ ghostState, server, after, report }) => {
@@ -44,8 +44,8 @@ export const commitRule: CheckHooks = {
 };
 
 /**
- * How many voters have the entry on disk: voters of the leader's configuration, or all servers without a leader. In joint
- * consensus, the count is for the configuration that lacks a majority.
+ * How many voters have the entry on disk: voters of the leader's configuration, or all servers without a leader. In
+ * joint consensus, the count is for the configuration that lacks a majority.
  */
 function countReplicas(
   // `durable` holds the contents of each server's disk, by server id.
@@ -53,7 +53,8 @@ function countReplicas(
   entry: Entry | undefined,
   leader: LeaderRecord | undefined,
 ): { readonly copies: number; readonly voterCount: number } {
-  const { voters, outgoing } = leader?.configuration ?? { voters: [...durable.keys()].slice(1), outgoing: [] };
+  const allServers = [...durable.keys()].filter((id) => id !== NOBODY);
+  const { voters, outgoing } = leader?.configuration ?? { voters: allServers, outgoing: [] };
   const [newGroupCount, ...oldGroupCounts] = [voters, outgoing].map((group) => ({
     copies: group.filter((id) => entry !== undefined && isOnDisk(durable[id] ?? null, entry)).length,
     voterCount: group.length,

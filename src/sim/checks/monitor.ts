@@ -1,14 +1,14 @@
 /**
- * Runs the safety checks at the end of every event and keeps the ghost state up to date. Most events change nothing
- * relevant and cost only a comparison. The order matters: first leadership and logs, then the entries that have become
- * committed as a result, then each server's commitIndex and applied entries.
+ * Runs the safety checks at the end of every event and updates the ghost state, the global facts that no server can
+ * see. Most events change nothing relevant and cost only a comparison. The order matters: first leadership and logs,
+ * then the entries that have become committed as a result, then each server's commitIndex and applied entries.
  */
 import { type Entry, entryAt, lastIndex, type Log, sameEntry, snapshotOf, termAt } from '../../raft/core/log.ts';
 import { highestMajorityIndex } from '../../raft/core/quorum.ts';
 import { configurationOf, majorityOf } from '../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../raft/core/messages.ts';
 import { NO_ITEMS, withItem } from '../../raft/core/short-lists.ts';
-import type { Index, Server, ServerId, Term } from '../../raft/core/types.ts';
+import { type Index, type Server, type ServerId, type Term, NO_TERM, NO_INDEX } from '../../raft/core/types.ts';
 import type { SimNode } from '../state/node.ts';
 import { appendItem, itemAt } from '../util/append-only-list.ts';
 import { type CheckId, EventMark, NO_EVENT, type Violation } from '../state/types.ts';
@@ -172,14 +172,14 @@ function addViolation(world: World, violation: Violation): void {
 
 function checkRole(change: ServerChange, world: World): void {
   const { ghostState, before, after, server, event } = change;
-  const termLedBefore = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : 0;
-  const termLedAfter = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : 0;
+  const termLedBefore = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : NO_TERM;
+  const termLedAfter = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : NO_TERM;
   if (termLedBefore === termLedAfter) return;
-  if (termLedBefore !== 0) {
+  if (termLedBefore !== NO_TERM) {
     const leader = findLeaderRecord(ghostState, server, termLedBefore);
     if (leader !== undefined) endLeadership(ghostState, leader);
   }
-  if (termLedAfter === 0) return;
+  if (termLedAfter === NO_TERM) return;
   for (const hook of ELECTED_HOOKS) hook(change);
   beginLeadership(ghostState, after, configurationOf(after, world.options), event);
 }
@@ -212,11 +212,11 @@ function firstDifference(before: Log, after: Log): Index {
   return index;
 }
 
-/** The leader's own replica counts as soon as it is on disk (PS-3). */
+/** The leader's own replica counts as soon as it is on disk. */
 function countOwnReplica(change: ServerChange, { id, durable }: SimNode): void {
   change.ghostState.durable[id] = durable;
   const leader = findLeaderRecord(change.ghostState, id, durable.currentTerm);
-  if (leader !== undefined) countReplica(change, leader, id, 0, lastIndex(durable.log), durable.log);
+  if (leader !== undefined) countReplica(change, leader, id, NO_INDEX, lastIndex(durable.log), durable.log);
 }
 
 function countAcknowledgments(change: ServerChange, { id, durable }: SimNode): void {
@@ -253,8 +253,8 @@ function countReplica(
 }
 
 /**
- * Recounts replicas when the leader's configuration changes (MC-2), because a smaller quorum may now suffice. This
- * includes a leader that has just stepped down after committing its own removal (MC-9).
+ * Recounts replicas when the leader's configuration changes, because a smaller quorum may now suffice. This
+ * includes a leader that has just stepped down after committing its own removal.
  */
 function checkConfiguration(change: ServerChange, { options, currentEvent }: World): void {
   const { ghostState, server, before, after } = change;
@@ -314,7 +314,7 @@ function compactedEntry(ghostState: GhostState, index: Index, term: Term): Entry
 }
 
 /**
- * Returns the highest index that a majority has acknowledged. Joint consensus needs both majorities (JC-1), even with a
+ * Returns the highest index that a majority has acknowledged. Joint consensus needs both majorities, even with a
  * disabled rule.
  */
 function majorityIndex({ configuration, ackedIndex, lastCommittedIndex }: LeaderRecord): Index {
@@ -330,9 +330,10 @@ const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committe
   highestMajorityIndex(acked as unknown as readonly number[], group, majorityOf(group), committed);
 
 /**
- * Returns the last index in (`countedIndex`, `index`] at which `durable` has the leader's own entry from its current term, or
- * `countedIndex` if there is none. Terms never decrease along a log, so an older term ends the search. An entry from another
- * leader of the same term doesn't count. Compacted entries are already committed, so they are skipped.
+ * Returns the last index in (`countedIndex`, `index`] at which `durable` has the leader's own entry from its current
+ * term, or `countedIndex` if there is none. Terms never decrease along a log, so an older term ends the search. An
+ * entry from another leader of the same term doesn't count. Compacted entries are already committed, so they are
+ * skipped.
  */
 function lastReplicaIndex({ term, log }: LeaderRecord, durable: Log, countedIndex: Index, index: Index): Index {
   const compactedIndex = Math.max(log.base.index, durable.base.index);

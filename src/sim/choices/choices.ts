@@ -88,10 +88,7 @@ function timerChoices(world: World): EnabledChoice[] {
     }));
 }
 
-/**
- * A leader's election timer doesn't start an election. It aborts a leadership transfer (LT-4) or triggers CheckQuorum
- * (CQ-1).
- */
+/** A leader's election timer doesn't start an election. It aborts a leadership transfer or triggers CheckQuorum. */
 function timerCommand({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
   if (kind === 'heartbeat') return 'heartbeat';
   if (kind === 'minElection') return 'expireMinTimeout';

@@ -10,6 +10,10 @@ import { type EnabledChoice, enabledChoices } from './choices.ts';
  */
 const TIMER_ODDS = 32;
 
+/** The two draws use separate random streams, so that they are independent. */
+const TIMER_OR_OTHER_STREAM = 0;
+const CANDIDATE_STREAM = 1;
+
 /**
  * Returns the default command of a random choice, so it never drops a message or crashes a server. Returns null if
  * nothing can happen. The draw depends on the event count, so the same moment of a run always gives the same command.
@@ -18,9 +22,10 @@ export function randomChoice(world: World): TypedCommand | null {
   const choices = enabledChoices(world);
   const timerChoices = choices.filter(({ subject }) => subject.kind === 'timer');
   const otherChoices = choices.filter(({ subject }) => subject.kind !== 'timer');
-  const picksTimer = timerChoices.length > 0 && (otherChoices.length === 0 || drawBelow(world, 0, TIMER_ODDS) === 0);
+  const picksTimer =
+    timerChoices.length > 0 && (otherChoices.length === 0 || drawBelow(world, TIMER_OR_OTHER_STREAM, TIMER_ODDS) === 0);
   const candidates: readonly EnabledChoice[] = picksTimer ? timerChoices : otherChoices;
-  return candidates[drawBelow(world, 1, candidates.length)]?.commands[0] ?? null;
+  return candidates[drawBelow(world, CANDIDATE_STREAM, candidates.length)]?.commands[0] ?? null;
 }
 
 /** Returns a random integer from 0 to `limit` - 1. */

@@ -80,6 +80,7 @@ export function initialWrites(
     const firstApplication = ghostState === null ? undefined : itemAt(ghostState.firstApplications, index - 1);
     if (firstApplication === undefined || firstApplication.event >= before) return writes;
     if (!run.initial?.some(({ log }) => log[index - 1] === firstApplication.entry.term)) return writes;
+    // Every entry of a starting log is `set x <index>`. No real client sent it: clients are numbered from 1.
     writes.push({ client: 0, op: 'put', key: 'x', value: String(index), call: 0, return: firstApplication.event });
   }
 }

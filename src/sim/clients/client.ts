@@ -1,8 +1,10 @@
 /**
  * A simulated client. It sends each request to the server that it believes is the leader, follows redirects, and
- * otherwise tries other servers (CL-1). A write that may have been accepted is resent only up to the retry limit,
+ * otherwise tries other servers. A write that may have been accepted is resent only up to the retry limit,
  * because without a session it could be executed twice (§8). If the client can't tell what happened, the outcome is
  * `unknown`.
+ *
+ * `NOBODY` and `ANY_SERVER` are 0, so `server || fallback` uses the fallback if no server is known or chosen.
  */
 import { type Command, type Index, NOBODY, type RequestId, type ServerId } from '../../raft/core/types.ts';
 import type { ClientResponse, Envelope } from '../state/envelope.ts';
@@ -14,16 +16,19 @@ import type { World } from '../state/world.ts';
 import { anotherServer, firstServer, needsLeader } from './server-selection.ts';
 import type { SimOperation, OperationOutcome, PendingStep } from '../state/operation.ts';
 import { mustQueue, withSequenceNum, requestFor } from './requests.ts';
-import { type SimClient, clientOf, clientSetting } from '../state/clients.ts';
+import { type SimClient, clientOf, clientSetting, NO_SESSION, NO_OPERATION } from '../state/clients.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 import { isOpenLoop, nextWorkloadCommand, scheduleNextOperation } from './workload.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 /** The wait before trying another server when a reply names no leader. An election takes about this long. */
 const RETRY_PAUSE: Micros = 50_000;
 /** The client gives up after this many requests for one operation. */
 export const MAX_ATTEMPTS = 20;
 
-/** Starts an operation. For `ANY_SERVER`, the client picks a server, which may be down. `readMode` is null for a write. */
+/**
+ * Starts an operation. For `ANY_SERVER`, the client picks a server, which may be down. `readMode` is null for a write.
+ */
 export function invokeOperation(
   world: World,
   client: SimClient,
@@ -47,7 +52,7 @@ export function invokeOperation(
     responseEventId: NO_EVENT,
     index: 0,
     attempts: 0,
-    contactedServer: 0,
+    contactedServer: NOBODY,
     pendingStep: 'requestSent',
     request: 0,
     lastRequestAt: world.now,
@@ -55,7 +60,7 @@ export function invokeOperation(
     mayHaveExecuted: false,
     retries: 0,
     needsSession: readMode === null && world.options.sessions === true,
-    clientId: 0,
+    clientId: NO_SESSION,
     sequenceNum: 0,
   };
   world.clients.pendingOperations.push(operation);
@@ -67,16 +72,16 @@ export function startWorkloadOperation(world: World, client: SimClient): void {
   const command = nextWorkloadCommand(world, client);
   world.currentEvent.cause = client.workloadStartEventId;
   if (!isOpenLoop(world, client)) client.awaitedOperationId = world.clients.nextOperationId;
-  invokeOperation(world, client, command, 0, command['op'] === 'get' ? world.clients.readMode : null);
+  invokeOperation(world, client, command, ANY_SERVER, command['op'] === 'get' ? world.clients.readMode : null);
   scheduleNextOperation(world, client, world.now);
 }
 
 /** Handles a response. A response to a request that the client no longer waits for has no effect. */
 export function receiveResponse(world: World, { body, from, sendEventId }: Envelope): void {
   if (body.type !== 'ClientResponse') return;
-  const operation = findOpenOperation(world, body.request);
+  const operation = findPendingOperation(world, body.request);
   if (operation === undefined) {
-    world.currentEvent.operation = findEndedOperation(world, body.request);
+    world.currentEvent.operation = findFinishedOperation(world, body.request);
     return;
   }
   switch (body.answer.status) {
@@ -100,14 +105,14 @@ function handleResult(
   const client = clientOf(world.clients, operation.client);
   const { result, remark = '' } = body;
   if (needsLeader(operation.readMode)) client.presumedLeader = operation.contactedServer;
-  // Monotonic reads need the highest index that the client has seen (RI-6).
+  // Monotonic reads need the highest index that the client has seen.
   client.highestSeenIndex = Math.max(client.highestSeenIndex, index);
   if (operation.needsSession) beginSession(world, client, operation, index);
   else if (remark === 'expired') loseSession(world, client, operation);
   else finishOperation(world, { ...operation, result, remark, index, responseEventId }, 'done');
 }
 
-/** Stores the new session (CL-2), then sends the write that requested it and the writes that were queued after it. */
+/** Stores the new session, then sends the write that requested it and the writes that were queued after it. */
 function beginSession(world: World, client: SimClient, operation: SimOperation, clientId: Index): void {
   client.clientId = clientId;
   sendRequest(world, operation, operation.contactedServer, 'requestSent');
@@ -121,12 +126,12 @@ function beginSession(world: World, client: SimClient, operation: SimOperation, 
 }
 
 /**
- * Handles an expired session (CL-4). The write is retried in a new session only if no earlier attempt can have been
+ * Handles an expired session. The write is retried in a new session only if no earlier attempt can have been
  * executed, because a new session couldn't detect the duplicate.
  */
 function loseSession(world: World, client: SimClient, operation: SimOperation): void {
   if (client.clientId === operation.clientId) {
-    client.clientId = 0;
+    client.clientId = NO_SESSION;
     client.sequenceNum = 0;
   }
   if (operation.mayHaveExecuted || operation.attempts >= MAX_ATTEMPTS)
@@ -134,7 +139,7 @@ function loseSession(world: World, client: SimClient, operation: SimOperation): 
   else
     sendRequest(
       world,
-      { ...operation, needsSession: true, clientId: 0, sequenceNum: 0 },
+      { ...operation, needsSession: true, clientId: NO_SESSION, sequenceNum: 0 },
       operation.contactedServer,
       'requestSent',
     );
@@ -146,8 +151,8 @@ function loseSession(world: World, client: SimClient, operation: SimOperation): 
  */
 export function connectionRefused(world: World, envelope: Envelope): void {
   const { body, to } = envelope;
-  const operation = body.type === 'ClientRequest' ? findOpenOperation(world, body.request) : undefined;
-  if (operation !== undefined) tryAnotherServer(world, operation, to, 0);
+  const operation = body.type === 'ClientRequest' ? findPendingOperation(world, body.request) : undefined;
+  if (operation !== undefined) tryAnotherServer(world, operation, to, NOBODY);
 }
 
 /** Handles a client timeout. The client can't tell whether the request or the response was lost or is only late. */
@@ -165,7 +170,7 @@ export function timeOutRequest(world: World, operation: SimOperation): void {
 function retryOrFinish(world: World, operation: SimOperation): void {
   const { readMode, needsSession, retries, attempts, contactedServer, target } = operation;
   const client = clientOf(world.clients, operation.client);
-  // Forget a leader that didn't respond or has stepped down, because it may be isolated or paused (CL-1).
+  // Forget a leader that didn't respond or has stepped down, because it may be isolated or paused.
   if (client.presumedLeader === contactedServer) client.presumedLeader = NOBODY;
   const mayRepeat = readMode !== null || needsSession || retries < clientSetting(world.settings, client, 'retries');
   if (!mayRepeat || attempts >= MAX_ATTEMPTS)
@@ -211,12 +216,12 @@ export function retryAllNow(world: World): void {
 }
 
 /** Returns the operation that is waiting for the response to `request`. */
-export function findOpenOperation(world: World, request: RequestId): SimOperation | undefined {
+export function findPendingOperation(world: World, request: RequestId): SimOperation | undefined {
   return world.clients.pendingOperations.find((operation) => operation.request === request);
 }
 
 /** Returns the finished operation whose last request was `request`, or null if `request` was an earlier attempt. */
-function findEndedOperation(world: World, request: RequestId): SimOperation | null {
+function findFinishedOperation(world: World, request: RequestId): SimOperation | null {
   const { items, length } = world.clients.finishedOperations;
   for (let i = length - 1; i >= 0; i--) if (items[i]!.request === request) return items[i]!;
   return null;
@@ -226,7 +231,7 @@ function findEndedOperation(world: World, request: RequestId): SimOperation | nu
  * Records that the user duplicated a request. A rejection of one copy no longer proves that the write was not executed.
  */
 export function markDuplicated(world: World, request: RequestId): void {
-  const operation = findOpenOperation(world, request);
+  const operation = findPendingOperation(world, request);
   if (operation !== undefined) updateOperation(world, { ...operation, mayHaveExecuted: true });
 }
 
@@ -251,7 +256,7 @@ function sendRequest(world: World, operation: SimOperation, server: ServerId, st
 
 function tryAnotherServer(world: World, operation: SimOperation, rejectedBy: ServerId, leaderHint: ServerId): void {
   const client = clientOf(world.clients, operation.client);
-  client.presumedLeader = leaderHint === rejectedBy ? 0 : leaderHint;
+  client.presumedLeader = leaderHint === rejectedBy ? NOBODY : leaderHint;
   if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
   if (client.presumedLeader !== NOBODY) return sendRequest(world, operation, client.presumedLeader, 'redirected');
   if (world.isClockManual)
@@ -276,11 +281,11 @@ function finishOperation(world: World, operation: SimOperation, outcome: Operati
   const client = clientOf(clients, operation.client);
   world.currentEvent.marks |= EventMark.client;
   clients.pendingOperations = clients.pendingOperations.filter(({ id }) => id !== operation.id);
-  const endedOperation = { ...operation, outcome, returnedAt: world.now, returnEventId: world.events };
-  clients.finishedOperations = appendItem(clients.finishedOperations, endedOperation);
-  world.currentEvent.operation = endedOperation;
+  const finishedOperation = { ...operation, outcome, returnedAt: world.now, returnEventId: world.events };
+  clients.finishedOperations = appendItem(clients.finishedOperations, finishedOperation);
+  world.currentEvent.operation = finishedOperation;
   if (client.awaitedOperationId !== operation.id) return;
-  client.awaitedOperationId = 0;
+  client.awaitedOperationId = NO_OPERATION;
   scheduleNextOperation(world, client, operation.invokedAt);
 }
 

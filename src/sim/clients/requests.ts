@@ -3,24 +3,21 @@ import type { Command } from '../../raft/core/types.ts';
 import type { ClientRequest } from '../state/envelope.ts';
 import type { World } from '../state/world.ts';
 import type { SimOperation } from '../state/operation.ts';
-import { type SimClient, clientOf, type ClientPool } from '../state/clients.ts';
+import { type SimClient, clientOf, type ClientPool, NO_SESSION } from '../state/clients.ts';
 
 /**
- * Assigns a write its sequence number once the client has a session. Retries keep the same number (CL-3). `clientId` is
- * the id of the session, or 0 if there is none.
+ * Assigns a write its sequence number once the client has a session. Retries keep the same number. `clientId` is
+ * the id of the session.
  */
 export function withSequenceNum(client: SimClient, operation: SimOperation): SimOperation {
-  if (!operation.needsSession || client.clientId === 0) return operation;
+  if (!operation.needsSession || client.clientId === NO_SESSION) return operation;
   return { ...operation, needsSession: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
 }
 
-/** A client registers only one session at a time, because concurrent registrations could expire each other (CL-5). */
-export const mustQueue = (
-  { pendingOperations: openOperations }: ClientPool,
-  { id, client, needsSession }: SimOperation,
-): boolean =>
+/** A client registers only one session at a time, because concurrent registrations could expire each other. */
+export const mustQueue = ({ pendingOperations }: ClientPool, { id, client, needsSession }: SimOperation): boolean =>
   needsSession &&
-  openOperations.some(
+  pendingOperations.some(
     (other) =>
       other.id !== id && other.client === client && other.needsSession && other.pendingStep !== 'waitingForSession',
   );
@@ -38,9 +35,9 @@ function commandFor(
   { clients, settings }: World,
   { command, needsSession, clientId, sequenceNum }: SimOperation,
 ): Command {
-  // The session limit is stored in the entry, so every server uses the same limit whenever it applies it (CL-5, AP-2).
+  // The session limit is stored in the entry, so every server uses the same limit whenever it applies it.
   if (needsSession) return { op: 'register', maxSessions: settings.maxSessions };
-  if (clientId === 0) return command;
+  if (clientId === NO_SESSION) return command;
   const unansweredSequenceNums = clients.pendingOperations
     .filter((other) => other.clientId === clientId)
     .map((other) => other.sequenceNum);

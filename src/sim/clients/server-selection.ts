@@ -1,5 +1,5 @@
-/** A client's random choices, including which server to contact (CL-1). */
-import type { ServerId } from '../../raft/core/types.ts';
+/** A client's random choices, including which server to contact. */
+import { type ServerId, NOBODY } from '../../raft/core/types.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { World } from '../state/world.ts';
 import type { SimClient } from '../state/clients.ts';
@@ -13,14 +13,14 @@ export const drawClientRandomInt = ({ run }: World, client: SimClient, max: numb
 export const needsLeader = (mode: ReadModeId | null): boolean => mode !== 'any' && mode !== 'follower';
 
 export function firstServer(world: World, client: SimClient, mode: ReadModeId | null): ServerId {
-  if (needsLeader(mode)) return client.presumedLeader || anotherServer(world, client, 0);
-  return anotherServer(world, client, mode === 'follower' ? client.presumedLeader : 0);
+  if (needsLeader(mode)) return client.presumedLeader || anotherServer(world, client, NOBODY);
+  return anotherServer(world, client, mode === 'follower' ? client.presumedLeader : NOBODY);
 }
 
-/** Returns a random server other than `excluded`, unless that is the only server. 0 excludes no server. */
+/** Returns a random server other than `excluded`, unless that is the only server. `NOBODY` excludes no server. */
 export function anotherServer(world: World, client: SimClient, excluded: ServerId): ServerId {
-  const candidateCount = excluded === 0 ? world.nodes.length : world.nodes.length - 1;
+  const candidateCount = excluded === NOBODY ? world.nodes.length : world.nodes.length - 1;
   if (candidateCount === 0) return excluded;
   const choice = 1 + drawClientRandomInt(world, client, candidateCount - 1);
-  return excluded !== 0 && choice >= excluded ? choice + 1 : choice;
+  return excluded !== NOBODY && choice >= excluded ? choice + 1 : choice;
 }

@@ -27,7 +27,7 @@ export interface ObservedState extends KeyState {
 interface StaleReadOptions {
   /** How many operations before the read are examined; all of them by default. */
   readonly lookback?: number;
-  /** The index at which an operation took effect. For a cached response (CL-3), that is before its own entry. */
+  /** The index at which an operation took effect. For a cached response, that is before its own entry. */
   readonly executedAt?: (operation: SimOperation) => Index;
 }
 
@@ -36,18 +36,18 @@ const FRAME_LOOKBACK = 200;
 
 /** The operations on the read's key that finished before it began, but at a later log index. In order of completion. */
 export function operationsAheadOf(
-  { clients: { finishedOperations: closedOperations } }: World,
+  { clients: { finishedOperations } }: World,
   read: ServedRead,
   lookback = Infinity,
 ): SimOperation[] {
   const end = partitionPoint(
     0,
-    closedOperations.length,
-    (i) => closedOperations.items[i]!.returnEventId < read.invokedBy,
+    finishedOperations.length,
+    (i) => finishedOperations.items[i]!.returnEventId < read.invokedBy,
   );
   const operationsAhead: SimOperation[] = [];
   for (let i = Math.max(0, end - lookback); i < end; i++) {
-    const operation = closedOperations.items[i]!;
+    const operation = finishedOperations.items[i]!;
     if (operation.index > read.index && operation.command['key'] === read.key) operationsAhead.push(operation);
   }
   return operationsAhead;
@@ -76,8 +76,8 @@ export function findStaleReadEvidence(
 }
 
 /**
- * The bounded test for marking operations on the page. It returns false if the evidence is a cached response (CL-3),
- * because only the server's log at that time shows which state such a response reflects.
+ * Whether the page marks a read as stale, judging only by recent operations. Returns false if the evidence is a cached
+ * response, because only the server's log at that time shows which state such a response reflects.
  */
 export function isStale(world: World, operation: SimOperation): boolean {
   if (operation.readMode === null || operation.outcome !== 'done') return false;

@@ -6,7 +6,7 @@ import type { EventId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
 import { drawClientRandomInt } from './server-selection.ts';
-import { type SimClient, clientOf, createClient, clientSetting } from '../state/clients.ts';
+import { type SimClient, clientOf, createClient, clientSetting, NO_OPERATION } from '../state/clients.ts';
 
 /** A few fixed keys keep the state machine, and therefore its snapshots, small. */
 const KEYS = ['x', 'y', 'z'];
@@ -27,14 +27,14 @@ const rateOf = ({ settings }: World, client: SimClient): number =>
     : clientSetting(settings, client, 'writeRate') + clientSetting(settings, client, 'readRate');
 
 /**
- * Schedules the client's next operation one interval after `since`, unless its rates are 0, it is busy, or the clock is
- * manual.
+ * Schedules the client's next operation one interval after `intervalStart`, unless its rates are 0, it is busy, or the
+ * clock is manual.
  */
-export function scheduleNextOperation(world: World, client: SimClient, since: Micros): void {
+export function scheduleNextOperation(world: World, client: SimClient, intervalStart: Micros): void {
   const rate = rateOf(world, client);
   // A queue entry runs only if its sequence number is `nextWorkloadSeq`, so this cancels any scheduled operation.
   client.nextWorkloadSeq = NOT_QUEUED;
-  if (rate === 0 || world.isClockManual || client.awaitedOperationId !== 0) return;
+  if (rate === 0 || world.isClockManual || client.awaitedOperationId !== NO_OPERATION) return;
   const meanInterval = Math.round(SECOND / rate);
   const interval = isOpenLoop(world, client)
     ? meanInterval
@@ -42,7 +42,7 @@ export function scheduleNextOperation(world: World, client: SimClient, since: Mi
   client.nextWorkloadSeq = world.nextSeq++;
   enqueue(
     world.queue,
-    Math.max(world.now, since + interval),
+    Math.max(world.now, intervalStart + interval),
     client.nextWorkloadSeq,
     ScheduledKind.workloadOperation,
     client.id,

@@ -1,7 +1,7 @@
 /**
- * Decides when the option `configurationAtApply` may be turned on or off. With it, a configuration takes effect when it is
- * applied instead of when it is appended. Switching at the wrong time can leave two servers two configurations apart,
- * and their majorities need not overlap.
+ * Decides when the option `configurationAtApply` may be turned on or off. With it, a configuration takes effect when it
+ * is applied instead of when it is appended. Switching at the wrong time can leave two servers two configurations
+ * apart, and their majorities need not overlap.
  */
 import { latestConfigurationIndex } from '../../raft/core/configuration.ts';
 import { type Log, lastConfigurationEntry, appliedConfigurationIndex } from '../../raft/core/log.ts';
@@ -51,11 +51,7 @@ function switchOffRejection({ nodes }: World): CommandRejection | null {
 }
 
 /** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */
-const hasUnappliedConfiguration = (
-  { server }: SimNode,
-  log: Log,
-  // `applied` is the index of the last applied configuration entry.
-): boolean =>
+const hasUnappliedConfiguration = ({ server }: SimNode, log: Log): boolean =>
   (lastConfigurationEntry(log)?.index ?? 0) > Math.min(appliedConfigurationIndex(log), server.volatile.commitIndex);
 
 /** The index of a configuration entry that the receiver could append without applying it, or null if there is none. */

@@ -119,7 +119,7 @@ const targetLeader = (world: World, leader: ServerId): ServerId => leader || new
 export const pendingConfiguration = (world: World, leader: ServerId): Configuration =>
   plannedConfiguration(nodeOf(world, targetLeader(world, leader)).server, world.options);
 
-/** Requests one change for each of `configurations`. The leader makes them in order (MC-6). */
+/** Requests one change for each of `configurations`. The leader makes them in order. */
 function requestMembershipChanges(
   world: World,
   leader: ServerId,

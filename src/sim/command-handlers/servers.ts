@@ -22,7 +22,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) =>
       unknownServer(world, server) ??
       (nodeOf(world, server).status === 'down' ? rejectCommand('serverIsDown', { server }) : null),
-    /** Volatile state and unfinished disk writes are lost (PS-4). `node.server` is kept so that the page can still show it. */
+    /** Volatile state and unfinished disk writes are lost. `node.server` is kept so that the page can still show it. */
     apply: (world, { server }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);
@@ -97,7 +97,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const rejection = notRunning(world, server);
       if (rejection !== null) return rejection;
       const { role } = nodeOf(world, server).server.volatile;
-      // A leader has an election timer during a leadership transfer (LT-4).
+      // A leader has an election timer during a leadership transfer.
       const hasElectionTimer = role.name !== 'leader' || role.extras.transferee !== NOBODY;
       return hasElectionTimer ? null : rejectCommand('leaderHasNoTimer', { server });
     },
@@ -222,13 +222,13 @@ function pauseServer(world: World, server: ServerId): void {
 }
 
 /**
- * The disk at the server's first start (PS-6). An original member falls back to the initial configuration, and a server that
+ * The disk at the server's first start. An original member falls back to the initial configuration, and a server that
  * was added later has no configuration.
  */
 const emptyDisk = ({ run }: World, server: ServerId): Persistent =>
   server > run.options.servers ? bootNewServer(server).persistent : initialPersistentState();
 
-/** The disk after it has lost part of its contents, which Raft does not tolerate (PS-6). */
+/** The disk after it has lost part of its contents, which Raft does not tolerate. */
 function damagedDisk(durable: Persistent, lose: string): Persistent {
   const { currentTerm, votedFor, log } = durable;
   switch (lose) {

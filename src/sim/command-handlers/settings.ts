@@ -120,7 +120,8 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
 function switchOptions(world: World, newValues: Partial<OptionValues>): void {
   const usedLeases = usesLeases(world.options);
   world.options = { ...world.options, ...newValues };
-  // While leases were not in use, the voters were free to elect another leader. A lease from before that time is invalid.
+  // While leases were not in use, the voters were free to elect another leader. A lease from before that time is
+  // invalid.
   if (!usedLeases && usesLeases(world.options)) {
     for (const node of world.nodes) node.server = withoutLease(node.server, serverTime(world, node));
   }
@@ -128,7 +129,10 @@ function switchOptions(world: World, newValues: Partial<OptionValues>): void {
   for (const node of world.nodes) updateQuorumTimer(world, node, newValues.checkQuorum);
 }
 
-/** A current leader starts or stops its quorum checks. During a leadership transfer, the timer keeps running for the transfer (LT-4). */
+/**
+ * A current leader starts or stops its quorum checks. During a leadership transfer, the timer keeps running for the
+ * transfer.
+ */
 function updateQuorumTimer(world: World, node: SimNode, isOn: boolean): void {
   const { role } = node.server.volatile;
   if (node.status === 'down' || role.name !== 'leader' || role.extras.transferee !== NOBODY) return;

@@ -1,5 +1,6 @@
 /** The parameters of commands and conditions, and the argument types that follow from them. */
 import type { ServerId } from '../../raft/core/types.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 /** The highest server id, and so the size of the largest cluster. */
 export const MAX_SERVER_ID = 51;
@@ -15,7 +16,7 @@ export type CommandArgs = Readonly<Record<string, ArgValue>>;
 export type CommandParam =
   /** A server's id. */
   | { readonly name: string; readonly type: 'server'; readonly label: string }
-  /** A server's id, or 0. */
+  /** A server's id, or `ANY_SERVER`, which is 0. `meaningOfZero` says which server is used then. */
   | { readonly name: string; readonly type: 'target'; readonly label: string; readonly meaningOfZero: string }
   /** A client's number. Parsed arguments omit it for C1, as runs did before there were several clients. */
   | { readonly name: string; readonly type: 'client'; readonly label: string }
@@ -97,7 +98,7 @@ export type ArgsOf<Params extends readonly CommandParam[]> = ArgsObject<Params[n
 /** The value of an omitted argument, or undefined if the argument is required. */
 export function defaultOf(param: CommandParam): ArgValue | undefined {
   if (param.type === 'client') return FIRST_CLIENT;
-  if (param.type === 'target') return 0;
+  if (param.type === 'target') return ANY_SERVER;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
   return 'default' in param ? param.default : undefined;
 }

@@ -1,7 +1,7 @@
 /**
  * The simulated disk. Writes complete in order, each `diskLatency` after it was issued. They overlap, as with group
  * commit, so a slow disk adds delay but builds no backlog. A message that depends on a write is held until the write is
- * durable (PS-1, PS-3, RV-4). A crash loses the pending writes and the held messages.
+ * durable. A crash loses the pending writes and the held messages.
  */
 import type { Message } from '../../raft/core/messages.ts';
 import type { Effect, ServerId, WriteId } from '../../raft/core/types.ts';
@@ -26,7 +26,7 @@ export function issueWrite(
   const { diskLatency } = world.settings;
   const isIdle = node.pendingWrites.length === 0;
   const previousDueAt = isIdle ? 0 : node.pendingWrites[node.pendingWrites.length - 1]!.dueAt;
-  const dueAt = Math.max(previousDueAt, world.now + diskLatency + writeJitter(world, node, write));
+  const dueAt = Math.max(previousDueAt, world.now + diskLatency + drawExtraWriteTime(world, node, write));
   const diskWrite = { write, persistent, lastIndex, dueAt, issuedAt: world.now, issueEventId: world.events };
   if (isIdle && diskLatency === 0) {
     makeDurable(world, node, diskWrite);
@@ -37,7 +37,8 @@ export function issueWrite(
   return null;
 }
 
-function writeJitter({ run, settings }: World, { id }: SimNode, write: WriteId): Micros {
+/** The run option `writeJitter` is the longest random time that is added to a disk write. */
+function drawExtraWriteTime({ run, settings }: World, { id }: SimNode, write: WriteId): Micros {
   if (settings.diskLatency === 0) return 0;
   const { writeJitter = 0 } = run.options;
   if (writeJitter === 0) return 0;

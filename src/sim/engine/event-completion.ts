@@ -104,7 +104,7 @@ function isRoutineRejection(report: RuleReport): boolean {
   if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') return true;
   // A follower read nearly always has to wait briefly for its readIndex.
   if (rule === 'RI-4') return true;
-  // The commit rule (CM-1) routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
+  // The commit rule routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
   // noteworthy.
   return lacksMajority(report);
 }

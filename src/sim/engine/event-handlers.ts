@@ -1,5 +1,6 @@
 /**
- * Handlers for each kind of event, which fill in `world.currentEvent`. Both the event queue and the user's commands call them.
+ * Handlers for each kind of event, which fill in `world.currentEvent`. Both the event queue and the user's commands
+ * call them.
  */
 import type { TimerKind } from '../../raft/core/types.ts';
 import { connectionRefused, receiveResponse } from '../clients/client.ts';
@@ -84,7 +85,7 @@ export function finishWrite(world: World, node: SimNode): void {
 }
 
 /** Notifies a resumed server of a write that finished while it was paused. */
-export function reportWrite(world: World, node: SimNode): void {
+export function notifyWriteAfterResume(world: World, node: SimNode): void {
   setEventServer(world, node);
   const { write } = node.writeNotifications.shift()!;
   setCauseToWrite(world, write);

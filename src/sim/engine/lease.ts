@@ -8,7 +8,7 @@ import type { World } from '../state/world.ts';
 
 /**
  * Returns when the server's latest lease ends or ended, which is Infinity while its clock is stopped. Returns null if
- * the server has no lease that reads are allowed to use (LL-2, LL-3).
+ * the server has no lease that reads are allowed to use.
  */
 export function leaseEndOf(world: World, node: SimNode): Micros | null {
   const { server, clock, status, isPausedWithClockRunning } = node;

@@ -1,4 +1,4 @@
-/** Creates a server during a run. It starts with an empty disk and is not a member until a leader adds it (MC-13). */
+/** Creates a server during a run. It starts with an empty disk and is not a member until a leader adds it. */
 import { bootNewServer } from '../../raft/persistence/recovery.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { addServerToGhost } from '../state/ghost.ts';
@@ -16,6 +16,7 @@ export function addServerNode(world: World, neighbor: ServerId): ServerId {
   const node = createNode(bootNewServer(id));
   node.statusChangedAt = world.now;
   world.nodes.push(node);
+  // Each table has a row and a column for every server, and for the clients, whose id is 0.
   world.cutLinks = new Uint8Array((id + 1) * (id + 1));
   world.sentCountByLink = new Int32Array((id + 1) * (id + 1));
   for (let from = 0; from < id; from++) {

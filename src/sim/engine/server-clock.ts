@@ -29,7 +29,7 @@ export function setClockRate(world: World, node: SimNode, ratePercent: number): 
   node.clock = { ratePercent, anchorTime: world.now, readingAtAnchor: serverTime(world, node) };
 }
 
-/** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound (LL-1). */
+/** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound. */
 export const leaseDuration = ({ electionTimeoutMin, driftBound }: Settings): Micros =>
   Math.floor((electionTimeoutMin * PER_MILLE) / (PER_MILLE + driftBound));
 

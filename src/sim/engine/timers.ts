@@ -1,5 +1,5 @@
 /**
- * Server timers. An election timeout is drawn again each time it is set (EL-2). Heartbeats keep postponing the
+ * Server timers. An election timeout is drawn again each time it is set. Heartbeats keep postponing the
  * deadlines, so most never arrive. The queue therefore has one entry per timer, and the deadline is rechecked when that
  * entry is due.
  */
@@ -126,9 +126,7 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
   enqueue(world.queue, timer.deadline, timer.seq, scheduledKindOf(kind), node.id, null);
 }
 
-/**
- * Draws an election timeout (EL-2). It goes through the rule table, so that a disabled rule can remove the randomness.
- */
+/** Draws an election timeout. It goes through the rule table, so that a disabled rule can remove the randomness. */
 function electionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.settings;
   const counter = node.electionDrawCount++;
@@ -144,7 +142,7 @@ function heartbeatInterval(world: World, node: SimNode): Micros {
   return heartbeatInterval + jitter(world, node, RandomPurpose.heartbeatJitter, node.heartbeatDrawCount++);
 }
 
-/** How long after hearing from a leader a follower rejects other candidates (PV-2, CQ-3). */
+/** How long after hearing from a leader a follower rejects other candidates. */
 function minElectionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, timerJitter } = world.settings;
   if (timerJitter === 0) return electionTimeoutMin;

@@ -24,15 +24,13 @@ export const initialCheckerCalls = (world: World, before?: EventId): CheckerCall
   // The writes of the starting logs have no client operation, and get negative ids.
   initialWrites(world, before).map((checkerOperation, i) => ({ id: -1 - i, checkerOperation, operation: null }));
 
-/**
- * Returns the finished operations in order of completion, skipping the leading ones for which `isTooEarly` is true.
- */
-export function endedOperations(
-  { clients: { finishedOperations: closedOperations } }: World,
+/** Returns the finished operations in order of completion, skipping the leading ones for which `isTooEarly` is true. */
+export function finishedOperationsOf(
+  { clients: { finishedOperations } }: World,
   isTooEarly: (operation: SimOperation) => boolean,
 ): SimOperation[] {
-  const firstPosition = partitionPoint(0, closedOperations.length, (position) =>
-    isTooEarly(closedOperations.items[position]!),
+  const firstPosition = partitionPoint(0, finishedOperations.length, (position) =>
+    isTooEarly(finishedOperations.items[position]!),
   );
-  return closedOperations.items.slice(firstPosition, closedOperations.length);
+  return finishedOperations.items.slice(firstPosition, finishedOperations.length);
 }

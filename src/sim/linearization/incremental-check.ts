@@ -10,7 +10,7 @@ import type { HistoryConflict } from '../../linearizability/types.ts';
 import type { SimOperation } from '../state/operation.ts';
 import { countWhile } from '../util/binary-search.ts';
 import type { EventId } from '../state/types.ts';
-import { toCheckerCall, endedOperations, initialCheckerCalls, isWrite, operationKey } from './checker-calls.ts';
+import { toCheckerCall, finishedOperationsOf, initialCheckerCalls, isWrite, operationKey } from './checker-calls.ts';
 import {
   type CheckerCall,
   type KeyLinearization,
@@ -59,7 +59,7 @@ type Extension =
 export function extendLinearization(checkedWorld: CheckedWorld, budget?: number): OperationConflict | null {
   const { linearization, end } = checkedWorld;
   while (linearization.checkedEventCount < end.events) {
-    const uncheckedOperations = endedOperations(
+    const uncheckedOperations = finishedOperationsOf(
       end,
       ({ returnEventId }) => returnEventId < linearization.checkedEventCount,
     );
@@ -170,16 +170,16 @@ function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): E
  * Writes that ended with an unknown outcome before `startPoint` are left for an attempt with a longer suffix.
  */
 function callsAfter(
-  { order, unknownOutcomeWrites: unknownWrites }: KeyLinearization,
-  kept: number,
+  { order, unknownOutcomeWrites }: KeyLinearization,
+  keptCount: number,
   startPoint: number,
   { finishedOperations, pendingCalls }: KeyUpdate,
 ): CheckerCall[] {
-  const recentUnknownWrites = unknownWrites.slice(
-    countWhile(unknownWrites, ({ returnEventId }) => returnEventId < startPoint),
+  const recentUnknownWrites = unknownOutcomeWrites.slice(
+    countWhile(unknownOutcomeWrites, ({ returnEventId }) => returnEventId < startPoint),
   );
   const candidateCalls = [
-    ...order.slice(kept),
+    ...order.slice(keptCount),
     ...pendingCalls,
     ...[...recentUnknownWrites, ...finishedOperations].map((operation) => toCheckerCall(operation)),
   ];
@@ -191,7 +191,7 @@ function callsAfter(
     (least, { checkerOperation }) => Math.min(least, checkerOperation.call),
     Infinity,
   );
-  for (let position = countLinearizedBefore(order, earliestCallEvent); position < kept; position++)
+  for (let position = countLinearizedBefore(order, earliestCallEvent); position < keptCount; position++)
     calls.delete(order[position]!.id);
   return [...calls.values()].sort((a, b) => a.id - b.id);
 }

@@ -5,13 +5,15 @@ import { entrySafetyRanges } from '../starting-logs/entry-safety.ts';
 import type { ServerLog } from '../starting-logs/validity.ts';
 
 /**
- * `easy`: logs lag, but none conflict. `medium`: a longest log conflicts with the others and can't win. `hard`: an entry
- * on a majority isn't safe (Figure 8).
+ * `easy`: logs lag, but none conflict. `medium`: a longest log conflicts with the others and can't win. `hard`: an
+ * entry on a majority isn't safe (Figure 8).
  */
 export type PuzzleLevel = 'easy' | 'medium' | 'hard';
 
 const MIN_DISTINCT_LOGS = 4;
 const MIN_LONGEST_LOG = 4;
+
+const isNeverDown = (): boolean => false;
 
 /** Returns null if the answers are obvious, too hard to find by hand, or don't show the point of any level. */
 export function levelOf(servers: readonly ServerLog[], downServers: readonly ServerId[]): PuzzleLevel | null {
@@ -25,7 +27,7 @@ export function levelOf(servers: readonly ServerLog[], downServers: readonly Ser
 
   const ranges = entrySafetyRanges(servers);
   const lastSafeIndex = ranges.findLast(({ status }) => status === 'safe')?.lastIndex ?? 0;
-  const electableLogs = electabilityOf(servers, () => false).winners.map((id) => logs[id - 1]!);
+  const electableLogs = electabilityOf(servers, isNeverDown).winners.map((id) => logs[id - 1]!);
   // Otherwise, an entry can be lost only after several elections, which the page's analysis doesn't walk through.
   const isDecidedByNextElection = lastSafeIndex === commonPrefixLength(electableLogs);
   if (!isDecidedByNextElection) return null;

@@ -1,6 +1,8 @@
 /**
  * Draws random terms in which the leader crashes before it has finished replicating. Few sequences of terms end in a
  * good puzzle, so the search predicts their logs, and only the chosen sequence is simulated.
+ *
+ * `random(max)` returns an integer from 0 to `max`, inclusive.
  */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { pickRandom, type RandomSource } from '../random-runs/random-source.ts';
@@ -33,6 +35,7 @@ export function planNextTerm({ servers }: TermPlan, random: RandomSource): TermP
   const leader = pickRandom(electabilityOf(servers, () => false).winners, random);
   const { length } = servers[leader - 1]!.log;
   const writeCount = Math.min(random(MAX_WRITES_PER_TERM), MAX_LOG_LENGTH - length);
+  // The chance that the leader replicates to each follower before it crashes.
   const reachPercent = pickRandom([0, 25, 25, 75], random);
   const replicatedIndexes = servers.map(() =>
     random(99) < reachPercent ? Math.max(0, length + writeCount - random(MAX_FOLLOWER_LAG)) : 0,

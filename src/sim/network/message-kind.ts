@@ -2,7 +2,7 @@ import type { Term } from '../../raft/core/types.ts';
 import type { Envelope } from '../state/envelope.ts';
 import type { MessageKind, MessageSummary } from '../state/types.ts';
 
-/** Classifies a message for display. A rejection for a stale term (AE-1) has its own kind, `oldTerm`. */
+/** Classifies a message for display. A rejection for a stale term has its own kind, `oldTerm`. */
 export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
   switch (body.type) {
     case 'RequestVoteRequest':

@@ -46,7 +46,7 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     to,
     world.now + sendDelay + latency(world, RandomPurpose.latency, from, to, counter),
     fate,
-    0,
+    NO_MESSAGE,
     body,
   );
   scheduleDelivery(world, envelope);

@@ -1,6 +1,8 @@
 /**
  * Random runs in which several clients write and read during faults, followed by a linearizability check. A run
  * respects the assumptions of its read modes and retry policy, so the safe ones must always pass.
+ *
+ * `random(max)` returns an integer from 0 to `max`, inclusive.
  */
 import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -66,7 +68,7 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
   });
-  // Removed servers may keep disrupting the cluster (MC-12), so responses are not guaranteed after membership changes.
+  // Removed servers may keep disrupting the cluster, so responses are not guaranteed after membership changes.
   const livenessFailure = answersReads(world, modes) || changesMembers ? '' : 'readUnanswered';
   return clientRunResult(world, livenessFailure);
 }
@@ -149,7 +151,7 @@ const FAULTS: readonly CommandName[] = [
   'delay',
   'compact',
 ];
-/** Leases assume that none of these happens (LL-2). Forcing a timeout to expire is equivalent to a clock jump. */
+/** Leases assume that none of these happens. Forcing a timeout to expire is equivalent to a clock jump. */
 const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'expireMinTimeout'];
 
 function executeRandomFault(world: World, random: RandomSource, faults: readonly CommandName[]): void {
@@ -236,7 +238,7 @@ function duplicateRandomMessage(world: World, random: RandomSource): void {
 
 /**
  * Whether a read in each mode gets a response. It also sends a write, because without a no-op entry a new leader can't
- * serve reads until it has committed an entry in its term (RI-1).
+ * serve reads until it has committed an entry in its term.
  */
 function answersReads(world: World, modes: readonly ReadModeId[]): boolean {
   advanceTo(world, world.now + TIME_TO_ELECT / 2);

@@ -2,6 +2,8 @@
  * Random runs that use all features together: starting logs, busy clients, faults, options that are switched mid-run,
  * and membership changes that add several servers together. Besides safety and linearizability, they check that every
  * membership change finishes or is aborted once the faults stop, and that a paused server does nothing.
+ *
+ * `random(max)` returns an integer from 0 to `max`, inclusive.
  */
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -36,7 +38,14 @@ import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
 import type { InitialServer } from '../state/types.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 import { changeMembershipRandomly, executeWithRandomArgs, MAX_RANDOM_SERVERS, randomArgs } from './random-commands.ts';
-import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
+import {
+  createRandomSource,
+  oneIn,
+  pickRandom,
+  pickWeighted,
+  type RandomSource,
+  zeroOrRandom,
+} from './random-source.ts';
 
 export interface CombinedRunResult extends ClientRunResult {
   /** The first event in which a paused server acted, or null if there is none. */
@@ -49,7 +58,7 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
   const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const run = randomClientRun(seed, random, modes, options);
   const world = createWorld(oneIn(3, random) ? run : { ...run, initial: randomStart(run, random) });
-  // Leases assume that no clock stops or jumps (LL-2).
+  // Leases assume that no clock stops or jumps.
   const mayDisturbClocks = allowsClockFaults || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
     // Wait for up to 1 ms to 0.5 s, with the limit drawn on a logarithmic scale.
@@ -112,7 +121,7 @@ const SETTINGS = [
 
 function changeSetting(world: World, random: RandomSource): void {
   const [setting, max] = pickRandom(SETTINGS, random);
-  executeCommand(world, 'changeSetting', { setting, value: random(1) * random(max) });
+  executeCommand(world, 'changeSetting', { setting, value: zeroOrRandom(max, random) });
 }
 
 /** Adds two or three voters in one change. Half of the time, one of them crashes before it hears from the leader. */
@@ -130,9 +139,7 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
     executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
 }
 
-/**
- * Commands that could make a server act. The excluded ones would wake the server or break the clients' assumptions.
- */
+/** Commands that could make a server act. The excluded ones would wake the server or break the clients' assumptions. */
 const SERVER_COMMANDS = COMMANDS.filter(
   ({ id, subject }) =>
     (subject === 'server' || subject === 'membership') && !['crash', 'restart', 'resume', 'drift'].includes(id),

@@ -1,4 +1,8 @@
-/** Random runs with every kind of fault, followed by a liveness check. Only tests and the CLI use them. */
+/**
+ * Random runs with every kind of fault, followed by a liveness check. Only tests and the CLI use them.
+ *
+ * `random(max)` returns an integer from 0 to `max`, inclusive.
+ */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { newestLeader } from '../analysis/configuration.ts';
 import {
@@ -24,7 +28,14 @@ import {
   FAULT_RUN_COMMANDS,
   maybeResumeClock,
 } from './random-commands.ts';
-import { createRandomSource, oneIn, pickRandom, pickWeighted, type RandomSource } from './random-source.ts';
+import {
+  createRandomSource,
+  oneIn,
+  pickRandom,
+  pickWeighted,
+  type RandomSource,
+  zeroOrRandom,
+} from './random-source.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 
 export interface RandomRunResult {
@@ -93,7 +104,10 @@ export function simulateFaultRun(
   };
 }
 
-/** Draws each option independently, so that all combinations occur. */
+/**
+ * Draws each option independently, so that all combinations occur. `noop` is on in three of four runs, and the others
+ * in half.
+ */
 const randomOptions = (random: RandomSource): readonly OptionId[] =>
   OPTION_IDS.filter((id) => random(id === 'noop' ? 3 : 1) > 0);
 
@@ -105,12 +119,12 @@ export function randomRun(
 ): Run {
   const run = defaultRun(seed, servers);
   const settings = toRunSettings({
-    jitter: random(1) * random(30_000),
+    jitter: zeroOrRandom(30_000, random),
     loss: oneIn(3, random) ? random(200) : 0,
     duplication: oneIn(3, random) ? random(200) : 0,
-    diskLatency: random(1) * random(20_000),
+    diskLatency: zeroOrRandom(20_000, random),
     writeRate: oneIn(4, random) ? random(50) : 0,
-    compactAfter: random(1) * random(10),
+    compactAfter: zeroOrRandom(10, random),
   });
   return {
     ...run,

@@ -1,4 +1,8 @@
-/** The end of a random run: heal all faults, then require the cluster to make progress. */
+/**
+ * The end of a random run: heal all faults, then require the cluster to make progress.
+ *
+ * `random(max)` returns an integer from 0 to `max`, inclusive.
+ */
 import { membersIn } from '../../raft/core/configuration.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { currentConfiguration, newestLeader } from '../analysis/configuration.ts';
@@ -19,6 +23,7 @@ import { nodeOf } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
 import { oneIn, type RandomSource } from './random-source.ts';
 import { dispensableServers, hasDisruptiveServer, isMembershipSettled, requiredServers } from './required-servers.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 /** The progress that was missing after healing; '' if none was. */
 export type LivenessFailure =
@@ -42,8 +47,8 @@ const TIME_TO_REPLICATE = 120 * SECOND;
 const EVENTS_TO_REPLICATE = 200_000;
 
 /**
- * Heals every fault. Commands that have nothing to heal are rejected, which is harmless. Log compaction stays on, so that
- * lagging servers have to catch up through snapshots.
+ * Heals every fault. Commands that have nothing to heal are rejected, which is harmless. Log compaction stays on, so
+ * that lagging servers have to catch up through snapshots.
  */
 export function healAllFaults(world: World, execute: CommandFunction<void>): void {
   const settingsToReset = SETTINGS.filter(({ id }) => id !== 'compactAfter');
@@ -62,7 +67,10 @@ export function healAllFaults(world: World, execute: CommandFunction<void>): voi
   for (const { id, fate } of messagesInFlight(world)) if (fate === 'held') execute('release', { message: id });
 }
 
-/** Checks liveness after `healAllFaults`: a leader is elected, stays, commits a write and finishes every membership change. */
+/**
+ * Checks liveness after `healAllFaults`: a leader is elected, stays, commits a write and finishes every membership
+ * change.
+ */
 export function checkLiveness(world: World, random: RandomSource, changesMembers: boolean): LivenessFailure {
   const members = changesMembers ? settleMembership(world, random) : world.nodes.map(({ id }) => id);
   const connected = isolateMinority(world, random, members);
@@ -72,8 +80,8 @@ export function checkLiveness(world: World, random: RandomSource, changesMembers
 }
 
 /**
- * Finishes pending membership changes and returns the members. A removed server that was never told keeps starting elections
- * (MC-12), so it is shut down unless PreVote or leader stickiness protects the members from it.
+ * Finishes pending membership changes and returns the members. A removed server that was never told keeps starting
+ * elections, so it is shut down unless PreVote or leader stickiness protects the members from it.
  */
 function settleMembership(world: World, random: RandomSource): readonly ServerId[] {
   const keepsRemovedServers = preventsDisruptiveServers(world.options) && oneIn(2, random);
@@ -93,24 +101,29 @@ function settleMembership(world: World, random: RandomSource): readonly ServerId
 }
 
 /**
- * Without the no-op entry, a change that an earlier leader began is committed only with a later write (CM-1). Until then,
- * each server that the change removes may still be elected (MC-10).
+ * Without the no-op entry, a change that an earlier leader began is committed only with a later write. Until then,
+ * each server that the change removes may still be elected.
  */
 function finishMembershipChanges(world: World): void {
   for (let i = 0; i < world.nodes.length && !isMembershipSettled(world); i++) {
-    executeCommand(world, 'write', { op: 'set', key: 'now', value: 'settled', target: newestLeader(world)?.id ?? 0 });
+    executeCommand(world, 'write', {
+      op: 'set',
+      key: 'now',
+      value: 'settled',
+      target: newestLeader(world)?.id ?? ANY_SERVER,
+    });
     advanceTo(world, world.now + TIME_TO_COMMIT);
   }
 }
 
 /**
- * May isolate a minority before progress is checked, and returns the members that are still fully connected. A connected
- * majority must elect a leader that stays in office and commits:
- * - with any options if no link is cut, even with PreVote or leader stickiness but no CheckQuorum: the leader hears every
- *   server, and a server with a higher term replies to it (PV-7), so it is deposed at most once;
+ * May isolate a minority before progress is checked, and returns the members that are still fully connected. A
+ * connected majority must elect a leader that stays in office and commits:
+ * - with any options if no link is cut, even with PreVote or leader stickiness but no CheckQuorum: the leader hears
+ *   every server, and a server with a higher term replies to it, so it is deposed at most once;
  * - with any options if no message from the minority reaches the majority;
- * - only with both PreVote and CheckQuorum if some messages do. Without PreVote, the minority deposes every leader. Without
- *   CheckQuorum, a leader that hears too few servers keeps its followers from electing another (CQ-4).
+ * - only with both PreVote and CheckQuorum if some messages do. Without PreVote, the minority deposes every leader.
+ *   Without CheckQuorum, a leader that hears too few servers keeps its followers from electing another.
  */
 function isolateMinority(world: World, random: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
   const startOffset = random(members.length - 1);
@@ -129,16 +142,14 @@ function isolateMinority(world: World, random: RandomSource, members: readonly S
   return members.filter((id) => !minority.includes(id));
 }
 
-/**
- * Checks that a leader exists, stays in office, commits a write and brings the `connected` servers up to date (LR-3).
- */
+/** Checks that a leader exists, stays in office, commits a write and brings the `connected` servers up to date. */
 function checkProgress(world: World, connected: readonly ServerId[]): LivenessFailure {
   const leader = newestLeader(world);
   // The only accepted reason for having no leader is the known deadlock when configurations take effect at apply time.
   if (leader === null) return findElectionDeadlock(world) === null ? 'noLeader' : '';
   const operationId = world.clients.nextOperationId;
   // If no server is isolated, let the client find the leader by itself.
-  const target = connected.length === world.nodes.length ? 0 : leader.id;
+  const target = connected.length === world.nodes.length ? ANY_SERVER : leader.id;
   executeCommand(world, 'write', { op: 'set', key: 'last', value: 'word', target });
   const { currentTerm } = leader.server.persistent;
   advanceTo(world, world.now + TIME_TO_COMMIT);

@@ -1,4 +1,8 @@
-/** Random commands with valid arguments, derived from the registry. */
+/**
+ * Random commands with valid arguments, derived from the registry.
+ *
+ * `random(max)` returns an integer from 0 to `max`, inclusive.
+ */
 import { newestLeader } from '../analysis/configuration.ts';
 import {
   advanceTo,
@@ -17,6 +21,7 @@ import {
   type World,
 } from '../index.ts';
 import { oneIn, type RandomSource } from './random-source.ts';
+import { ANY_SERVER } from '../util/wildcards.ts';
 
 /** Random membership changes don't grow a cluster past this size. */
 export const MAX_RANDOM_SERVERS = 9;
@@ -49,11 +54,14 @@ export function changeMembershipRandomly(world: World, random: RandomSource, may
   const name = MEMBERSHIP_CHANGES[random(MEMBERSHIP_CHANGES.length - 1)]!;
   const args = randomArgs(world, commandDefinition(name), random);
   const leaders = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
-  const leader = leaders.length === 0 ? 0 : leaders[random(leaders.length - 1)]!.id;
+  const leader = leaders.length === 0 ? ANY_SERVER : leaders[random(leaders.length - 1)]!.id;
   executeCommand(world, name, { ...args, leader });
 }
 
-/** Two partitioned leaders each remove the other, which is the case that MC-5 makes safe. */
+/**
+ * Two partitioned leaders each remove the other, which is safe only because a leader must commit an entry from its own
+ * term before it changes the configuration.
+ */
 function removeEachOther(world: World, random: RandomSource): void {
   const firstLeader = newestLeader(world)?.id;
   const secondLeader = 1 + random(world.nodes.length - 1);
@@ -107,6 +115,7 @@ export function randomArgs(
 function randomMembers({ nodes }: World, random: RandomSource): CommandArgs {
   const existingIds = nodes.map(({ id }) => id);
   const ids = oneIn(3, random) && nodes.length < MAX_RANDOM_SERVERS ? [...existingIds, nodes.length + 1] : existingIds;
+  // Of the six possible rolls, four make a server a voter, one makes it a learner, and one leaves it out.
   const draws = ids.map((id) => ({ id, roll: random(5) }));
   const voters = draws.filter(({ roll }) => roll > 1).map(({ id }) => id);
   const learners = draws.filter(({ roll }) => roll === 1).map(({ id }) => id);
@@ -142,6 +151,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
     }
     case 'sides': {
       const sides: number[][] = [[], [], []];
+      // The nested draw favors the first side, so the sides usually differ in size.
       for (let id = 1; id <= servers; id++) sides[random(random(2))]!.push(id);
       return sides.filter((side) => side.length > 0);
     }

@@ -17,6 +17,9 @@ export const pickRandom = <T>(list: readonly T[], random: RandomSource): T => li
 /** Returns true with a probability of 1 in `n`. */
 export const oneIn = (n: number, random: RandomSource): boolean => random(n - 1) === 0;
 
+/** Returns 0 half of the time, and otherwise an integer from 0 to `max`. */
+export const zeroOrRandom = (max: number, random: RandomSource): number => random(1) * random(max);
+
 /** Picks one of the keys of `weights`, each with a probability that is proportional to its whole-number weight. */
 export function pickWeighted<Key extends string>(weights: Readonly<Record<Key, number>>, random: RandomSource): Key {
   const keys = Object.entries<number>(weights).flatMap(([key, weight]) => Array<Key>(weight).fill(key as Key));

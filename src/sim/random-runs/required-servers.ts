@@ -66,8 +66,7 @@ export function isMembershipSettled(world: World): boolean {
 }
 
 /**
- * Whether a non-member can still start elections, with neither PreVote nor leader stickiness to protect the members
- * (MC-12).
+ * Whether a non-member can still start elections, with neither PreVote nor leader stickiness to protect the members.
  */
 export function hasDisruptiveServer(world: World): boolean {
   const { nodes, options } = world;

@@ -1,6 +1,7 @@
 /**
- * The protocol options: features that servers add to Figure 2. The five safety properties never depend on them. The option
- * types, run validation, the scenario schema, the CLI's help and Settings > Protocol options are all derived from this table.
+ * The protocol options: features that servers add to Figure 2. The five safety properties never depend on them. The
+ * option types, run validation, the scenario schema, the CLI's help and Settings > Protocol options are all derived
+ * from this table.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 
@@ -136,13 +137,15 @@ export function toRunOptions(enabledIds: readonly OptionId[]): RunOptionValues {
   return Object.fromEntries(storedEntries) as RunOptionValues;
 }
 
-/** Servers that hear from a leader reject other candidates, so an isolated or removed server can't depose it (MC-12). */
+/** Servers that hear from a leader reject other candidates, so an isolated or removed server can't depose it. */
 export const preventsDisruptiveServers = ({
   preVote,
   stickiness,
 }: Partial<Pick<OptionValues, 'preVote' | 'stickiness'>>): boolean => preVote === true || stickiness === true;
 
-/** CQ-4: without CheckQuorum, a leader that reaches only a minority keeps the servers that it reaches from electing another. */
+/**
+ * Without CheckQuorum, a leader that reaches only a minority keeps the servers that it reaches from electing another.
+ */
 export const needsCheckQuorum = (values: OptionValues): boolean =>
   preventsDisruptiveServers(values) && !values.checkQuorum;
 
@@ -198,8 +201,8 @@ export const matchesPreset = (optionValues: PresetOptionValues, preset: OptionPr
   PRESET_OPTIONS.every(({ id }) => preset.optionValues[id] === optionValues[id]);
 
 /**
- * The preset that matches these options, or undefined for a custom choice. The no-op entry and fast log backtracking are
- * optional in the paper, so the paper's preset also matches without them.
+ * The preset that matches these options, or undefined for a custom choice. The no-op entry and fast log backtracking
+ * are optional in the paper, so the paper's preset also matches without them.
  */
 export const presetOf = (optionValues: PresetOptionValues): OptionPreset | undefined =>
   PRESET_OPTIONS.some((option) => !option.default && optionValues[option.id])

@@ -61,7 +61,7 @@ export const READ_MODES: readonly ReadModeDefinition[] = [
   },
 ];
 
-/** The options that a read mode turns on. Leases need leader stickiness (LL-2), which needs CheckQuorum for liveness (CQ-4). */
+/** The options that a read mode turns on. Leases need leader stickiness, which needs CheckQuorum for liveness. */
 export const optionsRequiredBy = (mode: ReadModeId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
   mode === 'lease' ? { leases: true, stickiness: true, checkQuorum: true } : {};
 

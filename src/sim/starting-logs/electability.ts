@@ -6,11 +6,9 @@ import { type ServerLog, isUpToDate } from './validity.ts';
 export interface Electability {
   /** A term above that of every running server, so that no server has voted in it yet. */
   readonly term: Term;
-  /** The size of a majority of all servers, including those that are down (EL-3). */
+  /** The size of a majority of all servers, including those that are down. */
   readonly majoritySize: number;
-  /**
-   * For each running server, the servers that can vote for it under the election restriction (RV-3), including itself.
-   */
+  /** For each running server, the servers that can vote for it under the election restriction, including itself. */
   readonly candidates: readonly { readonly id: ServerId; readonly voters: readonly ServerId[] }[];
   /** The servers that can get a majority. */
   readonly winners: readonly ServerId[];

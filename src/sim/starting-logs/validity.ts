@@ -41,8 +41,8 @@ export type StartingLogProblem =
   | { readonly kind: 'unwinnableTerm'; readonly server: ServerId; readonly index: Index; readonly term: Term };
 
 /**
- * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
- * for the later of two servers, and one wrong log doesn't make the others look wrong.
+ * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is
+ * reported for the later of two servers, and one wrong log doesn't make the others look wrong.
  */
 export function findLogProblems(servers: readonly ServerLog[]): readonly StartingLogProblem[] {
   const validLogs: ServerLog[] = [];
@@ -125,7 +125,7 @@ function unwinnableTerms(
   for (const [term, { holder, index }] of [...termStarts].sort(([a], [b]) => a - b)) {
     if (problems.has(holder.id)) continue;
     const candidateLog = holder.log.slice(0, index - 1);
-    // A voter must have reached the term, with a log no more up to date than the candidate's (RV-3). That can be its
+    // A voter must have reached the term, with a log no more up to date than the candidate's. That can be its
     // current log, or the log it had before a later leader changed it.
     const currentVoters = servers.filter(
       ({ currentTerm, log }) => currentTerm >= term && ((log.at(-1) ?? 0) >= term || isUpToDate(candidateLog, log)),
@@ -140,9 +140,7 @@ function unwinnableTerms(
   return [...problems.values()];
 }
 
-/**
- * Returns the latest term whose leader could have sent the server its whole log without adding an entry; 0 if none.
- */
+/** Returns the latest term whose leader could have sent the server its whole log without adding an entry; 0 if none. */
 function latestSourceTerm(
   { currentTerm, log }: ServerLog,
   servers: readonly ServerLog[],
@@ -160,6 +158,6 @@ function latestSourceTerm(
   return sourceTerm;
 }
 
-/** Whether a server with `voterLog` can vote for a candidate with `log` under the election restriction (RV-3). */
+/** Whether a server with `voterLog` can vote for a candidate with `log` under the election restriction. */
 export const isUpToDate = (log: readonly Term[], voterLog: readonly Term[]): boolean =>
   REQUEST_VOTE_RULES.isAtLeastAsUpToDate(log.at(-1) ?? 0, log.length, voterLog.at(-1) ?? 0, voterLog.length);

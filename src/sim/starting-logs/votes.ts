@@ -5,7 +5,7 @@ import { type ServerLog, isUpToDate } from './validity.ts';
 /**
  * Returns the leader of the server's current term, if that term has entries and the server could have voted for that
  * leader. Otherwise returns the server itself, as a failed candidate. No vote is left unused, so a term can't get a
- * second leader (RV-2).
+ * second leader.
  */
 export function inferVotedFor({ id, currentTerm, log }: ServerLog, servers: readonly ServerLog[]): ServerId {
   if (currentTerm === 0) return NOBODY;

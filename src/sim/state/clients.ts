@@ -7,18 +7,21 @@ import type { SimOperation } from './operation.ts';
 import { DEFAULT_READ_MODE, type ReadModeId } from '../settings/read-modes.ts';
 import { NOT_QUEUED } from './event-queue.ts';
 
+/** In place of a session id. A real one is a log index, so it is at least 1. */
+export const NO_SESSION: Index = 0;
+/** In place of the id of an operation. */
+export const NO_OPERATION = 0;
+
 export interface SimClient {
   readonly id: number;
   /** The server that the client believes is the leader; `NOBODY` if it has no guess. */
   presumedLeader: ServerId;
   /** The counter of the client's random stream. */
   randomDrawCount: number;
-  /**
-   * The client's session id, or 0 without a session (CL-2). `sequenceNum` is the last number that it gave a command.
-   */
+  /** The client's session id, or `NO_SESSION`. `sequenceNum` is the last number that it gave a command. */
   clientId: Index;
   sequenceNum: number;
-  /** The highest log index that the client has seen in a response, for monotonic reads (RI-6). */
+  /** The highest log index that the client has seen in a response, for monotonic reads. */
   highestSeenIndex: Index;
   /** The servers that the client is disconnected from, in both directions. */
   disconnectedServers: readonly ServerId[];
@@ -28,7 +31,7 @@ export interface SimClient {
   nextWorkloadSeq: number;
   /** The event that started the client's automatic operations. */
   workloadStartEventId: EventId;
-  /** The id of the operation that must finish before the client starts its next automatic one; 0 if there is none. */
+  /** The id of the operation that must finish before the client starts its next automatic one, or `NO_OPERATION`. */
   awaitedOperationId: number;
 }
 
@@ -61,14 +64,14 @@ export function createClient(id: number): SimClient {
     id,
     presumedLeader: NOBODY,
     randomDrawCount: 0,
-    clientId: 0,
+    clientId: NO_SESSION,
     sequenceNum: 0,
     highestSeenIndex: 0,
     disconnectedServers: [],
     settingOverrides: {},
     nextWorkloadSeq: NOT_QUEUED,
     workloadStartEventId: NO_EVENT,
-    awaitedOperationId: 0,
+    awaitedOperationId: NO_OPERATION,
   };
 }
 

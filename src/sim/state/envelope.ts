@@ -31,7 +31,7 @@ export interface ClientRequest {
   readonly command: Command;
   /** The read mode, for a read that doesn't go through the log. */
   readonly readMode?: ReadMode;
-  /** The highest index that the client has seen. Set only with monotonic reads (RI-6). */
+  /** The highest index that the client has seen. Set only with monotonic reads. */
   readonly highestSeenIndex?: Index;
 }
 export interface ClientResponse {

@@ -23,7 +23,7 @@ export interface SimNode {
   pendingWrites: DiskWrite[];
   /** The sequence number of the queue entry that completes the oldest write, or `NOT_QUEUED`. */
   oldestWriteSeq: number;
-  /** Messages and client responses that are waiting for a disk write (PS-1, PS-3, RV-4). */
+  /** Messages and client responses that are waiting for a disk write. */
   sendsAwaitingDisk: HeldSend[];
   /** The messages and finished writes that arrived while the server was paused, in order of arrival. */
   inbox: InboxItem[];
@@ -66,9 +66,7 @@ export interface ServerTimer {
   setEventId: EventId;
   /** The remaining time while the server is paused; otherwise Infinity. */
   remaining: Micros;
-  /**
-   * The sequence number of the timer's queue entry, which may be due before a postponed deadline, or `NOT_QUEUED`.
-   */
+  /** The sequence number of the timer's queue entry, which may be due before a postponed deadline, or `NOT_QUEUED`. */
   queuedSeq: number;
   queuedTime: Micros;
 }

@@ -67,9 +67,9 @@ export interface SimOperation {
   readonly mayHaveExecuted: boolean;
   /** How many times the request was resent because its outcome was unknown. */
   readonly retries: number;
-  /** Whether the operation needs a session, so that the current request is a registration (CL-2). */
+  /** Whether the operation needs a session, so that the current request is a registration. */
   readonly needsSession: boolean;
-  /** The operation's session id and sequence number (CL-3); both 0 without a session. */
+  /** The operation's session id and sequence number; both 0 without a session. */
   readonly clientId: Index;
   readonly sequenceNum: number;
 }

@@ -1,6 +1,6 @@
 /**
- * The replicated state machine: a small, immutable key-value store. Its state depends only on the applied entries
- * (AP-2), so servers that apply the same entry to the same state can share the result.
+ * The replicated state machine: a small, immutable key-value store. Its state depends only on the applied entries, so
+ * servers that apply the same entry to the same state can share the result.
  */
 import { incremented } from '../../linearizability/model.ts';
 import type { RuleReport } from '../../raft/core/reports.ts';
@@ -26,7 +26,7 @@ export interface StateMachine {
   readonly sessions: Sessions;
 }
 
-/** Qualifies a result: the key had no value, the response was cached (CL-3), or the session had expired (CL-4). */
+/** Qualifies a result: the key had no value, the response was cached, or the session had expired. */
 export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
 export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
 
@@ -48,20 +48,20 @@ function createStateMachine(
 
 type Pairs = [key: string, value: string][];
 
-/** Serializes the store and any sessions for a snapshot (SN-1, CL-6). */
+/** Serializes the store and any sessions for a snapshot. */
 export function serializeStateMachine({ keys, values, sessions }: StateMachine): string {
   const store = keys.map((key, i) => [key, values[i]]);
   return JSON.stringify(sessions.length === 0 ? store : { store, sessions });
 }
 
-/** Rebuilds the state machine from a snapshot (SN-8). */
+/** Rebuilds the state machine from a snapshot. */
 export function restoreStateMachine({ index, data }: Snapshot): StateMachine {
   const parsed = JSON.parse(data) as Pairs | { store: Pairs; sessions: Sessions };
   const { store, sessions } = Array.isArray(parsed) ? { store: parsed, sessions: [] } : parsed;
   const keys = store.map(([key]) => key);
   const values = store.map(([, value]) => value);
-  const content = store.reduce((hash, [key, value]) => hash ^ pairHash(key, value), 0);
-  return createStateMachine(index, keys, values, content, '', sessions);
+  const contentHash = store.reduce((hash, [key, value]) => hash ^ pairHash(key, value), 0);
+  return createStateMachine(index, keys, values, contentHash, '', sessions);
 }
 
 /** Hashes a key-value pair to 30 bits, so that V8 can store the result as a small integer without allocating. */
@@ -80,9 +80,7 @@ export function stateMachineAt(log: Log, index: Index): StateMachine {
   return machine;
 }
 
-/**
- * Caches the most recent apply at any server, so that the next server to apply the same entry can reuse the result.
- */
+/** Caches the most recent apply at any server, so that the next server to apply the same entry can reuse the result. */
 export interface ApplyCache {
   before: StateMachine;
   entry: Entry | null;
@@ -127,24 +125,24 @@ export function readKey({ keys, values }: StateMachine, key: string): ApplyResul
   return { result: value ?? '', remark: value === undefined ? 'noValue' : '' };
 }
 
-function execute(machine: StateMachine, applied: Index, command: Command): StateMachine {
+function execute(machine: StateMachine, index: Index, command: Command): StateMachine {
   const { keys, values, contentHash, sessions } = machine;
   const { op, key, value } = command;
   const position = keys.indexOf(String(key));
   const currentValue = position < 0 ? '' : values[position]!;
   switch (op) {
     case 'set':
-      return withValue(machine, applied, position, String(key), String(value));
+      return withValue(machine, index, position, String(key), String(value));
     case 'increment': {
       const newValue = incremented(position < 0 ? '0' : currentValue);
-      if (newValue === null) return withSameStore(machine, applied, 'not a number');
-      return withValue(machine, applied, position, String(key), newValue);
+      if (newValue === null) return withSameStore(machine, index, 'not a number');
+      return withValue(machine, index, position, String(key), newValue);
     }
     case 'delete': {
-      if (position < 0) return withSameStore(machine, applied, '');
+      if (position < 0) return withSameStore(machine, index, '');
       const remainingHash = contentHash ^ pairHash(String(key), currentValue);
       return createStateMachine(
-        applied,
+        index,
         withoutPosition(keys, position),
         withoutPosition(values, position),
         remainingHash,
@@ -153,22 +151,22 @@ function execute(machine: StateMachine, applied: Index, command: Command): State
       );
     }
     case 'get':
-      return { ...withSameStore(machine, applied, ''), ...readKey(machine, String(key)) };
+      return { ...withSameStore(machine, index, ''), ...readKey(machine, String(key)) };
     case 'register':
       return withSessions(
-        withSameStore(machine, applied, ''),
-        registerClient(sessions, applied, Number(command['maxSessions'])),
+        withSameStore(machine, index, ''),
+        registerClient(sessions, index, Number(command['maxSessions'])),
       );
     default:
-      return withSameStore(machine, applied, 'unknown operation');
+      return withSameStore(machine, index, 'unknown operation');
   }
 }
 
 const withSameStore = (
   { keys, values, contentHash, sessions }: StateMachine,
-  applied: Index,
+  index: Index,
   result: string,
-): StateMachine => createStateMachine(applied, keys, values, contentHash, result, sessions);
+): StateMachine => createStateMachine(index, keys, values, contentHash, result, sessions);
 
 function withSessions(
   machine: StateMachine,
@@ -177,18 +175,18 @@ function withSessions(
   return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, firedRules, sessions };
 }
 
-function withValue(machine: StateMachine, applied: Index, position: number, key: string, value: string): StateMachine {
+function withValue(machine: StateMachine, index: Index, position: number, key: string, value: string): StateMachine {
   if (position >= 0) {
     const values = machine.values.slice();
-    const content = machine.contentHash ^ pairHash(key, values[position]!) ^ pairHash(key, value);
+    const contentHash = machine.contentHash ^ pairHash(key, values[position]!) ^ pairHash(key, value);
     values[position] = value;
-    return createStateMachine(applied, machine.keys, values, content, value, machine.sessions);
+    return createStateMachine(index, machine.keys, values, contentHash, value, machine.sessions);
   }
   const nextKeyPosition = machine.keys.findIndex((other) => other > key);
   const insertAt = nextKeyPosition < 0 ? machine.keys.length : nextKeyPosition;
   const keys = [...machine.keys.slice(0, insertAt), key, ...machine.keys.slice(insertAt)];
   const values = [...machine.values.slice(0, insertAt), value, ...machine.values.slice(insertAt)];
-  return createStateMachine(applied, keys, values, machine.contentHash ^ pairHash(key, value), value, machine.sessions);
+  return createStateMachine(index, keys, values, machine.contentHash ^ pairHash(key, value), value, machine.sessions);
 }
 
 const withoutPosition = (list: readonly string[], position: number): string[] => list.filter((_, i) => i !== position);

@@ -33,9 +33,7 @@ export interface Run {
   readonly options: RunOptions;
   /** Servers that start with a term, vote and log, as in Figure 7. All others start empty. */
   readonly initial?: readonly InitialServer[];
-  /**
-   * With the manual clock, only the events that the user chooses happen, and each advances time by one millisecond.
-   */
+  /** With the manual clock, only the events that the user chooses happen, and each advances time by one millisecond. */
   readonly clock: 'auto' | 'manual';
   readonly commands: readonly RunCommand[];
 }
@@ -57,7 +55,7 @@ export interface RunOptions extends RunOptionValues {
   readonly writeJitter?: Micros;
   /**
    * If set, a candidate sends RequestVote after a random delay of up to this long, while its new term is still being
-   * written to disk, as in the paper's measurements (§9.3). If absent, it waits for that write (PS-1). Its log must be
+   * written to disk, as in the paper's measurements (§9.3). If absent, it waits for that write. Its log must be
    * durable either way, and its own vote and its messages as leader still wait for the disk, so safety is not affected.
    */
   readonly requestVoteWithin?: Micros;
@@ -121,7 +119,9 @@ export interface SimEvent {
   readonly marks: number;
 }
 
-/** Bit flags that classify events for filtering and navigation. `ruleRejection` is set only for noteworthy rejections. */
+/**
+ * Bit flags that classify events for filtering and navigation. `ruleRejection` is set only for noteworthy rejections.
+ */
 export const EventMark = {
   roleChange: 1,
   termChange: 2,

@@ -2,6 +2,7 @@
 import { advanceTo, createWorld, defaultRun, executeCommand, type Run, type Settings, type World } from '../index.ts';
 import { MS } from '../util/time.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
+import { NOBODY } from '../../raft/core/types.ts';
 
 export function runWith(settings: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);
@@ -16,7 +17,9 @@ export function settledWorld(run: Run = defaultRun(1)): World {
 }
 
 export function leaderOf(world: World): number {
-  return world.nodes.find(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')?.id ?? 0;
+  return (
+    world.nodes.find(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')?.id ?? NOBODY
+  );
 }
 
 export function followerOf(world: World): number {

@@ -12,6 +12,7 @@ import {
   restoreStateMachine,
   serializeStateMachine,
 } from '../state/state-machine.ts';
+import { NO_EVENT } from '../state/types.ts';
 
 /** A log's contents at one index: an entry, or 'covered' if the entry is in the snapshot. */
 type LogSlot = Entry | 'covered';
@@ -276,7 +277,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     }
   };
 
-  for (const { id, server } of world.nodes) checkLog(-1, id, server.persistent.log);
+  for (const { id, server } of world.nodes) checkLog(NO_EVENT, id, server.persistent.log);
   return { committedRecords, committedEntries, violations, observe };
 }
 

@@ -1,12 +1,13 @@
 /** Packs a JSON value into one link parameter, with the same compression and checksum as a link to a run. */
 import { linkMessages } from '../messages.ts';
-import { LINK_VERSION, unwrapPayload, wrapPayload } from '../payload/envelope.ts';
+import { LINK_VERSION, unwrapPayload, wrapPayload, hasNewerVersion } from '../payload/envelope.ts';
 
-export const packValue = async (value: unknown): Promise<string> => (await wrapPayload(JSON.stringify(value))).slice(1);
+export const packValue = async (value: unknown): Promise<string> =>
+  (await wrapPayload(JSON.stringify(value))).slice('#'.length);
 
 export async function unpackValue(text: string): Promise<{ readonly value: unknown } | { readonly problem: string }> {
-  if (/^[2-9]/.test(text)) return { problem: linkMessages.needsNewerVersion(linkMessages.unknownFormat) };
-  const payload = text.startsWith(LINK_VERSION) ? await unwrapPayload(text.slice(1)) : null;
+  if (hasNewerVersion(text)) return { problem: linkMessages.needsNewerVersion(linkMessages.unknownFormat) };
+  const payload = text.startsWith(LINK_VERSION) ? await unwrapPayload(text.slice(LINK_VERSION.length)) : null;
   if (payload !== null && 'text' in payload) {
     try {
       return { value: JSON.parse(payload.text) };

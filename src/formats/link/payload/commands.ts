@@ -57,12 +57,13 @@ export function decodeCommands(raw: unknown, baseTime: number, layouts = COMMAND
     eventsAtTime = timeDelta === 0 ? eventsAtTime + position + 1 : position;
     at += timeDelta;
     const layout = readLayout(reader, layouts);
-    const args: Record<string, unknown> = { ...OMITTED_ARGS[layout[0]] };
+    const [commandName] = layout;
+    const args: Record<string, unknown> = { ...OMITTED_ARGS[commandName] };
     for (const { name, type } of paramsOf(layout)) {
       if (type === 'message') previousMessageId += reader.readInteger();
       args[name] = type === 'message' ? previousMessageId : readArgument(type, reader);
     }
-    commands.push({ at, eventsAtTime, name: layout[0], args: args as RunCommand['args'] });
+    commands.push({ at, eventsAtTime, name: commandName, args: args as RunCommand['args'] });
     if (commands.length > MAX_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MAX_COMMANDS));
   }
   return commands;
@@ -99,8 +100,9 @@ const fullLayout = (name: CommandName): CommandLayout => [
 const NAMED_COMMAND_PREFIX = '!';
 
 function encodeLayout(layout: CommandLayout, layouts: typeof COMMAND_LAYOUTS): string {
+  const [commandName] = layout;
   const letter = COMMAND_LETTERS[layouts.indexOf(layout)];
-  return letter ?? `${NAMED_COMMAND_PREFIX}${encodeText(releasedName(layout[0]))}`;
+  return letter ?? `${NAMED_COMMAND_PREFIX}${encodeText(releasedName(commandName))}`;
 }
 
 function readLayout(reader: CommandTextReader, layouts: typeof COMMAND_LAYOUTS): CommandLayout {

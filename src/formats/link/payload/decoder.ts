@@ -1,8 +1,6 @@
 /**
  * Decodes a link's payload into a shared run. The payload is untrusted, so every field is validated. It is an array
- * with these positions: 0 simulator version, 1 seed, 2 server count, 3 manual clock flag, 4 options, 5 settings, 6
- * initial server states, 7 commands, 8 linked moment and end, 9 view state, 10 title, 11 branches, 12 story, 13 the
- * story's slides. An empty field is 0.
+ * with the positions of `FIELDS`.
  */
 import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
 import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';

@@ -8,6 +8,12 @@ import { linkMessages } from '../messages.ts';
 
 /** The version of the link format. Increment it for any change that an older reader would misread. */
 export const LINK_VERSION = '1';
+
+/** Whether the text after the `#` starts with the digit of a later version. */
+export const hasNewerVersion = (text: string): boolean => /^[2-9]/.test(text);
+
+const LENGTH_DIGITS = 4;
+/** The digits of the length and of the checksum. */
 const HEADER_LENGTH = 8;
 /** The length of `#` plus the version digit. */
 const PREFIX_LENGTH = 2;
@@ -56,7 +62,7 @@ function repairCandidates(text: string): readonly string[] {
 }
 
 function extractVerifiedBody(receivedText: string): { body: string } | { problem: string } {
-  const length = receivedText.slice(0, 4);
+  const length = receivedText.slice(0, LENGTH_DIGITS);
   const expectedLength = decodeUint24(length) - PREFIX_LENGTH;
   if (receivedText.length < expectedLength && expectedLength > MAX_URL_LENGTH)
     return { problem: linkMessages.wrongLength(expectedLength + PREFIX_LENGTH) };
@@ -68,7 +74,7 @@ function extractVerifiedBody(receivedText: string): { body: string } | { problem
       ),
     };
   const body = receivedText.slice(HEADER_LENGTH, expectedLength);
-  return expectedLength < HEADER_LENGTH || checksum(length + body) !== receivedText.slice(4, HEADER_LENGTH)
+  return expectedLength < HEADER_LENGTH || checksum(length + body) !== receivedText.slice(LENGTH_DIGITS, HEADER_LENGTH)
     ? { problem: linkMessages.corrupted }
     : { body };
 }

@@ -1,6 +1,7 @@
 /**
- * Encodes the headlines and focuses of a shared run's notes. They have their own field in the payload, so a link without
- * them still opens in older copies of the app.
+ * Encodes the headlines and focuses of a shared run's story, which is its notes and questions. A focus says what a
+ * step's picture shows. Both have their own field in the payload, so a link without them still opens in older copies of
+ * the app.
  */
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';

@@ -13,7 +13,10 @@ import { RUN_START } from '../../../history/record/moment.ts';
 
 type Story = NonNullable<SharedRun['story']>;
 
-/** A question is decided by the next step with a note or a question, at the end of the run, or by its own step. */
+/**
+ * Where a question's answer is revealed: at the next step with a note or a question, at the end of the run, or at its
+ * own step.
+ */
 const UNTIL_VALUES = ['', 'end', OWN_STEP];
 
 /**

@@ -12,10 +12,11 @@ import { linkMessages } from '../messages.ts';
 import { readPageLink } from '../pages/reader.ts';
 import { type LinkParameters, readParameters, shorten, withoutThirdPartyParameters } from '../parameters.ts';
 import { CLUSTER_PATH } from './writer.ts';
+import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 
 /** Captures the lesson id and the optional step id. */
 const LESSON_PATH_PATTERN = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
-const CLUSTER_PARAMETER_RANGES = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
+const CLUSTER_PARAMETER_RANGES = { seed: [0, 0xffff_ffff], servers: [1, MAX_SERVER_ID] } as const;
 
 const CLUSTER_PARAMETERS = [...Object.keys(CLUSTER_PARAMETER_RANGES), 'options'];
 const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.parameterName)];

@@ -43,17 +43,18 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   const crashedServer = world.nodes.find(({ status }) => status === 'down');
   const hasCutLink = world.cutLinks.includes(LINK_CUT);
   const value = String(1 + world.run.commands.length);
-  const kind = random(9);
-  if (kind < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: ANY_SERVER });
-  else if (kind === 3 && crashedServer) issueCommand(history, 'restart', { server: crashedServer.id });
-  else if (kind === 3) issueCommand(history, 'crash', { server });
-  else if (kind === 4 && hasCutLink) issueCommand(history, 'healAll', {});
-  else if (kind === 4) issueCommand(history, 'partition', { sides: randomSides(world.nodes.length, random) });
-  else if (kind === 5) issueCommand(history, 'timeout', { server });
-  else if (kind === 6) issueCommand(history, 'changeSetting', { setting: 'latency', value: 500 * (1 + random(60)) });
+  // A roll from 0 to 9 selects the command, so three in ten commands are writes.
+  const roll = random(9);
+  if (roll < 3) issueCommand(history, 'write', { op: 'set', key: 'xyz'[random(2)]!, value, target: ANY_SERVER });
+  else if (roll === 3 && crashedServer) issueCommand(history, 'restart', { server: crashedServer.id });
+  else if (roll === 3) issueCommand(history, 'crash', { server });
+  else if (roll === 4 && hasCutLink) issueCommand(history, 'healAll', {});
+  else if (roll === 4) issueCommand(history, 'partition', { sides: randomSides(world.nodes.length, random) });
+  else if (roll === 5) issueCommand(history, 'timeout', { server });
+  else if (roll === 6) issueCommand(history, 'changeSetting', { setting: 'latency', value: 500 * (1 + random(60)) });
   else if (message === undefined) issueCommand(history, 'heartbeat', { server });
-  else if (kind === 7) issueCommand(history, 'drop', { message });
-  else if (kind === 8) issueCommand(history, 'delay', { message, by: 80_000 });
+  else if (roll === 7) issueCommand(history, 'drop', { message });
+  else if (roll === 8) issueCommand(history, 'delay', { message, by: 80_000 });
   else issueCommand(history, 'hold', { message });
 }
 

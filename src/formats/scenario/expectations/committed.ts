@@ -5,6 +5,7 @@ import { type Commits, commitsAt, highestCommittedIndex } from '../../../sim/sta
 import { logSchema } from '../values/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, quoteLogTerms } from './helpers.ts';
+import { NO_TERM } from '../../../raft/core/types.ts';
 
 /**
  * Checks which entries are actually committed, whether or not any server knows it. Entries that a server only considers
@@ -29,4 +30,4 @@ export const committed = defineExpectation({
 
 /** If a safety violation left several committed entries at an index, the first one counts. */
 const committedTerms = (commits: Commits): readonly Term[] =>
-  Array.from({ length: highestCommittedIndex(commits) }, (_, i) => commitsAt(commits, i + 1)[0]?.entry.term ?? 0);
+  Array.from({ length: highestCommittedIndex(commits) }, (_, i) => commitsAt(commits, i + 1)[0]?.entry.term ?? NO_TERM);

@@ -40,7 +40,7 @@ export const executed = defineExpectation({
 });
 
 /**
- * Lists the commands that the state machine executes. Duplicates (CL-3) and commands without a session (CL-4) are in
+ * Lists the commands that the state machine executes. Duplicates and commands without a session are in
  * the log, but are not executed.
  */
 function executedCommands({ ghostState }: World): string[] {

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, serverNameOrNone } from './helpers.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 /** If several servers consider themselves leader, the one with the highest term counts. */
 export const leader = defineExpectation({
@@ -16,6 +17,6 @@ export const leader = defineExpectation({
       return status === 'up' && server.volatile.role.name === 'leader';
     });
     leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
-    return describeMismatch('Leader', expectedLeader ?? 'none', serverNameOrNone(leaders[0]?.id ?? 0));
+    return describeMismatch('Leader', expectedLeader ?? 'none', serverNameOrNone(leaders[0]?.id ?? NOBODY));
   },
 });

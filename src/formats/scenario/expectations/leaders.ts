@@ -4,6 +4,7 @@ import { allTerms } from '../../../sim/state/ghost.ts';
 import { serverSchema, recordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, serverNameOrNone } from './helpers.ts';
+import { NOBODY } from '../../../raft/core/types.ts';
 
 const termSchema = v.pipe(v.string(), v.regex(/^\d{1,7}$/, 'A term must be a whole number, such as "2".'));
 
@@ -18,11 +19,11 @@ export const leaders = defineExpectation({
     const leaderByTerm = new Map(
       ghostState === null ? [] : Array.from(allTerms(ghostState), ({ term, leaders }) => [term, leaders[0]?.server]),
     );
-    const messages = Object.entries(expectedByTerm).map(([number, expected]) =>
+    const messages = Object.entries(expectedByTerm).map(([term, expected]) =>
       describeMismatch(
-        `Leader of term ${number}`,
+        `Leader of term ${term}`,
         expected ?? 'none',
-        serverNameOrNone(leaderByTerm.get(Number(number)) ?? 0),
+        serverNameOrNone(leaderByTerm.get(Number(term)) ?? NOBODY),
       ),
     );
     return messages.filter((sentence) => sentence !== '').join(' ');

@@ -5,6 +5,7 @@ import { clientHistory } from '../../../sim/clients/client-history.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import { booleanSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
+import { MS } from '../../../sim/util/time.ts';
 
 export const linearizable = defineExpectation({
   id: 'linearizable',
@@ -22,6 +23,6 @@ export const linearizable = defineExpectation({
     if (!expectsLinearizable) return '';
     // The conflict lists the indexes of the operations that no order explains. Report the last of them.
     const { client, command, returnedAt } = operations[verdict.conflict.operations.at(-1)!]!;
-    return `Client history: expected linearizable, got not linearizable. No ordering of the operations explains the response to C${client}’s “${clientCommandText(command)}” at ${returnedAt / 1000} ms.`;
+    return `Client history: expected linearizable, got not linearizable. No ordering of the operations explains the response to C${client}’s “${clientCommandText(command)}” at ${returnedAt / MS} ms.`;
   },
 });

@@ -7,6 +7,7 @@ import { currentConfiguration } from '../../../sim/index.ts';
 import { configurationSchema, serverListSchema } from '../values/servers.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, configurationText, serverListText } from './helpers.ts';
+import { serverId } from '../values/schemas.ts';
 
 export const members = defineExpectation({
   id: 'members',
@@ -22,7 +23,7 @@ export const learners = defineExpectation({
   id: 'learners',
   schema: v.pipe(serverListSchema('“learners”'), v.description('The learners (non-voting members) of the cluster.')),
   check({ world }, expectedServers) {
-    const ids = expectedServers.map((name) => Number(name.slice(1))).sort((a, b) => a - b);
+    const ids = expectedServers.map(serverId).sort((a, b) => a - b);
     return describeMismatch('Learners', serverListText(ids), serverListText(currentConfiguration(world).learners));
   },
 });

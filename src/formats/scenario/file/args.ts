@@ -25,6 +25,8 @@ import {
   integerSchema,
   keywordSchema,
 } from '../values/schemas.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
+import { NO_INDEX } from '../../../raft/core/types.ts';
 
 /** A command, verb or condition, reduced to its id and parameters. */
 export interface ParameterizedDefinition {
@@ -46,7 +48,8 @@ export function argumentSchemas({ id, params }: ParameterizedDefinition): v.Obje
 }
 
 /**
- * Converts file arguments to their internal form. `args` must already be validated by the schemas from `argumentSchemas`.
+ * Converts file arguments to their internal form. `args` must already be validated by the schemas from
+ * `argumentSchemas`.
  */
 export function readArgs({ id, params }: ParameterizedDefinition, args: FileArgs): StepActionArgs {
   const includedParams = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
@@ -124,7 +127,8 @@ function describeParam(param: VerbParam): string {
 
 function defaultOf(param: VerbParam): StepActionValue | undefined {
   if (param.type === 'client') return FIRST_CLIENT;
-  if (param.type === 'target' || param.type === 'index') return 0;
+  if (param.type === 'target') return ANY_SERVER;
+  if (param.type === 'index') return NO_INDEX;
   if (param.type === 'servers' && param.mayBeEmpty === true) return [];
   return 'default' in param ? param.default : undefined;
 }

@@ -124,7 +124,7 @@ function readSettings(settings: Readonly<Record<string, number>>): Record<string
 }
 
 function readServer(name: string, { currentTerm, votedFor, log = '' }: FileServer): InitialServer {
-  const vote = votedFor === undefined || votedFor === null ? 0 : serverId(votedFor);
+  const vote = votedFor === undefined || votedFor === null ? NOBODY : serverId(votedFor);
   return { id: serverId(name), currentTerm, votedFor: vote, log: parseLogTerms(log) };
 }
 

@@ -40,6 +40,7 @@ export function checkNewServers(
     return args;
   }
   const { server: namedServer, ...otherArgs } = args;
+  // The id is 0 if the step doesn't name the new server.
   const server = namedServer as ServerId;
   if (server > nextId) report([...path, 'server'], tooHighMessage(server, nextId));
   else if (server > 0 && server < nextId) {

@@ -44,7 +44,7 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
     instructorNotes: '',
     minutes: 0,
     sections: [],
-    // `shows` is the view in the scenario's preview.
+    // `shows` is the default view of the scenario's slides.
     shows: notes.some(({ question }) => question) ? defaultViewFor(run) : 'timeline',
     initialRun: { ...start, commands: [] },
     steps: [...[...commandSteps, ...noteSteps].sort(byPosition), stepAt(end, {})],

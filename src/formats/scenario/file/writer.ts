@@ -21,7 +21,7 @@ export function writeScenario(scenario: Scenario): string {
     ...(sections.length === 0 ? {} : { sections }),
     ...(tasks.length === 0 ? {} : { tasks }),
     ...nonEmptyFields({ teacher: instructorNotes }),
-    // `shows` says whether the scenario's preview shows the timeline (the default) or the final logs.
+    // `shows` says whether the scenario's slides show the logs by default.
     ...(shows === 'logs' && { shows }),
     cluster: writeCluster(scenario.initialRun),
     steps: scenario.steps.map(writeStep),

@@ -40,6 +40,7 @@ function advanceToPosition(state: ScenarioRunState, at: Micros, eventsAtTime: nu
     return `This step is scheduled for ${at / MS} ms with n = ${eventsAtTime}, but the event count at that time is already ${world.eventsAtCurrentTime}.`;
   }
   if (at > world.now) {
+    // Times are whole microseconds, so this processes every event before `at`.
     advanceTo(state, at - 1);
     if (state.stopReason === '') passTimeTo(world, at);
   }

@@ -72,7 +72,7 @@ const argText = (value: ArgValue): string =>
 function routeText(envelope: Envelope): string {
   const client = clientOfEnvelope(envelope);
   return [envelope.from, envelope.to]
-    .map((endpoint) => (endpoint === 0 && client > 1 ? `C${client}` : nodeName(endpoint)))
+    .map((endpoint) => (endpoint === CLIENT && client > 1 ? `C${client}` : nodeName(endpoint)))
     .join('->');
 }
 

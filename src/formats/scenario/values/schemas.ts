@@ -94,9 +94,7 @@ export function kindNameSchema(id: string): v.GenericSchema {
   return withPublishedSchema(lenientSchema(v.literal(id), normalize), namesSchema([id]));
 }
 
-/**
- * Describes `keywords` in the published JSON Schema: the standard names, and the former names marked as deprecated.
- */
+/** Describes `keywords` in the published JSON Schema: the standard names, and the former names marked as deprecated. */
 function namesSchema(keywords: readonly string[]): v.GenericSchema {
   const names = keywords.map(standardName);
   const standardSchema = names.length === 1 ? v.literal(names[0]!) : v.picklist(names);
@@ -254,6 +252,7 @@ function rejectingArrays<Schema extends v.GenericSchema>(schema: Schema): Schema
   return lenientSchema(schema, (value) => (Array.isArray(value) ? 'a list' : value));
 }
 
+/** Matches S1 to S51, the largest cluster. */
 const SERVER_NAME = /^S([1-9]|[1-4]\d|5[01])$/;
 const LENIENT_SERVER_NAME = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
 

@@ -34,7 +34,7 @@ function checkParticipants(context: VerbContext, server: ServerId, voters: reado
 
 /**
  * Makes the server time out and request votes. With PreVote, it requests real votes only after a majority grants
- * pre-votes (PV-4).
+ * pre-votes.
  */
 export function requestVotes(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
   const firstMessageId = context.world.nextMessageId;
@@ -51,7 +51,7 @@ export function requestVotes(context: VerbContext, server: ServerId, voters: rea
   );
 }
 
-/** Delivers all requests before any reply, because a candidate sends its requests in parallel (EL-1). */
+/** Delivers all requests before any reply, because a candidate sends its requests in parallel. */
 function exchangeVoteMessages(
   context: VerbContext,
   rpc: 'PreVote' | 'RequestVote',
@@ -82,7 +82,7 @@ function holdOtherMessages(context: VerbContext, server: ServerId, firstMessageI
   return runUntilFailure(otherMessages, ({ id }) => context.issueCommand('hold', { message: id }));
 }
 
-/** Whether the server rejects candidates because it recently heard from a leader (PV-2, CQ-3). */
+/** Whether the server rejects candidates because it recently heard from a leader. */
 export const rejectsCandidates = (world: World, server: ServerId): boolean =>
   preventsDisruptiveServers(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
 

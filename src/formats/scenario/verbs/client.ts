@@ -40,8 +40,8 @@ function submitAndDeliver(context: VerbContext, command: 'write' | 'read', args:
   return deliverMessage(context, requestMessage) || finishDiskWrites(context, target);
 }
 
-/** Returns the running leader with the highest term, or 0 if there is none. */
+/** Returns the running leader with the highest term, or `ANY_SERVER` if there is none. */
 function leaderOf({ nodes }: World): ServerId {
   const leaders = nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
-  return leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm)[0]?.id ?? 0;
+  return leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm)[0]?.id ?? ANY_SERVER;
 }

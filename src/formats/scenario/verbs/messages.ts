@@ -5,7 +5,14 @@
 import { formatList } from '../../../sim/util/english.ts';
 import { notRunning } from '../../../sim/command-handlers/preconditions.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import { commandRejectionText, type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
+import {
+  commandRejectionText,
+  type MessageId,
+  messagesInFlight,
+  nodeOf,
+  type World,
+  CLIENT,
+} from '../../../sim/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { VerbContext } from './define.ts';
 
@@ -40,7 +47,7 @@ export function deliverMessage(context: VerbContext, { id, to }: Envelope): stri
 
 /** Completes all of a server's pending disk writes. Does nothing for a client. */
 export function finishDiskWrites(context: VerbContext, server: ServerId): string {
-  while (server > 0 && nodeOf(context.world, server).pendingWrites.length > 0) {
+  while (server !== CLIENT && nodeOf(context.world, server).pendingWrites.length > 0) {
     const problem = context.issueCommand('completeWrite', { server });
     if (problem !== '') return problem;
   }

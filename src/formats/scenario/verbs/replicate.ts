@@ -1,12 +1,12 @@
 /** The step of a scenario file that copies a leader's entries to one follower. */
 import { lastIndex } from '../../../raft/core/log.ts';
-import type { Index, Leader, ServerId, Term } from '../../../raft/core/types.ts';
+import { type Index, type Leader, type ServerId, type Term, NO_INDEX } from '../../../raft/core/types.ts';
 import { nodeOf, type World } from '../../../sim/index.ts';
 import { termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, type InFlightMessage, finishDiskWrites, messagesBetween, whyUnavailable } from './messages.ts';
 
-/** A request that carries entries, or a snapshot if the leader has compacted them (SN-3). */
+/** A request that carries entries, or a snapshot if the leader has compacted them. */
 type Request = InFlightMessage<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
 
 /** A safeguard against endless loops. Real scenarios need far fewer round trips. */
@@ -39,12 +39,12 @@ function bringUpToDate(context: VerbContext, from: ServerId, to: ServerId, upto:
   for (let exchanges = 0; exchanges < MAX_EXCHANGES; exchanges++) {
     const leader = leaderRoleOf(context.world, from);
     const isSameTerm = termOf(context.world, from) === term;
-    // A removed leader steps down as soon as its removal is committed (MC-9), which is not a failure.
+    // A removed leader steps down as soon as its removal is committed, which is not a failure.
     if (leader === null && isSameTerm && exchanges > 0) return '';
     if (leader === null || !isSameTerm) return `S${from} is not a leader, so it cannot send entries.`;
     const lastLogIndex = lastIndex(nodeOf(context.world, from).server.persistent.log);
-    // `upto` is 0 if the step gives no last index.
-    const targetIndex = upto === 0 ? lastLogIndex : Math.min(upto, lastLogIndex);
+    // `upto` is `NO_INDEX` if the step gives no last index.
+    const targetIndex = upto === NO_INDEX ? lastLogIndex : Math.min(upto, lastLogIndex);
     const nextRequest = requestsInFlight(context.world, from, to, term).find(
       (request) => lastIndexOf(request) <= targetIndex,
     );

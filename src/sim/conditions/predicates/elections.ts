@@ -8,7 +8,7 @@ import type { ConditionPredicates } from './types.ts';
 
 export const ELECTION_PREDICATES = {
   leaderElected: (_, event, { server }) => isEventAtServer(event, server) && becomesLeader(event),
-  /** The server increments its term and votes for itself (EL-1), after a timeout, a PreVote round or TimeoutNow. */
+  /** The server increments its term and votes for itself, after a timeout, a PreVote round or TimeoutNow. */
   startsElection: (_, event, { server }) => {
     const { before, after } = event;
     if (before === null || after === null || before.persistent === after.persistent || !isEventAtServer(event, server))
@@ -16,7 +16,7 @@ export const ELECTION_PREDICATES = {
     const { currentTerm, votedFor } = after.persistent;
     return currentTerm > before.persistent.currentTerm && votedFor === after.id;
   },
-  /** The server starts a new or repeated PreVote round (PV-1). */
+  /** The server starts a new or repeated PreVote round. */
   startsPreVote: (_, event, { server }) => {
     const { timer, before, after } = event;
     return (
@@ -26,9 +26,7 @@ export const ELECTION_PREDICATES = {
       after?.volatile.role.name === 'preCandidate'
     );
   },
-  /**
-   * The server denies a vote because of a stale term (RV-1), an earlier vote (RV-2) or the election restriction (RV-3).
-   */
+  /** The server denies a vote because of a stale term, an earlier vote or the election restriction. */
   voteDenied: (_, event, { server }) => isEventAtServer(event, server) && event.firedRules.some(isVoteRejection),
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   voteSplits: (world, { marks, before, after }) => {
@@ -41,7 +39,7 @@ export const ELECTION_PREDICATES = {
     return isSplitWith(after) && !isSplitWith(before);
   },
   /**
-   * A candidate times out (EL-4). That need not be a split vote: it may be the only candidate, or another server may
+   * A candidate times out. That need not be a split vote: it may be the only candidate, or another server may
    * have won.
    */
   candidateTimesOut: (_, { timer, before, after }) =>
@@ -57,7 +55,7 @@ export const ELECTION_PREDICATES = {
     const { timer, before, after } = event;
     return timer === 'election' && isEventAtServer(event, server) && isLeader(before) && !isLeader(after);
   },
-  /** The target of a leadership transfer starts its election (LT-3). */
+  /** The target of a leadership transfer starts its election. */
   transferTargetStartsElection: (_, event, { server }) => {
     const { envelope, before, after } = event;
     return envelope?.body.type === 'TimeoutNowRequest' && isEventAtServer(event, server) && before !== after;

@@ -19,25 +19,22 @@ export const REPLICATION_PREDICATES = {
   logsAgree: ({ nodes }, { marks }) =>
     (marks & EventMark.apply) !== 0 &&
     haveAppliedSameLog(nodes.filter(({ status }) => status === 'up').map(({ server }) => server)),
-  /** The entry conflicts with the leader's log (AE-3). */
+  /** The entry conflicts with the leader's log. */
   entryRemoved: (_, event, { server }) => (event.marks & EventMark.truncate) !== 0 && isEventAtServer(event, server),
-  /** The last chunk of InstallSnapshot has arrived (SN-8). A snapshot that the server takes by itself doesn't count. */
+  /** The last chunk of InstallSnapshot has arrived. A snapshot that the server takes by itself doesn't count. */
   snapshotInstalled: (_, event, { server }) => {
     const { envelope, before, after } = event;
     if (envelope?.body.type !== 'InstallSnapshotRequest' || !isEventAtServer(event, server)) return false;
     return before?.persistent.log.base !== after?.persistent.log.base;
   },
-  /**
-   * A majority stores an entry from an earlier term, but the leader must wait for one from its own term (CM-1, Figure
-   * 8).
-   */
+  /** A majority stores an entry from an earlier term, but the leader must wait for one from its own term (Figure 8). */
   waitsForOwnTerm: (_, { firedRules }) => firedRules.some(lacksOwnTermEntry),
-  /** Holds at the leader, even if it has removed itself (MC-9). Committing C_old,new doesn't count. */
+  /** Holds at the leader, even if it has removed itself. Committing C_old,new doesn't count. */
   membershipChangeCommitted: (_, event) => {
     const change = committedConfigurationChange(event);
     return change !== null && change.after.outgoing.length === 0 && !sameConfiguration(change.before, change.after);
   },
-  /** The leader has advanced commitIndex over the change (MC-3). */
+  /** The leader has advanced commitIndex over the change. */
   becomesVoter: (_, event, { server }) => {
     const change = committedConfigurationChange(event);
     if (change === null) return false;
@@ -60,6 +57,6 @@ export function haveAppliedSameLog(servers: readonly Server[]): boolean {
   );
 }
 
-/** Returns the voters, or those of C_old during joint consensus (JC-2). */
+/** Returns the voters, or those of C_old during joint consensus. */
 const settledVoters = ({ voters, outgoing }: Configuration): readonly ServerId[] =>
   outgoing.length === 0 ? voters : outgoing;

@@ -16,13 +16,21 @@ const REMARK_PATTERN = String.raw`(?: ?\((?!empty|none)\p{L}[^()]*\)| (?:(?:for|
 
 /** Each pattern captures the server's number, if the label has one. */
 const LABEL_PATTERNS = [
+  // "S1", "node 2", "server-3"
   String.raw`(?:s|n|r|p|server|node|replica|peer)[ _#-]?s?(\d{1,3})${REMARK_PATTERN}`,
+  // "follower", "follower 2", "follower (a)"
   String.raw`follower(?: ?\d{1,2}| \(?[a-z]\)?)?${REMARK_PATTERN}`,
+  // "server A"
   String.raw`(?:server|node|replica|peer) \(?[a-z]\)?${REMARK_PATTERN}`,
+  // "leader", "old leader", "candidate"
   String.raw`(?:(?:new|old) )?(?:leader|candidate)${REMARK_PATTERN}`,
+  // "(a)", "a)", "a." or "a"
   String.raw`(?:\(?[a-z]\)|[a-z]\.|[a-h](?! \p{L}))${REMARK_PATTERN}`,
+  // "1.", "1)" or "1:"
   String.raw`(\d{1,2})(?:[.)](?=\s)|(?=:(?:\s|$)))`,
+  // "(1)" before a log
   String.raw`\((\d{1,2})\)(?=\s+\d)`,
+  // Any other name before a colon or an equals sign.
   String.raw`\p{L}[\p{L}\d_-]{0,19}${REMARK_PATTERN}(?= ?[:=])`,
 ].map((label) => new RegExp(String.raw`^[\s|]*(${label})(?![\p{L}\d]) ?[:=]? ?(?:[\t,;] ?)?`, 'iu'));
 

@@ -82,6 +82,7 @@ function splitCells(line: string): Cells {
     .replace(/^[[({] ?(.*?)[\])}]?$/, '$1')
     // Tabs before space-separated terms are indentation. Before tab-separated terms they are empty cells.
     .replace(/^\s+(?=\d+ \d)/, '');
+  // The pattern captures the separators, so the parts alternate between a cell and a separator.
   const parts = innerText.split(/( ?[\t,;|] ?| )/);
   const allCells = parts.filter((_, i) => i % 2 === 0);
   const cells = allCells.slice(0, allCells.findLastIndex((cell) => !PLACEHOLDER_PATTERN.test(cell)) + 1);

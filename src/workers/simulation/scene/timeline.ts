@@ -12,7 +12,7 @@ import { changesLinks } from '../../../history/record/timeline-record.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { leaseDuration } from '../../../sim/engine/server-clock.ts';
 import type { World } from '../../../sim/index.ts';
-import { endedOperations } from '../../../sim/linearization/checker-calls.ts';
+import { finishedOperationsOf } from '../../../sim/linearization/checker-calls.ts';
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import { networkState } from '../frame/network-state.ts';
@@ -207,7 +207,7 @@ function timedOperations(history: History, clients: readonly number[], from: Mic
   if (clients.length === 0) return [];
   const { world } = history;
   const operations = [
-    ...endedOperations(world, ({ returnedAt }) => returnedAt <= from),
+    ...finishedOperationsOf(world, ({ returnedAt }) => returnedAt <= from),
     ...world.clients.pendingOperations,
   ].filter(({ client }) => clients.includes(client));
   const latest = operations.toSorted((a, b) => a.id - b.id).slice(-MAX_OPERATIONS);
